@@ -245,11 +245,11 @@ impl<S: StateRead> BlockRun<'_, S> {
         id: TransactionId,
         content: &Transaction,
     ) -> Result<(), Unreadable> {
-        let (valid_until, before) = (content.valid_until, self.overlay.count());
+        let valid_until = content.valid_until;
         let ran = run_transaction(&mut self.overlay, self.moment, id, content)?;
         self.replay.consume(author, &id, valid_until);
         if !content.instructions.iter().all(settles) {
-            self.growth.add(author, self.overlay.count().saturating_sub(before));
+            self.growth.add(author, self.overlay.added());
         }
         // A block of at most 256 batches of at most 2048 transactions.
         let position = u32::try_from(self.receipts.len()).unwrap_or(u32::MAX);
@@ -312,7 +312,7 @@ fn run_instructions<S: StateRead>(
     instructions: &[Instruction],
 ) -> Result<Result<(Postings, Vec<AccountId>), Refusal>, Unreadable> {
     let parameters: Parameters = overlay.parameters()?.ok_or(Unreadable)?.parameters;
-    let room = parameters.state_entries_max.max(overlay.count());
+    let room = parameters.state_entries_max.saturating_sub(overlay.count());
     let mut execution = Execution {
         overlay,
         now: moment.now,
@@ -343,13 +343,14 @@ fn run_instructions<S: StateRead>(
     if let Some(invariant) = invariants::first_violated(&change) {
         return Ok(Err(Refusal { instruction: last, reason: RefusalReason::InvariantViolated(invariant) }));
     }
-    if overlay.count() > room && !instructions.iter().all(|one| settles(one) || decides(one)) {
+    if overlay.added() > room && !instructions.iter().all(|one| settles(one) || decides(one)) {
         return Ok(Err(Refusal { instruction: last, reason: RefusalReason::StateFull }));
     }
     Ok(Ok((postings, concerned)))
 }
 
-/// Whether an instruction only ends what is in the state already, once each: there is room for that, whose node ever sends it.
+/// Whether an instruction only ends what is in the state already, once each: there is room for that, whose node ever sends it. A
+/// payment can be refunded unit by unit, so only its first refund is such.
 const fn settles(instruction: &Instruction) -> bool {
     matches!(
         instruction,
@@ -358,7 +359,7 @@ const fn settles(instruction: &Instruction) -> bool {
             | Instruction::AuctionSettle { .. }
             | Instruction::VoucherWithdraw { .. }
             | Instruction::VoucherReverse { .. }
-            | Instruction::Refund { .. }
+            | Instruction::Refund { sequence: 1, .. }
     )
 }
 

@@ -141,6 +141,24 @@ impl<'a, S: StateRead> Overlay<'a, S> {
         self.count
     }
 
+    /// How many entries the current step adds. A holding that it empties makes up for one that it makes, and for nothing else: what
+    /// else is made may later end in holdings for which there is always room, and those would pay for the next one.
+    pub(crate) fn added(&self) -> u64 {
+        let (mut holdings, mut emptied, mut others) = (0u64, 0u64, 0u64);
+        for before in &self.journal {
+            let entry = self.entry(before.slot);
+            let is_holding = matches!(entry.key, StateKey::Holding(..));
+            let count = match (&before.value, &entry.value) {
+                (None, Some(_)) if is_holding => &mut holdings,
+                (None, Some(_)) => &mut others,
+                (Some(_), None) if is_holding => &mut emptied,
+                _ => continue,
+            };
+            *count = count.saturating_add(1);
+        }
+        others.saturating_add(holdings.saturating_sub(emptied))
+    }
+
     /// A slot is about to get a value, or none.
     fn recount(&mut self, slot: usize, has_value: bool) {
         let had_value = self.entry(slot).value.is_some();

@@ -396,6 +396,24 @@ fn in_a_full_state_nothing_is_added_but_what_ends_something_or_can_make_room() {
 }
 
 #[test]
+fn what_always_has_room_cannot_be_repeated_to_grow_a_full_state() {
+    let fill = "open D | propose YZ room:1 ; vote BK 1 yes";
+    // Each refund would make a holding, which then moves on for nothing.
+    check(
+        &format!("pay A B 100 CZK refundable 60000 | {fill} | refund 1 number 1 | pay A D 1 CZK | refund 1 number 2"),
+        "applied | applied | applied | applied | applied | refused 0 state_full",
+    );
+    // An emptied holding would pay for a payment whose refund makes it again.
+    check(
+        &format!(
+            "mint 1 PTS A ; mint 1 PTS B | pay A B 1 CZK refundable 60000 | {fill} \
+             | pay A B 1 PTS ; pay A B 99 CZK refundable 60000"
+        ),
+        "applied | applied | applied | applied | refused 1 state_full",
+    );
+}
+
+#[test]
 fn a_receipt_shows_in_the_history_of_each_party_and_a_refused_one_only_in_its_signers() {
     check("pay A B 5 CZK | show history A | show history B | show history C", "applied | [1] | [1] | []");
     check(
