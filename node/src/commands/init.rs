@@ -110,7 +110,7 @@ fn read_genesis(path: &Path) -> Result<(String, ChainId), RunError> {
 }
 
 fn tell_how_to_join(entry: &InstitutionEntry, file: &Path, configuration: &Path, chain: &ChainId) {
-    let InstitutionEntry { code, node_key, candidate, .. } = entry;
+    let InstitutionEntry { code, operator, node_key, candidate, .. } = entry;
     println!("chain {chain}: compare this with the member who sent the genesis file, by telephone");
     println!("send {} to a member, who proposes to admit {code}:", file.display());
     println!("  syndic proposal new --admit institution.json --by CODE --key FILE");
@@ -118,6 +118,12 @@ fn tell_how_to_join(entry: &InstitutionEntry, file: &Path, configuration: &Path,
     println!("  node key  {}", node_key.clone().unwrap_or_default());
     if let Some(candidate) = candidate {
         println!("  vote key  {}", candidate.vote_key);
+    }
+    for key in &operator.keys {
+        println!("  operator  {}", key.key);
+    }
+    if operator.keys.len() > 1 {
+        println!("  each operator key has weight 1, and weight {} has to sign", operator.threshold);
     }
     println!(
         "start the node at once, it follows as soon as it is admitted: syndic-node run --config {}",

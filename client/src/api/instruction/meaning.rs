@@ -276,10 +276,14 @@ fn requirement_meaning(requirement: &Requirement, decimals_of: &dyn Fn(AssetCode
     }
 }
 
+/// Every key: who signs or votes for a set has to see whom it gives the power.
 fn keys_text(keys: &KeySet) -> String {
     match &*keys.keys {
         [key] => key.key.to_string(),
-        keys_listed => format!("{} keys, of which weight {} has to sign", keys_listed.len(), keys.threshold),
+        several => {
+            let each: Vec<String> = several.iter().map(|key| format!("{} (weight {})", key.key, key.weight)).collect();
+            format!("{}, of which weight {} has to sign", each.join(", "), keys.threshold)
+        }
     }
 }
 

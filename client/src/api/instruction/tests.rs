@@ -144,3 +144,16 @@ fn a_transfer_reads_as_a_sentence() {
     );
     assert_eq!(meaning(&instruction, &|_| Some(2)), expected);
 }
+
+#[test]
+fn a_proposal_names_every_operator_key_with_its_weight() {
+    use syndic_types::account::{KeySet, WeightedKey};
+    let keys = [1, 2].map(|seed| WeightedKey { key: key(seed).parse().unwrap(), weight: seed.into() });
+    let operator = KeySet { threshold: 3, keys: keys.to_vec().try_into().unwrap() };
+    let change = syndic_types::governance::Change::SetOperatorKeys { institution: "YZ".parse().unwrap(), operator };
+    let (one, two) = (key(1), key(2));
+    assert_eq!(
+        change_meaning(&change),
+        format!("set the operator keys of YZ to {one} (weight 1), {two} (weight 2), of which weight 3 has to sign")
+    );
+}
