@@ -1,11 +1,11 @@
 //! One RocksDB instance: opening it, and typed reads and writes of its tables.
 //!
-//! - a directory that is not what it should be is reported, never created anew, repaired or emptied;
+//! - a directory that is not what it should be is reported, never created anew, repaired or emptied (but see `lost_table.rs`);
 //! - a write batch is written whole or not at all;
 //! - what a damaged write-ahead log loses is said, and where;
 //! - once the disk refused a write nothing is written any more: the library aborts the process where it is asked to go
 //!   on with a log that failed. Reading goes on;
-//! - this file, `options.rs` and the snapshot in `state_view.rs` are the only ones that name the library.
+//! - this file, `options.rs`, `lost_table.rs` and the snapshot in `state_view.rs` are the only ones that name the library.
 
 use crate::error::{CURE_RESYNC, StorageError, one_line};
 use crate::log_check::{LogsEnd, check_logs};

@@ -20,7 +20,9 @@ pub(crate) fn with_lost_table(
     let newest = made.max_by_key(|file| file.metadata().and_then(|file| file.modified()).ok())?;
     std::fs::hard_link(&newest, &missing).ok()?;
     let opened = open();
-    if opened.is_err() {
+    if opened.is_ok() {
+        tracing::warn!("{} was lost when the disk failed, and is back from {}", missing.display(), newest.display());
+    } else {
         // It was another one, and the first fault is the one to tell. A link more does no harm.
         let _ = std::fs::remove_file(&missing);
     }
