@@ -95,7 +95,7 @@ pub struct Liar<'a> {
 
 impl Liar<'_> {
     fn key(&self) -> &'static syndic_types::signature::SecretKey {
-        &members::keys()[self.validator].0
+        members::vote_key(&self.set.validators()[usize::from(self.index.0)])
     }
 
     fn others(&self) -> impl Iterator<Item = ValidatorIndex> + use<> {

@@ -157,7 +157,7 @@ impl Ledger {
         &self.states[block]
     }
 
-    /// Puts instructions into a batch, each in a transaction of its own, with the one key that has to sign it.
+    /// Puts instructions into a batch, each in a transaction of its own, with the keys that have to sign it.
     ///
     /// # Panics
     /// They are more than a batch holds.
@@ -166,7 +166,8 @@ impl Ledger {
             return;
         }
         let transaction = |(place, instruction): (u8, Instruction)| {
-            let signers: Vec<PublicKey> = signer(&instruction).into_iter().collect();
+            let mut signers = signers(&instruction);
+            signers.sort_unstable();
             let mut reference = [place; 16];
             reference[1..].copy_from_slice(&batch.digest.as_bytes()[1..16]);
             let content = Transaction {
@@ -238,15 +239,17 @@ fn applied(batches: &[CheckedBatch], effects: &Effects) -> Vec<Instruction> {
     contents.flat_map(|content| content.instructions.iter().cloned()).collect()
 }
 
-/// The key that has to sign an instruction.
-fn signer(instruction: &Instruction) -> Option<PublicKey> {
-    let operator = |code: &InstitutionCode| Some(members::institution_keys()[members::validator_of(*code)].0);
+/// The keys that sign an instruction.
+fn signers(instruction: &Instruction) -> Vec<PublicKey> {
+    let operator = |code: &InstitutionCode| vec![members::institution_keys()[members::validator_of(*code)].0];
     match instruction {
         Instruction::Delegate { by, .. }
         | Instruction::Propose { by, .. }
         | Instruction::Stand { by, .. }
         | Instruction::Unjail { by } => operator(by),
-        Instruction::Ready { by, .. } => Some(members::keys()[members::validator_of(*by)].0.public()),
-        _ => None,
+        Instruction::Ready { by, .. } => {
+            members::vote_keys(members::validator_of(*by)).map(|key| key.public()).to_vec()
+        }
+        _ => Vec::new(),
     }
 }

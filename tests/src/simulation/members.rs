@@ -31,6 +31,20 @@ pub fn keys() -> &'static [(SecretKey, RevealChain)] {
     })
 }
 
+/// The two vote keys between which a validator changes: that of the genesis, and another.
+pub fn vote_keys(validator: usize) -> [&'static SecretKey; 2] {
+    static OTHERS: OnceLock<Vec<SecretKey>> = OnceLock::new();
+    let key = |number| SecretKey::from_seed(&[number; 32]);
+    let others = OTHERS.get_or_init(|| (51u8..).take(VALIDATORS_MAX).map(key).collect());
+    [&keys()[validator].0, &others[validator]]
+}
+
+/// The key that votes for a seat.
+pub fn vote_key(seat: &Validator) -> &'static SecretKey {
+    let [first, other] = vote_keys(validator_of(seat.institution));
+    if seat.vote_key == other.public() { other } else { first }
+}
+
 /// The reveal chain that a validator registers in an epoch, made once for all schedules.
 ///
 /// # Panics
@@ -102,5 +116,6 @@ pub const PARAMETERS: Parameters = Parameters {
     block_batches_max: 8,
     // Any institution's stake decides alone: how votes are counted is the ledger's own affair.
     approval_share: 1,
+    protocol: 1,
     ..Parameters::DEFAULT
 };

@@ -3,7 +3,8 @@
 use super::byzantine::Kind;
 use super::members::PARAMETERS;
 use super::random::Random;
-use syndic_types::genesis::{ElectionMethod, Parameters};
+use syndic_types::genesis::{ElectionMethod, PROTOCOL_NEWEST, Parameters};
+use syndic_types::numbers::Epoch;
 
 /// The longest that executing a block takes as a rule, in milliseconds.
 pub const EXECUTION_MAX: u64 = 12;
@@ -143,6 +144,11 @@ impl Plan {
         plan.parameters.block_bytes_max = [2_500, 100_000][random.below(2)];
         plan.parameters.clock_lag_max = [1_000, 10_000][random.below(2)];
         plan.parameters.epoch_length = if random.permille(500) { random.between(1_000, 5_000) } else { 0 };
+        // An upgrade that was decided before the schedule begins.
+        if random.permille(400) {
+            plan.parameters.protocol = PROTOCOL_NEWEST;
+            plan.parameters.protocol_from = Epoch::new(random.between(0, 3));
+        }
         plan.draw_elections(random);
         plan.odd_permille = if random.permille(300) { 80 } else { 0 };
         let mut kinds = 0;

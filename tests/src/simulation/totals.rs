@@ -68,11 +68,17 @@ pub enum Fault {
     Barred,
     /// A validator was jailed.
     Jailed,
+    /// A validator's institution was suspended or removed.
+    VotedOut,
+    /// A validator went on with another vote key.
+    OtherVoteKey,
+    /// An epoch began with a new version of the protocol.
+    Upgrade,
 }
 
 impl Fault {
     /// Every kind.
-    pub const ALL: [Self; 31] = [
+    pub const ALL: [Self; 34] = [
         Self::Delay,
         Self::Loss,
         Self::Duplicate,
@@ -104,6 +110,9 @@ impl Fault {
         Self::TooFewReady,
         Self::Barred,
         Self::Jailed,
+        Self::VotedOut,
+        Self::OtherVoteKey,
+        Self::Upgrade,
     ];
 
     /// In one of so many schedules it happens at least.
@@ -121,6 +130,8 @@ impl Fault {
             | Self::Replay => 100,
             // Somebody must have asked just that one; there must be a validator more than needed that misses its turns.
             Self::FalseAnswer | Self::Jailed => 200,
+            // One decision of many, in the schedules that have any.
+            Self::VotedOut | Self::OtherVoteKey | Self::Upgrade => 100,
             _ => 25,
         }
     }

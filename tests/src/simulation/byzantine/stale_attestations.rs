@@ -34,7 +34,8 @@ fn of_epoch_before(liar: &Liar<'_>, before: usize, present: Attestation) -> Vec<
     let set = terms.set().unwrap();
     if let Some(index) = set.index_of(members::code(liar.validator)) {
         let other_end = Attestation { next_terms: present.next_terms, ..end.attestation };
-        let sign = |attestation| *AttestationVote::sign(attestation, index, &set, liar.key());
+        let key = members::vote_key(&set.validators()[usize::from(index.0)]);
+        let sign = |attestation| *AttestationVote::sign(attestation, index, &set, key);
         messages.extend([other_end, present].map(|attestation| Message::Attestation(sign(attestation))));
     }
     messages

@@ -9,6 +9,9 @@
 //!   nodes had no time to speak;
 //! - jailed is who missed its turns in views that a quorum nullified, so nobody for an outage in which there was none;
 //!   only where enough others are left; and until its operator asks;
+//! - who is suspended or removed makes no batches, and its stake elects nobody; it keeps no seat where four others sit;
+//! - who is ready votes with the key that it registered last;
+//! - a new protocol begins only as governance wants it, and only with validators that know it;
 //! - every node elects the same, and an epoch ends by one certificate.
 
 use super::Broken;
@@ -25,6 +28,7 @@ use syndic_types::hash::Digest;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::Instruction;
 use syndic_types::numbers::{Epoch, View};
+use syndic_types::signature::PublicKey;
 use syndic_types::vote::Subject;
 
 /// Who misses fewer turns is not jailed, and only the newest so many count.
@@ -36,7 +40,11 @@ const TURNS_MAX: usize = 16;
 struct Member {
     stake: u64,
     approves: BTreeSet<usize>,
-    stands: bool,
+    is_active: bool,
+    /// None while it does not stand.
+    vote_key: Option<PublicKey>,
+    /// The newest version that its node knows.
+    protocol: u32,
     ready: Option<u64>,
     asked_back: Option<u64>,
     is_barred: bool,
@@ -46,7 +54,10 @@ struct Member {
 #[derive(Debug)]
 pub(super) struct ElectionsChecker {
     members: Vec<Member>,
+    /// As governance wants them.
     parameters: Parameters,
+    /// The version in force.
+    protocol: u32,
     /// Who lies, or may run from an older disk: the schedule keeps their weight below a third, and lets some of them go
     /// for it.
     lying: Mask,
@@ -62,7 +73,9 @@ impl ElectionsChecker {
         let member = |(place, stake): (usize, &u64)| Member {
             stake: *stake,
             approves: BTreeSet::from([place]),
-            stands: true,
+            is_active: true,
+            vote_key: Some(members::keys()[place].0.public()),
+            protocol: members::PARAMETERS.protocol,
             ready: None,
             asked_back: None,
             is_barred: false,
@@ -70,6 +83,7 @@ impl ElectionsChecker {
         Self {
             members: plan.weights.iter().enumerate().map(member).collect(),
             parameters: plan.parameters,
+            protocol: members::PARAMETERS.protocol,
             lying: (0..plan.weights.len())
                 .filter(|place| plan.is_lying(*place))
                 .fold(0, |mask, place| mask | bit(place)),
@@ -87,14 +101,23 @@ impl ElectionsChecker {
             }
             Instruction::Stand { by, candidate } => {
                 let member = self.member(*by);
-                (member.stands, member.ready) = (candidate.is_some(), None);
+                (member.vote_key, member.ready) = (candidate.map(|candidate| candidate.vote_key), None);
             }
-            Instruction::Ready { by, .. } => self.member(*by).ready = epoch,
+            Instruction::Ready { by, protocol, .. } => {
+                let member = self.member(*by);
+                (member.ready, member.protocol) = (epoch, *protocol);
+            }
             Instruction::Unjail { by } => self.member(*by).asked_back = epoch,
             Instruction::Accuse(accusation) => self.member(accusation.accused).is_barred = true,
             Instruction::Propose { changes, .. } => changes.iter().for_each(|change| match change {
                 Change::SetStake { institution, stake } => self.member(*institution).stake = stake.get(),
-                Change::Reinstate { institution } => self.member(*institution).is_barred = false,
+                Change::Reinstate { institution } => {
+                    let member = self.member(*institution);
+                    (member.is_active, member.is_barred) = (true, false);
+                }
+                Change::Suspend { institution } | Change::Remove { institution } => {
+                    self.member(*institution).is_active = false
+                }
                 _ => {}
             }),
             _ => {}
@@ -120,6 +143,7 @@ impl ElectionsChecker {
         }
         let views: Vec<u64> = blocks.iter().map(|(view, _)| *view).collect();
         self.jail(next, &views, ballots).map_err(|broken| format!("epoch {epoch}: {broken}"))?;
+        self.upgrade(next).and_then(|()| self.keys(next)).map_err(|broken| format!("epoch {epoch}: {broken}"))?;
         let before = ballots.weights(epoch - 1);
         let mut weights = vec![0; before.len()];
         for seat in &next.validators.validators {
@@ -127,6 +151,36 @@ impl ElectionsChecker {
         }
         self.seats((epoch - 1, self.could_speak(blocks, ends)), before, &weights)
             .map_err(|broken| format!("epoch {epoch}: {broken}: {weights:?} after {before:?}, {:?}", self.members))
+    }
+
+    fn upgrade(&mut self, next: &EpochTerms) -> Result<(), Broken> {
+        let protocol = next.parameters.protocol;
+        if std::mem::replace(&mut self.protocol, protocol) == protocol {
+            return Ok(());
+        }
+        if protocol != self.parameters.protocol || next.epoch() < self.parameters.protocol_from {
+            return Err(format!("protocol {protocol} begins, and governance does not want it yet"));
+        }
+        let mut seats = next.validators.validators.iter().map(|seat| members::validator_of(seat.institution));
+        match seats.find(|validator| self.members[*validator].protocol < protocol) {
+            Some(validator) => Err(format!("protocol {protocol} begins, and validator {validator} does not know it")),
+            None => Ok(()),
+        }
+    }
+
+    fn keys(&self, next: &EpochTerms) -> Result<(), Broken> {
+        for (validator, member) in self.members.iter().enumerate() {
+            let code = members::code(validator);
+            if next.node_key_of(&code).is_some() != member.is_active {
+                return Err(format!("whether validator {validator} makes batches is not whether it takes part"));
+            }
+            let seat = next.validators.validators.iter().find(|seat| seat.institution == code);
+            let is_ready = self.is_free(validator, next.epoch().get() - 1);
+            if is_ready && seat.is_some_and(|seat| Some(seat.vote_key) != member.vote_key) {
+                return Err(format!("validator {validator} sits with a key that it gave up"));
+            }
+        }
+        Ok(())
     }
 
     /// Whether nodes had time to say in an epoch's second half that they are ready.
@@ -140,23 +194,43 @@ impl ElectionsChecker {
 
     /// Whether somebody can be elected after an epoch.
     fn may_sit(&self, validator: usize, ended: u64) -> bool {
+        self.is_free(validator, ended) && self.members[validator].protocol >= self.protocol
+    }
+
+    /// Whether nothing but an old program would keep somebody from being elected.
+    fn is_free(&self, validator: usize, ended: u64) -> bool {
         let member = &self.members[validator];
-        member.stands && member.ready == Some(ended) && !member.is_barred && !self.jailed.contains_key(&validator)
+        let stands = member.is_active && member.vote_key.is_some();
+        stands && member.ready == Some(ended) && !member.is_barred && !self.jailed.contains_key(&validator)
     }
 
     /// The stake of all who approve somebody.
     fn standing(&self, validator: usize) -> u64 {
-        self.members.iter().filter(|member| member.approves.contains(&validator)).map(|member| member.stake).sum()
+        let supporters = self.members.iter().filter(|member| member.is_active && member.approves.contains(&validator));
+        supporters.map(|member| member.stake).sum()
     }
 
     /// Whether somebody who has a seat gets a whole unit of stake, whoever else has one.
     fn has_unit(&self, validator: usize) -> bool {
-        let gives = |member: &Member| member.stake >= member.approves.len() as u64;
+        let gives = |member: &Member| member.is_active && member.stake >= member.approves.len() as u64;
         self.members.iter().any(|member| member.approves.contains(&validator) && gives(member))
     }
 
     fn needed(&self) -> usize {
         usize::from(self.parameters.validators_min.max(4))
+    }
+
+    /// The weights with which the sitting validators go on: without those who are out, and the heaviest cut unit by unit.
+    fn sitting(&self, before: &[u64]) -> Vec<u64> {
+        let kept = |(weight, member): (&u64, &Member)| if member.is_active { *weight } else { 0 };
+        let mut left: Vec<u64> = before.iter().zip(&self.members).map(kept).collect();
+        if left.iter().filter(|weight| **weight > 0).count() < 4 {
+            return before.to_vec();
+        }
+        while let Some(heavy) = left.iter().position(|weight| 3 * weight >= left.iter().sum()) {
+            left[heavy] -= 1;
+        }
+        left
     }
 
     fn seats(&self, (ended, could_speak): (u64, bool), before: &[u64], weights: &[u64]) -> Result<(), Broken> {
@@ -176,7 +250,7 @@ impl ElectionsChecker {
         let sure: Vec<usize> = (0..weights.len()).filter(sure).collect();
         let seats = usize::from(self.parameters.validators_max);
         let wrong = elected.iter().find(|validator| !self.may_sit(**validator, ended));
-        if weights == before {
+        if weights == self.sitting(before) {
             let is_wrong = could_speak && wrong.is_some() && seats >= weights.len() && sure.len() >= self.needed();
             return if is_wrong { Err("the sitting validators go on though others could".to_owned()) } else { Ok(()) };
         }
@@ -206,7 +280,10 @@ impl ElectionsChecker {
         let ended = next.epoch().get() - 1;
         let jailed = next.jailed.iter().map(|(code, since)| (members::validator_of(*code), since.get()));
         let jailed: BTreeMap<usize, u64> = jailed.collect();
-        let asked = |validator: &usize, since: &u64| self.members[*validator].asked_back > Some(*since);
+        let asked = |validator: &usize, since: &u64| {
+            // Who is out comes back by a vote of all, which is more than asking.
+            !self.members[*validator].is_active || self.members[*validator].asked_back > Some(*since)
+        };
         let before = std::mem::take(&mut self.jailed);
         for (validator, since) in before.iter().filter(|(validator, since)| !asked(validator, since)) {
             if jailed.get(validator) != Some(since) {
@@ -229,7 +306,7 @@ impl ElectionsChecker {
             }
         }
         self.jailed = jailed;
-        let left = (0..self.members.len()).filter(|validator| self.may_sit(*validator, ended)).count();
+        let left = (0..self.members.len()).filter(|validator| self.is_free(*validator, ended)).count();
         if !new.is_empty() && left < self.needed() {
             return Err(format!("{new:?} are jailed, and {left} are left"));
         }

@@ -21,8 +21,9 @@ use syndic_types::validator_set::{Validator, ValidatorSet};
 /// Who is in an epoch that is over hears so at most once in so many milliseconds.
 const TELL_END_EVERY: u64 = 50;
 
-/// The terms of the first epoch.
+/// The terms of the first epoch, which has the first protocol whichever is wanted.
 pub fn first_terms(set: &ValidatorSet, parameters: Parameters) -> EpochTerms {
+    let parameters = Parameters { protocol: members::PARAMETERS.protocol, ..parameters };
     let (validators, ends) = (set.content().clone(), parameters.epoch_end(members::BEGIN));
     let (authors, jailed) = (List::new(), List::new());
     EpochTerms { version: Version, validators, authors, jailed, parameters, after: Height::ZERO, ends }
@@ -35,8 +36,8 @@ impl World {
         let terms = &host.disk.terms[epoch];
         let set = terms.set().unwrap();
         let me = set.index_of(members::code(host.validator)).map(|index| {
-            let vote_key = members::keys()[host.validator].0.clone();
-            let registered = set.validators()[usize::from(index.0)].reveal.epoch;
+            let seat = &set.validators()[usize::from(index.0)];
+            let (vote_key, registered) = (members::vote_key(seat).clone(), seat.reveal.epoch);
             Me { index, vote_key, reveal: members::reveal(host.validator, registered) }
         });
         let mut parameters = terms.parameters;
@@ -71,6 +72,9 @@ impl World {
         if !self.sets.contains_key(&(epoch as u64 + 1)) {
             let electors = self.ledger.state(&last.digest).electors(terms.epoch());
             let ready = electors.iter().filter(|elector| elector.is_ready && elector.candidate.is_some()).count();
+            if next.parameters.protocol > terms.parameters.protocol {
+                self.totals.count(Fault::Upgrade);
+            }
             self.count_election(epoch as u64, ready, &next);
         }
         self.checkers.elected(&next, &places, ends);
@@ -119,6 +123,15 @@ impl World {
         };
         if weights(self.sets[&ended].validators()) != weights(&next.validators.validators) {
             self.totals.count(Fault::OtherStakes);
+        }
+        for seat in self.sets[&ended].validators() {
+            let again = next.validators.validators.iter().find(|again| again.institution == seat.institution);
+            if again.is_some_and(|again| again.vote_key != seat.vote_key) {
+                self.totals.count(Fault::OtherVoteKey);
+            }
+            if next.node_key_of(&seat.institution).is_none() {
+                self.totals.count(Fault::VotedOut);
+            }
         }
         let jailed = next.jailed.iter().filter(|(_, since)| since.get() == ended);
         jailed.for_each(|_| self.totals.count(Fault::Jailed));

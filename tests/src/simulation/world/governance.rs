@@ -4,8 +4,8 @@
 //! - as in a real node, one says that it is ready for the next epoch only while it runs and is in sync, in the second
 //!   half of an epoch, and it accuses whom it has seen contradict itself;
 //! - who lies makes no batches of its own, and says so in those of others;
-//! - now and then an institution delegates its stake, withdraws its candidate or lets it stand again, asks a jailed one
-//!   back, or proposes another stake or to readmit who was barred.
+//! - now and then an institution delegates its stake, withdraws its candidate or lets it stand again, gives it another vote key,
+//!   asks a jailed one back, or proposes another stake, or to suspend, remove or readmit somebody.
 
 use super::World;
 use crate::simulation::members;
@@ -17,9 +17,10 @@ use syndic_types::genesis::{Candidate, PROTOCOL_NEWEST};
 use syndic_types::governance::Change;
 use syndic_types::instruction::Instruction;
 use syndic_types::numbers::Weight;
+use syndic_types::state::InstitutionStatus;
 
 /// In so many of a thousand batches somebody decides something.
-const DECISIONS_PERMILLE: u64 = 100;
+const DECISIONS_PERMILLE: u64 = 130;
 /// Execution is always a little behind agreement: so many blocks are no lag.
 const BEHIND_MAX: u64 = 8;
 
@@ -76,7 +77,9 @@ impl World {
         let is_synced = self.highest() <= host.disk.last_executed().height.get() + BEHIND_MAX;
         let says = is_due && is_synced && member.candidate.is_some() && !has_said && !self.unready.contains(&node);
         let reveal = || members::reveal(host.validator, epoch).anchor();
-        says.then(|| Instruction::Ready { by, protocol: PROTOCOL_NEWEST, reveal: reveal() })
+        // Two more get the new program in each epoch.
+        let protocol = if host.validator < 2 * (host.epoch + 1) { PROTOCOL_NEWEST } else { 1 };
+        says.then(|| Instruction::Ready { by, protocol, reveal: reveal() })
     }
 
     /// Whom a node has seen contradict itself, one at a time.
@@ -107,7 +110,7 @@ impl World {
             let changes = List::try_from(vec![change]).unwrap();
             Instruction::Propose { by, changes, reason: Text::default() }
         };
-        Some(match luck.between(0, 9) {
+        Some(match luck.between(0, 12) {
             0..=2 => {
                 let approved = (0..validators).filter(|_| luck.permille(600)).map(members::code);
                 Instruction::Delegate { by, approvals: List::try_from(approved.collect::<Vec<_>>()).unwrap() }
@@ -124,10 +127,22 @@ impl World {
                 Instruction::Stand { by, candidate: Some(candidate) }
             }
             8 => Instruction::Unjail { by: disk.terms.last()?.jailed.first()?.0 },
-            _ => {
-                let (barred, _) = state.institutions().find(|(_, institution)| institution.offence.is_some())?;
-                propose(Change::Reinstate { institution: barred })
+            9 => {
+                let (out, _) = state.institutions().find(|(_, institution)| {
+                    institution.offence.is_some() || institution.status == InstitutionStatus::Suspended
+                })?;
+                propose(Change::Reinstate { institution: out })
             }
+            10 => {
+                let present = state.institution(by)?.candidate?;
+                let keys = members::vote_keys(members::validator_of(by)).map(|key| key.public());
+                let vote_key = keys.into_iter().find(|key| *key != present.vote_key)?;
+                Instruction::Stand { by, candidate: Some(Candidate { vote_key, ..present }) }
+            }
+            // Among fewer sitting validators several liars might weigh a third; one never does.
+            _ if (0..validators).filter(|place| self.plan.is_lying(*place)).count() > 1 => return None,
+            11 => propose(Change::Suspend { institution: of }),
+            _ => propose(Change::Remove { institution: of }),
         })
     }
 }
