@@ -10,7 +10,7 @@
 //! Where we deviate:
 //! - votes are weighted, and leaders follow the election's schedule instead of a random choice;
 //! - the leader's timer runs only while there is something to order or the idle interval is over;
-//! - a leader that missed its last turn gets a short timer, except at every fourth of its turns, or 32nd if it is silent;
+//! - a leader that missed its last turn gets a short timer, except at every fourth of its turns while it is heard;
 //! - own votes are counted again after a restart, and resent with back-off while nothing moves;
 //! - agreement runs ahead of execution by a bounded number of heights, by attestations of results;
 //! - a validator votes only after a quorum has recorded its start, against a disk that was rolled back;

@@ -362,15 +362,16 @@ fn a_clock_that_is_set_back_an_hour_stalls_no_timer() {
     assert!(nearest <= PARAMETERS.leader_timeout_max, "the next timer is due in {nearest} ms");
 }
 
-/// All wait for a leader that is gone: it gets its whole time seldom. One that is heard, and only far away, gets it as often as ever.
+/// All wait for a leader that is gone: it gets its whole time once. One that is heard, and only far away, gets it at every fourth turn.
 #[test]
-fn who_is_gone_for_good_gets_its_whole_time_seldom() {
+fn who_is_gone_for_good_gets_its_whole_time_once() {
     let gone = Stage::voting(0).leader(1);
     let own = (gone.0 + 1) % 4;
     let mut stage = Stage::voting(own);
     let others: Vec<u16> = (0..4).filter(|index| ![gone.0, own].contains(index)).collect();
     let (mut parent, mut full_turns, mut turn) = (genesis(), Vec::new(), 0);
     for view in 1..=4 * 72 {
+        stage.wait(1);
         let block = stage.block(view, &parent);
         stage.step(Input::Proposal(stage.proposal(block.clone())));
         if stage.leader(view) == gone {
@@ -381,7 +382,7 @@ fn who_is_gone_for_good_gets_its_whole_time_seldom() {
             stage.step(Input::Certificate(stage.certificate(view, Subject::Nullify)));
             continue;
         }
-        let heard = others.iter().chain((turn >= 64).then_some(&gone.0));
+        let heard = others.iter().chain((turn == 0 || turn >= 64).then_some(&gone.0));
         for by in heard {
             stage.step(Input::Vote(stage.vote(*by, view, Subject::Notarize(block.digest()))));
         }
@@ -389,7 +390,7 @@ fn who_is_gone_for_good_gets_its_whole_time_seldom() {
         stage.step(Input::Block(block.clone()));
         parent = block;
     }
-    assert_eq!(full_turns, [1, 4, 32, 64, 68, 72]);
+    assert_eq!(full_turns, [1, 68, 72]);
 }
 
 /// A validator that was away for thousands of heights hears of the newest attested one by the next proposal, and attests

@@ -2,9 +2,9 @@
 //! end of the idle interval; when it ends, the view is nullified.
 //!
 //! Timeouts double with each view in a row that was nullified, or whose block came after this validator had nullified it,
-//! up to a cap, and fall back after a finalization. A leader
-//! that missed its last turn gets a short one, except at every fourth of its turns, or every 32nd once it missed four in a
-//! row without a word, and only while a quorum is heard; one that contradicted itself likewise.
+//! up to a cap, and fall back after a finalization. While a quorum is heard, a leader that missed its last turn or contradicted
+//! itself gets a short one. Every fourth of its turns is whole, so that who is only far away leads again; but not if it has said
+//! nothing since it was waited for in vain.
 
 use super::chain::Branch;
 use super::{Agreement, Output, Timer};
@@ -17,10 +17,6 @@ use syndic_types::vote::Subject;
 const HEARD_FOR_TIMEOUTS: u64 = 2;
 /// Every so manieth turn a leader that missed its last one gets its whole time.
 const FULL_TURN_EVERY: u64 = 4;
-/// A leader that missed so many turns without a word between them is gone rather than far away,
-const GONE_AFTER: u32 = 4;
-/// and gets its whole time this seldom: all others wait for it meanwhile.
-const FULL_TURN_OF_GONE_EVERY: u64 = 32;
 
 /// After a block of several batches the next leader waits this long, in milliseconds, before it proposes: under load
 /// blocks are fewer and fuller, and cost less a transaction. It also waits if it would propose only to make the last
@@ -45,8 +41,10 @@ pub(super) struct Timing {
     idle_set: bool,
     /// Views since the last finalization whose time was over before they gave a block that this validator could finalize.
     nullified_in_a_row: u32,
-    /// How many turns each leader missed since it was heard, with the last one before; only those who missed their last one.
-    missed: BTreeMap<ValidatorIndex, u32>,
+    /// When a leader's timer was last started.
+    waiting_since: Timestamp,
+    /// The leaders who missed their last turn, and from when on they were waited for.
+    missed: BTreeMap<ValidatorIndex, Timestamp>,
     contradicted: BTreeSet<ValidatorIndex>,
     heard: BTreeMap<ValidatorIndex, Timestamp>,
     /// The clock at the last step.
@@ -67,15 +65,16 @@ impl Timing {
 
     pub(super) fn hear(&mut self, validator: ValidatorIndex, now: Timestamp) {
         self.heard.insert(validator, now);
-        if let Some(missed) = self.missed.get_mut(&validator) {
-            *missed = 1;
-        }
     }
 
     pub(super) fn nullified(&mut self, leader: ValidatorIndex) {
         self.nullified_in_a_row = self.nullified_in_a_row.saturating_add(1);
-        let missed = self.missed.entry(leader).or_default();
-        *missed = missed.saturating_add(1);
+        self.missed.insert(leader, self.waiting_since);
+    }
+
+    /// Whether a leader missed its last turn, and has said nothing in it or since.
+    fn is_gone(&self, leader: ValidatorIndex) -> bool {
+        self.missed.get(&leader).is_some_and(|since| self.heard.get(&leader).is_none_or(|heard| heard < since))
     }
 
     /// A view ended with a block. If that came late, this validator had nullified the view and can't vote to finalize it: were
@@ -118,12 +117,10 @@ impl Agreement {
     fn leader_timeout(&self, now: Timestamp) -> u64 {
         let (timing, parameters) = (&self.timing, &self.config.parameters);
         let leader = self.schedule.leader(self.view);
-        let missed = timing.missed.get(&leader).copied().unwrap_or_default();
         // Nobody hears itself.
-        let is_gone = missed >= GONE_AFTER && Some(leader) != self.own_index();
-        let every = if is_gone { FULL_TURN_OF_GONE_EVERY } else { FULL_TURN_EVERY };
-        let is_full_turn = self.schedule.turn(self.view).checked_rem(every) == Some(0);
-        let is_suspect = missed > 0 || timing.contradicted.contains(&leader);
+        let is_gone = timing.is_gone(leader) && Some(leader) != self.own_index();
+        let is_full_turn = !is_gone && self.schedule.turn(self.view).checked_rem(FULL_TURN_EVERY) == Some(0);
+        let is_suspect = timing.missed.contains_key(&leader) || timing.contradicted.contains(&leader);
         let base = if is_suspect && !is_full_turn && self.hears_quorum(now) {
             parameters.leader_timeout_short
         } else {
@@ -166,6 +163,7 @@ impl Agreement {
         if reason {
             let deadline = now.saturating_add(self.leader_timeout(now));
             self.timing.deadline = Some(deadline);
+            self.timing.waiting_since = now;
             self.out(Output::SetTimer(Timer::Leader, deadline));
         }
     }
