@@ -55,17 +55,18 @@ syndic_install() {
   fi
 }
 
-# What the tests of failing disks need beyond the build: strace makes writes fail, ext4 in a file is a disk of one's own,
-# xfs_io or python3 cuts its power.
+# What the tests of failing disks and links need beyond the build: strace makes writes fail, ext4 in a file is a disk of one's own,
+# xfs_io or python3 cuts its power; and ip, for nodes in network namespaces.
 syndic_install_disk_tools() {
   local wanted=() runner=() search="$PATH:/usr/sbin:/sbin"
   PATH=$search command -v strace > /dev/null || wanted+=(strace)
+  PATH=$search command -v ip > /dev/null || wanted+=(iproute2)
   PATH=$search command -v mkfs.ext4 > /dev/null || wanted+=(e2fsprogs)
   PATH=$search command -v xfs_io > /dev/null || PATH=$search command -v python3 > /dev/null || wanted+=(xfsprogs)
   [ "${#wanted[@]}" -gt 0 ] || return 0
   command -v apt-get > /dev/null || { syndic_say "error: missing: ${wanted[*]}"; return 1; }
   [ "$(id -u)" = 0 ] || runner=(sudo)
-  syndic_say "installing ${wanted[*]} (to make disks fail in tests) with apt-get"
+  syndic_say "installing ${wanted[*]} (to make disks and links fail in tests) with apt-get"
   ${runner[@]+"${runner[@]}"} apt-get update -qq >&2 || true
   ${runner[@]+"${runner[@]}"} env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${wanted[@]}" >&2
 }

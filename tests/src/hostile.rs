@@ -9,3 +9,4 @@ pub mod gossip;
 pub mod liar;
 pub mod lies;
 pub mod scene;
+pub mod two_faced;

@@ -20,4 +20,6 @@ pub mod pure_copy;
 pub mod quick_signatures;
 pub mod second_codec;
 pub mod simulation;
+pub mod snapshots;
 pub mod tools;
+pub mod wrong_clock;

@@ -5,11 +5,14 @@
 //!   is dropped.
 #![allow(clippy::unwrap_used, reason = "what this can't do ends the test that asked for it")]
 
+mod node;
+
+pub use node::Node;
+
 use serde_json::Value;
-use std::io::{Read, Write};
-use std::net::{TcpListener, TcpStream};
+use std::net::TcpListener;
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command, ExitStatus, Stdio};
+use std::process::{Command, Stdio};
 use std::sync::atomic::{AtomicU16, Ordering};
 use std::time::{Duration, Instant};
 
@@ -78,234 +81,6 @@ impl Said {
     pub fn json(&self) -> Value {
         serde_json::from_str(&self.out).unwrap_or_else(|error| panic!("{error}: {}{}", self.out, self.err))
     }
-}
-
-/// One institution's node.
-#[derive(Debug)]
-pub struct Node {
-    /// Its institution.
-    pub code: String,
-    /// Where its configuration, keys and data are.
-    pub directory: PathBuf,
-    /// The port for other nodes.
-    pub listen: u16,
-    /// The port of its API.
-    pub api: u16,
-    process: Option<Child>,
-}
-
-impl Node {
-    /// The address of its API.
-    pub fn url(&self) -> String {
-        format!("http://127.0.0.1:{}", self.api)
-    }
-
-    /// The id of its process, if it runs.
-    pub fn process_id(&self) -> Option<u32> {
-        self.process.as_ref().map(Child::id)
-    }
-
-    /// Its log so far.
-    pub fn log(&self) -> String {
-        let bytes = std::fs::read(self.directory.join("node.log")).unwrap_or_default();
-        String::from_utf8_lossy(&bytes).into_owned()
-    }
-
-    /// Sets a key of its configuration, for its next start.
-    ///
-    /// # Panics
-    /// The file can't be written.
-    pub fn configure(&self, line: &str) {
-        let path = self.directory.join("node.toml");
-        let name = line.split(' ').next().unwrap();
-        let text = std::fs::read_to_string(&path).unwrap();
-        let lines: Vec<&str> = text.lines().filter(|other| !other.starts_with(name)).chain([line]).collect();
-        std::fs::write(&path, lines.join("\n") + "\n").unwrap();
-    }
-
-    /// The command that runs it.
-    pub fn command(&self) -> Command {
-        let mut command = Command::new(programs().join("syndic-node"));
-        command.arg("run").arg("--config").arg(self.directory.join("node.toml"));
-        command
-    }
-
-    /// Starts it; does not wait until it is ready.
-    ///
-    /// # Panics
-    /// It runs, or can't be started.
-    pub fn start(&mut self) {
-        assert!(self.process.is_none(), "{} runs already", self.code);
-        let log = std::fs::OpenOptions::new().create(true).append(true).open(self.directory.join("node.log")).unwrap();
-        let mut command = self.command();
-        command.stdin(Stdio::null()).stdout(log.try_clone().unwrap()).stderr(log);
-        self.process = Some(command.spawn().unwrap());
-    }
-
-    /// Kills it as a power cut would: SIGKILL.
-    ///
-    /// # Panics
-    /// It does not run.
-    pub fn kill(&mut self) {
-        let mut process = self.process.take().unwrap();
-        process.kill().unwrap();
-        process.wait().unwrap();
-    }
-
-    /// Kills it if it was started, whether or not it has ended by itself.
-    ///
-    /// # Panics
-    /// It can't be killed.
-    pub fn end(&mut self) {
-        if self.process.is_some() {
-            self.kill();
-        }
-    }
-
-    /// Waits until its process ends by itself.
-    ///
-    /// # Panics
-    /// It does not run, or does not end.
-    pub fn wait_end(&mut self) -> ExitStatus {
-        let mut process = self.process.take().unwrap();
-        let ended = until(PATIENCE, || process.try_wait().unwrap());
-        if ended.is_none() {
-            let _ = process.kill();
-        }
-        ended.unwrap_or_else(|| panic!("{} did not end:\n{}", self.code, self.log()))
-    }
-
-    /// Tells it to stop (SIGTERM) and waits for its end.
-    ///
-    /// # Panics
-    /// It does not run, or does not end.
-    pub fn stop(&mut self) -> ExitStatus {
-        let mut process = self.process.take().unwrap();
-        let id = rustix::process::Pid::from_child(&process);
-        rustix::process::kill_process(id, rustix::process::Signal::TERM).unwrap();
-        let ended = until(PATIENCE, || process.try_wait().unwrap());
-        if ended.is_none() {
-            let _ = process.kill();
-        }
-        let ended = ended.unwrap_or_else(|| panic!("{} did not stop:\n{}", self.code, self.log()));
-        if !ended.success() {
-            // Shown where the test fails for it.
-            eprintln!("{} stopped with {ended}:\n{}", self.code, self.log());
-        }
-        ended
-    }
-
-    /// Stops its process where it is (SIGSTOP), or lets it go on (SIGCONT).
-    ///
-    /// # Panics
-    /// It does not run.
-    pub fn freeze(&self, is_frozen: bool) {
-        use rustix::process::{Pid, Signal, kill_process};
-        let signal = if is_frozen { Signal::STOP } else { Signal::CONT };
-        kill_process(Pid::from_child(self.process.as_ref().unwrap()), signal).unwrap();
-    }
-
-    /// Whether its process runs.
-    ///
-    /// # Panics
-    /// The system does not tell.
-    pub fn is_running(&mut self) -> bool {
-        self.process.as_mut().is_some_and(|process| process.try_wait().unwrap().is_none())
-    }
-
-    /// What its API answers at a path: the HTTP status and the body.
-    ///
-    /// # Errors
-    /// No connection, or no answer.
-    pub fn get(&self, path: &str) -> std::io::Result<(u16, String)> {
-        let request = format!("GET {path} HTTP/1.1\r\nhost: localhost\r\nconnection: close\r\n\r\n");
-        let answer = self.raw(request.as_bytes())?;
-        read_answer(&answer).ok_or_else(|| std::io::Error::other(format!("no answer of HTTP: {answer}")))
-    }
-
-    /// The first height whose blocks and receipts it has: 1, but for a node that joined with a snapshot.
-    ///
-    /// # Panics
-    /// It does not say.
-    pub fn first_height(&self) -> u64 {
-        match self.get("/v1/blocks/1").unwrap() {
-            (200, _) => 1,
-            (404, body) => {
-                let height = body.split("has the blocks from ").nth(1).and_then(|rest| rest.split(' ').next());
-                height.and_then(|height| height.parse().ok()).unwrap_or_else(|| panic!("{}: {body}", self.code))
-            }
-            (status, body) => panic!("{}: {status} {body}", self.code),
-        }
-    }
-
-    /// What its API answers to a body posted to a path.
-    ///
-    /// # Errors
-    /// No connection, or no answer.
-    pub fn post(&self, path: &str, kind: &str, body: &[u8]) -> std::io::Result<(u16, String)> {
-        let length = body.len();
-        let head = format!(
-            "POST {path} HTTP/1.1\r\nhost: localhost\r\nconnection: close\r\ncontent-type: {kind}\r\ncontent-length: {length}\r\n\r\n"
-        );
-        let answer = self.raw(&[head.as_bytes(), body].concat())?;
-        read_answer(&answer).ok_or_else(|| std::io::Error::other(format!("no answer of HTTP: {answer}")))
-    }
-
-    /// What its API answers to these bytes, as they are.
-    ///
-    /// # Errors
-    /// No connection, or none that ends in time.
-    pub fn raw(&self, bytes: &[u8]) -> std::io::Result<String> {
-        let mut stream = TcpStream::connect(("127.0.0.1", self.api))?;
-        stream.set_read_timeout(Some(PATIENCE))?;
-        stream.set_write_timeout(Some(PATIENCE))?;
-        // A server that has heard enough may close while it is still being told more.
-        let _ = stream.write_all(bytes);
-        let mut answer = Vec::new();
-        match stream.read_to_end(&mut answer) {
-            Err(error) if answer.is_empty() && error.kind() != std::io::ErrorKind::ConnectionReset => Err(error),
-            _ => Ok(String::from_utf8_lossy(&answer).into_owned()),
-        }
-    }
-
-    /// Its state, if it answers.
-    pub fn status(&self) -> Option<Value> {
-        let (status, body) = self.get("/v1/status").ok()?;
-        if status == 200 { serde_json::from_str(&body).ok() } else { None }
-    }
-
-    /// Whether it votes and is synced.
-    pub fn is_ready(&self) -> bool {
-        self.status().is_some_and(|status| {
-            let voting = status.get("voting").and_then(|voting| voting.get("state")).and_then(Value::as_str);
-            voting == Some("voting") && status.get("is_synced").and_then(Value::as_bool) == Some(true)
-        })
-    }
-
-    /// The newest height that it executed; 0 if it does not answer.
-    pub fn height(&self) -> u64 {
-        self.status().and_then(|status| number(&status, "height")).unwrap_or_default()
-    }
-
-    /// For each height from 1 to `last`: block, state root and receipts root.
-    ///
-    /// # Panics
-    /// It does not know them all.
-    pub fn roots(&self, last: u64) -> Vec<[String; 3]> {
-        let read = |height: u64| {
-            let (status, body) = self.get(&format!("/v1/blocks/{height}")).unwrap();
-            assert_eq!(status, 200, "{} block {height}: {body}", self.code);
-            let detail: Value = serde_json::from_str(&body).unwrap();
-            ["digest", "state_root", "receipts_root"].map(|name| text(detail.get("block").unwrap(), name))
-        };
-        (1..=last).map(read).collect()
-    }
-}
-
-fn read_answer(answer: &str) -> Option<(u16, String)> {
-    let status = answer.strip_prefix("HTTP/1.1 ")?.split(' ').next()?.parse().ok()?;
-    let (_, body) = answer.split_once("\r\n\r\n")?;
-    Some((status, body.to_owned()))
 }
 
 /// A text in a JSON object.
@@ -384,7 +159,7 @@ impl Network {
             command.args(["--listen", &format!("127.0.0.1:{listen}"), "--api", &format!("127.0.0.1:{api}")]);
             Said::of(&mut command).done();
             let (code, listen, api) = ((*code).to_owned(), *listen, *api);
-            nodes.push(Node { code, directory: home, listen, api, process: None });
+            nodes.push(Node { code, directory: home, listen, api, launcher: Vec::new(), process: None });
         }
         // Tests that are not about epochs have one, whatever the clock shows.
         let epochs = if parameters.contains("epoch_length") { "" } else { "epoch_length = 0\n" };
@@ -415,7 +190,14 @@ impl Network {
         command.arg(self.path("genesis.json")).arg("--dir").arg(&home).args(["--peers", &others]);
         command.args(["--listen", &format!("127.0.0.1:{listen}"), "--api", &format!("127.0.0.1:{api}")]);
         Said::of(&mut command).done();
-        self.nodes.push(Node { code: code.to_owned(), directory: home, listen, api, process: None });
+        self.nodes.push(Node {
+            code: code.to_owned(),
+            directory: home,
+            listen,
+            api,
+            launcher: Vec::new(),
+            process: None,
+        });
         self.nodes.len() - 1
     }
 

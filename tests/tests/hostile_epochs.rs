@@ -56,7 +56,7 @@ fn a_validator_that_lies_through_the_end_of_an_epoch_bends_no_election_and_is_ba
 
     // It lies until the epoch is over, about that too. The others decide, elect and pay meanwhile.
     let runtime = Runtime::new().unwrap();
-    let (all, teller, schedule) = (Arc::new(links(&runtime, &liar)), liar.clone(), LeaderSchedule::new(&liar.set));
+    let (all, teller, schedule) = (Arc::new(links(&runtime, &liar)), liar.clone(), LeaderSchedule::new(&liar.set()));
     let lying = keep_saying(&runtime, &all, PAUSE, move |link, round| {
         [lies(&teller, &schedule, link, round), false_results(&teller, link, round)].concat()
     });

@@ -35,7 +35,7 @@ const SOON: Duration = Duration::from_secs(20);
 fn forgeries(liar: &Liar, link: &Link) -> [Message; 5] {
     let mut early = link.proposal().unwrap();
     early.block.view = View::new(link.view().saturating_add(1_000));
-    let own = Proposal::sign(early.block.clone(), None, liar.index, &liar.set, &liar.vote_key).into_inner();
+    let own = Proposal::sign(early.block.clone(), None, liar.index, &liar.set(), &liar.vote_key).into_inner();
     let mut unsigned = own.clone();
     unsigned.signature = Signature::Ed25519([7; 64]);
     let mut usurped = own.clone();
@@ -52,7 +52,7 @@ fn forgeries(liar: &Liar, link: &Link) -> [Message; 5] {
 fn a_member_that_lies_about_views_votes_and_blocks_changes_nothing_and_is_shown() {
     let mut scene = Scene::set();
     let links = Arc::new(scene.links());
-    let (liar, schedule) = (scene.liar.clone(), LeaderSchedule::new(&scene.liar.set));
+    let (liar, schedule) = (scene.liar.clone(), LeaderSchedule::new(&scene.liar.set()));
     let lie = move |link: &Link, round: u64| lies(&liar, &schedule, link, round);
     let pause = Duration::from_millis(50);
     scene.check_attack("lies about views", |runtime| keep_saying(runtime, &links, pause, lie.clone()));
@@ -74,9 +74,12 @@ fn a_member_that_lies_about_views_votes_and_blocks_changes_nothing_and_is_shown(
     let pause = Duration::from_millis(600);
     scene
         .check_attack("votes repeated a thousand times", |runtime| keep_saying(runtime, &links, pause, repeat.clone()));
-    let [early, unsigned, usurped, others, certificate] = forgeries(&scene.liar, &links[1]);
+    scene.wait_for_fresh_words(&links[1]);
+    let [early, unsigned, _, _, certificate] = forgeries(&scene.liar, &links[1]);
     check_forgeries(&scene, links.iter().zip([early, unsigned, certificate]));
     let [mut link, second, third] = [0, 1, 2].map(|place| let_in_again(&scene, place));
+    scene.wait_for_fresh_words(&second);
+    let [_, _, usurped, others, _] = forgeries(&scene.liar, &second);
     check_forgeries(&scene, [(&second, usurped), (&third, others)]);
     // As fast as it goes is a flood: it is cut off, kept out for a while, and shown as not connected.
     let (vote, refused) = (scene.liar.vote(view, Subject::Nullify), scene.metric("network_refused_banned_total"));
@@ -135,14 +138,14 @@ fn check_forgeries<'a>(scene: &Scene, forged: impl IntoIterator<Item = (&'a Link
 fn forged_results(liar: &Liar, link: &Link) -> [Message; 3] {
     let nobody = SecretKey::from_seed(&[99; 32]);
     let found = false_result(liar, 1_000_000, None);
-    let sign = |index| AttestationVote::sign(found, index, &liar.set, &nobody);
-    let votes: Vec<_> = liar.set.indices().map(sign).collect();
-    let attested = AttestationCertificate::collect(&liar.set, &votes).unwrap().into_inner();
-    let start = Start::sign(1, [7; 16], liar.index, &liar.set, &liar.vote_key);
-    let record = StartRecord::sign(&start, ValidatorIndex(0), &liar.set, &nobody).into_inner();
+    let sign = |index| AttestationVote::sign(found, index, &liar.set(), &nobody);
+    let votes: Vec<_> = liar.set().indices().map(sign).collect();
+    let attested = AttestationCertificate::collect(&liar.set(), &votes).unwrap().into_inner();
+    let start = Start::sign(1, [7; 16], liar.index, &liar.set(), &liar.vote_key);
+    let record = StartRecord::sign(&start, ValidatorIndex(0), &liar.set(), &nobody).into_inner();
     let mut block = link.proposal().unwrap().block;
     block.view = View::new(link.view().saturating_add(1_000));
-    let resting = Proposal::sign(block, Some(attested.clone()), liar.index, &liar.set, &liar.vote_key).into_inner();
+    let resting = Proposal::sign(block, Some(attested.clone()), liar.index, &liar.set(), &liar.vote_key).into_inner();
     [Message::Attested(attested), Message::StartRecord(record), Message::Proposal(resting)]
 }
 
@@ -174,6 +177,7 @@ fn a_member_that_lies_about_results_and_starts_changes_nothing_and_its_forgeries
         links.iter().all(Link::is_up),
         "what a validator signs itself is its own opinion, and no reason to hang up"
     );
+    scene.wait_for_fresh_words(&links[0]);
     check_forgeries(&scene, links.iter().zip(forged_results(&scene.liar, &links[0])));
     scene.check_payments("after forged results");
     scene.check_end();

@@ -3,7 +3,6 @@
 
 use std::io::{Read, Write};
 use std::net::{Ipv4Addr, SocketAddr, TcpStream};
-use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::sync::Arc;
 use std::time::Duration;
@@ -15,6 +14,7 @@ use syndic_tests::hostile::payments::Payments;
 use syndic_tests::hostile::scene::{CODES, LIAR, Scene, wait_voting};
 use syndic_tests::processes::{Network, Node, Said, number, programs};
 use syndic_tests::tools::can_run;
+use syndic_tests::wrong_clock::Clock;
 use syndic_types::hash::Digest;
 use syndic_types::signature::SecretKey;
 
@@ -89,42 +89,8 @@ fn strangers_at_the_door_are_refused_and_counted_and_members_come_in() {
     scene.check_end();
 }
 
-/// A library that gives a process another clock: some seconds ahead where it asks for the time of day. (That of `faketime` and the
-/// node's allocator wait for each other for ever as the process starts.)
-const CLOCK: &str = r"
-#define _GNU_SOURCE
-#include <sys/syscall.h>
-#include <time.h>
-#include <unistd.h>
-int clock_gettime(clockid_t clock, struct timespec *now) {
-    int failed = syscall(SYS_clock_gettime, clock, now);
-    if (!failed && clock == CLOCK_REALTIME) now->tv_sec += AHEAD;
-    return failed;
-}
-";
-
-/// Compiles it into the directory of a network.
-fn clock_library(network: &Network, ahead: i64) -> PathBuf {
-    let (source, library) = (network.path("clock.c"), network.path(&format!("clock{ahead}.so")));
-    std::fs::write(&source, CLOCK).unwrap();
-    let mut compile = Command::new("cc");
-    compile.args(["-shared", "-fPIC", &format!("-DAHEAD={ahead}"), "-o"]).arg(&library).arg(&source);
-    Said::of(&mut compile).done();
-    library
-}
-
 /// A node that was started in an unusual way; it ends with this.
 struct Unusual(Child);
-
-impl Unusual {
-    /// Starts a node with a library that takes the place of the system's.
-    fn with_library(node: &Node, library: &Path) -> Self {
-        let log = std::fs::OpenOptions::new().create(true).append(true).open(node.directory.join("node.log")).unwrap();
-        let mut command = node.command();
-        command.env("LD_PRELOAD", library).stdin(Stdio::null()).stdout(log.try_clone().unwrap()).stderr(log);
-        Self(command.spawn().unwrap())
-    }
-}
 
 impl Drop for Unusual {
     fn drop(&mut self) {
@@ -142,8 +108,10 @@ fn a_member_whose_clock_is_wrong_hurts_only_itself_and_is_told_so() {
     network.nodes.iter_mut().take(LIAR).for_each(Node::start);
     wait_voting(&network, &[0, 1, 2]);
     let mut payments = Payments::prepare(&network);
+    let clock = Clock::of(&mut network.nodes[LIAR]);
     for ahead in [30, -30] {
-        let wrong = Unusual::with_library(&network.nodes[LIAR], &clock_library(&network, ahead));
+        clock.set_ahead(ahead);
+        network.nodes[LIAR].start();
         let told = network.wait("the node is told of its clock", || {
             let status = network.nodes[LIAR].status()?;
             let told = status["clock_offset_milliseconds"].as_i64()?;
@@ -160,7 +128,7 @@ fn a_member_whose_clock_is_wrong_hurts_only_itself_and_is_told_so() {
             let own = status["clock_offset_milliseconds"].as_i64().unwrap();
             assert!(own.abs() < 1_000, "{} believes the wrong clock: {own}", node.code);
         }
-        drop(wrong);
+        network.nodes[LIAR].kill();
     }
     payments.check(&network, &network.nodes[..LIAR]);
     network.check_logs();

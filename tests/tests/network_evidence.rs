@@ -29,7 +29,7 @@ const VIEW: u64 = 10;
 fn contradiction(liar: &Liar, view: u64) -> [Vote; 2] {
     [1, 2].map(|mark| {
         let subject = Subject::Notarize(Digest::from_bytes([mark; 32]));
-        Vote::sign(View::new(view), subject, liar.index, &liar.set, &liar.vote_key).into_inner()
+        Vote::sign(View::new(view), subject, liar.index, &liar.set(), &liar.vote_key).into_inner()
     })
 }
 
@@ -50,7 +50,7 @@ async fn say_to_all(liar: &Liar, votes: [Vote; 2]) -> Vec<Link> {
 /// The accusation as anybody can hand it in.
 fn accuse(liar: &Liar, [first, second]: [Vote; 2]) -> SignedTransaction {
     let evidence = Evidence::Votes { first: Box::new(first), second: Box::new(second) };
-    let accusation = Instruction::Accuse(Box::new(Accusation::of(&evidence, &liar.set).unwrap()));
+    let accusation = Instruction::Accuse(Box::new(Accusation::of(&evidence, &liar.set()).unwrap()));
     let valid_until = valid_for(Duration::from_secs(60));
     let keys = [liar.vote_key.clone()];
     let content = Transaction {

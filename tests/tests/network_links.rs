@@ -1,14 +1,18 @@
-//! Networks of real processes whose links are slow, lossy or cut, and whose processes are killed or stand still, while orders
-//! are paid: no two results at a height, every report stays true, each order is paid once, and payments go on soon after.
+//! Real processes in network namespaces, whose links are slow, lossy or cut, whose clocks are wrong and disks full, and which are
+//! killed or stand still, while orders are paid and epochs end: no two results at a height, every report stays true, each order is
+//! paid once, and payments go on soon after.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "tests stop where an expectation breaks")]
 
 use std::time::{Duration, Instant};
+use syndic_tests::crashes::disks::{Disk, can_mount};
 use syndic_tests::crashes::payer::{Load, Payer};
 use syndic_tests::crashes::rounds::check_all;
 use syndic_tests::hostile::measure::{Watch, Work};
-use syndic_tests::links::{Condition, Links};
+use syndic_tests::links::{Condition, Links, can_make_namespaces};
 use syndic_tests::processes::{Network, Node, number};
 use syndic_tests::simulation::random::Random;
+use syndic_tests::tools::can_run;
+use syndic_tests::wrong_clock::Clock;
 
 const CODES: [&str; 10] = ["AB", "CD", "EF", "GH", "IJ", "KL", "MN", "OP", "QR", "ST"];
 const PARAMETERS: &str = "idle_interval = 1000\nleader_timeout = 500\nleader_timeout_max = 2000";
@@ -26,6 +30,11 @@ const GOES_ON_WITHIN: Duration = Duration::from_secs(2 * 2 + 4 + 1);
 /// timeouts (`docs/protocol.md`, "The bound").
 const FINAL_WITHOUT_THREE_WITHIN: Duration = Duration::from_secs(4 * 2 + 4 + 1);
 
+/// Epochs end all the time. Every validator is needed for a set, so whoever fails keeps its seat and goes on costing the others.
+fn found(nodes: usize) -> Network {
+    Network::found_with(&CODES[..nodes], &format!("{PARAMETERS}\nepoch_length = 10000\nvalidators_min = {nodes}"))
+}
+
 struct Scene {
     network: Network,
     links: Links,
@@ -34,8 +43,16 @@ struct Scene {
 
 impl Scene {
     fn of(nodes: usize, condition: Condition) -> Self {
-        let mut network = Network::found_with(&CODES[..nodes], PARAMETERS);
-        let links = Links::between(&network);
+        Self::on(found(nodes), condition)
+    }
+
+    fn on(mut network: Network, condition: Condition) -> Self {
+        // Without privileges relays are the next best thing.
+        let links = if can_run(can_make_namespaces()) {
+            Links::between_namespaces(&mut network)
+        } else {
+            Links::between(&network)
+        };
         links.set_all(|link| *link = condition);
         network.start_all();
         let payer = Payer::begin(&network, &Load::of_orders(SEED, PAUSE));
@@ -89,7 +106,7 @@ impl Scene {
     }
 
     /// Mends everything and checks all.
-    fn ends(self, what: &str) {
+    fn ends(self, what: &str) -> Network {
         let watch = Watch::of(&self.network.nodes);
         let (before, mut work) = (watch.work(), Work::default());
         self.links.mend();
@@ -111,6 +128,7 @@ impl Scene {
         self.network.wait_ready();
         let (orders, height) = check_all(&self.network, self.payer);
         println!("{what}: {orders} orders, {height} blocks, payments went on after {} ms", took.as_millis());
+        self.network
     }
 }
 
@@ -169,10 +187,43 @@ fn links_that_come_and_go_while_a_node_dies_and_another_freezes_cost_only_time()
     scene.ends("7, flapping");
 }
 
-/// Three of ten are less than a third.
+#[test]
+fn seven_go_on_while_a_clock_jumps_and_a_disk_is_full() {
+    if !can_run(can_mount()) {
+        return;
+    }
+    let mut network = found(7);
+    let clock = Clock::of(&mut network.nodes[5]);
+    let disk = Disk::make(&network.path(""), "small", &network.nodes[6].directory.join("data"), 384).unwrap();
+    let scene =
+        Scene::on(network, Condition { delay: Duration::from_millis(5), loss_permille: 5, ..Condition::default() });
+    let (network, filler) = (&scene.network, disk.fill());
+    network.wait("the node with the full disk votes no longer", || {
+        (network.nodes[6].status()?["voting"]["state"] != "voting").then_some(())
+    });
+    for ahead in [20, -20] {
+        clock.set_ahead(ahead);
+        network.wait("the node is told of its clock", || {
+            let told = network.nodes[5].status()?["clock_offset_milliseconds"].as_i64()?;
+            ((told - 1_000 * ahead).abs() < 5_000).then_some(())
+        });
+        scene.pays("payments go on beside a wrong clock and a full disk");
+    }
+    clock.set_ahead(0);
+    std::fs::remove_file(filler).unwrap();
+    let mut network = scene.ends("7, a clock and a disk");
+    // The disk goes after its node, and before the directory in which it is mounted.
+    network.nodes[6].kill();
+    drop(disk);
+}
+
+/// Three of ten are less than a third. There is one epoch: a new one would begin the leaders' order anew.
 #[test]
 fn ten_go_on_with_three_of_them_gone_in_three_ways() {
-    let mut scene = Scene::of(10, Condition { delay: Duration::from_millis(5), ..Condition::default() });
+    let mut scene = Scene::on(
+        Network::found_with(&CODES, PARAMETERS),
+        Condition { delay: Duration::from_millis(5), ..Condition::default() },
+    );
     // Equal weights lead in the order of their places: each of the three costs a longer timeout than the one before.
     scene.links.set_of(4, |link| link.is_cut = true);
     scene.network.nodes[5].kill();

@@ -7,6 +7,7 @@ use std::time::Duration;
 use syndic_tests::crashes::payer::{Load, Payer};
 use syndic_tests::members::replace_node_key;
 use syndic_tests::processes::{Network, Node, Said, number, programs};
+use syndic_tests::snapshots::newest;
 
 const CODES: [&str; 4] = ["AB", "CD", "EF", "GH"];
 /// So far the others must be ahead, so that a snapshot is worth it.
@@ -45,10 +46,6 @@ fn a_node_that_was_away_for_long_begins_anew_with_a_snapshot() {
     network.wait_height(network.height());
     network.nodes[3].kill();
     let left = network.nodes[0].height();
-    let newest = |node: &Node| {
-        let heights = std::fs::read_dir(node.directory.join("data/snapshots")).ok()?;
-        heights.flatten().filter_map(|entry| entry.file_name().to_string_lossy().parse::<u64>().ok()).max()
-    };
     network.wait("the others are ahead", || (network.nodes[0].height() > left + BLOCKS / 2).then_some(()));
     network.wait("the others are far ahead", || {
         network.nodes[..3].iter().all(|node| newest(node) > Some(left + BLOCKS)).then_some(())

@@ -3,12 +3,12 @@
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't reach its network has failed")]
 
 use std::ffi::OsStr;
-use std::path::PathBuf;
 use std::process::Command;
 use std::time::Duration;
 use syndic_tests::crashes::payer::{Load, Payer};
 use syndic_tests::hostile::liar::Liar;
 use syndic_tests::processes::{Network, Node, Said, programs, text};
+use syndic_tests::snapshots::{falsify, parts_in};
 use syndic_types::codec;
 use syndic_types::message::{ANSWER_BYTES_MAX, ASKED_PARTS_MAX, Request, Response};
 use syndic_types::numbers::Height;
@@ -22,13 +22,6 @@ fn has_snapshot(node: &Node) -> Option<()> {
     let is_long = newest.file_name().to_string_lossy().parse::<u64>().is_ok_and(|height| height > 256);
     // Those of the state, one with ids and one with blocks.
     (is_long && std::fs::read_dir(newest.path()).ok()?.count() >= 1026).then_some(())
-}
-
-/// The parts of all snapshots below a directory of a node's data: those that it offers, or what it has fetched so far.
-fn parts_in(node: &Node, directory: &str) -> Vec<PathBuf> {
-    let snapshots = std::fs::read_dir(node.directory.join(directory)).into_iter().flatten().flatten();
-    let files = snapshots.flat_map(|snapshot| std::fs::read_dir(snapshot.path()).into_iter().flatten().flatten());
-    files.map(|file| file.path()).filter(|path| path.extension().is_some_and(|end| end == "part")).collect()
 }
 
 /// Whoever may connect gets of a snapshot what an answer may hold, whatever range it asks for.
@@ -89,12 +82,7 @@ fn a_node_joins_from_a_snapshot_though_it_is_killed_and_a_peer_lies() {
 
     // Without a quorum there is no newer snapshot meanwhile. What CD sends of the state is false, and AB has only half of it.
     network.nodes[2..4].iter().for_each(|node| node.freeze(true));
-    for path in parts_in(&network.nodes[1], "data/snapshots") {
-        let mut bytes = std::fs::read(&path).unwrap();
-        let last = bytes.len() - 1;
-        bytes[last] ^= 1;
-        std::fs::write(&path, bytes).unwrap();
-    }
+    falsify(&network.nodes[1]);
     let parts = parts_in(&network.nodes[0], "data/snapshots").into_iter();
     let (half, rest): (Vec<_>, Vec<_>) = parts.partition(|path| path.file_name() < Some(OsStr::new("000512.part")));
     rest.iter().for_each(|path| std::fs::rename(path, path.with_extension("hidden")).unwrap());
@@ -103,6 +91,10 @@ fn a_node_joins_from_a_snapshot_though_it_is_killed_and_a_peer_lies() {
         let node = &network.nodes[joined];
         let is_told = node.log().contains("a peer is not asked again");
         (is_told && parts_in(node, "data/joining").len() == 512).then_some(())
+    });
+    network.wait("JK says how far it is", || {
+        let (_, said) = network.nodes[joined].get("/v1/status").ok()?;
+        (said.contains("fetched ") && said.contains(" parts of the snapshot")).then_some(())
     });
     network.nodes[joined].kill();
     // From now on AB has the other half, and nobody else says anything: what was fetched before has to be there still.

@@ -223,7 +223,7 @@ impl Running {
         let used = meters::Used::by_all(self.nodes()).cpu_seconds;
         let (took, latencies, blocks) = self.offer(&transfers, steady);
         let cpu = meters::Used::by_all(self.nodes()).cpu_seconds - used;
-        eprintln!("  at half of that: {blocks} blocks, {cpu:.1} CPU s in {:.1} s", took.as_secs_f64());
+        eprintln!("  at {per_second:.0} a second: {blocks} blocks, {cpu:.1} CPU s in {:.1} s", took.as_secs_f64());
         latencies
     }
 

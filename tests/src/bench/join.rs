@@ -1,4 +1,5 @@
-//! How long a node takes that has no chain: by executing everything since the genesis, and by taking a snapshot of its peers.
+//! How long a node takes that has no chain: by executing everything since the genesis, and by taking a snapshot of its peers,
+//! also where it is killed meanwhile and one of them serves false parts.
 #![allow(clippy::unwrap_used, reason = "what this can't do ends the measurement that asked for it")]
 
 use super::accounts::found_with;
@@ -6,6 +7,7 @@ use super::cases::{Extent, Running};
 use super::load::Payees;
 use super::report::{Report, rounded};
 use crate::processes::{Node, until};
+use crate::snapshots::{falsify, newest, parts_in};
 use serde_json::json;
 use std::time::{Duration, Instant};
 
@@ -16,6 +18,8 @@ const AGE: u64 = 60 * 60 * 1000;
 /// Signed at a time, so that they are still valid when their turn comes.
 const AT_ONCE: u32 = 100_000;
 const PATIENCE: Duration = Duration::from_secs(3600);
+/// Of the 1,024 that the state has.
+const KILLED_AFTER_PARTS: usize = 400;
 
 /// Measures it.
 pub fn join(extent: &Extent, report: &mut Report) {
@@ -37,34 +41,56 @@ pub fn join(extent: &Extent, report: &mut Report) {
     }
     let network = &mut running.founded.network;
     let height = network.height();
-    let newest = |node: &Node| {
-        let heights = std::fs::read_dir(node.directory.join("data/snapshots")).ok()?;
-        heights.flatten().filter_map(|entry| entry.file_name().to_string_lossy().parse::<u64>().ok()).max()
-    };
     until(PATIENCE, || network.nodes.iter().all(|node| newest(node) > Some(height)).then_some(())).unwrap();
-    let mut begins_with = |what: &str| {
-        let node = network.nodes.last_mut().unwrap();
-        node.stop();
-        // The vote journal stays: it is not the chain's.
-        ["chain", "batches"]
-            .iter()
-            .for_each(|part| std::fs::remove_dir_all(node.directory.join("data").join(part)).unwrap());
-        node.configure(&format!("begin = \"{what}\""));
-        let begun = Instant::now();
+    let [_, liar, third, node] = network.nodes.as_mut_slice() else { panic!("there are four") };
+    let snapshot = begin_with(node, "snapshot", height, |_| {});
+    // Without a quorum no true snapshot takes the place of the false ones.
+    node.stop();
+    third.stop();
+    falsify(liar);
+    let mut fetched = 0;
+    let disturbed = begin_with(node, "snapshot", height, |node| {
+        until(PATIENCE, || {
+            fetched = parts_in(node, "data/joining").len();
+            (fetched >= KILLED_AFTER_PARTS || node.height() >= height).then_some(())
+        });
+        node.kill();
         node.start();
-        until(PATIENCE, || (node.height() >= height).then_some(())).unwrap_or_else(|| panic!("{}", node.log()));
-        let took = begun.elapsed().as_secs_f64();
-        eprintln!("  beginning with the {what}: block {height} is there after {took:.1} s");
-        took
-    };
-    let (snapshot, genesis) = (begins_with("snapshot"), begins_with("genesis"));
+    });
+    let was_lied_to = node.log().contains("a peer is not asked again");
+    eprintln!("  that time it was killed with {fetched} parts; false ones were refused: {was_lied_to}");
+    third.start();
+    let genesis = begin_with(node, "genesis", height, |_| {});
     report.set(
         "join",
         json!({
             "transfers": transfers, "accounts": accounts, "blocks": height,
             "genesis_seconds": rounded(genesis, 1), "snapshot_seconds": rounded(snapshot, 1),
             "ratio": rounded(snapshot / genesis, 3),
+            "disturbed": {
+                "killed_with_parts": fetched, "was_lied_to": was_lied_to,
+                "seconds": rounded(disturbed, 1), "ratio": rounded(disturbed / genesis, 3),
+            },
         }),
     );
     network.check_logs();
+}
+
+/// Takes a node's chain away, and gives the seconds from its next start until it has a height again.
+fn begin_with(node: &mut Node, what: &str, height: u64, meanwhile: impl FnOnce(&mut Node)) -> f64 {
+    if node.is_running() {
+        node.stop();
+    }
+    // The vote journal stays: it is not the chain's.
+    for part in ["chain", "batches"] {
+        std::fs::remove_dir_all(node.directory.join("data").join(part)).unwrap();
+    }
+    node.configure(&format!("begin = \"{what}\""));
+    let begun = Instant::now();
+    node.start();
+    meanwhile(node);
+    until(PATIENCE, || (node.height() >= height).then_some(())).unwrap_or_else(|| panic!("{}", node.log()));
+    let took = begun.elapsed().as_secs_f64();
+    eprintln!("  beginning with the {what}: block {height} is there after {took:.1} s");
+    took
 }

@@ -131,7 +131,7 @@ fn main() -> ExitCode {
     let arguments = Arguments::parse();
     match untaken(&arguments).and_then(|lines| report(&lines)) {
         Ok(0) => {
-            println!("{} schedules took every line of the core", arguments.schedules);
+            println!("{} schedules, the scenarios and its own tests took every line of the core", arguments.schedules);
             ExitCode::SUCCESS
         }
         Ok(count) => {

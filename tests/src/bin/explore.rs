@@ -16,6 +16,9 @@ struct Arguments {
     /// Whether processes are killed and start again.
     #[arg(long)]
     restarts: bool,
+    /// Fail if the time is over before every state was seen.
+    #[arg(long)]
+    whole: bool,
     /// Who lies, from 0; every place after the other if not given.
     #[arg(long)]
     liar: Vec<u16>,
@@ -34,7 +37,7 @@ fn main() -> ExitCode {
         let found = search(Bounds { liars: liars.clone(), views, restarts, time });
         let seconds = began.elapsed().as_secs_f64();
         println!("liar {liars:?}, {views} views, restarts {restarts}, {seconds:.1} s: {found}");
-        found.broken.is_none()
+        found.broken.is_none() && (found.is_complete || !arguments.whole)
     };
     let is_sound = places.into_par_iter().map(report).reduce(|| true, |all, one| all && one);
     if is_sound { ExitCode::SUCCESS } else { ExitCode::FAILURE }

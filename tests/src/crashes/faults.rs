@@ -133,8 +133,8 @@ fn begin(fault: Fault, node: &Node, disk: Option<&Disk>) -> Failing {
 /// # Panics
 /// Something does not hold.
 pub fn one_node_fails(fault: Fault, seed: u64) {
-    let mut network = Network::found(&CODES);
-    // Faults come while it makes table files, too.
+    let mut network = Network::found_with(&CODES, "idle_interval = 1000\nepoch_length = 4000");
+    // Faults come while epochs end, and while it makes table files.
     network.nodes[PLACE].configure("table_every = \"16\"");
     let data = network.nodes[PLACE].directory.join("data");
     let has_disk = matches!(fault, Fault::Full | Fault::ReadOnly);

@@ -16,6 +16,7 @@ use std::collections::VecDeque;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
+use syndic_client::client::Client;
 use syndic_storage::VoteJournal;
 use syndic_types::batch::{Batch, BatchContent};
 use syndic_types::block::Proposal;
@@ -24,7 +25,7 @@ use syndic_types::codec::{self, Version};
 use syndic_types::genesis::{ChainId, Genesis};
 use syndic_types::institution::InstitutionCode;
 use syndic_types::message::{MESSAGE_BYTES_MAX, Message, Request};
-use syndic_types::numbers::View;
+use syndic_types::numbers::{Epoch, View};
 use syndic_types::signature::{PublicKey, SecretKey};
 use syndic_types::transaction::SignedTransaction;
 use syndic_types::validator_set::{ValidatorIndex, ValidatorSet};
@@ -35,6 +36,8 @@ use tokio::task::JoinHandle;
 const PATIENCE: Duration = Duration::from_secs(15);
 /// How long one attempt to connect may take.
 const DIAL_AGAIN: Duration = Duration::from_secs(2);
+/// How often it asks whether another epoch has begun.
+const FOLLOW_EVERY: Duration = Duration::from_millis(200);
 /// Proposals, certificates and questions that are remembered.
 const REMEMBERED: usize = 256;
 /// The protocol by which honest nodes probe a connection.
@@ -49,8 +52,8 @@ pub struct Liar {
     pub chain: ChainId,
     /// The genesis.
     pub genesis: Genesis,
-    /// The validators.
-    pub set: ValidatorSet,
+    /// The validators; all its copies enter an epoch together.
+    set: Arc<Mutex<ValidatorSet>>,
     /// Its institution.
     pub code: InstitutionCode,
     /// Its place among the validators.
@@ -84,7 +87,7 @@ impl Liar {
         };
         let targets = network.nodes.iter().map(target).collect();
         let index = set.index_of(code).unwrap();
-        let echoes = Echoes::Unknown;
+        let (set, echoes) = (Arc::new(Mutex::new(set)), Echoes::Unknown);
         Self { chain: genesis.chain(), genesis, set, code, index, node_key, vote_key, echoes, targets }
     }
 
@@ -94,7 +97,25 @@ impl Liar {
     /// Its institution has none there.
     pub fn enter(&mut self, set: ValidatorSet) {
         self.index = set.index_of(self.code).unwrap();
-        self.set = set;
+        *self.set.lock().unwrap() = set;
+    }
+
+    /// The validators of the epoch in which it signs.
+    ///
+    /// # Panics
+    /// Never.
+    pub fn set(&self) -> ValidatorSet {
+        self.set.lock().unwrap().clone()
+    }
+
+    /// Enters each epoch that a node can prove, for ever. It has to keep its place in all of them.
+    pub async fn follow(mut self, node: Client) {
+        loop {
+            if let Ok(set) = node.follow(self.set()).await {
+                self.enter(set);
+            }
+            tokio::time::sleep(FOLLOW_EVERY).await;
+        }
     }
 
     /// Connects to one of the network's nodes.
@@ -134,7 +155,7 @@ impl Liar {
 
     /// A signed vote of the liar's.
     pub fn vote(&self, view: u64, subject: Subject) -> Message {
-        Message::Vote(Vote::sign(View::new(view), subject, self.index, &self.set, &self.vote_key).into_inner())
+        Message::Vote(Vote::sign(View::new(view), subject, self.index, &self.set(), &self.vote_key).into_inner())
     }
 
     /// A batch of its institution's, signed, whatever is in it.
@@ -145,7 +166,7 @@ impl Liar {
         BatchContent {
             version: Version,
             chain: self.chain,
-            epoch: self.set.epoch(),
+            epoch: self.set().epoch(),
             author: self.code,
             created: syndic_client::submission::now(),
             sequence,
@@ -205,7 +226,7 @@ pub enum Echoes {
 /// What a liar was told by the node it is connected with.
 #[derive(Debug, Default)]
 struct Heard {
-    view: AtomicU64,
+    view: Mutex<(Epoch, View)>,
     questions: AtomicU64,
     asked: Mutex<VecDeque<Request>>,
     proposals: Mutex<VecDeque<Proposal>>,
@@ -225,20 +246,21 @@ impl Heard {
     fn note(&self, message: Message) {
         let view = match message {
             Message::Proposal(proposal) => {
-                let view = proposal.block.view;
+                let view = (proposal.block.epoch, proposal.block.view);
                 remember(&self.proposals, proposal);
                 view
             }
             Message::Certificate(certificate) => {
-                let view = certificate.view;
+                let view = (certificate.epoch, certificate.view);
                 remember(&self.certificates, certificate);
                 view
             }
-            Message::Status(status) => status.view,
+            Message::Status(status) => (status.epoch, status.view),
             Message::Start(_) | Message::StartRecord(_) => return remember(&self.starts, message),
             _ => return,
         };
-        self.view.fetch_max(view.get(), Ordering::Relaxed);
+        let mut newest = self.view.lock().unwrap();
+        *newest = view.max(*newest);
     }
 }
 
@@ -324,7 +346,7 @@ impl Link {
 
     /// The newest view of which the honest node spoke.
     pub fn view(&self) -> u64 {
-        self.heard.view.load(Ordering::Relaxed)
+        self.heard.view.lock().unwrap().1.get()
     }
 
     /// How many questions the honest node asked.
@@ -354,6 +376,14 @@ impl Link {
     /// Never.
     pub fn certificate(&self) -> Option<Certificate> {
         self.heard.certificates.lock().unwrap().back().cloned()
+    }
+
+    /// How the newest views ended, by the certificates that the honest node sent.
+    ///
+    /// # Panics
+    /// Never.
+    pub fn ended_views(&self) -> Vec<(View, Subject)> {
+        self.heard.certificates.lock().unwrap().iter().map(|ended| (ended.view, ended.subject)).collect()
     }
 
     /// What the honest node last said of starts, its own and others'.

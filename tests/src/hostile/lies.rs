@@ -69,12 +69,12 @@ pub fn lies(liar: &Liar, schedule: &LeaderSchedule, link: &Link, round: u64) -> 
                 let mut block = genuine.block.clone();
                 block.view = turn;
                 block.timestamp = block.timestamp.saturating_add(mark);
-                let two = Proposal::sign(block, None, liar.index, &liar.set, &liar.vote_key).into_inner();
+                let two = Proposal::sign(block, None, liar.index, &liar.set(), &liar.vote_key).into_inner();
                 messages.push(Message::Proposal(two));
             }
         }
     }
-    let (epoch, view, height) = (liar.set.epoch(), View::MAX, Height::MAX);
+    let (epoch, view, height) = (liar.set().epoch(), View::MAX, Height::MAX);
     messages.push(Message::Status(NodeStatus { epoch, view, height, clock: Timestamp::MAX }));
     messages
 }
@@ -84,7 +84,7 @@ pub fn false_result(liar: &Liar, height: u64, next_terms: Option<Digest>) -> Att
     Attestation {
         version: Version,
         chain: liar.chain,
-        epoch: liar.set.epoch(),
+        epoch: liar.set().epoch(),
         height: Height::new(height),
         block: digest(height),
         state_root: digest(height + 1),
@@ -99,9 +99,9 @@ pub fn false_results(liar: &Liar, link: &Link, round: u64) -> Vec<Message> {
     let height = link.proposal().map_or(0, |proposal| proposal.block.height.get());
     let attest = |ahead: u64, next_terms| {
         let found = false_result(liar, height + ahead, next_terms);
-        Message::Attestation(AttestationVote::sign(found, liar.index, &liar.set, &liar.vote_key).into_inner())
+        Message::Attestation(AttestationVote::sign(found, liar.index, &liar.set(), &liar.vote_key).into_inner())
     };
-    let start = |counter, index| Start::sign(counter, [7; 16], index, &liar.set, &liar.vote_key);
+    let start = |counter, index| Start::sign(counter, [7; 16], index, &liar.set(), &liar.vote_key);
     let never = start(round, ValidatorIndex(0));
     vec![
         attest(0, None),
@@ -110,6 +110,6 @@ pub fn false_results(liar: &Liar, link: &Link, round: u64) -> Vec<Message> {
         attest(1_000, None),
         attest(1_000_000, None),
         Message::Start(start(round, liar.index).into_inner()),
-        Message::StartRecord(StartRecord::sign(&never, liar.index, &liar.set, &liar.vote_key).into_inner()),
+        Message::StartRecord(StartRecord::sign(&never, liar.index, &liar.set(), &liar.vote_key).into_inner()),
     ]
 }

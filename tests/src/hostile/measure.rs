@@ -8,20 +8,12 @@ use std::time::{Duration, Instant};
 /// Where others take nearly all processors, things may take so many times as long; beyond that a machine measures nothing.
 const SLACK_MAX: f64 = 8.0;
 
-/// The id of a node's process: the one that was started with its configuration.
+/// The id of a node's process.
 ///
 /// # Panics
 /// It does not run.
 pub fn process_of(node: &Node) -> u32 {
-    let wanted = node.directory.join("node.toml").display().to_string();
-    let runs = |id: &u32| {
-        let line = std::fs::read(format!("/proc/{id}/cmdline")).unwrap_or_default();
-        let mut words = line.split(|byte| *byte == 0);
-        words.next().is_some_and(|program| program.ends_with(b"syndic-node"))
-            && words.any(|word| word == wanted.as_bytes())
-    };
-    let ids = std::fs::read_dir("/proc").unwrap().filter_map(|entry| entry.ok()?.file_name().to_str()?.parse().ok());
-    ids.into_iter().find(runs).unwrap_or_else(|| panic!("{} does not run:\n{}", node.code, node.log()))
+    node.process_id().unwrap_or_else(|| panic!("{} does not run:\n{}", node.code, node.log()))
 }
 
 /// The memory of a process that is resident, in bytes.

@@ -1,11 +1,17 @@
 //! Three honest nodes of four, and a liar with the keys of the fourth: as much as the agreement bears.
+//!
+//! With `SYNDIC_EPOCH_SECONDS` epochs end under the attacks, and the others decide something before each. The liar keeps its seat,
+//! since three are too few for a set, and follows them from epoch to epoch.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a scene that can't be set ends the test")]
 
 use crate::hostile::liar::{Liar, Link};
 use crate::hostile::measure::{Peak, Watch, metric};
 use crate::hostile::payments::Payments;
+use crate::members;
 use crate::processes::{Network, Node};
 use serde_json::Value;
+use syndic_client::client::Client;
+use syndic_client::submission::now;
 use syndic_consensus::leader_schedule::LeaderSchedule;
 use tokio::runtime::Runtime;
 use tokio::task::{AbortHandle, JoinHandle};
@@ -22,6 +28,9 @@ const LOG_BYTES_MAX: usize = 100 * 1024;
 /// How much of one processor a member's attack may take at each node: half, which is what the quotas of the network let
 /// through at most (`network/src/bounds.rs`).
 const PROCESSOR_MAX: f64 = 0.5;
+
+/// How long it may take to send a few forgeries.
+const FORGING_MILLISECONDS: u64 = 3_000;
 
 /// Tasks that attack until this is dropped.
 #[derive(Debug)]
@@ -53,6 +62,8 @@ pub struct Scene {
     pub runtime: Runtime,
     /// Watches the honest nodes.
     pub watch: Watch,
+    /// That of each institution, about which they decide.
+    stake: u64,
 }
 
 impl Scene {
@@ -61,16 +72,46 @@ impl Scene {
     /// # Panics
     /// The honest three don't begin.
     pub fn set() -> Self {
-        let mut network = Network::found(&CODES);
+        let seconds: u64 = std::env::var("SYNDIC_EPOCH_SECONDS").map_or(0, |seconds| seconds.parse().unwrap());
+        Self::set_with(&format!("idle_interval = 1000\nepoch_length = {}", seconds * 1_000))
+    }
+
+    /// The same, with these parameters of the consortium.
+    ///
+    /// # Panics
+    /// The honest three don't begin.
+    pub fn set_with(parameters: &str) -> Self {
+        let mut network = Network::found_with(&CODES, parameters);
         let liar = Liar::of(&network, LIAR);
         network.nodes.iter_mut().take(LIAR).for_each(Node::start);
         wait_voting(&network, &[0, 1, 2]);
         let mut payments = Payments::prepare(&network);
-        payments.absent = Some((LeaderSchedule::new(&liar.set), liar.index));
+        payments.absent = Some((LeaderSchedule::new(&liar.set()), liar.index));
         let mut watch = Watch::of(network.nodes.iter().take(LIAR));
         payments.note_calm(&network.nodes[..LIAR], &mut watch);
         let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build().unwrap();
-        Self { network, payments, liar, runtime, watch }
+        let scene = Self { network, payments, liar, runtime, watch, stake: 1 };
+        if scene.has_epochs() {
+            scene.runtime.spawn(scene.liar.clone().follow(Client::new(&scene.honest()[0].url()).unwrap()));
+        }
+        scene
+    }
+
+    const fn has_epochs(&self) -> bool {
+        self.liar.genesis.parameters.epoch_length > 0
+    }
+
+    /// Waits until the last that a link heard is of the liar's epoch, and enough is left of that: nobody looks at a forgery of
+    /// another one.
+    pub fn wait_for_fresh_words(&self, link: &Link) {
+        self.network.wait("the liar has heard a proposal of an epoch that goes on", || {
+            let (block, epoch) = (link.proposal()?.block, self.liar.set().epoch());
+            let left = self.liar.genesis.parameters.epoch_end(block.timestamp).since(now());
+            let is_present = [block.epoch, link.certificate()?.epoch] == [epoch; 2];
+            // An epoch's last block has a time of the next.
+            let is_over = now().since(block.timestamp) < 500 || members::epoch(&self.honest()[0]) != epoch.get();
+            (!self.has_epochs() || is_present && !is_over && left > FORGING_MILLISECONDS).then_some(())
+        });
     }
 
     /// The honest nodes.
@@ -108,6 +149,12 @@ impl Scene {
     /// They do, or one does.
     #[track_caller]
     pub fn check_attack<A>(&mut self, what: &str, mut begin: impl FnMut(&Runtime) -> A) {
+        if self.has_epochs() {
+            self.stake += 1;
+            let stakes = CODES.map(|code| format!("--stake={code}={}", self.stake));
+            let changes: Vec<&str> = stakes.iter().map(String::as_str).chain(["--force"]).collect();
+            members::decide(&self.network, &changes, &["CD", "EF"]);
+        }
         let Self { network, payments, runtime, watch, .. } = self;
         let (honest, runtime): (&[Node], &Runtime) = (network.nodes.get(..LIAR).unwrap_or_default(), runtime);
         let taken = payments.check_attack(what, honest, watch, || begin(runtime));

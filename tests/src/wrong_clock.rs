@@ -1,0 +1,38 @@
+//! A node whose clock is wrong, by `scripts/clock.c`.
+#![allow(clippy::unwrap_used, reason = "what this can't do ends the test that asked for it")]
+
+use crate::processes::{Node, Said};
+use std::path::PathBuf;
+use std::process::Command;
+
+/// The time of day of one node.
+#[derive(Debug)]
+pub struct Clock {
+    link: PathBuf,
+}
+
+impl Clock {
+    /// Gives a node a clock of its own from its next start on, which is right at first.
+    ///
+    /// # Panics
+    /// There is no C compiler.
+    pub fn of(node: &mut Node) -> Self {
+        let [source, library, link] = ["clock.c", "clock.so", "clock"].map(|name| node.directory.join(name));
+        std::fs::write(&source, include_str!("../../scripts/clock.c")).unwrap();
+        Said::of(Command::new("cc").args(["-shared", "-fPIC", "-o"]).arg(&library).arg(&source)).done();
+        let variables = [format!("LD_PRELOAD={}", library.display()), format!("CLOCK_AHEAD_LINK={}", link.display())];
+        node.launcher.push("env".to_owned());
+        node.launcher.extend(variables);
+        Self { link }
+    }
+
+    /// Sets it so many seconds ahead of the machine's, also while the node runs.
+    ///
+    /// # Panics
+    /// The node's directory is gone.
+    pub fn set_ahead(&self, seconds: i64) {
+        let new = self.link.with_extension("new");
+        std::os::unix::fs::symlink(seconds.to_string(), &new).unwrap();
+        std::fs::rename(new, &self.link).unwrap();
+    }
+}
