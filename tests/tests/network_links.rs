@@ -35,6 +35,15 @@ fn found(nodes: usize) -> Network {
     Network::found_with(&CODES[..nodes], &format!("{PARAMETERS}\nepoch_length = 10000\nvalidators_min = {nodes}"))
 }
 
+/// Whether an established connection of a node's namespace has timed out more than once in a row (`proc_net_tcp` of Linux).
+fn backs_off(node: &Node) -> bool {
+    let table = std::fs::read_to_string(format!("/proc/{}/net/tcp", node.process_id().unwrap())).unwrap();
+    table.lines().skip(1).any(|line| {
+        let columns: Vec<&str> = line.split_whitespace().collect();
+        columns[3] == "01" && u32::from_str_radix(columns[6], 16).unwrap() > 1
+    })
+}
+
 struct Scene {
     network: Network,
     links: Links,
@@ -85,7 +94,8 @@ impl Scene {
 
     /// Nothing is final for a while: no side has a quorum.
     fn stands_still(&self, time: Duration) {
-        let heights = || self.network.nodes.iter().map(Node::height).collect::<Vec<_>>();
+        // Of the foremost node: another may still catch up with it.
+        let heights = || self.network.nodes.iter().filter_map(|node| number(&node.status()?, "final_height")).max();
         // What was on its way to being final still becomes it.
         let before = self.network.wait("no more blocks become final", || {
             let before = heights();
@@ -96,13 +106,13 @@ impl Scene {
         assert_eq!(heights(), before, "blocks became final without a quorum");
     }
 
-    /// Whether every node is connected with every other.
+    /// Whether every node is connected with every other, and TCP no longer waits to send again what a cut has cost.
     fn have_met(&self) -> bool {
         let is_connected = |node: &Node| {
             let status = node.status()?;
             Some(status["peers"].as_array()?.iter().all(|peer| peer["is_connected"] == true))
         };
-        self.network.nodes.iter().all(|node| is_connected(node) == Some(true))
+        self.network.nodes.iter().all(|node| is_connected(node) == Some(true) && !backs_off(node))
     }
 
     /// Mends everything and checks all.
@@ -142,6 +152,16 @@ fn halves_that_cannot_hear_each_other_stand_still_and_go_on_together() {
         scene.pays("payments go on after the halves have met");
     }
     scene.ends("2 and 2");
+}
+
+/// The bound is the same however long it lasts; `scripts/soak` makes it ten minutes.
+#[test]
+fn payments_go_on_soon_after_an_outage_of_the_quorum() {
+    let seconds = std::env::var("SYNDIC_OUTAGE_SECONDS").map_or(0, |seconds| seconds.parse().unwrap());
+    let scene = Scene::of(4, Condition::default());
+    scene.links.part(|node| node % 2);
+    scene.stands_still(Duration::from_secs(seconds));
+    scene.ends(&format!("an outage of {seconds} s"));
 }
 
 #[test]

@@ -8,7 +8,7 @@ use std::time::Duration;
 use syndic_tests::crashes::payer::{Load, Payer};
 use syndic_tests::hostile::liar::Liar;
 use syndic_tests::processes::{Network, Node, Said, programs, text};
-use syndic_tests::snapshots::{falsify, parts_in};
+use syndic_tests::snapshots::{falsify, newest, parts_in};
 use syndic_types::codec;
 use syndic_types::message::{ANSWER_BYTES_MAX, ASKED_PARTS_MAX, Request, Response};
 use syndic_types::numbers::Height;
@@ -50,7 +50,7 @@ fn check_ranges(network: &Network, asker: &Liar) {
 fn a_node_joins_from_a_snapshot_though_it_is_killed_and_a_peer_lies() {
     let mut network = Network::found_with(&CODES, "idle_interval = 1000\nepoch_length = 4000");
     for node in &network.nodes {
-        node.configure("snapshot_every = \"15\"");
+        node.configure("snapshot_every = \"14\"");
         node.configure("table_every = \"16\"");
     }
     let mut asker = Liar::of(&network, 3);
@@ -80,6 +80,10 @@ fn a_node_joins_from_a_snapshot_though_it_is_killed_and_a_peer_lies() {
     asker.node_key = syndic_node::node_key::read(&network.nodes[joined].directory.join("node.key")).unwrap();
     check_ranges(&network, &asker);
 
+    network.wait("AB and CD have the same snapshot, whole", || {
+        network.nodes[..2].iter().try_for_each(has_snapshot)?;
+        (newest(&network.nodes[0]) == newest(&network.nodes[1])).then_some(())
+    });
     // Without a quorum there is no newer snapshot meanwhile. What CD sends of the state is false, and AB has only half of it.
     network.nodes[2..4].iter().for_each(|node| node.freeze(true));
     falsify(&network.nodes[1]);
@@ -87,14 +91,12 @@ fn a_node_joins_from_a_snapshot_though_it_is_killed_and_a_peer_lies() {
     let (half, rest): (Vec<_>, Vec<_>) = parts.partition(|path| path.file_name() < Some(OsStr::new("000512.part")));
     rest.iter().for_each(|path| std::fs::rename(path, path.with_extension("hidden")).unwrap());
     network.nodes[joined].start();
-    network.wait("JK has the half that AB gives, and asks CD no more", || {
+    let mut has_said = false;
+    network.wait("JK has the half that AB gives, has said how far it is, and asks CD no more", || {
         let node = &network.nodes[joined];
+        has_said |= node.get("/v1/status").is_ok_and(|(_, said)| said.contains(" parts of the snapshot of block "));
         let is_told = node.log().contains("a peer is not asked again");
-        (is_told && parts_in(node, "data/joining").len() == 512).then_some(())
-    });
-    network.wait("JK says how far it is", || {
-        let (_, said) = network.nodes[joined].get("/v1/status").ok()?;
-        (said.contains("fetched ") && said.contains(" parts of the snapshot")).then_some(())
+        (has_said && is_told && parts_in(node, "data/joining").len() == 512).then_some(())
     });
     network.nodes[joined].kill();
     // From now on AB has the other half, and nobody else says anything: what was fetched before has to be there still.

@@ -203,11 +203,10 @@ fn check_short_writes(network: &Network, node: &Node) {
     let files: Vec<String> = open_files(node).into_iter().filter(|file| !file.ends_with(".mark")).collect();
     let tracer = tamper_with_writes(node, &files, &log, "retval=0:when=1+2");
     network.wait("the node goes on though its writes come short", || {
-        (node.height() >= height + BLOCKS_SHORT && node.is_ready()).then_some(())
+        let short = std::fs::read_to_string(&log).ok()?.matches("(INJECTED)").count() as u64;
+        (short >= BLOCKS_SHORT && node.height() >= height + BLOCKS_SHORT && node.is_ready()).then_some(())
     });
     drop(tracer);
-    let count = std::fs::read_to_string(&log).unwrap().matches("(INJECTED)").count();
-    assert!(count as u64 >= BLOCKS_SHORT, "only {count} writes came short");
     assert!(!node.log().contains("ERROR"), "{}", node.log());
 }
 

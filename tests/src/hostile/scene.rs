@@ -152,8 +152,7 @@ impl Scene {
         if self.has_epochs() {
             self.stake += 1;
             let stakes = CODES.map(|code| format!("--stake={code}={}", self.stake));
-            let changes: Vec<&str> = stakes.iter().map(String::as_str).chain(["--force"]).collect();
-            members::decide(&self.network, &changes, &["CD", "EF"]);
+            members::decide(&self.network, &stakes.each_ref().map(String::as_str), &["CD", "EF"]);
         }
         let Self { network, payments, runtime, watch, .. } = self;
         let (honest, runtime): (&[Node], &Runtime) = (network.nodes.get(..LIAR).unwrap_or_default(), runtime);

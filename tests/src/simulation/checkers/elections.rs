@@ -175,7 +175,8 @@ impl ElectionsChecker {
                 return Err(format!("whether validator {validator} makes batches is not whether it takes part"));
             }
             let seat = next.validators.validators.iter().find(|seat| seat.institution == code);
-            let is_ready = self.is_free(validator, next.epoch().get() - 1);
+            // The schedule lets liars count as not ready where they would weigh too much.
+            let is_ready = self.lying & bit(validator) == 0 && self.is_free(validator, next.epoch().get() - 1);
             if is_ready && seat.is_some_and(|seat| Some(seat.vote_key) != member.vote_key) {
                 return Err(format!("validator {validator} sits with a key that it gave up"));
             }
