@@ -1,7 +1,7 @@
 //! The behaviours of a connection, and the transport under them.
 
 use crate::admission::Admission;
-use crate::bounds::{HANDSHAKE_TIMEOUT, PING_INTERVAL, PING_TIMEOUT, STREAMS_PER_CONNECTION_MAX};
+use crate::bounds::{HANDSHAKE_TIMEOUT, PING_INTERVAL, PING_TIMEOUT, STREAMS_PER_CONNECTION_MAX, UNACKNOWLEDGED_MAX};
 use crate::config::NetworkConfig;
 use crate::error::NetworkError;
 use crate::streams::Streams;
@@ -47,6 +47,16 @@ fn protocol(chain: ChainId, name: &str) -> Result<StreamProtocol, NetworkError> 
     StreamProtocol::try_from_owned(format!("/syndic/{chain}/{name}/1")).map_err(setup)
 }
 
+/// Lets the system end a connection that carries nothing any more (TCP's user timeout, RFC 9293, section 3.10.8). Closing it from
+/// above is not enough: that first sends what is queued, for which a dead link has no room, and until then nobody dials anew.
+fn with_deadline(stream: tcp::tokio::TcpStream) -> tcp::tokio::TcpStream {
+    #[cfg(target_os = "linux")]
+    if let Err(error) = socket2::SockRef::from(&stream.0).set_tcp_user_timeout(Some(UNACKNOWLEDGED_MAX)) {
+        tracing::debug!("a connection has no deadline: {error}");
+    }
+    stream
+}
+
 /// TCP without delay and throttled, Noise whose prologue is the chain (so nodes of two chains cannot finish a handshake), Yamux.
 ///
 /// # Errors
@@ -70,7 +80,7 @@ pub(crate) fn swarm(config: &NetworkConfig) -> Result<Swarm<Behaviour>, NetworkE
     };
     let transport = |keypair: &Keypair| {
         let streams = tcp::tokio::Transport::new(tcp::Config::default().nodelay(true));
-        let throttled = streams.map(|stream, _| Throttled::new(stream)).upgrade(Version::V1Lazy);
+        let throttled = streams.map(|stream, _| Throttled::new(with_deadline(stream))).upgrade(Version::V1Lazy);
         Ok::<_, Box<dyn std::error::Error + Send + Sync>>(throttled.authenticate(noise(keypair)?).multiplex(yamux()))
     };
     let swarm = SwarmBuilder::with_existing_identity(keypair(&config.identity)?)

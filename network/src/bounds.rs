@@ -127,7 +127,10 @@ pub(crate) const BAN_MAX: Duration = Duration::from_secs(600);
 /// Without a violation for this long, the next one counts as the first.
 pub(crate) const BAN_FORGOTTEN: Duration = Duration::from_secs(1800);
 
-/// How often a connection is probed, and how long a probe may take: a dead link is noticed within 20 s.
+/// A connection ends when the peer's system has taken nothing of what was sent for so long. A probe is sent in time, so a dead link
+/// is noticed within 15 s.
+pub(crate) const UNACKNOWLEDGED_MAX: Duration = Duration::from_secs(10);
+/// How often a connection is probed. Two probes in a row without an answer end it.
 pub(crate) const PING_INTERVAL: Duration = Duration::from_secs(5);
 /// How long a probe may take.
 pub(crate) const PING_TIMEOUT: Duration = Duration::from_secs(10);

@@ -160,8 +160,15 @@ fn payments_go_on_soon_after_an_outage_of_the_quorum() {
     let seconds = std::env::var("SYNDIC_OUTAGE_SECONDS").map_or(0, |seconds| seconds.parse().unwrap());
     let scene = Scene::of(4, Condition::default());
     scene.links.part(|node| node % 2);
+    // Also where what waits for the others has filled the sockets: a connection that is kept is tried once in two minutes at last.
+    scene.network.wait("each node gives up its dead connections", || {
+        let has_one_peer = |node: &Node| {
+            Some(node.status()?["peers"].as_array()?.iter().filter(|peer| peer["is_connected"] == true).count() == 1)
+        };
+        scene.network.nodes.iter().all(|node| has_one_peer(node) == Some(true)).then_some(())
+    });
     scene.stands_still(Duration::from_secs(seconds));
-    scene.ends(&format!("an outage of {seconds} s"));
+    scene.ends(&format!("{seconds} s without connections"));
 }
 
 #[test]
