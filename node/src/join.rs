@@ -326,6 +326,10 @@ impl Joining<'_> {
             if wanted.is_empty() {
                 return Ok(true);
             }
+            // Without its source a snapshot can't be whole. What there is of the state serves the next one that offers it.
+            if self.shunned.lock().unwrap_or_else(PoisonError::into_inner).contains(source) {
+                break;
+            }
             tokio::time::sleep(PAUSE).await;
         }
         Ok(false)

@@ -365,8 +365,10 @@ pub fn merchant(extent: &Extent, report: &mut Report) {
 /// The rate by the number of accounts, which are there from the genesis. Each network is founded, stopped and started
 /// again: a node is founded once.
 pub fn accounts(extent: &Extent, report: &mut Report) {
-    let mut rates = Vec::new();
+    let (mut rates, mut compared) = (Vec::new(), Vec::new());
     for count in &extent.accounts {
+        // The first network stays, idle, to be compared with the last.
+        compared.truncate(1);
         let mut running = Running::start(4, *count, Payees::Everybody);
         let founding = running.start_again();
         let started = meters::peak_memory(running.nodes());
@@ -378,13 +380,19 @@ pub fn accounts(extent: &Extent, report: &mut Report) {
             object.insert("peak_rss_at_start_mb".to_owned(), json!(started));
             object.insert("rss_mb".to_owned(), json!(meters::present_memory(running.nodes())));
         }
-        rates.push((rate.per_second, json));
+        rates.push(json);
+        compared.push(running);
     }
-    if let (Some((first, _)), Some((last, _))) = (rates.first(), rates.last()) {
-        eprintln!("  with the most accounts: {:.2} of the rate with the fewest", last / first);
-        report.set("accounts_ratio", json!(rounded(last / first, 2)));
+    if let [fewest, most] = compared.as_mut_slice() {
+        // By turns: a shared machine's speed changes by more than the difference while a large network is founded.
+        let rate = |running: &mut Running| running.rate(extent.transfers, Payees::Everybody).per_second;
+        let mut ratios: Vec<f64> = (0..extent.rounds).map(|_| rate(most) / rate(fewest)).collect();
+        ratios.sort_by(f64::total_cmp);
+        let ratio = quantile(&ratios, 0.5);
+        eprintln!("  with the most accounts: {ratio:.2} of the rate with the fewest, the median of {ratios:.2?}");
+        report.set("accounts_ratio", json!(rounded(ratio, 2)));
     }
-    report.set("accounts", rates.into_iter().map(|(_, json)| json).collect());
+    report.set("accounts", rates.into());
 }
 
 /// The rate by the number of nodes.

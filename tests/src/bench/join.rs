@@ -42,14 +42,22 @@ pub fn join(extent: &Extent, report: &mut Report) {
     let network = &mut running.founded.network;
     let height = network.height();
     until(PATIENCE, || network.nodes.iter().all(|node| newest(node) > Some(height)).then_some(())).unwrap();
-    let [_, liar, third, node] = network.nodes.as_mut_slice() else { panic!("there are four") };
+    let [honest, liar, third, node] = network.nodes.as_mut_slice() else { panic!("there are four") };
     let snapshot = begin_with(node, "snapshot", height, |_| {});
     // Without a quorum no true snapshot takes the place of the false ones.
     node.stop();
     third.stop();
     falsify(liar);
-    let mut fetched = 0;
+    // The liar is asked first.
+    honest.freeze(true);
+    let (mut fetched, mut was_lied_to) = (0, false);
     let disturbed = begin_with(node, "snapshot", height, |node| {
+        // A short chain is not worth a snapshot, and then nobody is asked for one.
+        until(PATIENCE, || {
+            was_lied_to = node.log().contains("a peer is not asked again");
+            (was_lied_to || node.height() >= height).then_some(())
+        });
+        honest.freeze(false);
         until(PATIENCE, || {
             fetched = parts_in(node, "data/joining").len();
             (fetched >= KILLED_AFTER_PARTS || node.height() >= height).then_some(())
@@ -57,7 +65,6 @@ pub fn join(extent: &Extent, report: &mut Report) {
         node.kill();
         node.start();
     });
-    let was_lied_to = node.log().contains("a peer is not asked again");
     eprintln!("  that time it was killed with {fetched} parts; false ones were refused: {was_lied_to}");
     third.start();
     let genesis = begin_with(node, "genesis", height, |_| {});
