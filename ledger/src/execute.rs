@@ -28,6 +28,13 @@ use syndic_types::reveal;
 use syndic_types::state::{ChainState, StateKey, StateValue};
 use syndic_types::transaction::{IdentifiedTransaction, Transaction, TransactionId};
 
+/// What so many transactions will read is read together.
+const READ_AHEAD: usize = 8;
+/// A payment reads two accounts and two holdings.
+const PAYMENT_KEYS: usize = 4;
+/// Room for what a block reads beside its payments.
+const OTHER_KEYS: usize = 128;
+
 /// All that a block does.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Effects {
@@ -115,6 +122,8 @@ pub fn execute(
     let listed = block.batches.iter().eq(batches.iter().map(|batch| &batch.digest));
     assert!(listed, "the batches are not those that the block of height {} lists", block.height);
     let mut overlay = Overlay::new(state);
+    let transactions: usize = batches.iter().map(|batch| batch.ids.len()).sum();
+    overlay.reserve(transactions.saturating_mul(PAYMENT_KEYS).saturating_add(OTHER_KEYS));
     overlay.begin();
     let chain = overlay.chain()?.ok_or(Unreadable)?.clone();
     assert!(
@@ -226,6 +235,10 @@ impl<S: StateRead> BlockRun<'_, S> {
         assert!(content.transactions.len() == checked.ids.len(), "a checked batch has one id per transaction");
         self.replay.note_batch(&mut self.overlay, checked)?;
         for (place, (signed, id)) in (0u16..).zip(content.transactions.iter().zip(&checked.ids)) {
+            if usize::from(place).is_multiple_of(READ_AHEAD) {
+                let next = content.transactions.iter().skip(usize::from(place)).take(READ_AHEAD);
+                self.overlay.read_ahead(next.filter_map(|signed| keys_of_payment(&signed.content)).flatten())?;
+            }
             let (chain, now) = (self.block.chain, self.block.timestamp);
             let reason =
                 self.replay.skip_reason(self.overlay.host(), chain, now, content.author, id, &signed.content)?;
@@ -260,6 +273,13 @@ impl<S: StateRead> BlockRun<'_, S> {
         self.entries.push(Executed { position, batch, place, id, valid_until });
         Ok(())
     }
+}
+
+/// What a transaction will read if it begins with a transfer, as most do. No outcome depends on it.
+fn keys_of_payment(content: &Transaction) -> Option<[StateKey; PAYMENT_KEYS]> {
+    let Instruction::Transfer(transfer) = content.instructions.first()? else { return None };
+    let (from, to, asset) = (transfer.from, transfer.to, transfer.asset);
+    Some([StateKey::Account(from), StateKey::Account(to), StateKey::Holding(from, asset), StateKey::Holding(to, asset)])
 }
 
 /// What became of a transaction, and whose history shows it.

@@ -4,7 +4,7 @@
 //! - a transaction that is refused leaves the overlay as it found it;
 //! - a key of one kind holds a value of that kind, or the state is damaged.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, btree_map};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::auction::AuctionState;
@@ -32,6 +32,19 @@ pub trait StateRead {
     /// # Errors
     /// The host could not read.
     fn get(&self, key: &StateKey) -> Result<Option<StateValue>, Unreadable>;
+
+    /// Gives `take` the values of a few dozen keys, one for each and in their order. A host with a large state waits for its memory
+    /// once for all of them.
+    ///
+    /// # Errors
+    /// The host could not read.
+    fn get_each(
+        &self,
+        keys: &[StateKey],
+        mut take: impl FnMut(StateKey, Option<StateValue>),
+    ) -> Result<(), Unreadable> {
+        keys.iter().try_for_each(|key| self.get(key).map(|value| take(*key, value)))
+    }
 
     /// How many keys have a value.
     fn entries(&self) -> u64;
@@ -119,6 +132,24 @@ impl<'a, S: StateRead> Overlay<'a, S> {
         }
     }
 
+    /// Makes room for so many more keys at once.
+    pub(crate) fn reserve(&mut self, keys: usize) {
+        self.entries.reserve(keys);
+    }
+
+    /// Reads together what is about to be asked for one by one. After an error the overlay is of no use.
+    pub(crate) fn read_ahead(&mut self, keys: impl Iterator<Item = StateKey>) -> Result<(), Unreadable> {
+        let mut new = Vec::new();
+        for key in keys {
+            if let btree_map::Entry::Vacant(slot) = self.slots.entry(key) {
+                slot.insert(self.entries.len().saturating_add(new.len()));
+                new.push(key);
+            }
+        }
+        self.state
+            .get_each(&new, |key, value| self.entries.push(Entry { key, value, is_written: false, written_by: 0 }))
+    }
+
     /// Starts a step (a transaction, or the bookkeeping around them) that can be undone.
     pub(crate) fn begin(&mut self) {
         self.journal.clear();
@@ -179,9 +210,9 @@ impl<'a, S: StateRead> Overlay<'a, S> {
 
     /// The value after the block of every key that was written.
     pub(crate) fn into_changes(mut self) -> BTreeMap<StateKey, Option<StateValue>> {
-        let mut slots = std::mem::take(&mut self.slots);
-        slots.retain(|_, slot| self.entry(*slot).is_written);
-        slots.into_iter().map(|(key, slot)| (key, self.entry_mut(slot).value.take())).collect()
+        let slots = std::mem::take(&mut self.slots);
+        let written: Vec<_> = slots.into_iter().filter(|(_, slot)| self.entry(*slot).is_written).collect();
+        written.into_iter().map(|(key, slot)| (key, self.entry_mut(slot).value.take())).collect()
     }
 
     /// The host's state, for what is not a key of it.

@@ -11,7 +11,7 @@ use crate::executed_ids::ExecutedIdSet;
 use crate::options::Instance;
 use crate::runs::{RUNS_BYTES, Runs, TablesThread};
 use crate::state_cache::StateCache;
-use crate::state_tree::{Change, NewValue, StateTree, is_kept};
+use crate::state_tree::{StateTree, TreeBuilder};
 use crate::state_view::{StateSnapshot, StateView};
 use crate::tables::attestations::Attestations;
 use crate::tables::block_heights::BlockHeights;
@@ -33,7 +33,7 @@ use std::time::{Duration, Instant};
 use syndic_types::block::Block;
 use syndic_types::codec;
 use syndic_types::genesis::{ChainId, Genesis};
-use syndic_types::hash::{self, Context, Digest};
+use syndic_types::hash::Digest;
 use syndic_types::numbers::{Epoch, Height, Timestamp, View};
 use syndic_types::receipt_tree::receipts_root;
 use syndic_types::state::{StateKey, StateValue};
@@ -145,9 +145,6 @@ pub(crate) const TABLES: [Family; 12] = [
 
 /// The genesis state is written in batches of about this many bytes; together they count only when finished.
 const CREATION_BATCH_BYTES: usize = 4 * 1024 * 1024;
-
-/// Entries that are put into the state tree together when it is built.
-const BUILT_AT_ONCE: usize = 64 * 1024;
 
 /// Written with every block, so it holds nothing that another table has: the roots are in [`Roots`].
 pub(crate) type EncodedHead = (Epoch, View, Height, Digest, Timestamp);
@@ -296,40 +293,6 @@ impl ChainStore {
 
     pub(crate) fn write_published(&self) -> RwLockWriteGuard<'_, Published> {
         self.published.write().unwrap_or_else(PoisonError::into_inner)
-    }
-}
-
-/// A state tree that is built of entries in any order, a part of them at a time, so that they need not all be in memory
-/// beside it.
-#[derive(Default)]
-pub(crate) struct TreeBuilder {
-    tree: StateTree,
-    /// The digests of key and value, and the value.
-    waiting: Vec<(Digest, Digest, Vec<u8>)>,
-}
-
-impl TreeBuilder {
-    pub(crate) fn add(&mut self, key: &[u8], value: &[u8]) {
-        let (key, digest) = (hash::hash(Context::StateKey, key), hash::hash(Context::StateValue, value));
-        self.waiting.push((key, digest, if is_kept(value) { value.to_vec() } else { Vec::new() }));
-        if self.waiting.len() >= BUILT_AT_ONCE {
-            self.fill();
-        }
-    }
-
-    fn fill(&mut self) {
-        let entries = self.waiting.iter().map(|(key, digest, value)| Change {
-            key: *key,
-            value: Some(NewValue { digest: *digest, bytes: Some(value.as_slice()).filter(|value| !value.is_empty()) }),
-        });
-        self.tree.fill(entries.collect());
-        self.waiting.clear();
-    }
-
-    pub(crate) fn finish(mut self) -> StateTree {
-        self.fill();
-        self.tree.hash_all();
-        self.tree
     }
 }
 

@@ -11,6 +11,7 @@ mod options;
 mod pruning;
 mod tables;
 
+mod adoption;
 mod chain_reads;
 mod chain_store;
 mod commit;
@@ -32,6 +33,7 @@ mod vote_journal;
 
 pub mod decoders;
 
+pub use adoption::{are_executed_ids, is_subtree};
 pub use backup::DATA_FORMAT;
 pub use batch_store::{BatchInfo, BatchStore, StoredBatch};
 pub use chain_reads::TransactionLocation;
@@ -41,7 +43,7 @@ pub use error::StorageError;
 pub use inspection::InspectedBlock;
 pub use options::{LOGS_BYTES_MAX, OPEN_FILES_MAX};
 pub use pruning::Pruned;
-pub use snapshot_files::{Origin, SnapshotFiles, are_executed_ids, is_subtree, part_path};
+pub use snapshot_files::{Origin, SnapshotFiles, part_path};
 pub use state_tree::{Entry, StateTree, TreeUpdate};
 pub use state_view::{StatePrefix, StateSnapshot, StateView};
 pub use tables::{DiskUsage, TableUsage};

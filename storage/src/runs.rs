@@ -16,6 +16,8 @@ use crate::tables::histories::Histories;
 use crate::tables::state::State;
 use crate::tables::transactions::Transactions;
 use crate::tables::{self, Table};
+use std::cmp::Reverse;
+use std::collections::binary_heap::{BinaryHeap, PeekMut};
 use std::sync::Arc;
 use std::thread::JoinHandle;
 use syndic_types::numbers::Height;
@@ -78,6 +80,14 @@ fn at(bytes: &[u8], start: u32) -> Change<'_> {
     bytes.get(start as usize..).and_then(first_of).map_or((&[], None), |(entry, _)| entry)
 }
 
+/// Sorts as the key does. Its first sixteen bytes nearly always decide, and compare as one number.
+#[inline]
+pub(crate) fn sort_key(key: &[u8]) -> (u128, &[u8]) {
+    let mut first = [0; 16];
+    first.iter_mut().zip(key).for_each(|(place, byte)| *place = *byte);
+    (u128::from_be_bytes(first), key)
+}
+
 impl Run {
     /// Adds a change; each key once.
     pub(crate) fn put<T: Scattered>(&mut self, key: &[u8], value: Option<&[u8]>) {
@@ -97,7 +107,10 @@ impl Run {
     /// Puts the changes in order, after the last one was added.
     pub(crate) fn sorted(mut self) -> Self {
         let bytes = &self.bytes;
-        self.starts.sort_by(|left, right| at(bytes, *left).0.cmp(at(bytes, *right).0));
+        let mut keys: Vec<_> = self.starts.iter().map(|start| (sort_key(at(bytes, *start).0), *start)).collect();
+        keys.sort_unstable();
+        self.starts = keys.iter().map(|(_, start)| *start).collect();
+        self.bytes.shrink_to_fit();
         self
     }
 
@@ -116,7 +129,7 @@ impl Run {
     }
 
     /// The changes from one tagged key (inclusive) to another (exclusive).
-    fn range(&self, from: &[u8], to: &[u8]) -> impl Iterator<Item = Change<'_>> {
+    fn range(&self, from: &[u8], to: &[u8]) -> impl ExactSizeIterator<Item = Change<'_>> {
         let place = |key: &[u8]| self.starts.partition_point(|start| at(&self.bytes, *start).0 < key);
         let starts = self.starts.get(place(from)..place(to)).unwrap_or_default();
         starts.iter().map(|start| at(&self.bytes, *start))
@@ -149,8 +162,11 @@ impl Runs {
             }
             let parts = self.runs.split_off(self.runs.len().saturating_sub(alike));
             let parts = Self { runs: parts, ..Self::default() };
-            let mut merged = Run::default();
-            parts.between(&[], &[u8::MAX]).into_iter().for_each(|(key, value)| merged.append(&[key], value));
+            let changes = parts.between(&[], &[u8::MAX]);
+            let mut merged =
+                Run { bytes: Vec::with_capacity(parts.bytes()), starts: Vec::with_capacity(changes.len()) };
+            changes.into_iter().for_each(|(key, value)| merged.append(&[key], value));
+            merged.bytes.shrink_to_fit();
             self.runs.push(Arc::new(merged));
         }
     }
@@ -232,10 +248,23 @@ impl Runs {
     }
 
     fn between(&self, from: &[u8], to: &[u8]) -> Vec<Change<'_>> {
-        let mut found: Vec<Change<'_>> = self.runs.iter().rev().flat_map(|run| run.range(from, to)).collect();
-        // Stable: of several changes of a key the newest comes first, and stays.
-        found.sort_by_key(|(key, _)| *key);
-        found.dedup_by_key(|(key, _)| *key);
+        let mut runs: Vec<_> = self.runs.iter().rev().map(|run| run.range(from, to)).collect();
+        let (mut found, count) = (Vec::with_capacity(runs.iter().map(ExactSizeIterator::len).sum()), runs.len());
+        // Of several changes of a key the newest comes first, and stays.
+        let mut next_of =
+            |age: usize| runs.get_mut(age)?.next().map(|(key, value)| Reverse((sort_key(key), age, value)));
+        let mut heads: BinaryHeap<_> = (0..count).filter_map(&mut next_of).collect();
+        let mut last = None;
+        while let Some(mut head) = heads.peek_mut() {
+            let Reverse((key, age, value)) = *head;
+            if last.replace(key) != Some(key) {
+                found.push((key.1, value));
+            }
+            match next_of(age) {
+                Some(next) => *head = next,
+                None => drop(PeekMut::pop(head)),
+            }
+        }
         found
     }
 

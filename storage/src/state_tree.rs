@@ -10,16 +10,25 @@
 //! Measured costs and the choice of the form: `docs/decisions/0002-state-tree.md`.
 
 mod bucket;
+mod builder;
 
 use bucket::Bucket;
 pub use bucket::Entry;
-pub(crate) use bucket::{Change, Kept, NewValue, is_kept};
+pub(crate) use bucket::{Change, Kept, NewValue};
+pub(crate) use builder::TreeBuilder;
+use std::ops::Range;
 use syndic_types::hash::Digest;
 use syndic_types::proof::{BUCKET_BITS, bucket_hash, bucket_of, node_hash};
 use syndic_types::snapshot::SUBTREE_BITS;
 
 /// Nodes and buckets are allocated in pages of this many, the first time one of them differs from empty.
 const PAGE: usize = 64;
+/// So many buckets are fetched from memory together.
+const PREFETCHED: usize = 32;
+/// What the processor fetches at a time, in bytes.
+const CACHE_LINE: usize = 64;
+/// Of a longer bucket the processor fetches the rest by itself while it is read.
+const PREFETCHED_LINES: usize = 12;
 
 /// The nodes of one level of the tree, of which most may be those of an empty tree.
 #[derive(Debug, Clone)]
@@ -33,6 +42,7 @@ impl Level {
         Self { empty, pages: vec![None; nodes.div_ceil(PAGE)] }
     }
 
+    #[inline]
     fn get(&self, index: u32) -> Digest {
         let (page, place) = page_and_place(index);
         let page = self.pages.get(page).and_then(Option::as_ref);
@@ -51,6 +61,7 @@ impl Level {
     }
 }
 
+#[inline]
 fn page_and_place(index: u32) -> (usize, usize) {
     let index = index as usize;
     (index / PAGE, index % PAGE)
@@ -69,7 +80,9 @@ pub struct StateTree {
 #[derive(Debug)]
 pub struct TreeUpdate {
     root: Digest,
-    buckets: Vec<(u32, Bucket)>,
+    /// The changed buckets, which of their bytes go, and which of `packed` take their place.
+    buckets: Vec<(u32, Range<usize>, Range<usize>)>,
+    packed: Vec<u8>,
     levels: Vec<Vec<(u32, Digest)>>,
     entries: u64,
 }
@@ -125,6 +138,20 @@ impl StateTree {
         bucket::find(self.bucket(bucket_of(key)), key)
     }
 
+    /// Has the processor fetch the buckets of a few dozen keys. Who reads a bucket learns from each entry where the next begins, and
+    /// so waits for memory again and again; these reads do not depend on each other, and wait together.
+    pub(crate) fn prefetch<'a>(&self, keys: impl Iterator<Item = &'a Digest>) {
+        let buckets: Vec<&[u8]> = keys.map(|key| self.bucket(bucket_of(key))).collect();
+        let mut read = 0;
+        for line in 0..PREFETCHED_LINES {
+            for bucket in &buckets {
+                // Beyond its end a bucket's last byte is read again: a branch here would be guessed wrong.
+                read ^= bucket.get(usize::min(line * CACHE_LINE, bucket.len().saturating_sub(1))).unwrap_or(&0);
+            }
+        }
+        std::hint::black_box(read);
+    }
+
     /// All entries of a key's bucket, and the siblings on the way from it to the root.
     pub fn path(&self, key: &Digest) -> (Vec<Entry>, Vec<Digest>) {
         let bucket = bucket_of(key);
@@ -145,18 +172,23 @@ impl StateTree {
         let mut sorted: Vec<Change<'a>> = changes.into_iter().collect();
         // Stable, so that of two changes of a key the later stays behind. Keys sort by bucket first.
         sorted.sort_by_key(|change| change.key);
-        let (mut buckets, mut lowest, mut after) = (Vec::new(), Vec::new(), Vec::new());
-        let mut entries = self.entries;
-        for group in sorted.chunk_by(|left, right| bucket_of(&left.key) == bucket_of(&right.key)) {
-            let Some(first) = group.first() else { continue };
-            let index = bucket_of(&first.key);
-            let before = self.bucket(index);
-            after.clear();
-            let bucket = bucket::merged(before, group, Some(&mut after));
-            let count_before = bucket::entries(before).count() as u64;
-            entries = entries.saturating_sub(count_before).saturating_add(after.len() as u64);
-            lowest.push((index, bucket_hash(&after)));
-            buckets.push((index, bucket));
+        let groups = sorted.chunk_by(|left, right| bucket_of(&left.key) == bucket_of(&right.key));
+        let groups: Vec<_> = groups.filter_map(|group| Some((&group.first()?.key, group))).collect();
+        let mut packed = Vec::with_capacity(sorted.len() * bucket::ENTRY_BYTES_MAX);
+        let (mut buckets, mut lowest) = (Vec::with_capacity(groups.len()), Vec::with_capacity(groups.len()));
+        let (mut entries, mut after) = (self.entries, Vec::new());
+        for some in groups.chunks(PREFETCHED) {
+            self.prefetch(some.iter().map(|(key, _)| *key));
+            for (key, group) in some {
+                let (index, start) = (bucket_of(key), packed.len());
+                let before = self.bucket(index);
+                after.clear();
+                let old = bucket::merge(before, group, &mut packed, &mut after);
+                let count_before = bucket::entries(before).count() as u64;
+                entries = entries.saturating_sub(count_before).saturating_add(after.len() as u64);
+                lowest.push((index, bucket_hash(&after)));
+                buckets.push((index, old, start..packed.len()));
+            }
         }
         let mut levels = vec![lowest];
         for level in self.levels.iter().take(BUCKET_BITS as usize) {
@@ -164,58 +196,31 @@ impl StateTree {
             levels.push(above);
         }
         let root = levels.last().and_then(|top| top.first()).map_or_else(|| self.root(), |(_, root)| *root);
-        TreeUpdate { root, buckets, levels, entries }
-    }
-
-    /// Puts entries into their buckets and hashes nothing: until [`Self::hash_all`] the tree has no root. Each key is put in
-    /// once.
-    pub(crate) fn fill(&mut self, mut entries: Vec<Change<'_>>) {
-        entries.sort_unstable_by_key(|entry| entry.key);
-        self.entries = self.entries.saturating_add(entries.len() as u64);
-        for group in entries.chunk_by(|left, right| bucket_of(&left.key) == bucket_of(&right.key)) {
-            let Some(first) = group.first() else { continue };
-            let index = bucket_of(&first.key);
-            let bucket = bucket::merged(self.bucket(index), group, None);
-            self.put_bucket(index, bucket);
-        }
-    }
-
-    /// Works out all hashes of a tree that was filled.
-    pub(crate) fn hash_all(&mut self) {
-        let mut entries: Vec<Entry> = Vec::new();
-        let mut hashed: Vec<(u32, Digest)> = Vec::new();
-        for index in 0..1u32 << BUCKET_BITS {
-            entries.clear();
-            entries.extend(bucket::entries(self.bucket(index)).map(|(key, kept, _)| (key, kept.digest())));
-            if !entries.is_empty() {
-                hashed.push((index, bucket_hash(&entries)));
-            }
-        }
-        for level in &mut self.levels {
-            hashed.iter().for_each(|(index, digest)| level.set(*index, *digest));
-            hashed = parents(level, &hashed);
-        }
+        TreeUpdate { root, buckets, packed, levels, entries }
     }
 
     /// Puts in an update that was worked out from this tree as it is now.
     pub fn install(&mut self, update: TreeUpdate) {
-        update.buckets.into_iter().for_each(|(index, bucket)| self.put_bucket(index, bucket));
+        for (index, old, new) in update.buckets {
+            self.splice(index, old, update.packed.get(new).unwrap_or_default());
+        }
         for (level, changed) in self.levels.iter_mut().zip(update.levels) {
             changed.into_iter().for_each(|(index, digest)| level.set(index, digest));
         }
         self.entries = update.entries;
     }
 
-    fn put_bucket(&mut self, index: u32, bucket: Bucket) {
+    fn splice(&mut self, index: u32, old: Range<usize>, new: &[u8]) {
         let (page, place) = page_and_place(index);
         if let Some(page) = self.buckets.get_mut(page) {
             let page = page.get_or_insert_with(|| Box::new(std::array::from_fn(|_| Bucket::default())));
             if let Some(slot) = page.get_mut(place) {
-                *slot = bucket;
+                bucket::splice(slot, old, new);
             }
         }
     }
 
+    #[inline]
     fn bucket(&self, index: u32) -> &[u8] {
         let (page, place) = page_and_place(index);
         let page = self.buckets.get(page).and_then(Option::as_ref);
@@ -228,14 +233,40 @@ impl StateTree {
 fn parents(level: &Level, changed: &[(u32, Digest)]) -> Vec<(u32, Digest)> {
     let pairs = || changed.chunk_by(|left, right| left.0 >> 1 == right.0 >> 1);
     // All siblings before any hash: they lie far apart in memory, and so the processor fetches several at once.
-    let siblings: Vec<Digest> = pairs().filter_map(<[_]>::first).map(|(index, _)| level.get(index ^ 1)).collect();
+    let places: Vec<u32> = pairs().filter_map(<[_]>::first).map(|(index, _)| index ^ 1).collect();
+    let siblings: Vec<Digest> = places.iter().map(|index| level.get(*index)).collect();
     let of_pair = |(pair, sibling): (&[(u32, Digest)], Digest)| match pair {
         [(index, left), (_, right)] => Some((index >> 1, node_hash(left, right))),
         [(index, digest)] if index & 1 == 0 => Some((index >> 1, node_hash(digest, &sibling))),
         [(index, digest)] => Some((index >> 1, node_hash(&sibling, digest))),
         _ => None,
     };
-    pairs().zip(siblings).filter_map(of_pair).collect()
+    let mut above = Vec::with_capacity(places.len());
+    above.extend(pairs().zip(siblings).filter_map(of_pair));
+    above
+}
+
+/// The root of a subtree that has exactly these entries; none if one is of another subtree, or there twice.
+pub(crate) fn subtree_root(number: usize, mut entries: Vec<Entry>) -> Option<Digest> {
+    entries.sort_unstable();
+    if !entries.is_sorted_by(|left, right| left.0 < right.0) || entries.iter().any(|(key, _)| subtree_of(key) != number)
+    {
+        return None;
+    }
+    let buckets = entries.chunk_by(|left, right| bucket_of(&left.0) == bucket_of(&right.0));
+    let mut hashed: Vec<_> =
+        buckets.filter_map(|bucket| Some((bucket_of(&bucket.first()?.0), bucket_hash(bucket)))).collect();
+    let mut empty = bucket_hash(&[]);
+    for _ in SUBTREE_BITS..BUCKET_BITS {
+        hashed = parents(&Level::new(empty, 0), &hashed);
+        empty = node_hash(&empty, &empty);
+    }
+    Some(hashed.first().map_or(empty, |(_, root)| *root))
+}
+
+/// The subtree of a key digest.
+pub(crate) fn subtree_of(key: &Digest) -> usize {
+    (bucket_of(key) >> (BUCKET_BITS - SUBTREE_BITS)) as usize
 }
 
 #[cfg(test)]

@@ -19,8 +19,9 @@ use rocksdb::{IteratorMode, SnapshotWithThreadMode};
 use syndic_ledger::{StateRead, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::codec;
-use syndic_types::hash::{self, Context};
+use syndic_types::hash::Digest;
 use syndic_types::numbers::Timestamp;
+use syndic_types::proof::key_digest;
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::transaction::TransactionId;
 
@@ -45,10 +46,14 @@ impl<'a> StateView<'a> {
     /// # Errors
     /// The disk fails.
     pub fn value(&self, key: &StateKey) -> Result<Option<StateValue>, StorageError> {
-        let digest = hash::hash_of(Context::StateKey, key);
-        let digest = match self.published.tree.kept(&digest) {
+        self.value_at(key, &key_digest(key))
+    }
+
+    fn value_at(&self, key: &StateKey, digest: &Digest) -> Result<Option<StateValue>, StorageError> {
+        let damaged = |cause| self.store.database.damaged(format!("a value of the state: {cause}"));
+        let digest = match self.published.tree.kept(digest) {
             None => return Ok(None),
-            Some(Kept::Value(bytes)) => return self.store.database.decode::<State>(bytes).map(Some),
+            Some(Kept::Value(bytes)) => return codec::decode_trusted(bytes).map(Some).map_err(damaged),
             Some(Kept::Digest(digest)) => digest,
         };
         if let Some(value) = self.store.cache.get(&digest) {
@@ -82,6 +87,19 @@ impl<'a> StateView<'a> {
 impl StateRead for StateView<'_> {
     fn get(&self, key: &StateKey) -> Result<Option<StateValue>, Unreadable> {
         self.value(key).map_err(|error| self.note(error))
+    }
+
+    fn get_each(
+        &self,
+        keys: &[StateKey],
+        mut take: impl FnMut(StateKey, Option<StateValue>),
+    ) -> Result<(), Unreadable> {
+        let digests: Vec<Digest> = keys.iter().map(key_digest).collect();
+        self.published.tree.prefetch(digests.iter());
+        for (key, digest) in keys.iter().zip(&digests) {
+            take(*key, self.value_at(key, digest).map_err(|error| self.note(error))?);
+        }
+        Ok(())
     }
 
     fn entries(&self) -> u64 {

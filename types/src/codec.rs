@@ -67,6 +67,12 @@ pub fn encode<T: Encode + ?Sized>(value: &T) -> Vec<u8> {
     bincode::encode_to_vec(value, bincode::config::standard()).expect("encoding into memory cannot fail")
 }
 
+/// Encodes a value into `room`; `None` if that is too little.
+pub(crate) fn encode_short<'a, T: Encode + ?Sized>(value: &T, room: &'a mut [u8]) -> Option<&'a [u8]> {
+    let length = bincode::encode_into_slice(value, room, bincode::config::standard()).ok()?;
+    room.get(..length)
+}
+
 /// Decodes a value from exactly `bytes`, of which there may be at most `bytes_max`.
 ///
 /// # Errors
@@ -76,15 +82,25 @@ pub fn decode<T: Decode<()> + Encode>(bytes: &[u8], bytes_max: usize) -> Result<
     if bytes.len() > limit {
         return Err(DecodeError::TooLong { bytes: bytes.len(), limit });
     }
-    let (value, read): (T, usize) = bincode::decode_from_slice(bytes, CONFIGURATION)
-        .map_err(|error| DecodeError::Malformed { reason: error.to_string() })?;
-    if read != bytes.len() {
-        return Err(DecodeError::Trailing { bytes: bytes.len().saturating_sub(read) });
-    }
+    let value: T = decode_trusted(bytes)?;
     let mut rest = Some(bytes);
     encode_into(&value, |written| rest = rest.and_then(|rest| rest.strip_prefix(written)));
     if rest != Some(&[]) {
         return Err(DecodeError::NotCanonical);
+    }
+    Ok(value)
+}
+
+/// Decodes bytes that are known to come from [`encode`], such as those under a state root: it is not checked that they are
+/// canonical, which takes as long as decoding. Never for what others send.
+///
+/// # Errors
+/// Bytes that are malformed, or followed by others.
+pub fn decode_trusted<T: Decode<()>>(bytes: &[u8]) -> Result<T, DecodeError> {
+    let (value, read): (T, usize) = bincode::decode_from_slice(bytes, CONFIGURATION)
+        .map_err(|error| DecodeError::Malformed { reason: error.to_string() })?;
+    if read != bytes.len() {
+        return Err(DecodeError::Trailing { bytes: bytes.len().saturating_sub(read) });
     }
     Ok(value)
 }

@@ -6,23 +6,42 @@
 
 use crate::codec::{self, Decode, Encode};
 use blake3::hazmat::HasherExt;
+use std::cmp::Ordering;
 use std::fmt;
 use std::sync::OnceLock;
 
 /// A BLAKE3 hash of 32 bytes.
-#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Clone, Copy, Default, PartialEq, Eq, Hash, Encode, Decode)]
 pub struct Digest([u8; 32]);
+
+impl Ord for Digest {
+    /// The order of the bytes. The first eight nearly always decide, and compare as one number.
+    #[inline]
+    fn cmp(&self, other: &Self) -> Ordering {
+        let first = |digest: &Self| digest.0.first_chunk().copied().map(u64::from_be_bytes);
+        first(self).cmp(&first(other)).then_with(|| self.0.cmp(&other.0))
+    }
+}
+
+impl PartialOrd for Digest {
+    #[inline]
+    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
+        Some(self.cmp(other))
+    }
+}
 
 impl Digest {
     /// Thirty-two zero bytes: stands where there is nothing to hash, such as the parent of the first block.
     pub const ZERO: Self = Self([0; 32]);
 
     /// A digest that was computed elsewhere.
+    #[inline]
     pub const fn from_bytes(bytes: [u8; 32]) -> Self {
         Self(bytes)
     }
 
     /// The 32 bytes.
+    #[inline]
     pub const fn as_bytes(&self) -> &[u8; 32] {
         &self.0
     }
@@ -182,8 +201,15 @@ pub fn hash(context: Context, bytes: &[u8]) -> Digest {
 
 /// Hashes the encoding of a value for one purpose.
 pub fn hash_of<T: Encode>(context: Context, value: &T) -> Digest {
-    hash(context, &codec::encode(value))
+    let mut short = [0; SHORT_BYTES];
+    match codec::encode_short(value, &mut short) {
+        Some(bytes) => hash(context, bytes),
+        None => hash(context, &codec::encode(value)),
+    }
 }
+
+/// Keys of the state, pairs of digests and most receipts have no more bytes, and are hashed without an allocation.
+const SHORT_BYTES: usize = 128;
 
 /// The same for a value whose encoding is too large to be made as a whole.
 pub(crate) fn hash_of_large<T: Encode>(context: Context, value: &T) -> Digest {
@@ -220,6 +246,23 @@ mod tests {
         let value: Vec<u64> = (0..50_000).collect();
         assert_eq!(hash_of_large(Context::Document, &value), hash_of(Context::Document, &value));
         assert_eq!(codec::encoded_length(&value), codec::encode(&value).len());
+    }
+
+    #[test]
+    fn a_value_has_the_hash_of_its_encoding_whatever_its_length() {
+        for length in 0..2 * SHORT_BYTES {
+            let value = vec![7u8; length];
+            assert_eq!(hash_of(Context::Document, &value), hash(Context::Document, &codec::encode(&value)));
+        }
+    }
+
+    #[test]
+    fn digests_are_ordered_as_their_bytes() {
+        let with = |place: usize, byte: u8| Digest(std::array::from_fn(|at| if at == place { byte } else { 1 }));
+        let all: Vec<Digest> = (0..32).flat_map(|place| [0, 1, 255].map(|byte| with(place, byte))).collect();
+        for left in &all {
+            assert!(all.iter().all(|right| left.cmp(right) == left.0.cmp(&right.0)), "{left}");
+        }
     }
 
     #[test]

@@ -44,6 +44,7 @@ pub fn value_digest(value: &StateValue) -> Digest {
 }
 
 /// The bucket of a key digest.
+#[inline]
 pub fn bucket_of(key: &Digest) -> u32 {
     let [first, second, third, fourth, ..] = *key.as_bytes();
     u32::from_be_bytes([first, second, third, fourth])
@@ -53,22 +54,23 @@ pub fn bucket_of(key: &Digest) -> u32 {
 
 /// The hash of a bucket, whose entries must be in ascending order of their keys.
 pub fn bucket_hash(entries: &[(Digest, Digest)]) -> Digest {
-    let mut hasher = blake3::Hasher::new();
-    hasher.update(BUCKET_PREFIX);
+    // In one piece, here and below: the library takes longer to gather small ones than this does.
+    let mut bytes = Vec::with_capacity(size_of_val(entries).saturating_add(BUCKET_PREFIX.len()));
+    bytes.extend_from_slice(BUCKET_PREFIX);
     for (key, value) in entries {
-        hasher.update(key.as_bytes());
-        hasher.update(value.as_bytes());
+        bytes.extend_from_slice(key.as_bytes());
+        bytes.extend_from_slice(value.as_bytes());
     }
-    Digest::from_bytes(*hasher.finalize().as_bytes())
+    Digest::from_bytes(*blake3::hash(&bytes).as_bytes())
 }
 
 /// The hash of an inner node.
 pub fn node_hash(left: &Digest, right: &Digest) -> Digest {
-    let mut hasher = blake3::Hasher::new();
-    hasher.update(NODE_PREFIX);
-    hasher.update(left.as_bytes());
-    hasher.update(right.as_bytes());
-    Digest::from_bytes(*hasher.finalize().as_bytes())
+    let mut bytes = [0; NODE_PREFIX.len() + 64];
+    let (prefix, children) = bytes.split_at_mut(NODE_PREFIX.len());
+    prefix.copy_from_slice(NODE_PREFIX);
+    children.copy_from_slice([*left.as_bytes(), *right.as_bytes()].as_flattened());
+    Digest::from_bytes(*blake3::hash(&bytes).as_bytes())
 }
 
 /// What the state says about one key, and the way to the state root.

@@ -158,21 +158,28 @@ fn asset(entry: &AssetEntry) -> Result<GenesisAsset, GenesisFileError> {
 }
 
 pub(super) fn account(entry: &AccountEntry) -> Result<GenesisAccount, GenesisFileError> {
-    let place = |field: &str| format!("accounts.{}.{field}", entry.account);
+    // Places are written out only where there is a fault: there may be millions of accounts.
+    let name = &entry.account;
     let holdings = entry.holdings.iter().map(|holding| {
-        Ok::<_, GenesisFileError>((parse(place("holdings"), &holding.asset)?, Amount::new(holding.amount.0)))
+        Ok::<_, GenesisFileError>((
+            parse(format_args!("accounts.{name}.holdings"), &holding.asset)?,
+            Amount::new(holding.amount.0),
+        ))
     });
     Ok(GenesisAccount {
-        account: parse(place("account"), &entry.account)?,
-        keys: keys(place("keys"), &entry.keys)?,
-        label: parse(place("label"), &entry.label)?,
-        holdings: list(place("holdings"), holdings.collect::<Result<Vec<_>, _>>()?)?,
+        account: parse(format_args!("accounts.{name}.account"), name)?,
+        keys: keys(format_args!("accounts.{name}.keys"), &entry.keys)?,
+        label: parse(format_args!("accounts.{name}.label"), &entry.label)?,
+        holdings: list(format_args!("accounts.{name}.holdings"), holdings.collect::<Result<Vec<_>, _>>()?)?,
     })
 }
 
-fn keys(place: String, entry: &KeysEntry) -> Result<KeySet, GenesisFileError> {
+fn keys(place: impl Display, entry: &KeysEntry) -> Result<KeySet, GenesisFileError> {
     let keys = entry.keys.iter().map(|key| {
-        Ok::<_, GenesisFileError>(WeightedKey { key: parse(format!("{place}.keys"), &key.key)?, weight: key.weight })
+        Ok::<_, GenesisFileError>(WeightedKey {
+            key: parse(format_args!("{place}.keys"), &key.key)?,
+            weight: key.weight,
+        })
     });
     Ok(KeySet { threshold: entry.threshold, keys: list(&place, keys.collect::<Result<Vec<_>, _>>()?)? })
 }
@@ -181,6 +188,8 @@ fn parse<T: FromStr<Err: Display>>(place: impl Display, text: &str) -> Result<T,
     text.parse().map_err(|reason: T::Err| fault(place, format_args!("{text:?}: {reason}")))
 }
 
-fn list<T, const MAX: usize>(place: impl Display, elements: Vec<T>) -> Result<List<T, MAX>, GenesisFileError> {
+fn list<T, const MAX: usize>(place: impl Display, mut elements: Vec<T>) -> Result<List<T, MAX>, GenesisFileError> {
+    // A list of one has room for four: with a million accounts that is 180 MB.
+    elements.shrink_to_fit();
     List::try_from(elements).map_err(|reason| fault(place, reason))
 }

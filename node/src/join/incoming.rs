@@ -14,6 +14,8 @@ use syndic_types::state::{STATE_ENTRY_BYTES_MAX, StateKey, StateValue};
 /// What cannot be checked by itself may have beyond the ids that the state counts, in bytes. An hour of 70 blocks a second with 64
 /// batches each takes half of it.
 pub(super) const UNCOUNTED_BYTES_MAX: u64 = 1024 * 1024 * 1024;
+/// An entry counts as at least so many bytes: the shortest have two, and take this much of the memory.
+const ENTRY_BYTES_MIN: usize = 64;
 /// The longest encoded id with its minute.
 const ID_BYTES_MAX: u64 = 41;
 
@@ -54,6 +56,7 @@ impl Incoming {
     fn has_room(&self, part: &SnapshotPart, is_checked: bool, bytes: usize) -> bool {
         let (made, taken) = match part {
             SnapshotPart::Entries(entries) if is_checked => (ids_counted(entries).saturating_mul(ID_BYTES_MAX), 0),
+            SnapshotPart::Entries(entries) => (0, bytes.max(entries.len().saturating_mul(ENTRY_BYTES_MIN)) as u64),
             _ => (0, bytes as u64),
         };
         let mut room = self.room.lock().unwrap_or_else(PoisonError::into_inner);
@@ -99,6 +102,7 @@ mod tests {
         };
         // What nobody has checked counts nothing.
         assert!(!incoming.has_room(&state, false, 11));
+        assert!(!incoming.has_room(&state, false, 2), "an entry takes room however short it is");
         check(&ids, 11, false);
         check(&blocks, 10, true);
         check(&ids, 1, false);

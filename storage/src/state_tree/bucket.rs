@@ -5,6 +5,7 @@
 //! - what a bucket's hash covers can always be worked out of what is kept.
 
 use std::cmp::Ordering;
+use std::ops::Range;
 use syndic_types::hash::{self, Context, Digest};
 
 /// Values up to this many bytes are kept: accounts with one key, holdings, orders, payments.
@@ -14,6 +15,8 @@ const DIGEST_MARK: u8 = u8::MAX;
 const DIGEST_BYTES: usize = 32;
 /// The length of an entry with the digest of its value.
 const ENTRY_BYTES: usize = DIGEST_BYTES + 1 + DIGEST_BYTES;
+/// The length of the longest entry.
+pub(super) const ENTRY_BYTES_MAX: usize = DIGEST_BYTES + 1 + VALUE_BYTES_KEPT;
 /// A bucket that would be longer keeps no values. Keys spread by chance fill none so far below 100 million of them; whoever
 /// chooses keys can have any number in one.
 const WITH_VALUES_BYTES_MAX: usize = 64 * 1024;
@@ -50,7 +53,12 @@ pub(crate) enum Kept<'a> {
     Digest(Digest),
 }
 
-impl Kept<'_> {
+impl<'a> Kept<'a> {
+    /// What is kept of an encoded value.
+    pub(super) fn of(value: &'a [u8]) -> Self {
+        if is_kept(value) { Self::Value(value) } else { Self::Digest(hash::hash(Context::StateValue, value)) }
+    }
+
     pub(crate) fn digest(&self) -> Digest {
         match self {
             Self::Value(bytes) => hash::hash(Context::StateValue, bytes),
@@ -60,7 +68,7 @@ impl Kept<'_> {
 }
 
 /// Whether a value is kept.
-pub(crate) const fn is_kept(value: &[u8]) -> bool {
+pub(super) const fn is_kept(value: &[u8]) -> bool {
     value.len() <= VALUE_BYTES_KEPT
 }
 
@@ -89,55 +97,59 @@ pub(super) fn find<'a>(packed: &'a [u8], key: &Digest) -> Option<Kept<'a>> {
     None
 }
 
-/// A bucket after changes, which are sorted by key; of two of one key the later counts. The entries of the result are
-/// put into `after`, where it is wanted.
-pub(super) fn merged(packed: &[u8], changes: &[Change<'_>], mut after: Option<&mut Vec<Entry>>) -> Bucket {
-    let mut note = |key: Digest, digest: &dyn Fn() -> Digest| {
-        if let Some(after) = &mut after {
-            after.push((key, digest()));
-        }
-    };
-    let mut merged = Vec::with_capacity(packed.len().saturating_add(changes.len().saturating_mul(64)));
+/// Works out what changes, which are sorted by key, make of a bucket; of two of one key the later counts. Gives the bytes from the
+/// first change to the last, and appends to `new` what takes their place. All entries of the result are put into `after`.
+pub(super) fn merge(packed: &[u8], changes: &[Change<'_>], new: &mut Vec<u8>, after: &mut Vec<Entry>) -> Range<usize> {
     let mut before = entries(packed).peekable();
-    for (place, change) in changes.iter().enumerate() {
-        if changes.get(place.saturating_add(1)).is_some_and(|next| next.key == change.key) {
-            continue;
-        }
+    let (mut start, mut end) = (None, 0);
+    for change in changes.chunk_by(|left, right| left.key == right.key).filter_map(<[_]>::last) {
         while let Some((key, kept, raw)) = before.next_if(|(key, _, _)| *key < change.key) {
-            note(key, &|| kept.digest());
-            merged.extend_from_slice(raw);
+            after.push((key, kept.digest()));
+            end += raw.len();
+            if start.is_some() {
+                new.extend_from_slice(raw);
+            }
         }
-        before.next_if(|(key, _, _)| *key == change.key);
-        if let Some(value) = &change.value {
-            note(change.key, &|| value.digest);
-            pack(&mut merged, &change.key, value);
+        start.get_or_insert(end);
+        end += before.next_if(|(key, _, _)| *key == change.key).map_or(0, |(_, _, raw)| raw.len());
+        if let Some(NewValue { digest, bytes }) = change.value {
+            after.push((change.key, digest));
+            pack(new, &change.key, bytes.filter(|bytes| is_kept(bytes)).map_or(Kept::Digest(digest), Kept::Value));
         }
     }
-    for (key, kept, raw) in before {
-        note(key, &|| kept.digest());
-        merged.extend_from_slice(raw);
+    after.extend(before.map(|(key, kept, _)| (key, kept.digest())));
+    start.unwrap_or(end)..end
+}
+
+/// Puts other entries in the place of some. Most changes leave a bucket's length, and then it stays where it is: else a large
+/// state would move, bucket by bucket, and leave holes that are of no use to anybody.
+pub(super) fn splice(bucket: &mut Bucket, old: Range<usize>, new: &[u8]) {
+    let was_large = bucket.len() > WITH_VALUES_BYTES_MAX;
+    let new = if was_large { &without_values(new) } else { new };
+    if let Some(place) = bucket.get_mut(old.clone()).filter(|place| place.len() == new.len()) {
+        return place.copy_from_slice(new);
     }
-    if merged.len() > WITH_VALUES_BYTES_MAX { without_values(&merged).into() } else { merged.into() }
+    let packed = [bucket.get(..old.start).unwrap_or_default(), new, bucket.get(old.end..).unwrap_or_default()].concat();
+    *bucket = if !was_large && packed.len() > WITH_VALUES_BYTES_MAX { without_values(&packed) } else { packed }.into();
 }
 
 fn without_values(packed: &[u8]) -> Vec<u8> {
     let mut digests = Vec::new();
-    for (key, kept, _) in entries(packed) {
-        pack(&mut digests, &key, &NewValue { digest: kept.digest(), bytes: None });
-    }
+    entries(packed).for_each(|(key, kept, _)| pack(&mut digests, &key, Kept::Digest(kept.digest())));
     digests
 }
 
-fn pack(packed: &mut Vec<u8>, key: &Digest, value: &NewValue<'_>) {
+pub(super) fn pack(packed: &mut Vec<u8>, key: &Digest, kept: Kept<'_>) {
     packed.extend_from_slice(key.as_bytes());
-    match value.bytes.filter(|bytes| is_kept(bytes)).and_then(|bytes| Some((u8::try_from(bytes.len()).ok()?, bytes))) {
-        Some((length, bytes)) => {
-            packed.push(length);
+    match kept {
+        Kept::Value(bytes) => {
+            // At most `VALUE_BYTES_KEPT`.
+            packed.push(bytes.len() as u8);
             packed.extend_from_slice(bytes);
         }
-        None => {
+        Kept::Digest(digest) => {
             packed.push(DIGEST_MARK);
-            packed.extend_from_slice(value.digest.as_bytes());
+            packed.extend_from_slice(digest.as_bytes());
         }
     }
 }
@@ -150,6 +162,7 @@ pub(super) struct Entries<'a> {
 impl<'a> Iterator for Entries<'a> {
     type Item = (Digest, Kept<'a>, &'a [u8]);
 
+    #[inline]
     fn next(&mut self) -> Option<Self::Item> {
         let whole = self.rest;
         let (key, rest) = whole.split_first_chunk::<DIGEST_BYTES>()?;

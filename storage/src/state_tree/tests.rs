@@ -1,5 +1,6 @@
 //! The tree against a naive recomputation over all buckets.
 
+use super::bucket::is_kept;
 use super::*;
 use proptest::prelude::*;
 use std::collections::BTreeMap;
@@ -84,8 +85,8 @@ fn a_key_is_found_soon_however_many_there_are_in_its_bucket() {
         Digest::from_bytes(bytes)
     };
     let (mut tree, mut digests) = (StateTree::new(), StateTree::new());
-    // The first ones have room with their values.
-    for numbers in [0..100, 100..100_000u64] {
+    // The first ones have room with their values; the last ones are there already.
+    for numbers in [0..100, 100..99_000, 98_000..100_000, 5..9u64] {
         let values: Vec<(Digest, [u8; 8])> = numbers.map(|number| (key(2 * number), number.to_be_bytes())).collect();
         let new = |(key, bytes): &(Digest, [u8; 8])| (*key, hash::hash(Context::StateValue, bytes));
         digests.install(digests.update(values.iter().map(new).map(|(key, digest)| (key, Some(digest)))));
@@ -146,16 +147,57 @@ proptest! {
         let update = at_once.update(model.iter().map(|(key, value)| (*key, Some(*value))));
         at_once.install(update);
         prop_assert_eq!(at_once.root(), tree.root());
-        let mut filled = StateTree::new();
-        for part in model.iter().collect::<Vec<_>>().chunks(7) {
-            let entry = |(key, digest): &(&Digest, &Digest)| Change {
-                key: **key,
-                value: Some(NewValue { digest: **digest, bytes: None }),
-            };
-            filled.fill(part.iter().map(entry).collect());
+        for (number, root) in tree.subtrees().into_iter().enumerate() {
+            let mut entries: Vec<Entry> = model.clone().into_iter().filter(|(key, _)| subtree_of(key) == number).collect();
+            prop_assert_eq!(subtree_root(number, entries.clone()), Some(root));
+            if let Some(&first) = entries.first() {
+                prop_assert_eq!(subtree_root(number + 1, entries.clone()), None);
+                entries.push(first);
+                prop_assert_eq!(subtree_root(number, entries), None);
+            }
         }
-        filled.hash_all();
-        prop_assert_eq!((filled.root(), filled.entries()), (tree.root(), tree.entries()));
+    }
+
+    /// A value of 32 bytes takes as much room as the digest of a long one.
+    #[test]
+    fn values_that_grow_shrink_and_go_are_read_as_they_were_written(
+        groups in prop::collection::vec(
+            prop::collection::vec((0u64..30, prop::option::of(prop::sample::select(&[1usize, 31, 32, 33, 200][..]))), 0..12),
+            1..60,
+        )
+    ) {
+        let (mut tree, mut model) = (StateTree::new(), BTreeMap::new());
+        for (round, group) in (0u8..).zip(groups) {
+            let value = |(key, length): (u64, Option<usize>)| (digest(key), length.map(|length| vec![round; length]));
+            let values: Vec<_> = group.into_iter().map(value).collect();
+            tree.install(tree.update_values(values.iter().map(|(key, value)| Change {
+                key: *key,
+                value: value.as_deref().map(|bytes| NewValue { digest: Kept::of(bytes).digest(), bytes: Some(bytes) }),
+            })));
+            model.extend(values);
+            for (key, value) in &model {
+                prop_assert_eq!(tree.kept(key), value.as_deref().map(Kept::of));
+            }
+        }
+        let digests = model.iter().filter_map(|(key, value)| Some((*key, Kept::of(value.as_ref()?).digest())));
+        prop_assert_eq!(tree.root(), naive_root(&digests.collect()));
+    }
+
+    /// With thousands of these keys a part has several pieces, and some buckets are too large for their values.
+    #[test]
+    fn a_tree_that_is_built_is_the_one_that_changes_make(
+        entries in prop::collection::hash_map(0u64..20_000, 1usize..130, 0..6_000)
+    ) {
+        let values: Vec<_> = entries.into_iter().map(|(key, length)| (digest(key), vec![key as u8; length])).collect();
+        let (mut builder, mut changed) = (TreeBuilder::default(), StateTree::new());
+        values.iter().for_each(|(key, value)| builder.add_hashed(key, value));
+        changed.install(changed.update_values(values.iter().map(|(key, value)| Change {
+            key: *key,
+            value: Some(NewValue { digest: hash::hash(Context::StateValue, value), bytes: Some(value) }),
+        })));
+        let built = builder.finish();
+        prop_assert_eq!((built.root(), built.entries()), (changed.root(), changed.entries()));
+        prop_assert!(values.iter().all(|(key, _)| built.kept(key).is_some() && built.kept(key) == changed.kept(key)));
     }
 
     #[test]

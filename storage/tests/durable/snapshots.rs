@@ -139,6 +139,25 @@ fn a_snapshot_with_other_ids_blocks_or_entries_makes_no_chain() {
         },
         "another root",
     );
+    // A false value before the true one, or behind it; an id twice in the place of another.
+    for is_before in [true, false] {
+        let with_false = |part| match part {
+            SnapshotPart::Entries(entries) if !entries.is_empty() => {
+                let (false_one, mut all) = ((entries[0].0.clone(), vec![0].try_into().unwrap()), entries.into_vec());
+                all.insert(usize::from(!is_before), false_one);
+                SnapshotPart::Entries(List::try_from(all).unwrap())
+            }
+            other => other,
+        };
+        check(&with_false, "a key twice");
+    }
+    check(
+        &|part| match part {
+            SnapshotPart::Ids(ids) => SnapshotPart::Ids(List::try_from([&ids[1..2], &ids[1..]].concat()).unwrap()),
+            other => other,
+        },
+        "executed ids",
+    );
     // What failed left nothing behind.
     adopt(second.path(), &genesis, &snapshot, |number| part(&files, number)).unwrap();
     assert_eq!(open(second.path(), &genesis).0.head(), store.head());

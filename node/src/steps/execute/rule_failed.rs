@@ -46,6 +46,10 @@ impl<S: StateRead> StateRead for Followed<'_, S> {
         self.state.get(key)
     }
 
+    fn get_each(&self, keys: &[StateKey], take: impl FnMut(StateKey, Option<StateValue>)) -> Result<(), Unreadable> {
+        self.state.get_each(keys, take)
+    }
+
     fn entries(&self) -> u64 {
         self.state.entries()
     }
