@@ -18,13 +18,13 @@ pub(crate) use bucket::{Change, Kept, NewValue};
 pub(crate) use builder::TreeBuilder;
 use std::ops::Range;
 use syndic_types::hash::Digest;
-use syndic_types::proof::{BUCKET_BITS, bucket_hash, bucket_of, node_hash};
+use syndic_types::proof::{BUCKET_BITS, bucket_hash, bucket_hashes, bucket_of, node_hash, node_hashes};
 use syndic_types::snapshot::SUBTREE_BITS;
 
 /// Nodes and buckets are allocated in pages of this many, the first time one of them differs from empty.
 const PAGE: usize = 64;
-/// So many buckets are fetched from memory together.
-const PREFETCHED: usize = 32;
+/// So many buckets or nodes are fetched and hashed together: they fit into the processor's own cache.
+const TOGETHER: usize = 128;
 /// What the processor fetches at a time, in bytes.
 const CACHE_LINE: usize = 64;
 /// Of a longer bucket the processor fetches the rest by itself while it is read.
@@ -138,7 +138,7 @@ impl StateTree {
         bucket::find(self.bucket(bucket_of(key)), key)
     }
 
-    /// Has the processor fetch the buckets of a few dozen keys. Who reads a bucket learns from each entry where the next begins, and
+    /// Has the processor fetch the buckets of some keys. Who reads a bucket learns from each entry where the next begins, and
     /// so waits for memory again and again; these reads do not depend on each other, and wait together.
     pub(crate) fn prefetch<'a>(&self, keys: impl Iterator<Item = &'a Digest>) {
         let buckets: Vec<&[u8]> = keys.map(|key| self.bucket(bucket_of(key))).collect();
@@ -176,19 +176,22 @@ impl StateTree {
         let groups: Vec<_> = groups.filter_map(|group| Some((&group.first()?.key, group))).collect();
         let mut packed = Vec::with_capacity(sorted.len() * bucket::ENTRY_BYTES_MAX);
         let (mut buckets, mut lowest) = (Vec::with_capacity(groups.len()), Vec::with_capacity(groups.len()));
-        let (mut entries, mut after) = (self.entries, Vec::new());
-        for some in groups.chunks(PREFETCHED) {
+        let (mut entries, mut after, mut places) = (self.entries, Vec::new(), Vec::new());
+        for some in groups.chunks(TOGETHER) {
             self.prefetch(some.iter().map(|(key, _)| *key));
+            after.clear();
             for (key, group) in some {
-                let (index, start) = (bucket_of(key), packed.len());
+                let (index, start, first) = (bucket_of(key), packed.len(), after.len());
                 let before = self.bucket(index);
-                after.clear();
                 let old = bucket::merge(before, group, &mut packed, &mut after);
-                let count_before = bucket::entries(before).count() as u64;
-                entries = entries.saturating_sub(count_before).saturating_add(after.len() as u64);
-                lowest.push((index, bucket_hash(&after)));
+                let count = |packed: Option<&[u8]>| bucket::entries(packed.unwrap_or_default()).count() as u64;
+                entries =
+                    entries.saturating_sub(count(before.get(old.clone()))).saturating_add(count(packed.get(start..)));
+                places.push(first..after.len());
                 buckets.push((index, old, start..packed.len()));
             }
+            let hashes = bucket_hashes(places.drain(..).map(|place| after.get(place).unwrap_or_default()));
+            lowest.extend(some.iter().map(|(key, _)| bucket_of(key)).zip(hashes));
         }
         let mut levels = vec![lowest];
         for level in self.levels.iter().take(BUCKET_BITS as usize) {
@@ -231,18 +234,23 @@ impl StateTree {
 /// The nodes above changed ones (ascending by index), each computed once; a sibling that did not change is read
 /// from the level as it is.
 fn parents(level: &Level, changed: &[(u32, Digest)]) -> Vec<(u32, Digest)> {
-    let pairs = || changed.chunk_by(|left, right| left.0 >> 1 == right.0 >> 1);
-    // All siblings before any hash: they lie far apart in memory, and so the processor fetches several at once.
-    let places: Vec<u32> = pairs().filter_map(<[_]>::first).map(|(index, _)| index ^ 1).collect();
-    let siblings: Vec<Digest> = places.iter().map(|index| level.get(*index)).collect();
-    let of_pair = |(pair, sibling): (&[(u32, Digest)], Digest)| match pair {
-        [(index, left), (_, right)] => Some((index >> 1, node_hash(left, right))),
-        [(index, digest)] if index & 1 == 0 => Some((index >> 1, node_hash(digest, &sibling))),
-        [(index, digest)] => Some((index >> 1, node_hash(&sibling, digest))),
-        _ => None,
-    };
-    let mut above = Vec::with_capacity(places.len());
-    above.extend(pairs().zip(siblings).filter_map(of_pair));
+    let mut pairs = Vec::with_capacity(changed.len());
+    pairs.extend(
+        changed
+            .chunk_by(|left, right| left.0 >> 1 == right.0 >> 1)
+            .filter_map(|pair| Some((pair.first()?, pair.get(1)))),
+    );
+    let mut above = Vec::with_capacity(pairs.len());
+    for some in pairs.chunks(TOGETHER) {
+        // All siblings before anything else: they lie far apart in memory, and so the processor fetches several at once.
+        let siblings: Vec<Digest> = some.iter().map(|((index, _), _)| level.get(index ^ 1)).collect();
+        let children = some.iter().zip(siblings).map(|(((index, digest), right), sibling)| match right {
+            Some((_, right)) => (*digest, *right),
+            None if index & 1 == 0 => (*digest, sibling),
+            None => (sibling, *digest),
+        });
+        above.extend(some.iter().map(|((index, _), _)| index >> 1).zip(node_hashes(&children.collect::<Vec<_>>())));
+    }
     above
 }
 

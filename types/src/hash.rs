@@ -4,6 +4,10 @@
 //!
 //! Source: BLAKE3 specification, section 2.3 (`derive_key`).
 
+mod short;
+
+pub(crate) use short::plain_each;
+
 use crate::codec::{self, Decode, Encode};
 use blake3::hazmat::HasherExt;
 use std::cmp::Ordering;
@@ -194,6 +198,9 @@ pub(crate) fn hasher(context: Context) -> blake3::Hasher {
 
 /// Hashes bytes for one purpose.
 pub fn hash(context: Context, bytes: &[u8]) -> Digest {
+    if let Some(digest) = keys().get(context as usize).and_then(|key| short::derived(key, bytes)) {
+        return digest;
+    }
     let mut hasher = hasher(context);
     hasher.update(bytes);
     Digest(*hasher.finalize().as_bytes())

@@ -54,23 +54,45 @@ pub fn bucket_of(key: &Digest) -> u32 {
 
 /// The hash of a bucket, whose entries must be in ascending order of their keys.
 pub fn bucket_hash(entries: &[(Digest, Digest)]) -> Digest {
-    // In one piece, here and below: the library takes longer to gather small ones than this does.
+    Digest::from_bytes(*blake3::hash(&bucket_bytes(entries)).as_bytes())
+}
+
+/// [`bucket_hash`] of each of some buckets, sooner than one by one.
+pub fn bucket_hashes<'a>(buckets: impl Iterator<Item = &'a [(Digest, Digest)]>) -> Vec<Digest> {
+    let messages: Vec<_> = buckets.map(bucket_bytes).collect();
+    hash::plain_each(&messages.iter().map(Vec::as_slice).collect::<Vec<_>>())
+}
+
+fn bucket_bytes(entries: &[(Digest, Digest)]) -> Vec<u8> {
     let mut bytes = Vec::with_capacity(size_of_val(entries).saturating_add(BUCKET_PREFIX.len()));
     bytes.extend_from_slice(BUCKET_PREFIX);
-    for (key, value) in entries {
-        bytes.extend_from_slice(key.as_bytes());
-        bytes.extend_from_slice(value.as_bytes());
-    }
-    Digest::from_bytes(*blake3::hash(&bytes).as_bytes())
+    entries.iter().for_each(|pair| bytes.extend_from_slice(pair_bytes(pair).as_flattened()));
+    bytes
 }
 
 /// The hash of an inner node.
 pub fn node_hash(left: &Digest, right: &Digest) -> Digest {
+    Digest::from_bytes(*blake3::hash(&node_bytes(&(*left, *right))).as_bytes())
+}
+
+/// [`node_hash`] of each of some pairs of children, sooner than one by one.
+pub fn node_hashes(children: &[(Digest, Digest)]) -> Vec<Digest> {
+    let messages: Vec<_> = children.iter().map(node_bytes).collect();
+    hash::plain_each(&messages.iter().map(|message| message.as_slice()).collect::<Vec<_>>())
+}
+
+#[inline]
+fn node_bytes(children: &(Digest, Digest)) -> [u8; NODE_PREFIX.len() + 64] {
     let mut bytes = [0; NODE_PREFIX.len() + 64];
-    let (prefix, children) = bytes.split_at_mut(NODE_PREFIX.len());
+    let (prefix, rest) = bytes.split_at_mut(NODE_PREFIX.len());
     prefix.copy_from_slice(NODE_PREFIX);
-    children.copy_from_slice([*left.as_bytes(), *right.as_bytes()].as_flattened());
-    Digest::from_bytes(*blake3::hash(&bytes).as_bytes())
+    rest.copy_from_slice(pair_bytes(children).as_flattened());
+    bytes
+}
+
+#[inline]
+const fn pair_bytes((first, second): &(Digest, Digest)) -> [[u8; 32]; 2] {
+    [*first.as_bytes(), *second.as_bytes()]
 }
 
 /// What the state says about one key, and the way to the state root.
