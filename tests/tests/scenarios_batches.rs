@@ -54,6 +54,35 @@ fn a_leader_pauses_after_a_block_of_several_batches() {
     assert!(has_proposed(&leads_next(true, 2, 100_000, 80)), "it pauses though the last block took long");
 }
 
+#[test]
+fn a_leader_pauses_for_longer_while_final_blocks_wait_to_be_executed() {
+    let has_proposed = |stage: &Stage| stage.promised.iter().any(|promise| matches!(promise, Promise::Proposal(_)));
+    let after = |blocks: u64| {
+        let leader = Stage::voting(0).leader(blocks + 1);
+        let (mut stage, mut parent) = (Stage::voting(leader.0), genesis());
+        for view in 1..=blocks {
+            stage.wait(1);
+            parent = stage.block(view, &parent);
+            stage.step(Input::Certificate(stage.certificate(view, Subject::Finalize(parent.digest()))));
+            stage.step(Input::Block(parent.clone()));
+        }
+        stage.step(Input::BatchHeld(stage.batch(0, Stage::other(), stage.now)));
+        for from in stage.set.indices().filter(|index| *index != leader).collect::<Vec<_>>() {
+            stage.step(Input::Announced { epoch: Epoch::ZERO, from, batches: vec![Stage::other()] });
+        }
+        stage
+    };
+    assert!(has_proposed(&after(3)), "three blocks are no backlog");
+    let mut stage = after(4);
+    stage.wait(PARAMETERS.leader_timeout_short * 3 / 4 - 1);
+    assert!(!has_proposed(&stage), "it did not pause");
+    stage.wait(1);
+    assert!(has_proposed(&stage), "it pauses for too long");
+    let mut stage = after(4);
+    stage.step(Input::Attested(stage.attested(1)));
+    assert!(has_proposed(&stage), "it pauses though execution has caught up");
+}
+
 /// After a slow leader's turn some of what waits is ordered in a block that is executed soon, and the next leader takes the rest. Where
 /// all links are slow, blocks are as full as ever.
 #[test]

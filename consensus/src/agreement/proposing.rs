@@ -3,7 +3,7 @@
 
 use super::chain::Branch;
 use super::pool::Room;
-use super::timing::{FILLED_AFTER, PAUSE, PAUSE_SHORT, SLOW_AFTER};
+use super::timing::{BACKLOG_BLOCKS, FILLED_AFTER, PAUSE, PAUSE_SHORT, SLOW_AFTER};
 use super::votes::VIEWS_AHEAD;
 use super::{Agreement, Output, Promise, StopReason, Timer};
 use std::collections::BTreeMap;
@@ -165,7 +165,11 @@ impl Agreement {
             before.is_some_and(|before| is_slow(branch.timestamp, before.timestamp))
         };
         let is_small = |digest| self.pool.held(digest).is_some_and(|batch| batch.bytes <= SMALL_BATCH_BYTES);
+        let backlog = self.chain.last_final().height.since(self.attestations.newest_height());
+        // Within the shortest time that any validator gives a leader.
+        let long = (self.config.parameters.leader_timeout_short.saturating_mul(3) / 4).min(SLOW_AFTER);
         let (pause, at_most) = match batches {
+            _ if backlog > BACKLOG_BLOCKS && long > PAUSE && !branch.is_over => (long, long.max(FILLED_AFTER)),
             // The last block is to become final first.
             [] => (PAUSE, SLOW_AFTER),
             _ if !is_busy || left_much() => return None,

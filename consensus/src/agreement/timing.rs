@@ -28,6 +28,9 @@ pub(super) const PAUSE_SHORT: u64 = 10;
 /// It waits no more once the block below is so old by its timestamp: where that was long on its way, the next one has had time to
 /// fill, and those who wait have waited enough.
 pub(super) const FILLED_AFTER: u64 = 80;
+/// While more final blocks than this wait for a quorum to execute them, it waits as long as it safely can: what it orders would be
+/// executed no sooner, and every block has a price of its own.
+pub(super) const BACKLOG_BLOCKS: u64 = 3;
 /// A block that follows the one below after so long comes after a slow leader's turn. Nobody pauses then.
 pub(super) const SLOW_AFTER: u64 = 200;
 
