@@ -76,9 +76,11 @@ pub(crate) async fn watch(shared: Arc<Shared>, stopper: Stopper, config: Config,
         }
         let standing = Standing::of(&shared, clock::now());
         let is_far = config.keep > 0 && standing.blocks_behind >= BLOCKS_MIN;
-        if is_far && sizes.is_none() && config.rejoin_after.is_none() {
+        if !is_far {
+            sizes = None;
+        } else if config.rejoin_after.is_none() {
             let measured = shared.clone();
-            let measure = tokio::task::spawn_blocking(move || Sizes::of(&measured));
+            let measure = tokio::task::spawn_blocking(move || Sizes::measured(sizes, &measured));
             sizes = measure.await.ok().and_then(Result::ok);
         }
         let is_cheaper = |height: Height, time: Timestamp| {
@@ -138,7 +140,7 @@ impl Missed {
     fn favours_snapshot(self, rejoin_after: Option<u64>, sizes: Option<Sizes>) -> bool {
         match (rejoin_after, sizes) {
             (Some(seconds), _) => self.seconds > seconds,
-            (None, Some(sizes)) => self.blocks.saturating_mul(sizes.block) > sizes.state.saturating_add(SAVED_MIN),
+            (None, Some(sizes)) => self.blocks.saturating_mul(sizes.block()) > sizes.state.saturating_add(SAVED_MIN),
             (None, None) => false,
         }
     }
@@ -147,27 +149,56 @@ impl Missed {
 /// What has to be taken in either way, in bytes, by what this node has.
 #[derive(Debug, Clone, Copy)]
 struct Sizes {
-    /// A block with its batches, on average.
-    block: u64,
+    /// The newest blocks when it found that it is far behind.
+    before: Stretch,
+    /// Those that it has executed since.
+    since: Stretch,
+    /// The last of them.
+    head: Height,
     /// The state.
     state: u64,
 }
 
 impl Sizes {
-    fn of(shared: &Shared) -> Result<Self, StorageError> {
-        let (store, head) = (&shared.store, shared.store.head().height);
-        let (mut blocks, mut bytes) = (0, 0);
-        for height in (0..BLOCKS_MEASURED).map_while(|back| head.checked_sub(back)) {
-            let Some(block) = store.block(height)? else { break };
-            blocks += 1;
-            bytes += codec::encoded_length(&block) as u64;
+    /// What is known by now, with what was before.
+    fn measured(known: Option<Self>, shared: &Shared) -> Result<Self, StorageError> {
+        let head = shared.store.head().height;
+        if let Some(known) = known {
+            return Ok(Self { since: known.since.with(shared, head, head.since(known.head))?, head, ..known });
+        }
+        let tables = shared.store.disk_usage()?.tables;
+        let state = tables.iter().find(|table| table.name == "state").map_or(0, |table| table.bytes);
+        let none = Stretch::default();
+        Ok(Self { before: none.with(shared, head, BLOCKS_MEASURED)?, since: none, head, state })
+    }
+
+    /// What a missed block has, on average. Who left at night learns on its way how full the day's blocks are; but one burst in a
+    /// quiet week is no reason to give up the past.
+    fn block(self) -> u64 {
+        let seen = if self.since.bytes >= SAVED_MIN { self.since } else { self.before };
+        seen.bytes / seen.blocks.max(1)
+    }
+}
+
+/// Some blocks, and their bytes with their batches.
+#[derive(Debug, Clone, Copy, Default)]
+struct Stretch {
+    blocks: u64,
+    bytes: u64,
+}
+
+impl Stretch {
+    /// With so many more up to a height, as far as they are here.
+    fn with(mut self, shared: &Shared, last: Height, blocks: u64) -> Result<Self, StorageError> {
+        for height in (0..blocks).map_while(|back| last.checked_sub(back)) {
+            let Some(block) = shared.store.block(height)? else { break };
+            self.blocks += 1;
+            self.bytes += codec::encoded_length(&block) as u64;
             for batch in &block.batches {
-                bytes += shared.batches.info(batch)?.map_or(0, |info| info.bytes);
+                self.bytes += shared.batches.info(batch)?.map_or(0, |info| info.bytes);
             }
         }
-        let tables = store.disk_usage()?.tables;
-        let state = tables.iter().find(|table| table.name == "state").map_or(0, |table| table.bytes);
-        Ok(Self { block: bytes / u64::max(blocks, 1), state })
+        Ok(self)
     }
 }
 
@@ -187,11 +218,25 @@ mod tests {
     }
 
     #[test]
+    fn what_was_executed_on_the_way_counts_once_it_is_more_than_a_burst() {
+        let before = Stretch { blocks: 256, bytes: 256 * 300 };
+        let block =
+            |bytes| Sizes { before, since: Stretch { blocks: 64, bytes }, head: Height::ZERO, state: 0 }.block();
+        assert_eq!([block(SAVED_MIN - 1), block(SAVED_MIN)], [300, SAVED_MIN / 64]);
+    }
+
+    #[test]
     fn a_snapshot_is_the_cheaper_way_where_it_is_less_to_take_in() {
         const MIB: u64 = 1024 * 1024;
         let check = |blocks: u64, block: u64, state: u64, expected: bool| {
             let missed = Missed { blocks, seconds: 1_000_000 };
-            assert_eq!(missed.favours_snapshot(None, Some(Sizes { block, state })), expected, "{blocks} of {block}");
+            let sizes = Sizes {
+                before: Stretch { blocks: 1, bytes: block },
+                since: Stretch::default(),
+                head: Height::ZERO,
+                state,
+            };
+            assert_eq!(missed.favours_snapshot(None, Some(sizes)), expected, "{blocks} of {block}");
         };
         // A week without payments, and an hour with thousands a second.
         check(60_000, 300, MIB, false);

@@ -5,9 +5,13 @@
 use std::process::Command;
 use std::time::Duration;
 use syndic_tests::crashes::payer::{Load, Payer};
+use syndic_tests::hostile::payments::Payments;
 use syndic_tests::members::replace_node_key;
 use syndic_tests::processes::{Network, Node, Said, number, programs};
 use syndic_tests::snapshots::newest;
+use syndic_types::codec::encode;
+use syndic_types::instruction::{Instruction, REMITTANCE_BYTES_MAX};
+use syndic_types::transaction::{INSTRUCTIONS_MAX, Transaction};
 
 const CODES: [&str; 4] = ["AB", "CD", "EF", "GH"];
 /// So far the others must be ahead, so that a snapshot is worth it.
@@ -71,6 +75,52 @@ fn a_node_that_was_away_for_long_begins_anew_with_a_snapshot() {
     network.nodes[3].start();
     network.wait_ready();
     assert!(payer.finish(&network) > 0);
+    network.check_logs();
+}
+
+/// Makes a block of about a quarter of a megabyte, with few signatures.
+fn pay_much(payments: &mut Payments, node: &Node) {
+    let Instruction::Transfer(mut transfer) = payments.transfer(1) else { panic!("it is a transfer") };
+    transfer.remittance = Some("x".repeat(REMITTANCE_BYTES_MAX).parse().unwrap());
+    let instructions = vec![Instruction::Transfer(transfer); INSTRUCTIONS_MAX];
+    let (mut body, mut ids) = (Vec::new(), Vec::new());
+    for _ in 0..24 {
+        let content = Transaction { instructions: instructions.clone().try_into().unwrap(), ..payments.unsigned() };
+        ids.push(content.id());
+        let bytes = encode(&content.sign(std::slice::from_ref(&payments.key)));
+        body.extend([&u32::try_from(bytes.len()).unwrap().to_le_bytes(), bytes.as_slice()].concat());
+        instructions.iter().for_each(|_| payments.note_paid());
+    }
+    let (_, answer) = node.post("/v1/transactions/batch", "application/octet-stream", &body).unwrap();
+    assert_eq!(answer.matches("\"is_accepted\":true").count(), ids.len(), "{answer}");
+    let (_, outcome) = node.get(&format!("/v1/transactions/{}?wait=20000", ids[0])).unwrap();
+    assert!(outcome.contains("\"applied\""), "{outcome}");
+}
+
+/// It leaves while all is quiet, so only what it executes on its way shows it how full the blocks are that it missed.
+#[test]
+fn a_node_that_missed_full_blocks_finds_by_itself_that_a_snapshot_is_cheaper() {
+    let mut network = Network::found_with(
+        &CODES,
+        "idle_interval = 1000\nepoch_length = 4000\nleader_timeout = 200\nleader_timeout_short = 50",
+    );
+    network.nodes.iter().for_each(|node| node.configure("snapshot_every = \"4\""));
+    network.nodes[3].configure("keep = \"86400\"");
+    network.start_all();
+    let mut payments = Payments::prepare(&network);
+    network.nodes[3].kill();
+    for round in 0..800 {
+        pay_much(&mut payments, &network.nodes[round % 3]);
+    }
+    let height = network.nodes[0].height();
+    network.wait("the others have a snapshot of all that", || {
+        network.nodes[..3].iter().all(|node| newest(node) > Some(height)).then_some(())
+    });
+    network.nodes[3].start();
+    network.wait("GH has caught up", || (network.nodes[3].height() >= height).then_some(()));
+    let log = network.nodes[3].log();
+    assert!(log.contains("the chain begins with the snapshot"), "{log}");
+    payments.check(&network, &network.nodes);
     network.check_logs();
 }
 
