@@ -42,6 +42,8 @@ pub struct Extent {
     pub steady_seconds: u32,
     /// Rounds of both, one after the other.
     pub rounds: u32,
+    /// Where two things are compared, how often each is measured, by turns; latencies a third as often.
+    pub pairs: u32,
     /// Payments that are alone.
     pub lone: u32,
     /// Numbers of accounts.
@@ -386,11 +388,12 @@ pub fn accounts(extent: &Extent, report: &mut Report) {
     if let [fewest, most] = compared.as_mut_slice() {
         // By turns: a shared machine's speed changes by more than the difference while a large network is founded.
         let rate = |running: &mut Running| running.rate(extent.transfers, Payees::Everybody).per_second;
-        let mut ratios: Vec<f64> = (0..extent.rounds).map(|_| rate(most) / rate(fewest)).collect();
+        let mut ratios: Vec<f64> = (0..extent.pairs).map(|_| rate(most) / rate(fewest)).collect();
         ratios.sort_by(f64::total_cmp);
         let ratio = quantile(&ratios, 0.5);
         eprintln!("  with the most accounts: {ratio:.2} of the rate with the fewest, the median of {ratios:.2?}");
         report.set("accounts_ratio", json!(rounded(ratio, 2)));
+        report.set("accounts_peak_rss_mb", json!(meters::peak_memory(most.nodes())));
     }
     report.set("accounts", rates.into());
 }

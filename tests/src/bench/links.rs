@@ -5,7 +5,7 @@
 use super::cases::{ACCOUNTS, Extent, Running, SMALL};
 use super::load::Payees;
 use super::report::{Report, quantile, rounded};
-use serde_json::json;
+use serde_json::{Value, json};
 use std::time::Duration;
 
 /// The other nodes; the last one has the bad link.
@@ -27,20 +27,12 @@ pub fn links(extent: &Extent, report: &mut Report) {
     running.asks_only(OTHERS);
     // Nodes that have just begun are no measure of those that run.
     running.lone(FIRST_PAYMENTS);
-    let steady = |running: &mut Running, per_second: f64, what: &str| {
-        let latencies = running.steady(per_second, extent.steady_seconds, SMALL);
-        let (p50, p99) = (quantile(&latencies, 0.5), quantile(&latencies, 0.99));
-        eprintln!("  {what}, {per_second} a second: final after {p50:.1} ms (p50), {p99:.1} ms (p99)");
-        json!({ "final_p50_ms": rounded(p50, 1), "final_p99_ms": rounded(p99, 1) })
-    };
-    let well = steady(&mut running, PER_SECOND, "with all well");
-    let well_under_load = steady(&mut running, PER_SECOND_UNDER_LOAD, "with all well");
-    running.links().set_of(OTHERS, |link| link.delay = DELAY);
-    let slow = steady(&mut running, PER_SECOND, "with one validator 300 ms away");
-    let slow_under_load = steady(&mut running, PER_SECOND_UNDER_LOAD, "with one validator 300 ms away");
-    running.links().set_of(OTHERS, |link| (link.delay, link.is_cut) = (Duration::ZERO, true));
+    let (well, slow) = well_and_slow(&mut running, PER_SECOND, extent);
+    let (well_under_load, slow_under_load) = well_and_slow(&mut running, PER_SECOND_UNDER_LOAD, extent);
+    running.links().set_of(OTHERS, |link| link.is_cut = true);
     running.pay_until_missed();
-    let cut = steady(&mut running, PER_SECOND, "with one validator cut off");
+    let cut = [running.steady(PER_SECOND, extent.steady_seconds, SMALL)];
+    let cut = figures(&cut, PER_SECOND, "with one validator cut off");
     running.links().mend();
     running.founded.network.wait_ready();
     let outages: Vec<_> = OUTAGES.iter().map(|seconds| after_outage(&mut running, *seconds)).collect();
@@ -53,9 +45,35 @@ pub fn links(extent: &Extent, report: &mut Report) {
     running.founded.network.check_logs();
 }
 
+/// Latencies with all well and with one slow validator, by turns: whatever else the machine does meets both.
+fn well_and_slow(running: &mut Running, per_second: f64, extent: &Extent) -> (Value, Value) {
+    let (mut well, mut slow) = (Vec::new(), Vec::new());
+    for _ in 0..extent.pairs.div_ceil(3) {
+        well.push(running.steady(per_second, extent.steady_seconds, SMALL));
+        running.links().set_of(OTHERS, |link| link.delay = DELAY);
+        slow.push(running.steady(per_second, extent.steady_seconds, SMALL));
+        running.links().set_of(OTHERS, |link| link.delay = Duration::ZERO);
+        // What is still on the slow link must not count against those who are well.
+        running.lone(FIRST_PAYMENTS);
+    }
+    (figures(&well, per_second, "with all well"), figures(&slow, per_second, "with one validator 300 ms away"))
+}
+
+/// The medians over some rounds of latencies.
+fn figures(rounds: &[Vec<f64>], per_second: f64, what: &str) -> Value {
+    let [p50, p99] = [0.5, 0.99].map(|part| {
+        let mut each: Vec<f64> = rounds.iter().map(|latencies| quantile(latencies, part)).collect();
+        each.sort_by(f64::total_cmp);
+        each
+    });
+    let (each, p50, p99) = (&p99, quantile(&p50, 0.5), quantile(&p99, 0.5));
+    eprintln!("  {what}, {per_second} a second: final after {p50:.1} ms (p50), {p99:.1} ms (p99, of {each:.0?})");
+    json!({ "final_p50_ms": rounded(p50, 1), "final_p99_ms": rounded(p99, 1) })
+}
+
 /// Parts the nodes into halves and pays once, which nobody can order; gives how long it takes until that payment is final
 /// after they have met again.
-fn after_outage(running: &mut Running, seconds: u64) -> serde_json::Value {
+fn after_outage(running: &mut Running, seconds: u64) -> Value {
     running.links().part(|node| node % 2);
     let took = running.pay_in_outage(Duration::from_secs(seconds)).as_millis();
     eprintln!("  after {seconds} s without a quorum: a payment of that time is final after {took} ms");

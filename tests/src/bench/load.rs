@@ -55,7 +55,9 @@ pub fn prepare(founded: &Founded, count: u32, payees: Payees, series: u32) -> Ve
     let valid_until = valid_for(VALIDITY);
     let accounts = &founded.accounts;
     let of_accounts = |turn: u32, offset: u32| {
-        let place = u64::from(turn) * STRIDE % u64::from(accounts.count);
+        // Each series has other payers, where there are enough.
+        let turn = (u64::from(series) * u64::from(count) + u64::from(turn)) % u64::from(accounts.count);
+        let place = turn * STRIDE % u64::from(accounts.count);
         (u32::try_from(place).unwrap() + offset) % accounts.count
     };
     let one = |number: u32| {
