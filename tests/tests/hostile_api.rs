@@ -23,6 +23,13 @@ const RESIDENT_MAX: u64 = 300 * 1024 * 1024;
 /// just taken, and the files that its stores open meanwhile. Some 2,200 are tried.
 const HANDLES_MORE_MAX: usize = 1024 + 128 + 384 + 128;
 
+/// The API has one worker less than there are processors: an attack leaves most of one to agreement and execution.
+#[track_caller]
+fn check_processors(what: &str, taken: f64) {
+    let workers = std::thread::available_parallelism().map_or(1, |all| usize::max(all.get() - 1, 1));
+    assert!(taken <= workers as f64 + 0.4, "{what}: it takes {taken:.2} processors");
+}
+
 /// Expects a problem with an HTTP status and a code, in whose detail or field the place of the fault is named.
 #[track_caller]
 fn check_refused(what: &str, (status, answer): (u16, String), expected: u16, code: &str, says: &str) {
@@ -236,7 +243,8 @@ fn payments_go_on_in_time_while_hundreds_of_connections_hang() {
     let (node, process) = (&network.nodes[..1], process_of(&network.nodes[0]));
     let handles = open_handles(process);
     let mut watch = Watch::of(node);
-    payments.check_attack("hanging connections", node, &mut watch, || hang(&node[0]));
+    let taken = payments.check_attack("hanging connections", node, &mut watch, || hang(&node[0]));
+    check_processors("hanging connections", taken);
     let held = hang(&node[0]);
     // The command line works too, and so does a file of many transactions at once.
     let balance = network.syndic(&["--node", &node[0].url(), "balance", &payments.payer.to_string()]);
@@ -287,7 +295,7 @@ fn payments_go_on_in_time_while_nonsense_floods_in() {
         let flood = move || {
             once();
         };
-        payments.check_attack(what, node, &mut watch, || Background::of(4, &flood));
+        check_processors(what, payments.check_attack(what, node, &mut watch, || Background::of(4, &flood)));
     }
     let peak = watch.look();
     assert!(peak.resident < RESIDENT_MAX, "{} MiB", peak.resident >> 20);

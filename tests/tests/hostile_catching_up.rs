@@ -8,7 +8,7 @@ use syndic_tests::hostile::liar::{Answers, Liar, Link};
 use syndic_tests::hostile::measure::{metric, process_of, resident_bytes};
 use syndic_tests::hostile::payments::Payments;
 use syndic_tests::hostile::scene::{CODES, LIAR, wait_voting};
-use syndic_tests::processes::{Network, Node};
+use syndic_tests::processes::{Network, Node, number};
 use syndic_types::batch::Batch;
 use syndic_types::certificate::Finality;
 use syndic_types::codec::{List, encode};
@@ -27,9 +27,9 @@ const ALLOWED: Duration = Duration::from_secs(10);
 
 /// A network in which the late node asks the liar first, with a chain of some length that the liar's node helped to make
 /// before it began to lie.
-fn scene() -> (Network, Payments) {
+fn scene(epochs: u64, found: impl Fn() -> Network) -> (Network, Payments) {
     let mut network = loop {
-        let network = Network::found(&CODES);
+        let network = found();
         if asks_first(&network, LATE) == LIAR {
             break network;
         }
@@ -39,6 +39,7 @@ fn scene() -> (Network, Payments) {
     for place in 0..PAYMENTS {
         payments.pay(&network.nodes[place % 2]);
     }
+    network.wait("it has had its epochs", || (number(&network.nodes[0].status()?, "epoch")? >= epochs).then_some(()));
     network.wait_height(network.height());
     assert!(network.nodes[LIAR].stop().success());
     (network, payments)
@@ -74,23 +75,24 @@ fn catch_up(network: &mut Network, liar: impl FnOnce(&Network) -> Option<Link>) 
     (start.elapsed(), link)
 }
 
-/// What an honest node answers who asks for the first final blocks, and the first batches that they list.
-fn true_answers(liar: &Liar) -> (Response, Vec<Batch>) {
+/// What an honest node answers who asks for the final blocks after a height, and the batches that they list.
+fn true_answers(liar: &Liar, after: Height) -> (Response, Vec<Batch>) {
     let runtime = Runtime::new().unwrap();
     let link = runtime.block_on(liar.connect(0));
     let answer_to = |request: Request| {
         let bytes = runtime.block_on(link.ask(&encode(&request))).unwrap();
         syndic_types::codec::decode::<Response>(&bytes, syndic_types::message::ANSWER_BYTES_MAX).unwrap()
     };
-    let final_blocks = answer_to(Request::FinalBlocks { after: Height::ZERO });
+    let final_blocks = answer_to(Request::FinalBlocks { after });
     let Response::FinalBlocks { blocks, .. } = &final_blocks else { panic!("it answers another question") };
-    let listed = blocks.iter().flat_map(|block| block.batches.iter().copied());
-    let first: Vec<Digest> = listed.take(ASKED_BATCHES_MAX).collect();
-    let Response::Batches(batches) = answer_to(Request::Batches(List::try_from(first).unwrap())) else {
-        panic!("it answers another question")
-    };
-    assert!(!batches.is_empty());
-    (final_blocks, batches.into_vec())
+    let listed: Vec<Digest> = blocks.iter().flat_map(|block| block.batches.iter().copied()).collect();
+    let batches = listed.chunks(ASKED_BATCHES_MAX).flat_map(|some| {
+        match answer_to(Request::Batches(List::try_from(some.to_vec()).unwrap())) {
+            Response::Batches(batches) => batches.into_vec(),
+            other => panic!("it answers another question: {other:?}"),
+        }
+    });
+    (final_blocks, batches.collect())
 }
 
 /// What the liar says to a question, in each of the ways in which an answer can be wrong.
@@ -136,35 +138,96 @@ fn wrong_batches(final_blocks: &Response, batches: Vec<Batch>) -> Answers {
     }))
 }
 
+/// The late node asks the liar a question that is lied to, and catches up in twice the time without it and what is allowed.
+fn check_lie(
+    network: &mut Network,
+    liar: &Liar,
+    (what, answers): (&str, Answers),
+    is_lied_to: impl Fn(&Request) -> bool,
+    (alone, allowed): (Duration, Duration),
+) {
+    let runtime = Runtime::new().unwrap();
+    let (taken, link) = catch_up(network, |network| {
+        let link = runtime.block_on(liar.connect_with(LATE, answers));
+        // None if it was asked already, and is out for its answer.
+        let mut voice = runtime.block_on(link.agreement());
+        let (epoch, view, height) = (Epoch::ZERO, View::MAX, Height::MAX);
+        network.wait(&format!("the liar is asked that answers {what}"), || {
+            if let Some(voice) = &mut voice {
+                let status = NodeStatus { epoch, view, height, clock: syndic_client::submission::now() };
+                runtime.block_on(voice.say(&Message::Status(status)));
+            }
+            // For garbage it is out, whatever the question was.
+            let is_out = link.questions() > 0 && !link.is_up();
+            (is_out || link.was_asked(&is_lied_to)).then_some(())
+        });
+        Some(link)
+    });
+    let link = link.unwrap();
+    println!("answers {what}: {taken:?}, without it {alone:?}, asked {} times", link.questions());
+    assert!(taken < 2 * alone + allowed, "{what}: {taken:?}, without it {alone:?}");
+    assert!(link.questions() < 200, "{what}: asked {} times", link.questions());
+}
+
+/// The first epoch is told as it was, so that the lie is the first thing that the node hears of the second.
 #[test]
-fn a_node_catches_up_in_its_time_whatever_a_liar_answers() {
-    let (mut network, mut payments) = scene();
+fn a_node_catches_up_whatever_a_liar_says_of_the_next_epoch() {
+    let (mut network, mut payments) =
+        scene(3, || Network::found_with(&CODES, "idle_interval = 1000\nepoch_length = 3000"));
     let (alone, _) = catch_up(&mut network, |_| None);
     let liar = Liar::of(&network, LIAR);
-    let runtime = Runtime::new().unwrap();
-    let (final_blocks, batches) = true_answers(&liar);
+    let (mut epochs, mut batches, mut after) = (Vec::new(), Vec::new(), Height::ZERO);
+    while epochs.len() < 3 {
+        let (Response::FinalBlocks { blocks, finality }, listed) = true_answers(&liar, after) else {
+            panic!("another answer")
+        };
+        assert!(blocks.iter().all(|block| block.epoch.get() == epochs.len() as u64), "an answer has one whole epoch");
+        after = blocks.last().unwrap().height;
+        batches.extend(listed);
+        epochs.push((blocks.into_vec(), finality));
+    }
+    let [first, second, third]: [_; 3] = epochs.try_into().unwrap();
+    let end = first.0.last().unwrap().height;
+    let mut prolonged = second.clone();
+    prolonged.0.iter_mut().for_each(|block| block.epoch = Epoch::ZERO);
+    let lies = [
+        ("the second epoch with the proof of the first", (second.0.clone(), first.1.clone())),
+        ("the first epoch again", first.clone()),
+        ("that the first epoch went on", prolonged),
+        ("the third epoch for the second", third),
+    ];
+    for (what, lie) in lies {
+        let [truth, lie] = [first.clone(), lie]
+            .map(|(blocks, finality)| encode(&Response::FinalBlocks { blocks: blocks.try_into().unwrap(), finality }));
+        let batches = batches.clone();
+        let answers = Answers::With(Arc::new(move |question| match question {
+            Request::FinalBlocks { after } if after < end => truth.clone(),
+            Request::Batches(asked) => {
+                let find = |digest: &Digest| batches.iter().find(|batch| batch.content.digest() == *digest).cloned();
+                encode(&Response::Batches(asked.iter().filter_map(find).collect::<Vec<_>>().try_into().unwrap()))
+            }
+            _ => lie.clone(),
+        }));
+        let is_lied_to = |question: &Request| matches!(question, Request::FinalBlocks { after } if *after >= end);
+        check_lie(&mut network, &liar, (what, answers), is_lied_to, (alone, ALLOWED));
+    }
+    wait_voting(&network, &[0, 1, LATE]);
+    payments.pay(&network.nodes[LATE]);
+    payments.check(&network, &network.nodes[..LIAR]);
+    network.check_logs();
+}
+
+#[test]
+fn a_node_catches_up_in_its_time_whatever_a_liar_answers() {
+    let (mut network, mut payments) = scene(0, || Network::found(&CODES));
+    let (alone, _) = catch_up(&mut network, |_| None);
+    let liar = Liar::of(&network, LIAR);
+    let (final_blocks, mut batches) = true_answers(&liar, Height::ZERO);
+    batches.truncate(ASKED_BATCHES_MAX);
+    assert!(!batches.is_empty());
     let about_blocks = wrong_answers(&network, final_blocks.clone());
     let mut check = |what: &str, answers: Answers, is_lied_to: fn(&Request) -> bool, allowed: Duration| {
-        let (taken, link) = catch_up(&mut network, |network| {
-            let link = runtime.block_on(liar.connect_with(LATE, answers));
-            // None if it was asked already, and is out for its answer.
-            let mut voice = runtime.block_on(link.agreement());
-            let (epoch, view, height) = (Epoch::ZERO, View::MAX, Height::MAX);
-            network.wait(&format!("the liar is asked that answers {what}"), || {
-                if let Some(voice) = &mut voice {
-                    let status = NodeStatus { epoch, view, height, clock: syndic_client::submission::now() };
-                    runtime.block_on(voice.say(&Message::Status(status)));
-                }
-                // For garbage it is out, whatever the question was.
-                let is_out = link.questions() > 0 && !link.is_up();
-                (is_out || link.was_asked(is_lied_to)).then_some(())
-            });
-            Some(link)
-        });
-        let link = link.unwrap();
-        println!("answers {what}: {taken:?}, without it {alone:?}, asked {} times", link.questions());
-        assert!(taken < 2 * alone + allowed, "{what}: {taken:?}, without it {alone:?}");
-        assert!(link.questions() < 200, "{what}: asked {} times", link.questions());
+        check_lie(&mut network, &liar, (what, answers), is_lied_to, (alone, allowed));
     };
     for (what, answers) in about_blocks {
         check(what, answers, |question| matches!(question, Request::FinalBlocks { .. }), ALLOWED);
@@ -186,7 +249,7 @@ fn a_node_catches_up_in_its_time_whatever_a_liar_answers() {
 
 #[test]
 fn a_node_catches_up_while_a_liar_announces_what_it_does_not_have() {
-    let (mut network, mut payments) = scene();
+    let (mut network, mut payments) = scene(0, || Network::found(&CODES));
     let (alone, _) = catch_up(&mut network, |_| None);
     let liar = Liar::of(&network, LIAR);
     let runtime = Runtime::new().unwrap();

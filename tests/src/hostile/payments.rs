@@ -64,6 +64,11 @@ struct Phases {
     work: Work,
 }
 
+/// Whether nothing else runs, as in `scripts/soak`: then twice the quiet time is all that is allowed.
+fn has_machine_alone() -> bool {
+    std::env::var_os("SYNDIC_QUIET_MACHINE").is_some()
+}
+
 fn median(taken: &[Duration]) -> Duration {
     let mut taken = taken.to_vec();
     taken.sort_unstable();
@@ -73,7 +78,7 @@ fn median(taken: &[Duration]) -> Duration {
 impl Phases {
     /// Whether payments take at most twice as long as in quiet phases, and what the machine may add.
     fn is_as_quick_as(&self, quiet: &Self) -> bool {
-        let floor = FLOOR.mul_f64(self.work.slack());
+        let floor = if has_machine_alone() { Duration::ZERO } else { FLOOR.mul_f64(self.work.slack()) };
         let fits = |(now, quiet): (&[Duration], &[Duration])| {
             now.len().min(quiet.len()) < COMPARED_MIN || median(now) <= 2 * median(quiet) + floor
         };
