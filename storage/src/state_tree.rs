@@ -28,7 +28,7 @@ const TOGETHER: usize = 128;
 /// What the processor fetches at a time, in bytes.
 const CACHE_LINE: usize = 64;
 /// Of a longer bucket the processor fetches the rest by itself while it is read.
-const PREFETCHED_LINES: usize = 12;
+const PREFETCHED_BYTES_MAX: usize = 1024;
 
 /// The nodes of one level of the tree, of which most may be those of an empty tree.
 #[derive(Debug, Clone)]
@@ -135,21 +135,12 @@ impl StateTree {
 
     /// What is kept of the value of a key, if it has one.
     pub(crate) fn kept(&self, key: &Digest) -> Option<Kept<'_>> {
-        bucket::find(self.bucket(bucket_of(key)), key)
+        bucket::find(self.around(key), key)
     }
 
-    /// Has the processor fetch the buckets of some keys. Who reads a bucket learns from each entry where the next begins, and
-    /// so waits for memory again and again; these reads do not depend on each other, and wait together.
-    pub(crate) fn prefetch<'a>(&self, keys: impl Iterator<Item = &'a Digest>) {
-        let buckets: Vec<&[u8]> = keys.map(|key| self.bucket(bucket_of(key))).collect();
-        let mut read = 0;
-        for line in 0..PREFETCHED_LINES {
-            for bucket in &buckets {
-                // Beyond its end a bucket's last byte is read again: a branch here would be guessed wrong.
-                read ^= bucket.get(usize::min(line * CACHE_LINE, bucket.len().saturating_sub(1))).unwrap_or(&0);
-            }
-        }
-        std::hint::black_box(read);
+    /// Has the processor fetch what it takes to read some keys.
+    pub(crate) fn prefetch(&self, keys: &[Digest]) {
+        prefetch(keys.iter().map(|key| self.around(key)));
     }
 
     /// All entries of a key's bucket, and the siblings on the way from it to the root.
@@ -157,7 +148,7 @@ impl StateTree {
         let bucket = bucket_of(key);
         let below_the_root = self.levels.iter().take(BUCKET_BITS as usize);
         let siblings = (0u32..).zip(below_the_root).map(|(height, level)| level.get((bucket >> height) ^ 1)).collect();
-        (bucket::entries(self.bucket(bucket)).map(|(key, kept, _)| (key, kept.digest())).collect(), siblings)
+        (bucket::entries(self.packed(bucket)).map(|(key, kept, _)| (key, kept.digest())).collect(), siblings)
     }
 
     /// Works out what changes make of the tree: a digest of a value to set, none to remove. Of two changes of
@@ -178,11 +169,11 @@ impl StateTree {
         let (mut buckets, mut lowest) = (Vec::with_capacity(groups.len()), Vec::with_capacity(groups.len()));
         let (mut entries, mut after, mut places) = (self.entries, Vec::new(), Vec::new());
         for some in groups.chunks(TOGETHER) {
-            self.prefetch(some.iter().map(|(key, _)| *key));
+            prefetch(some.iter().map(|(key, _)| self.packed(bucket_of(key))));
             after.clear();
             for (key, group) in some {
                 let (index, start, first) = (bucket_of(key), packed.len(), after.len());
-                let before = self.bucket(index);
+                let before = self.packed(index);
                 let old = bucket::merge(before, group, &mut packed, &mut after);
                 let count = |packed: Option<&[u8]>| bucket::entries(packed.unwrap_or_default()).count() as u64;
                 entries =
@@ -218,17 +209,42 @@ impl StateTree {
         if let Some(page) = self.buckets.get_mut(page) {
             let page = page.get_or_insert_with(|| Box::new(std::array::from_fn(|_| Bucket::default())));
             if let Some(slot) = page.get_mut(place) {
-                bucket::splice(slot, old, new);
+                slot.splice(old, new);
             }
         }
     }
 
     #[inline]
-    fn bucket(&self, index: u32) -> &[u8] {
+    fn bucket(&self, index: u32) -> Option<&Bucket> {
         let (page, place) = page_and_place(index);
-        let page = self.buckets.get(page).and_then(Option::as_ref);
-        page.and_then(|page| page.get(place)).map_or(&[], |bucket| bucket)
+        self.buckets.get(page)?.as_ref()?.get(place)
     }
+
+    #[inline]
+    fn packed(&self, index: u32) -> &[u8] {
+        self.bucket(index).map_or(&[], Bucket::packed)
+    }
+
+    #[inline]
+    fn around(&self, key: &Digest) -> &[u8] {
+        self.bucket(bucket_of(key)).map_or(&[], |bucket| bucket.around(key))
+    }
+}
+
+/// Has the processor fetch some entries. Who reads them learns from each where the next begins, and so waits for memory again and
+/// again; these reads do not depend on each other, and wait together.
+fn prefetch<'a>(pieces: impl Iterator<Item = &'a [u8]>) {
+    let pieces: Vec<&[u8]> = pieces.collect();
+    // One byte of each first: finding a page takes longer than reading on in it.
+    let mut read = pieces.iter().filter_map(|piece| piece.last()).fold(0, |read, byte| read ^ byte);
+    for piece in pieces {
+        let mut at = 0;
+        while let Some(byte) = piece.get(at).filter(|_| at < PREFETCHED_BYTES_MAX) {
+            read ^= byte;
+            at += CACHE_LINE;
+        }
+    }
+    std::hint::black_box(read);
 }
 
 /// The nodes above changed ones (ascending by index), each computed once; a sibling that did not change is read

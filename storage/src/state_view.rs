@@ -95,7 +95,7 @@ impl StateRead for StateView<'_> {
         mut take: impl FnMut(StateKey, Option<StateValue>),
     ) -> Result<(), Unreadable> {
         let digests: Vec<Digest> = keys.iter().map(key_digest).collect();
-        self.published.tree.prefetch(digests.iter());
+        self.published.tree.prefetch(&digests);
         for (key, digest) in keys.iter().zip(&digests) {
             take(*key, self.value_at(key, digest).map_err(|error| self.note(error))?);
         }

@@ -1,12 +1,14 @@
 //! The entries of one bucket of the state tree, packed into one piece of memory, ascending by key.
 //!
 //! - of a short value its bytes are kept, so that it can be read here; of a longer one its digest;
+//! - a bucket notes where each eighth of its keys begins, so that a read fetches little of it from memory;
 //! - a large bucket keeps digests only, so that its entries have one length and a key is found without reading them all;
 //! - what a bucket's hash covers can always be worked out of what is kept.
 
 use std::cmp::Ordering;
 use std::ops::Range;
 use syndic_types::hash::{self, Context, Digest};
+use syndic_types::proof::BUCKET_BITS;
 
 /// Values up to this many bytes are kept: accounts with one key, holdings, orders, payments.
 const VALUE_BYTES_KEPT: usize = 96;
@@ -19,7 +21,7 @@ const ENTRY_BYTES: usize = DIGEST_BYTES + 1 + DIGEST_BYTES;
 pub(super) const ENTRY_BYTES_MAX: usize = DIGEST_BYTES + 1 + VALUE_BYTES_KEPT;
 /// A bucket that would be longer keeps no values. Keys spread by chance fill none so far below 100 million of them; whoever
 /// chooses keys can have any number in one.
-const WITH_VALUES_BYTES_MAX: usize = 64 * 1024;
+const WITH_VALUES_BYTES_MAX: usize = u16::MAX as usize;
 
 const _: () = assert!(VALUE_BYTES_KEPT < DIGEST_MARK as usize);
 
@@ -72,8 +74,61 @@ pub(super) const fn is_kept(value: &[u8]) -> bool {
     value.len() <= VALUE_BYTES_KEPT
 }
 
-/// The entries, packed.
-pub(super) type Bucket = Box<[u8]>;
+/// The entries of a bucket.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Bucket {
+    packed: Box<[u8]>,
+    /// Where the entries of each eighth end; of no use in a large bucket.
+    ends: [u16; 8],
+}
+
+/// The three bits of a key after those that name its bucket.
+#[inline]
+fn eighth_of(key: &Digest) -> usize {
+    let [first, second, third, fourth, ..] = *key.as_bytes();
+    (u32::from_be_bytes([first, second, third, fourth]) << BUCKET_BITS >> 29) as usize
+}
+
+impl Bucket {
+    #[inline]
+    pub(super) fn packed(&self) -> &[u8] {
+        &self.packed
+    }
+
+    /// The entries among which a key is, if it is here.
+    #[inline]
+    pub(super) fn around(&self, key: &Digest) -> &[u8] {
+        if self.packed.len() > WITH_VALUES_BYTES_MAX {
+            return &self.packed;
+        }
+        let end = |eighth: usize| self.ends.get(eighth).copied().map_or(0, usize::from);
+        let eighth = eighth_of(key);
+        self.packed.get(eighth.checked_sub(1).map_or(0, end)..end(eighth)).unwrap_or_default()
+    }
+
+    /// Puts other entries in the place of some. Most changes leave all keys and lengths, and then the bucket stays where it is:
+    /// else a large state would move, bucket by bucket, and leave holes that are of no use to anybody.
+    pub(super) fn splice(&mut self, old: Range<usize>, new: &[u8]) {
+        let was_large = self.packed.len() > WITH_VALUES_BYTES_MAX;
+        let new = if was_large { &without_values(new) } else { new };
+        let shape = |(key, _, raw): (Digest, Kept<'_>, &[u8])| (key, raw.len());
+        if let Some(place) = self.packed.get_mut(old.clone())
+            && entries(place).map(shape).eq(entries(new).map(shape))
+        {
+            return place.copy_from_slice(new);
+        }
+        let (before, after) = (self.packed.get(..old.start), self.packed.get(old.end..));
+        let packed = [before.unwrap_or_default(), new, after.unwrap_or_default()].concat();
+        let grows_large = !was_large && packed.len() > WITH_VALUES_BYTES_MAX;
+        self.packed = if grows_large { without_values(&packed) } else { packed }.into();
+        self.ends = [0; 8];
+        if self.packed.len() <= WITH_VALUES_BYTES_MAX {
+            for (key, _, raw) in entries(&self.packed) {
+                self.ends.iter_mut().skip(eighth_of(&key)).for_each(|end| *end += raw.len() as u16);
+            }
+        }
+    }
+}
 
 /// The keys and what is kept of their values.
 pub(super) const fn entries(packed: &[u8]) -> Entries<'_> {
@@ -119,18 +174,6 @@ pub(super) fn merge(packed: &[u8], changes: &[Change<'_>], new: &mut Vec<u8>, af
     }
     after.extend(before.map(|(key, kept, _)| (key, kept.digest())));
     start.unwrap_or(end)..end
-}
-
-/// Puts other entries in the place of some. Most changes leave a bucket's length, and then it stays where it is: else a large
-/// state would move, bucket by bucket, and leave holes that are of no use to anybody.
-pub(super) fn splice(bucket: &mut Bucket, old: Range<usize>, new: &[u8]) {
-    let was_large = bucket.len() > WITH_VALUES_BYTES_MAX;
-    let new = if was_large { &without_values(new) } else { new };
-    if let Some(place) = bucket.get_mut(old.clone()).filter(|place| place.len() == new.len()) {
-        return place.copy_from_slice(new);
-    }
-    let packed = [bucket.get(..old.start).unwrap_or_default(), new, bucket.get(old.end..).unwrap_or_default()].concat();
-    *bucket = if !was_large && packed.len() > WITH_VALUES_BYTES_MAX { without_values(&packed) } else { packed }.into();
 }
 
 fn without_values(packed: &[u8]) -> Vec<u8> {

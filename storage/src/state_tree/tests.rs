@@ -18,6 +18,8 @@ fn digest(number: u64) -> Digest {
         3 => [0x7f, 0xff, 0xc0, 0],
         _ => [number as u8, (number >> 8) as u8, 0, 0],
     });
+    // And over the eighths of each.
+    bytes[2] |= (number % 8) as u8 * 8;
     Digest::from_bytes(bytes)
 }
 
