@@ -24,6 +24,8 @@ pub(crate) enum Instance {
 pub(crate) enum Reads {
     /// By single keys, often ones that are not there: a bloom filter pays.
     Points,
+    /// The same, but seldom: nearly all of it is in memory too.
+    Seldom,
     /// By ranges: a filter would only cost memory.
     Ranges,
 }
@@ -84,6 +86,8 @@ const BLOCK_BYTES: usize = 8 * 1024;
 /// So many new files of a table are merged into the old ones at once. They hold what changed in keys that lie scattered, so
 /// each time the whole table is written again; a scan looks into each.
 const CHAIN_NEW_FILES_MAX: i32 = 12;
+/// The same for the state. With a million accounts, writing it again after twelve took a twentieth of a node's time.
+const SELDOM_NEW_FILES_MAX: i32 = 24;
 /// Table files are written back in steps of this size, so that the disk never gets a burst that delays a vote.
 const BYTES_PER_SYNC: u64 = 1024 * 1024;
 
@@ -168,12 +172,18 @@ impl Instance {
         // Without this, indexes and filters of open files lie outside the cache and are not bounded.
         tables.set_cache_index_and_filter_blocks(true);
         tables.set_pin_l0_filter_and_index_blocks_in_cache(true);
-        if reads == Reads::Points {
+        if reads != Reads::Ranges {
             tables.set_bloom_filter(FILTER_BITS_PER_KEY, false);
         }
         let mut options = Options::default();
         if self == Self::Chain {
             options.set_level_zero_file_num_compaction_trigger(CHAIN_NEW_FILES_MAX);
+        }
+        if reads == Reads::Seldom {
+            options.set_level_zero_file_num_compaction_trigger(SELDOM_NEW_FILES_MAX);
+            // As far above it as the library's own bounds are above the other.
+            options.set_level_zero_slowdown_writes_trigger(SELDOM_NEW_FILES_MAX + 8);
+            options.set_level_zero_stop_writes_trigger(SELDOM_NEW_FILES_MAX + 24);
         }
         options.set_block_based_table_factory(&tables);
         options.set_compression_type(DBCompressionType::Lz4);

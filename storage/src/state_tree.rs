@@ -43,10 +43,10 @@ impl Level {
     }
 
     #[inline]
-    fn get(&self, index: u32) -> Digest {
+    fn get(&self, index: u32) -> &Digest {
         let (page, place) = page_and_place(index);
         let page = self.pages.get(page).and_then(Option::as_ref);
-        page.and_then(|page| page.get(place)).copied().unwrap_or(self.empty)
+        page.and_then(|page| page.get(place)).unwrap_or(&self.empty)
     }
 
     fn set(&mut self, index: u32, digest: Digest) {
@@ -114,13 +114,13 @@ impl StateTree {
 
     /// The root.
     pub fn root(&self) -> Digest {
-        self.levels.last().map_or(Digest::ZERO, |top| top.get(0))
+        self.levels.last().map_or(Digest::ZERO, |top| *top.get(0))
     }
 
     /// The roots of the subtrees of which each is a part of a snapshot.
     pub fn subtrees(&self) -> Vec<Digest> {
         let level = self.levels.get((BUCKET_BITS - SUBTREE_BITS) as usize);
-        (0..1u32 << SUBTREE_BITS).filter_map(|index| level.map(|level| level.get(index))).collect()
+        (0..1u32 << SUBTREE_BITS).filter_map(|index| level.map(|level| *level.get(index))).collect()
     }
 
     /// How many entries there are.
@@ -140,14 +140,21 @@ impl StateTree {
 
     /// Has the processor fetch what it takes to read some keys.
     pub(crate) fn prefetch(&self, keys: &[Digest]) {
+        self.prefetch_places(keys.iter().map(bucket_of));
         prefetch(keys.iter().map(|key| self.around(key)));
+    }
+
+    /// Has the processor fetch where some buckets lie. The less there is between two reads, the more of them wait together.
+    fn prefetch_places(&self, indices: impl Iterator<Item = u32>) {
+        let buckets: Vec<Option<&Bucket>> = indices.map(|index| self.bucket(index)).collect();
+        std::hint::black_box(buckets.iter().flatten().fold(0, |read, bucket| read ^ bucket.packed().len()));
     }
 
     /// All entries of a key's bucket, and the siblings on the way from it to the root.
     pub fn path(&self, key: &Digest) -> (Vec<Entry>, Vec<Digest>) {
         let bucket = bucket_of(key);
         let below_the_root = self.levels.iter().take(BUCKET_BITS as usize);
-        let siblings = (0u32..).zip(below_the_root).map(|(height, level)| level.get((bucket >> height) ^ 1)).collect();
+        let siblings = (0u32..).zip(below_the_root).map(|(height, level)| *level.get((bucket >> height) ^ 1)).collect();
         (bucket::entries(self.packed(bucket)).map(|(key, kept, _)| (key, kept.digest())).collect(), siblings)
     }
 
@@ -169,6 +176,7 @@ impl StateTree {
         let (mut buckets, mut lowest) = (Vec::with_capacity(groups.len()), Vec::with_capacity(groups.len()));
         let (mut entries, mut after, mut places) = (self.entries, Vec::new(), Vec::new());
         for some in groups.chunks(TOGETHER) {
+            self.prefetch_places(some.iter().map(|(key, _)| bucket_of(key)));
             prefetch(some.iter().map(|(key, _)| self.packed(bucket_of(key))));
             after.clear();
             for (key, group) in some {
@@ -195,8 +203,12 @@ impl StateTree {
 
     /// Puts in an update that was worked out from this tree as it is now.
     pub fn install(&mut self, update: TreeUpdate) {
-        for (index, old, new) in update.buckets {
-            self.splice(index, old, update.packed.get(new).unwrap_or_default());
+        for some in update.buckets.chunks(TOGETHER) {
+            self.prefetch_places(some.iter().map(|(index, _, _)| *index));
+            prefetch(some.iter().map(|(index, old, _)| self.packed(*index).get(old.clone()).unwrap_or_default()));
+            for (index, old, new) in some.iter().cloned() {
+                self.splice(index, old, update.packed.get(new).unwrap_or_default());
+            }
         }
         for (level, changed) in self.levels.iter_mut().zip(update.levels) {
             changed.into_iter().for_each(|(index, digest)| level.set(index, digest));
@@ -259,7 +271,8 @@ fn parents(level: &Level, changed: &[(u32, Digest)]) -> Vec<(u32, Digest)> {
     let mut above = Vec::with_capacity(pairs.len());
     for some in pairs.chunks(TOGETHER) {
         // All siblings before anything else: they lie far apart in memory, and so the processor fetches several at once.
-        let siblings: Vec<Digest> = some.iter().map(|((index, _), _)| level.get(index ^ 1)).collect();
+        let siblings: Vec<&Digest> = some.iter().map(|((index, _), _)| level.get(index ^ 1)).collect();
+        let siblings: Vec<Digest> = siblings.iter().map(|sibling| **sibling).collect();
         let children = some.iter().zip(siblings).map(|(((index, digest), right), sibling)| match right {
             Some((_, right)) => (*digest, *right),
             None if index & 1 == 0 => (*digest, sibling),

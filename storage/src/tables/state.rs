@@ -9,7 +9,7 @@ pub(crate) struct State;
 
 impl Table for State {
     const NAME: &'static str = "state";
-    const READS: Reads = Reads::Points;
+    const READS: Reads = Reads::Seldom;
     type Key = StateKey;
     type Value = StateValue;
 
