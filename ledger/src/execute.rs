@@ -182,6 +182,7 @@ pub fn dry_run(
 ) -> Result<Outcome, Unreadable> {
     let mut overlay = Overlay::new(state);
     let content = &transaction.signed.content;
+    overlay.read_ahead(keys_of_payment(content).into_iter().flatten())?;
     Ok(run_transaction(&mut overlay, moment, transaction.id, content)?.outcome)
 }
 

@@ -35,7 +35,10 @@ pub fn found<E>(mut genesis: Genesis, mut take: impl FnMut(StateKey, StateValue)
     take(StateKey::Parameters, StateValue::Parameters(parameters))?;
     take(StateKey::Chain, StateValue::Chain(chain_state(&genesis)))?;
     for institution in &genesis.institutions {
-        take(StateKey::Institution(institution.code), StateValue::Institution(institution_state(institution)))?;
+        take(
+            StateKey::Institution(institution.code),
+            StateValue::Institution(Box::new(institution_state(institution))),
+        )?;
     }
     let codes: Vec<_> = genesis.institutions.iter().map(|institution| institution.code).collect();
     // As many as the genesis can have.

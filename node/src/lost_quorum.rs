@@ -263,7 +263,7 @@ pub(crate) fn follow(
 /// An entry of the state, if it is an institution.
 pub(crate) fn institution(key: &StateKey, value: &StateValue) -> Option<(InstitutionCode, InstitutionState)> {
     match (key, value) {
-        (StateKey::Institution(code), StateValue::Institution(state)) => Some((*code, state.clone())),
+        (StateKey::Institution(code), StateValue::Institution(state)) => Some((*code, (**state).clone())),
         _ => None,
     }
 }

@@ -89,7 +89,7 @@ fn list(store: &ChainStore) -> Result<MemberList, StorageError> {
     let mut list = MemberList::new();
     for entry in snapshot.scan(StatePrefix::Institutions, None)? {
         if let (StateKey::Institution(code), StateValue::Institution(state)) = entry? {
-            list.insert(code, state);
+            list.insert(code, *state);
         }
     }
     Ok(list)

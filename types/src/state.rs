@@ -85,7 +85,7 @@ pub enum StateValue {
     /// Of [`StateKey::Chain`].
     Chain(ChainState),
     /// Of [`StateKey::Institution`].
-    Institution(InstitutionState),
+    Institution(Box<InstitutionState>),
     /// Of [`StateKey::Account`].
     Account(AccountState),
     /// Of [`StateKey::Asset`].
@@ -115,20 +115,23 @@ pub enum StateValue {
     /// Of [`StateKey::Sponsorship`].
     Sponsorship(SponsorshipState),
     /// Of [`StateKey::Offer`].
-    Offer(OfferState),
+    Offer(Box<OfferState>),
     /// Of [`StateKey::VoucherTerms`].
     VoucherTerms(VoucherTermsState),
     /// Of [`StateKey::Shown`].
     Shown(ShownState),
     /// Of [`StateKey::Auction`].
-    Auction(AuctionState),
+    Auction(Box<AuctionState>),
     /// Of [`StateKey::VoucherHolder`].
     VoucherHolder(VoucherHolderState),
     /// Of [`StateKey::Sale`].
     Sale(SaleState),
     /// Of [`StateKey::Request`].
-    Request(RequestState),
+    Request(Box<RequestState>),
 }
+
+// Every account and holding that a block touches is moved about at the size of the largest kind: a larger one gets a box.
+const _: () = assert!(size_of::<StateValue>() <= 208);
 
 /// The parameters in force.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]

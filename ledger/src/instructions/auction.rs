@@ -49,7 +49,7 @@ impl<S: StateRead> Execution<'_, '_, S> {
             sealed: List::new(),
             is_settled: false,
         };
-        self.overlay.set_new(StateKey::Auction(self.payment_id()), StateValue::Auction(state));
+        self.overlay.set_new(StateKey::Auction(self.payment_id()), StateValue::Auction(Box::new(state)));
         Ok(())
     }
 
@@ -273,7 +273,7 @@ impl<S: StateRead> Execution<'_, '_, S> {
     }
 
     fn put_auction(&mut self, id: PaymentId, state: AuctionState) -> Result<(), Stop> {
-        Ok(self.overlay.set(StateKey::Auction(id), Some(StateValue::Auction(state)))?)
+        Ok(self.overlay.set(StateKey::Auction(id), Some(StateValue::Auction(Box::new(state))))?)
     }
 
     fn auction(&mut self, id: PaymentId) -> Result<AuctionState, Stop> {

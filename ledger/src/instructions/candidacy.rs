@@ -64,7 +64,7 @@ impl<S: StateRead> Execution<'_, '_, S> {
     ) -> Result<(), Stop> {
         let mut member = self.overlay.institution(code)?.ok_or(RefusalReason::NoInstitution(code))?.clone();
         change(&mut member)?;
-        Ok(self.overlay.set(StateKey::Institution(code), Some(StateValue::Institution(member)))?)
+        Ok(self.overlay.set(StateKey::Institution(code), Some(StateValue::Institution(Box::new(member))))?)
     }
 }
 

@@ -41,7 +41,7 @@ impl<S: StateRead> Execution<'_, '_, S> {
             taken: None,
         };
         let id = self.payment_id();
-        self.overlay.set_new(StateKey::Offer(id), StateValue::Offer(state));
+        self.overlay.set_new(StateKey::Offer(id), StateValue::Offer(Box::new(state)));
         Ok(())
     }
 
@@ -102,7 +102,7 @@ impl<S: StateRead> Execution<'_, '_, S> {
         if state.left.is_empty() {
             ending::forget(self.overlay, state.offer.until, self.now, EndingKey::Offer(id))?;
         }
-        Ok(self.overlay.set(StateKey::Offer(id), Some(StateValue::Offer(state)))?)
+        Ok(self.overlay.set(StateKey::Offer(id), Some(StateValue::Offer(Box::new(state))))?)
     }
 }
 

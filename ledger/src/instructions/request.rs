@@ -36,7 +36,7 @@ impl<S: StateRead> Execution<'_, '_, S> {
         ending::forget(self.overlay, request.until, self.now, EndingKey::Request(id))?;
         let (paid, last, is_cancelled) = (0, None, false);
         let state = RequestState { version: Version, request, created: self.now, paid, last, is_cancelled };
-        self.overlay.set_new(StateKey::Request(id), StateValue::Request(state));
+        self.overlay.set_new(StateKey::Request(id), StateValue::Request(Box::new(state)));
         Ok(())
     }
 
@@ -89,6 +89,6 @@ impl<S: StateRead> Execution<'_, '_, S> {
     }
 
     fn put_request(&mut self, id: PaymentId, state: RequestState) -> Result<(), Stop> {
-        Ok(self.overlay.set(StateKey::Request(id), Some(StateValue::Request(state)))?)
+        Ok(self.overlay.set(StateKey::Request(id), Some(StateValue::Request(Box::new(state))))?)
     }
 }

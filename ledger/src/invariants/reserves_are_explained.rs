@@ -37,7 +37,7 @@ pub(super) fn holds(change: &TransactionChange<'_>) -> bool {
                 }
                 let before = match before {
                     Some(StateValue::Offer(before)) if before.offer != after.offer => return false,
-                    Some(StateValue::Offer(before)) => Some(before),
+                    Some(StateValue::Offer(before)) => Some(&**before),
                     _ => None,
                 };
                 for (asset, units) in offered(before) {

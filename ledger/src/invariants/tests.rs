@@ -355,7 +355,7 @@ fn request(paid: u32, is_cancelled: bool) -> Option<StateValue> {
         note: Text::default(),
     };
     let (created, last) = (Timestamp::ZERO, (paid > 0).then_some((account(1), Timestamp::ZERO)));
-    Some(StateValue::Request(RequestState { version: Version, request, created, paid, last, is_cancelled }))
+    Some(StateValue::Request(Box::new(RequestState { version: Version, request, created, paid, last, is_cancelled })))
 }
 
 #[test]

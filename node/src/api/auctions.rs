@@ -39,7 +39,7 @@ pub(super) async fn list_auctions(State(api): State<Arc<Api>>) -> Result<Json<Au
                 && !state.is_settled
                 && now < state.end()
             {
-                found.add((id, state));
+                found.add((id, *state));
             }
         }
         let listed = found.into_vec();

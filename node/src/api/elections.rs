@@ -63,7 +63,7 @@ pub(super) async fn hold_election(
 /// The institutions as the election at the end of an epoch sees them.
 pub(super) fn electors(epoch: Epoch, members: &MemberList) -> Vec<Elector> {
     let elector = |(code, member): (&InstitutionCode, &InstitutionState)| {
-        epochs::elector(epoch, &StateKey::Institution(*code), &StateValue::Institution(member.clone()))
+        epochs::elector(epoch, &StateKey::Institution(*code), &StateValue::Institution(Box::new(member.clone())))
     };
     members.iter().filter_map(elector).collect()
 }

@@ -38,7 +38,7 @@ pub(super) async fn list_offers(State(api): State<Arc<Api>>) -> Result<Json<Offe
                 && !state.left.is_empty()
                 && now < state.offer.until
             {
-                found.add((id, state));
+                found.add((id, *state));
             }
         }
         Ok(OfferList { offers: found.into_vec().iter().map(|(id, state)| describe(id, state)).collect() })

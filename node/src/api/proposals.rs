@@ -248,7 +248,7 @@ fn judge(shared: &Shared, changes: &[governance::Change]) -> (Option<TrialElecti
     for (key, value) in written {
         match (key, value) {
             (StateKey::Institution(code), StateValue::Institution(state)) => {
-                members.insert(code, state);
+                members.insert(code, *state);
             }
             (_, StateValue::Parameters(state)) => parameters = state.parameters,
             _ => {}

@@ -45,7 +45,7 @@ pub(super) async fn list_requests(
                 && (state.request.to == account || state.request.from == Some(account))
                 && status_of(&state) == RequestStatus::Open
             {
-                found.add((id, state));
+                found.add((id, *state));
             }
         }
         let listed = found.into_vec();

@@ -69,7 +69,7 @@ impl State {
     /// Every institution.
     pub fn institutions(&self) -> impl Iterator<Item = (InstitutionCode, &InstitutionState)> {
         self.values.iter().filter_map(|(key, value)| match (key, &**value) {
-            (StateKey::Institution(code), StateValue::Institution(state)) => Some((*code, state)),
+            (StateKey::Institution(code), StateValue::Institution(state)) => Some((*code, &**state)),
             _ => None,
         })
     }

@@ -86,7 +86,7 @@ impl<S: StateRead> Execution<'_, '_, S> {
         if after == before {
             return Err(RefusalReason::NoChange.into());
         }
-        Ok(vec![(StateKey::Institution(code), StateValue::Institution(after))])
+        Ok(vec![(StateKey::Institution(code), StateValue::Institution(Box::new(after)))])
     }
 
     fn admission(&mut self, admission: &Admission) -> Result<Writes, Stop> {
@@ -128,7 +128,7 @@ impl<S: StateRead> Execution<'_, '_, S> {
             settled: List::new(),
         };
         Ok(vec![
-            (StateKey::Institution(code), StateValue::Institution(member)),
+            (StateKey::Institution(code), StateValue::Institution(Box::new(member))),
             (StateKey::Roster, StateValue::Roster(roster)),
         ])
     }
