@@ -41,7 +41,9 @@ pub fn join(extent: &Extent, report: &mut Report) {
     }
     let network = &mut running.founded.network;
     let height = network.height();
-    until(PATIENCE, || network.nodes.iter().all(|node| newest(node) > Some(height)).then_some(())).unwrap();
+    let all_above = |height| until(PATIENCE, || network.nodes.iter().map(newest).min()?.filter(|all| *all > height));
+    // The first one is offered by the time the next is begun; with an older one the last transfers would be executed too.
+    all_above(height).and_then(all_above).unwrap();
     let [honest, liar, third, node] = network.nodes.as_mut_slice() else { panic!("there are four") };
     let snapshot = begin_with(node, "snapshot", height, |_| {});
     // Without a quorum no true snapshot takes the place of the false ones.
@@ -99,5 +101,9 @@ fn begin_with(node: &mut Node, what: &str, height: u64, meanwhile: impl FnOnce(&
     until(PATIENCE, || (node.height() >= height).then_some(())).unwrap_or_else(|| panic!("{}", node.log()));
     let took = begun.elapsed().as_secs_f64();
     eprintln!("  beginning with the {what}: block {height} is there after {took:.1} s");
+    if what == "snapshot" {
+        let log = node.log();
+        eprintln!("  {}", log.lines().rfind(|line| line.contains("joining from a snapshot")).unwrap_or("it took none"));
+    }
     took
 }
