@@ -172,10 +172,10 @@ impl Sizes {
         Ok(Self { before: none.with(shared, head, BLOCKS_MEASURED)?, since: none, head, state })
     }
 
-    /// What a missed block has, on average. Who left at night learns on its way how full the day's blocks are; but one burst in a
-    /// quiet week is no reason to give up the past.
+    /// What a missed block has, on average. Who left at night learns on its way how full the day's blocks are; that counts once
+    /// they were more than a snapshot, so that a small burst in a quiet week is no reason to give up the past.
     fn block(self) -> u64 {
-        let seen = if self.since.bytes >= SAVED_MIN { self.since } else { self.before };
+        let seen = if self.since.bytes >= self.state.saturating_add(SAVED_MIN) { self.since } else { self.before };
         seen.bytes / seen.blocks.max(1)
     }
 }

@@ -190,7 +190,10 @@ fn a_node_catches_up_whatever_a_liar_says_of_the_next_epoch() {
     let end = first.0.last().unwrap().height;
     let mut prolonged = second.clone();
     prolonged.0.iter_mut().for_each(|block| block.epoch = Epoch::ZERO);
+    let mut far = second.clone();
+    far.0.iter_mut().for_each(|block| block.epoch = Epoch::new(1_000_000));
     let lies = [
+        ("an epoch that never comes", far),
         ("the second epoch with the proof of the first", (second.0.clone(), first.1.clone())),
         ("the first epoch again", first.clone()),
         ("that the first epoch went on", prolonged),

@@ -9,6 +9,7 @@ use crate::board::add;
 use crate::clock;
 use crate::recover::known_batch;
 use crate::shared::Shared;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::sync::mpsc::SyncSender;
 use std::time::Duration;
@@ -36,6 +37,9 @@ const LOOK_AT_ARRIVING: Duration = Duration::from_millis(10);
 const EXECUTE_AHEAD_MAX: u64 = 1024;
 /// How long the next epoch may take to begin here, once its first blocks are there to be had.
 const EPOCH_PATIENCE: Duration = Duration::from_secs(2);
+/// While others give final blocks, a peer that was waited for in vain is left out so many times as long: else it would cost that
+/// wait again for every few epochs that were missed.
+const LEFT_OUT_TIMES: u32 = 8;
 /// How often it is looked whether the peers are ahead.
 const LOOK_EVERY: Duration = Duration::from_millis(500);
 
@@ -304,9 +308,14 @@ impl Fetcher {
 
     /// Asks for final blocks until nobody has more.
     async fn final_blocks(&self) {
+        let mut left_out: BTreeMap<PublicKey, Instant> = BTreeMap::new();
         loop {
             let mut moved = false;
             for key in self.helpers() {
+                let begun = Instant::now();
+                if left_out.get(&key).is_some_and(|until| begun < *until) {
+                    continue;
+                }
                 match self.ask_final_blocks(&key).await {
                     Some(0) => {}
                     // The next one is asked next: one that answers slowly, and with little, would hold everything up.
@@ -314,7 +323,10 @@ impl Fetcher {
                         self.asked.helped(&key);
                         moved = true;
                     }
-                    None => self.shun(key),
+                    None => {
+                        left_out.insert(key, Instant::now() + begun.elapsed() * LEFT_OUT_TIMES);
+                        self.shun(key);
+                    }
                 }
             }
             if !moved {
