@@ -139,14 +139,14 @@ fn wrong_batches(final_blocks: &Response, batches: Vec<Batch>) -> Answers {
 }
 
 /// The late node asks the liar a question that is lied to, and catches up in twice the time without it and what is allowed. Gives
-/// how often the liar was asked.
+/// how often the liar was asked, and whether it came to that question.
 fn check_lie(
     network: &mut Network,
     liar: &Liar,
     (what, answers): (&str, Answers),
     is_lied_to: impl Fn(&Request) -> bool,
     (alone, allowed): (Duration, Duration),
-) -> u64 {
+) -> (u64, bool) {
     let runtime = Runtime::new().unwrap();
     let (taken, link) = catch_up(network, |network| {
         let link = runtime.block_on(liar.connect_with(LATE, answers));
@@ -167,7 +167,7 @@ fn check_lie(
     let link = link.unwrap();
     println!("answers {what}: {taken:?}, without it {alone:?}, asked {} times", link.questions());
     assert!(taken < 2 * alone + allowed, "{what}: {taken:?}, without it {alone:?}");
-    link.questions()
+    (link.questions(), link.was_asked(is_lied_to))
 }
 
 /// The first epoch is told as it was, so that the lie is the first thing that the node hears of the second.
@@ -213,7 +213,8 @@ fn a_node_catches_up_whatever_a_liar_says_of_the_next_epoch() {
             _ => lie.clone(),
         }));
         let is_lied_to = |question: &Request| matches!(question, Request::FinalBlocks { after } if *after >= end);
-        let asked = check_lie(&mut network, &liar, (what, answers), is_lied_to, (alone, ALLOWED));
+        let (asked, has_lied) = check_lie(&mut network, &liar, (what, answers), is_lied_to, (alone, ALLOWED));
+        assert!(has_lied, "{what}: it was out before it could say so");
         // This liar also gives true batches, and may be asked for each.
         assert!(asked < 200 + 2 * PAYMENTS as u64, "{what}: asked {asked} times");
     }
@@ -233,7 +234,7 @@ fn a_node_catches_up_in_its_time_whatever_a_liar_answers() {
     assert!(!batches.is_empty());
     let about_blocks = wrong_answers(&network, final_blocks.clone());
     let mut check = |what: &str, answers: Answers, is_lied_to: fn(&Request) -> bool, allowed: Duration| {
-        let asked = check_lie(&mut network, &liar, (what, answers), is_lied_to, (alone, allowed));
+        let (asked, _) = check_lie(&mut network, &liar, (what, answers), is_lied_to, (alone, allowed));
         assert!(asked < 200, "{what}: asked {asked} times");
     };
     for (what, answers) in about_blocks {

@@ -158,6 +158,17 @@ fn a_snapshot_with_other_ids_blocks_or_entries_makes_no_chain() {
         },
         "executed ids",
     );
+    // A key of no bytes reaches a table file before the root is known.
+    let is_first = std::cell::Cell::new(true);
+    let with_empty_key = |part| match part {
+        SnapshotPart::Entries(entries) if is_first.replace(false) => {
+            let mut all = entries.into_vec();
+            all.push((Vec::new().try_into().unwrap(), Vec::new().try_into().unwrap()));
+            SnapshotPart::Entries(List::try_from(all).unwrap())
+        }
+        other => other,
+    };
+    check(&with_empty_key, "another root");
     // What failed left nothing behind.
     adopt(second.path(), &genesis, &snapshot, |number| part(&files, number)).unwrap();
     assert_eq!(open(second.path(), &genesis).0.head(), store.head());

@@ -56,7 +56,7 @@ impl Arguments {
                 transfers: 5_000,
                 steady_seconds: 3,
                 rounds: 3,
-                pairs: 1,
+                pairs: 3,
                 lone: 30,
                 accounts: vec![1_000, 10_000],
                 nodes: vec![7],
