@@ -171,16 +171,16 @@ impl StateTree {
         // Stable, so that of two changes of a key the later stays behind. Keys sort by bucket first.
         sorted.sort_by_key(|change| change.key);
         let groups = sorted.chunk_by(|left, right| bucket_of(&left.key) == bucket_of(&right.key));
-        let groups: Vec<_> = groups.filter_map(|group| Some((&group.first()?.key, group))).collect();
+        let groups: Vec<_> = groups.filter_map(|group| Some((bucket_of(&group.first()?.key), group))).collect();
         let mut packed = Vec::with_capacity(sorted.len() * bucket::ENTRY_BYTES_MAX);
         let (mut buckets, mut lowest) = (Vec::with_capacity(groups.len()), Vec::with_capacity(groups.len()));
         let (mut entries, mut after, mut places) = (self.entries, Vec::new(), Vec::new());
         for some in groups.chunks(TOGETHER) {
-            self.prefetch_places(some.iter().map(|(key, _)| bucket_of(key)));
-            prefetch(some.iter().map(|(key, _)| self.packed(bucket_of(key))));
+            self.prefetch_places(some.iter().map(|(index, _)| *index));
+            prefetch(some.iter().map(|(index, _)| self.packed(*index)));
             after.clear();
-            for (key, group) in some {
-                let (index, start, first) = (bucket_of(key), packed.len(), after.len());
+            for &(index, group) in some {
+                let (start, first) = (packed.len(), after.len());
                 let before = self.packed(index);
                 let old = bucket::merge(before, group, &mut packed, &mut after);
                 let count = |packed: Option<&[u8]>| bucket::entries(packed.unwrap_or_default()).count() as u64;
@@ -190,7 +190,7 @@ impl StateTree {
                 buckets.push((index, old, start..packed.len()));
             }
             let hashes = bucket_hashes(places.drain(..).map(|place| after.get(place).unwrap_or_default()));
-            lowest.extend(some.iter().map(|(key, _)| bucket_of(key)).zip(hashes));
+            lowest.extend(some.iter().map(|(index, _)| *index).zip(hashes));
         }
         let mut levels = vec![lowest];
         for level in self.levels.iter().take(BUCKET_BITS as usize) {

@@ -2,6 +2,7 @@
 //! that a value has exactly one encoding.
 //!
 //! - a decode has a size limit, consumes all its input, and refuses bytes that the value would not encode to;
+//!   [`decode_trusted`], for what this program encoded, does not look for those;
 //! - a length prefix is believed only as far as bytes for it are there (every element takes at least one), so
 //!   hostile lengths allocate no more than a small multiple of what was received;
 //! - only this module names bincode; the format is written down in `docs/wire-format.md`.

@@ -1,7 +1,7 @@
 //! The entries of one bucket of the state tree, packed into one piece of memory, ascending by key.
 //!
 //! - of a short value its bytes are kept, so that it can be read here; of a longer one its digest;
-//! - a bucket notes where each eighth of its keys begins, so that a read fetches little of it from memory;
+//! - a bucket notes where each eighth of its keys ends, so that a read fetches little of it from memory;
 //! - a large bucket keeps digests only, so that its entries have one length and a key is found without reading them all;
 //! - what a bucket's hash covers can always be worked out of what is kept.
 
@@ -122,6 +122,7 @@ impl Bucket {
         let grows_large = !was_large && packed.len() > WITH_VALUES_BYTES_MAX;
         self.packed = if grows_large { without_values(&packed) } else { packed }.into();
         self.ends = [0; 8];
+        // No sum is more than the bucket's length, which fits 16 bits here.
         if self.packed.len() <= WITH_VALUES_BYTES_MAX {
             for (key, _, raw) in entries(&self.packed) {
                 self.ends.iter_mut().skip(eighth_of(&key)).for_each(|end| *end += raw.len() as u16);
