@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use syndic_consensus::agreement::{BatchInfo, Input, Output, Promise, Timer, To};
 use syndic_tests::simulation::members::PARAMETERS;
 use syndic_tests::simulation::stage::{Stage, genesis};
+use syndic_types::block::Block;
 use syndic_types::codec::List;
 use syndic_types::hash::{Context, Digest, hash};
 use syndic_types::message::Message;
@@ -142,6 +143,20 @@ fn batches_that_come_closely_are_announced_together() {
     }
     stage.now = stage.now.saturating_add(20);
     assert_eq!(announced(&stage.step(Input::Timer(Timer::Announce))), 3);
+}
+
+/// Who waits for one payment before making the next does not wait for the pause between announcements as well.
+#[test]
+fn after_a_final_block_a_batch_is_announced_at_once() {
+    let mut stage = Stage::voting(0);
+    let [first, second, third] = [1, 2, 3].map(|number| Digest::from_bytes([number; 32]));
+    let hold = |stage: &mut Stage, digest| announced(&stage.step(Input::BatchHeld(stage.batch(0, digest, stage.now))));
+    assert_eq!(hold(&mut stage, first), [first]);
+    let block = Block { batches: List::try_from(vec![first]).unwrap(), ..stage.block(1, &genesis()) };
+    stage.step(Input::Certificate(stage.certificate(1, Subject::Finalize(block.digest()))));
+    stage.step(Input::Block(block));
+    assert_eq!(hold(&mut stage, second), [second]);
+    assert_eq!(hold(&mut stage, third), [], "one block ends one pause");
 }
 
 /// An institution that makes many batches and dates them back takes only its turn in a block.

@@ -283,6 +283,7 @@ impl Agreement {
         self.tallies.forget_through(view);
         self.pool.forget_expired(timestamp);
         self.timing.finalized();
+        self.resending.finalized();
         self.moved(now);
         // Blocks whose result was attested may come without a certificate that ends their view.
         if let Some(next) = view.next().filter(|next| *next > self.view && !self.chain.is_closed()) {

@@ -22,7 +22,7 @@ const VOTES_MAX: usize = 64;
 /// Batches announced at once.
 const BATCHES_MAX: usize = 256;
 /// After an announcement the next one waits this long, in milliseconds: each is a message to everybody, and under load
-/// there would be more of them than of votes.
+/// there would be more of them than of votes. A final block ends the wait, as an acknowledgement does in RFC 896.
 const ANNOUNCE_PAUSE: u64 = 20;
 
 const _: () = assert!(BATCHES_MAX <= ANNOUNCED_MAX);
@@ -68,6 +68,11 @@ impl Default for Resending {
 }
 
 impl Resending {
+    /// A block became final. Who waited for it pays again now, and that is announced at once.
+    pub(super) const fn finalized(&mut self) {
+        self.announced = None;
+    }
+
     /// Whether a peer that is behind may be helped again.
     pub(super) fn may_help(&mut self, peer: ValidatorIndex, now: Timestamp) -> bool {
         let is_due = self.helped.get(&peer).is_none_or(|at| is_over(*at, RESEND_FIRST, now));
