@@ -11,8 +11,7 @@ use syndic_types::numbers::{Epoch, Height, Timestamp, View};
 use syndic_types::signature::PublicKey;
 use syndic_types::validator_set::ValidatorIndex;
 
-/// Evidence kept for show; more is counted only, and not logged: who contradicts itself in every view must not fill the
-/// disk with it.
+/// Evidence that is kept, to accuse with.
 const EVIDENCE_MAX: usize = 64;
 
 /// What the agreement thread last said.
@@ -182,21 +181,23 @@ impl Board {
     }
 
     /// Posts evidence; tells whether it is kept: one of each validator and epoch, so that nobody's lies leave no room for those
-    /// of others. All of it is counted.
+    /// of others, and that of the oldest epoch makes room. All of it is counted.
     pub fn post_evidence(&self, evidence: Evidence) -> bool {
         add(&self.tallies.evidence_seen, 1);
         let mut is_kept = false;
         write(&self.evidence, |kept| {
-            let offender = |of: &Evidence| of.offence().map(|(validator, epoch, _)| (validator, epoch));
-            is_kept = kept.len() < EVIDENCE_MAX && !kept.iter().any(|other| offender(other) == offender(&evidence));
-            if is_kept {
-                kept.push(evidence);
+            let offender = |of: &Evidence| of.offence().map(|(validator, epoch, _)| (epoch, validator));
+            let new = offender(&evidence);
+            if let Err(place) = kept.binary_search_by_key(&new, offender) {
+                kept.insert(place, evidence);
+                let gone = kept.drain(..kept.len().saturating_sub(EVIDENCE_MAX)).count();
+                is_kept = place >= gone;
             }
         });
         is_kept
     }
 
-    /// The evidence seen since the start.
+    /// The newest evidence seen since the start, ascending by epoch.
     pub fn evidence(&self) -> Vec<Evidence> {
         read(&self.evidence).unwrap_or_default()
     }
@@ -258,7 +259,26 @@ pub(crate) fn offset_of(report: &PeerReport) -> i64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use syndic_types::signature::SecretKey;
+    use syndic_types::hash::Digest;
+    use syndic_types::signature::{SecretKey, Signature};
+    use syndic_types::validator_set::ValidatorIndex;
+    use syndic_types::vote::{Subject, Vote};
+
+    #[test]
+    fn who_lies_in_every_epoch_leaves_room_for_evidence_against_others() {
+        let evidence = |validator, epoch| {
+            let (validator, epoch, signature) =
+                (ValidatorIndex(validator), Epoch::new(epoch), Signature::Ed25519([0; 64]));
+            let vote = |subject| Box::new(Vote { epoch, view: View::new(1), subject, validator, signature });
+            Evidence::Votes { first: vote(Subject::Nullify), second: vote(Subject::Finalize(Digest::ZERO)) }
+        };
+        let board = Board::default();
+        for epoch in 0..=200 {
+            assert!(board.post_evidence(evidence(3, epoch)) && !board.post_evidence(evidence(3, epoch)));
+        }
+        assert!(board.post_evidence(evidence(0, 200)) && !board.post_evidence(evidence(0, 1)));
+        assert!(board.evidence().len() == EVIDENCE_MAX && board.evidence().contains(&evidence(0, 200)));
+    }
 
     #[test]
     fn who_is_no_peer_any_more_has_no_word() {
