@@ -17,6 +17,8 @@ use syndic_types::receipt::Receipt;
 
 /// How far below the head a block may be to be kept.
 const HEIGHTS_KEPT: u64 = 64;
+/// How many blocks are kept, however small they are: all that are so near.
+const BLOCKS_KEPT_MAX: usize = HEIGHTS_KEPT as usize + 1;
 /// How many receipts and postings are kept together: some tens of megabytes. The newest block stays in any case.
 const PARTS_KEPT_MAX: usize = 200_000;
 
@@ -60,7 +62,7 @@ impl Kept {
     fn keep(&mut self, block: &Arc<ExecutedBlock>) {
         self.parts += block.parts();
         self.blocks.push_back(Arc::clone(block));
-        while self.blocks.len() > 1 && self.parts > PARTS_KEPT_MAX {
+        while self.blocks.len() > BLOCKS_KEPT_MAX || (self.blocks.len() > 1 && self.parts > PARTS_KEPT_MAX) {
             if let Some(gone) = self.blocks.pop_front() {
                 self.parts -= gone.parts();
             }
@@ -143,6 +145,13 @@ mod tests {
         };
         let block = Block { height: Height::new(height), ..Block::genesis(ChainId(Digest::ZERO), Timestamp::ZERO) };
         Arc::new(ExecutedBlock { digest: block.digest(), block, receipts: vec![receipt; receipts] })
+    }
+
+    #[test]
+    fn blocks_without_receipts_do_not_pile_up() {
+        let mut kept = Kept::default();
+        (1..=1_000).for_each(|height| kept.keep(&block(height, 0)));
+        assert_eq!(kept.blocks.len(), BLOCKS_KEPT_MAX);
     }
 
     #[test]

@@ -17,7 +17,7 @@ const VIEWS_APART: u64 = 16_384;
 /// How far back a schedule surely still knows the leaders without counting anew.
 const VIEWS_BACK: u64 = 64;
 
-/// Epochs whose schedules are kept: the newest of those that were asked for.
+/// Epochs whose schedules are kept: the one that was asked for last, and the newest of the others.
 const EPOCHS_MAX: usize = 4;
 
 /// The schedules.
@@ -39,11 +39,10 @@ impl Leaders {
             return None;
         }
         let mut epochs = self.0.lock().ok()?;
-        let leader = epochs.entry(set.epoch()).or_insert_with(|| Followed::new(set)).leader(view);
-        if epochs.len() > EPOCHS_MAX {
+        if epochs.len() >= EPOCHS_MAX && !epochs.contains_key(&set.epoch()) {
             epochs.pop_first();
         }
-        leader
+        epochs.entry(set.epoch()).or_insert_with(|| Followed::new(set)).leader(view)
     }
 }
 

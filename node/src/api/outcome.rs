@@ -28,30 +28,27 @@ use tokio_util::sync::CancellationToken;
 const LOOK_AGAIN: Duration = Duration::from_secs(1);
 /// The postings of an answer with many outcomes, a few megabytes; one transaction alone may have some thousands.
 pub(super) const POSTINGS_MAX: usize = 20_000;
-/// The ends of validity that are remembered; beyond that the oldest by their time go.
+/// The ends of validity that are remembered; beyond that the half goes that came first, whatever times it names.
 const VALIDITIES_MAX: usize = 200_000;
 
 /// Ends of validity of transactions that were handed in here, so that `expired` can be told without being given
 /// them. An id fixes its `valid_until`, so nothing here can be wrong.
 #[derive(Default)]
-pub(super) struct Validities(Mutex<HashMap<TransactionId, Timestamp>>);
+pub(super) struct Validities(Mutex<[HashMap<TransactionId, Timestamp>; 2]>);
 
 impl Validities {
     pub(super) fn note(&self, id: TransactionId, valid_until: Timestamp) {
         let Ok(mut known) = self.0.lock() else { return };
-        if known.len() >= VALIDITIES_MAX {
-            let mut times: Vec<Timestamp> = known.values().copied().collect();
-            let (_, median, _) = times.select_nth_unstable(VALIDITIES_MAX / 2);
-            let median = *median;
-            known.retain(|_, until| *until > median);
+        let [newer, older] = &mut *known;
+        if newer.len() >= VALIDITIES_MAX / 2 {
+            std::mem::swap(newer, older);
+            newer.clear();
         }
-        if known.len() < VALIDITIES_MAX {
-            known.insert(id, valid_until);
-        }
+        newer.insert(id, valid_until);
     }
 
     fn get(&self, id: &TransactionId) -> Option<Timestamp> {
-        self.0.lock().ok()?.get(id).copied()
+        self.0.lock().ok()?.iter().find_map(|half| half.get(id)).copied()
     }
 }
 
@@ -279,14 +276,16 @@ mod tests {
     }
 
     #[test]
-    fn validities_stay_within_their_bound_and_forget_the_oldest() {
+    fn validities_stay_within_their_bound_and_forget_what_came_first_whatever_time_it_names() {
         let validities = Validities::default();
         for number in 0..=VALIDITIES_MAX {
-            validities.note(id(number), Timestamp::new(number as u64));
+            validities.note(id(number), Timestamp::MAX.saturating_sub(number as u64));
         }
-        assert!(validities.0.lock().unwrap().len() <= VALIDITIES_MAX);
+        assert!(validities.0.lock().unwrap().iter().map(HashMap::len).sum::<usize>() <= VALIDITIES_MAX);
         assert_eq!(validities.get(&id(0)), None);
-        assert_eq!(validities.get(&id(VALIDITIES_MAX)), Some(Timestamp::new(VALIDITIES_MAX as u64)));
+        for number in [VALIDITIES_MAX / 2, VALIDITIES_MAX] {
+            assert_eq!(validities.get(&id(number)), Some(Timestamp::MAX.saturating_sub(number as u64)));
+        }
     }
 
     #[test]
