@@ -8,6 +8,7 @@
 mod places;
 mod seats;
 mod serve;
+mod turns;
 
 mod bodies;
 mod failure;
@@ -65,16 +66,14 @@ use guard::Hosts;
 use std::sync::Arc;
 use syndic_client::api::routes;
 use tokio::sync::Semaphore;
+use turns::Turns;
 
-/// Long reads (pages of history and blocks, events) that run at a time: they compete with execution for the disk.
+/// Long reads (pages of history and blocks) that run at a time: they compete with execution for the disk.
 const LONG_READS_MAX: usize = 8;
 /// Audits that run at a time; a further one is told to try later.
 const AUDITS_MAX: usize = 1;
 /// Event streams at a time; a further one is told to try later.
 const EVENT_STREAMS_MAX: usize = 256;
-/// Requests with many transactions that are decoded and verified at a time, as a share of the processors: the others are
-/// for agreement and execution. A further request waits.
-const BATCHES_SHARE: usize = 2;
 /// Requests that wait for the outcome of transactions at a time: half of the seats. For a further one the one that has
 /// waited longest is answered with what is known.
 const WAITS_MAX: usize = 512;
@@ -85,6 +84,10 @@ struct Api {
     long_reads: Arc<Semaphore>,
     audits: Arc<Semaphore>,
     event_streams: Arc<Semaphore>,
+    /// For answers that are streamed: events, the genesis file.
+    streams: Turns,
+    /// For lists that go through all objects of a kind.
+    scans: Turns,
     batches: Arc<Semaphore>,
     waits: places::Places,
     validities: outcome::Validities,
@@ -96,8 +99,10 @@ struct Api {
     readiness: health::Readiness,
 }
 
-fn processors() -> usize {
-    std::thread::available_parallelism().map_or(1, std::num::NonZero::get)
+/// How many processors one kind of costly requests may take (many transactions at once, streams, scans); a further request
+/// waits. The other half is for agreement and execution.
+fn processors_shared() -> usize {
+    std::thread::available_parallelism().map_or(1, |all| (all.get() / 2).max(1))
 }
 
 impl Api {
@@ -106,7 +111,9 @@ impl Api {
             long_reads: Arc::new(Semaphore::new(LONG_READS_MAX)),
             audits: Arc::new(Semaphore::new(AUDITS_MAX)),
             event_streams: Arc::new(Semaphore::new(EVENT_STREAMS_MAX)),
-            batches: Arc::new(Semaphore::new((processors() / BATCHES_SHARE).max(1))),
+            streams: Turns::new(processors_shared()),
+            scans: Turns::new(processors_shared()),
+            batches: Arc::new(Semaphore::new(processors_shared())),
             waits: places::Places::default(),
             validities: outcome::Validities::default(),
             executed: executed::ExecutedBlocks::default(),
@@ -117,6 +124,15 @@ impl Api {
             readiness: health::Readiness::new(shared.ready),
             shared,
         }
+    }
+
+    /// Runs a read that goes through all objects of a kind, in its turn.
+    async fn scan<T: Send + 'static>(
+        self: &Arc<Self>,
+        work: impl FnOnce(&Self) -> Result<T, Failure> + Send + 'static,
+    ) -> Result<T, Failure> {
+        let api = Arc::clone(self);
+        self.scans.read(move || work(&api)).await
     }
 
     /// Runs a long read where it blocks nobody who waits on sockets. It ends by itself, also when the asker is

@@ -273,11 +273,11 @@ pub enum Ended {
     ToStartAgain,
 }
 
-/// Runs a node until it is told to stop (SIGTERM or SIGINT) or must.
+/// Runs a node until it is told to stop (SIGTERM or SIGINT) or must. Its clients are served on `api_workers`.
 ///
 /// # Errors
 /// It can't start, or it met a fault after which it must not go on.
-pub async fn run(config: Config) -> Result<Ended, RunError> {
+pub async fn run(config: Config, api_workers: &tokio::runtime::Handle) -> Result<Ended, RunError> {
     let identity = Identity::read(&config)?;
     open_files::prepare(identity.genesis.institutions.len() + ADMITTED_MAX).map_err(said)?;
     join::join(&config, &identity).await?;
@@ -298,7 +298,7 @@ pub async fn run(config: Config) -> Result<Ended, RunError> {
     let running = wire(&config, identity, stores, network.clone(), events, board.clone(), &stopper, stopping.clone())?;
     tokio::spawn(members::admit(running.shared.clone(), own_key, config.peers.clone(), named_keys));
     tracing::info!(api = %config.api, listen = %config.listen, institution = %config.institution, chain = %running.shared.chain, "running");
-    let served = api::serve(listener, running.shared.clone(), stopping.clone()).await;
+    let served = api::serve(api_workers, listener, running.shared.clone(), stopping.clone()).await;
     if let Err(error) = served {
         stopper.fail(format!("the API ended: {error}"));
     }

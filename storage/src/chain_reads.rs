@@ -244,6 +244,15 @@ impl ChainStore {
         Ok(found)
     }
 
+    /// The positions of the receipts of one block that concern an account.
+    ///
+    /// # Errors
+    /// The disk fails.
+    pub fn positions(&self, account: AccountId, height: Height) -> Result<Vec<u32>, StorageError> {
+        let runs = self.read_published().runs.clone();
+        Ok(runs.value::<Histories>(&self.database, &(account, height))?.into_iter().flatten().collect())
+    }
+
     /// Stores the terms of an epoch that was elected.
     ///
     /// # Errors

@@ -45,7 +45,7 @@ pub(super) async fn list_auctions(State(api): State<Arc<Api>>) -> Result<Json<Au
         let listed = found.into_vec();
         Ok(AuctionList { auctions: listed.iter().map(|(id, state)| describe(&api.shared, id, state)).collect() })
     };
-    api.long_read(read).await.map(Json)
+    api.scan(read).await.map(Json)
 }
 
 /// Shows one auction.

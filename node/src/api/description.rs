@@ -6,6 +6,7 @@ use axum::body::Body;
 use axum::extract::State;
 use axum::http::header;
 use axum::response::IntoResponse;
+use futures::StreamExt;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::os::unix::fs::FileExt;
@@ -162,23 +163,22 @@ pub(super) async fn get_openapi() -> Result<impl IntoResponse, Failure> {
     tag = "node",
     responses((status = 200, description = "The genesis file.", body = GenesisFile), Problems)
 )]
-pub(super) async fn get_genesis(State(api): State<Arc<Api>>) -> impl IntoResponse {
+pub(super) async fn get_genesis(State(api): State<Arc<Api>>) -> Result<impl IntoResponse, Failure> {
+    let unreadable = |error: std::io::Error| Failure::failed(format!("the genesis file can't be read: {error}"));
+    let length = api.shared.genesis_file.metadata().map_err(unreadable)?.len();
     // With millions of accounts it is large, so it is read as it is sent. It is open once, however many ask.
-    let pieces = futures::stream::try_unfold((api, 0), |(api, offset)| async move {
-        let file = api.shared.genesis_file.clone();
-        let read = api.long_read(move |_| {
-            let mut piece = vec![0; PIECE_BYTES];
-            let length = file.read_at(&mut piece, offset);
-            Ok(length.map(|length| {
-                piece.truncate(length);
-                piece
-            }))
-        });
-        let piece = read.await.map_err(|failure| std::io::Error::other(failure.0.detail))??;
-        let next = offset.saturating_add(piece.len() as u64);
-        Ok::<_, std::io::Error>((!piece.is_empty()).then_some((piece, (api, next))))
+    let pieces = futures::stream::iter((0..length).step_by(PIECE_BYTES)).then(move |offset| {
+        let (streams, file) = (api.streams.clone(), Arc::clone(&api.shared.genesis_file));
+        async move {
+            let read = streams.read(move || {
+                let mut piece = vec![0; PIECE_BYTES.min(usize::try_from(length - offset).unwrap_or(usize::MAX))];
+                file.read_exact_at(&mut piece, offset).map_err(unreadable)?;
+                Ok(piece)
+            });
+            read.await.map_err(|failure| std::io::Error::other(failure.0.detail))
+        }
     });
-    ([(header::CONTENT_TYPE, "application/json")], Body::from_stream(pieces))
+    Ok(([(header::CONTENT_TYPE, "application/json")], Body::from_stream(pieces)))
 }
 
 /// So much of the genesis file is read at a time.

@@ -1,7 +1,7 @@
 //! Server-sent events, read from the chain: a stream can begin at any height and then follows execution.
 //!
 //! - the id of an event is its cursor `height:position`; a keep-alive is a comment and has none;
-//! - events are made one block at a time and only as fast as they are taken, so a slow reader holds no memory.
+//! - events are made a few blocks at a time and only as fast as they are taken, so a slow reader holds little memory.
 
 use super::Api;
 use super::blocks::{applied, count};
@@ -17,7 +17,7 @@ use futures::Stream;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::convert::Infallible;
 use std::sync::Arc;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 use syndic_client::api::event::{Event, EventKind, EventsQuery};
 use syndic_client::api::number::Whole;
 use syndic_client::api::problem::ProblemKind;
@@ -31,6 +31,8 @@ use tokio::sync::{OwnedSemaphorePermit, watch};
 
 /// How often a stream without events shows that it lives; clients give up after a minute.
 const KEEP_ALIVE: Duration = Duration::from_secs(15);
+/// A turn takes no further block after so long. It is longer than the pause between turns, so streams that are behind lose no time.
+const TURN: Duration = Duration::from_millis(2);
 
 /// Events: blocks and transactions, as they are executed.
 ///
@@ -131,16 +133,29 @@ impl Feed {
                 }
                 continue;
             }
-            let wants = self.wants;
-            let read = self.api.long_read(move |api| api.events_of(Height::new(height), first, wants)).await;
-            let events = read.inspect_err(|failure| tracing::warn!("an event stream ends: {}", failure.0.detail));
-            self.ready = events.ok()?;
-            self.next = (height.checked_add(1)?, 0);
+            let (api, wants) = (Arc::clone(&self.api), self.wants);
+            let read = self.api.streams.read(move || api.events_of_turn((height, first), wants)).await;
+            let read = read.inspect_err(|failure| tracing::warn!("an event stream ends: {}", failure.0.detail));
+            let (events, last) = read.ok()?;
+            (self.ready, self.next) = (events, (last.checked_add(1)?, 0));
         }
     }
 }
 
 impl Api {
+    /// The events from a height and position on, as far as one turn goes, and the last height that they are of.
+    fn events_of_turn(&self, (height, first): (u64, u32), wants: Wants) -> Result<(VecDeque<Event>, u64), Failure> {
+        let (begun, newest) = (Instant::now(), *self.shared.executed.borrow());
+        let (mut events, mut last) = (self.events_of(Height::new(height), first, wants)?, height);
+        for next in (height..=newest).skip(1).take_while(|_| begun.elapsed() < TURN) {
+            // The next turn begins with a block that can't be read, and reports it.
+            let Ok(more) = self.events_of(Height::new(next), 0, wants) else { break };
+            events.extend(more);
+            last = next;
+        }
+        Ok((events, last))
+    }
+
     /// The events of a block from a position on, in order.
     fn events_of(&self, height: Height, first: u32, wants: Wants) -> Result<VecDeque<Event>, Failure> {
         let executed = self.executed_block(height)?;
@@ -148,7 +163,7 @@ impl Api {
         let mut events = VecDeque::new();
         if wants.transactions {
             let positions = match wants.account {
-                Some(account) => Some(self.positions_of(account, height)?),
+                Some(account) => Some(BTreeSet::from_iter(self.shared.store.positions(account, height)?)),
                 None => None,
             };
             let is_wanted = |position: u32| {
@@ -173,12 +188,6 @@ impl Api {
             });
         }
         Ok(events)
-    }
-
-    /// The positions of the receipts of a block that concern an account.
-    fn positions_of(&self, account: AccountId, height: Height) -> Result<BTreeSet<u32>, Failure> {
-        let places = self.shared.store.history(&account, height.next(), 1)?;
-        Ok(places.into_iter().filter(|(at, _)| *at == height).map(|(_, position)| position).collect())
     }
 
     /// The transactions of a block in words, as far as its batches are still here.

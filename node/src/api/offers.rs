@@ -43,7 +43,7 @@ pub(super) async fn list_offers(State(api): State<Arc<Api>>) -> Result<Json<Offe
         }
         Ok(OfferList { offers: found.into_vec().iter().map(|(id, state)| describe(id, state)).collect() })
     };
-    api.long_read(read).await.map(Json)
+    api.scan(read).await.map(Json)
 }
 
 /// Shows one offer.

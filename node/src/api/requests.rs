@@ -52,7 +52,7 @@ pub(super) async fn list_requests(
         let requests = listed.iter().map(|(id, state)| describe(api, id, state));
         Ok(RequestList { requests: requests.collect::<Result<_, Failure>>()? })
     };
-    api.long_read(read).await.map(Json)
+    api.scan(read).await.map(Json)
 }
 
 /// Shows one payment request.

@@ -11,6 +11,7 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::net::TcpListener;
+use tokio::runtime::Handle;
 use tokio::sync::watch;
 
 /// The largest head of a request, in bytes, and what is buffered of a body.
@@ -18,14 +19,25 @@ const HEAD_BYTES_MAX: usize = 32 * 1024;
 /// How long answers that were begun may take when the node stops.
 const STOP_PATIENCE: Duration = Duration::from_secs(5);
 
-/// Serves the API until `stopping` turns true; then no connection is taken any more, and what was begun ends within
+/// Serves the API on some workers until `stopping` turns true; then no connection is taken any more, and what was begun ends within
 /// a few seconds.
 ///
 /// # Errors
 /// The listener fails.
-pub async fn serve(listener: TcpListener, shared: Arc<Shared>, stopping: watch::Receiver<bool>) -> io::Result<()> {
+pub async fn serve(
+    workers: &Handle,
+    listener: TcpListener,
+    shared: Arc<Shared>,
+    stopping: watch::Receiver<bool>,
+) -> io::Result<()> {
     let (hosts, board) = (Hosts::bound_to(listener.local_addr()?), shared.board.clone());
-    serve_router(listener, super::router_for(shared, hosts), stopping, Bounds::NODE, board).await
+    // A listener wakes the runtime that it was made in.
+    let listener = listener.into_std()?;
+    let serving = workers.spawn(async move {
+        serve_router(TcpListener::from_std(listener)?, super::router_for(shared, hosts), stopping, Bounds::NODE, board)
+            .await
+    });
+    serving.await?
 }
 
 pub(super) async fn serve_router(

@@ -34,7 +34,7 @@ pub(super) async fn list_vouchers(State(api): State<Arc<Api>>) -> Result<Json<Vo
         vouchers.sort_by(|left, right| left.asset.cmp(&right.asset));
         Ok(VoucherList { vouchers })
     };
-    api.long_read(read).await.map(Json)
+    api.scan(read).await.map(Json)
 }
 
 /// Shows a kind of voucher: its terms, and what became of it.

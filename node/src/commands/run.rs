@@ -3,7 +3,8 @@
 use crate::config::{Config, LogFormat};
 use crate::run::{self, Ended, RunError};
 use std::os::unix::process::CommandExt;
-use std::time::Duration;
+use std::time::{Duration, Instant};
+use tokio::runtime::Runtime;
 use tracing_subscriber::filter::{LevelFilter, Targets};
 use tracing_subscriber::layer::SubscriberExt;
 use tracing_subscriber::util::SubscriberInitExt;
@@ -17,21 +18,28 @@ const READS_PATIENCE: Duration = Duration::from_secs(15);
 /// It can't start, or it met a fault after which it must not go on.
 pub fn execute(config: Config) -> Result<(), RunError> {
     start_logs(&config);
-    // One processor is left to the threads that agree, execute and write: more workers would only take turns with them.
-    let processors = std::thread::available_parallelism().map_or(1, usize::from);
-    let runtime = tokio::runtime::Builder::new_multi_thread()
-        .worker_threads(processors.saturating_sub(1).max(1))
-        .enable_all()
-        .thread_name("work")
-        .build()
-        .map_err(|error| RunError::Said(error.to_string()))?;
-    let result = runtime.block_on(run::run(config));
+    // Clients have workers of their own: however many requests wait, no vote waits behind them.
+    let (work, api) = (runtime("work")?, runtime("api")?);
+    let result = work.block_on(run::run(config, api.handle()));
     // Long reads end by themselves: a process that ended under them would crash in the storage engine.
-    runtime.shutdown_timeout(READS_PATIENCE);
+    let begun = Instant::now();
+    api.shutdown_timeout(READS_PATIENCE);
+    work.shutdown_timeout(READS_PATIENCE.saturating_sub(begun.elapsed()));
     match result? {
         Ended::Stopped => Ok(()),
         Ended::ToStartAgain => Err(start_again()),
     }
+}
+
+fn runtime(name: &str) -> Result<Runtime, RunError> {
+    // One processor is left to the threads that agree, execute and write: more workers would only take turns with them.
+    let processors = std::thread::available_parallelism().map_or(1, usize::from);
+    tokio::runtime::Builder::new_multi_thread()
+        .worker_threads(processors.saturating_sub(1).max(1))
+        .enable_all()
+        .thread_name(name)
+        .build()
+        .map_err(|error| RunError::Said(error.to_string()))
 }
 
 /// Becomes a new run of the same program with the same arguments, under the same process id: whoever supervises the

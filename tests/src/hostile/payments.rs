@@ -91,7 +91,7 @@ impl Phases {
 impl std::fmt::Display for Phases {
     fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         let (free, behind, busiest) = (median(&self.free), median(&self.behind), self.work.busiest());
-        write!(formatter, "{free:.0?} of {}", self.free.len())?;
+        write!(formatter, "{free:.1?} of {}", self.free.len())?;
         if !self.behind.is_empty() {
             write!(formatter, ", {behind:.0?} of {} behind a turn that came to nothing", self.behind.len())?;
         }

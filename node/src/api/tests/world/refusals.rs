@@ -75,7 +75,7 @@ async fn what_is_judged_again_keeps_no_other_request_waiting() {
         tokio::spawn(world.router.clone().oneshot(request))
     };
     // One more than are verified at a time.
-    let submitted: Vec<_> = (0..=(processors() / BATCHES_SHARE).max(1)).map(submit).collect();
+    let submitted: Vec<_> = (0..=processors_shared()).map(submit).collect();
     while world.shared.submitter.judged_again().0 < submitted.len() {
         assert!(!submitted.iter().all(|task| task.is_finished()), "one was judged after the other");
         tokio::task::yield_now().await;
