@@ -45,7 +45,7 @@ use tokio::sync::mpsc;
 /// What waits for the agreement thread at most; beyond that whoever brings it waits.
 pub const EVENTS_MAX: usize = 8192;
 /// Final blocks that may wait in memory for an executor that is slower than a quorum: an hour of full load, some tens of megabytes.
-const UNEXECUTED_MAX: u64 = 65_536;
+pub(super) const UNEXECUTED_MAX: u64 = 65_536;
 /// Inputs that share one journal write.
 const GROUP_MAX: usize = 128;
 /// What can wait for the next vote waits no longer.
