@@ -28,7 +28,6 @@ use crate::stopper::Stopper;
 use crate::voter::Voter;
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::sync::atomic::Ordering;
 use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender};
 use std::time::{Duration, Instant};
 use syndic_consensus::agreement::{Agreement, Fetch, Input, Output, Promise, Timer, To};
@@ -44,8 +43,6 @@ use tokio::sync::mpsc;
 
 /// What waits for the agreement thread at most; beyond that whoever brings it waits.
 pub const EVENTS_MAX: usize = 8192;
-/// Final blocks that may wait in memory for an executor that is slower than a quorum: an hour of full load, some tens of megabytes.
-pub(super) const UNEXECUTED_MAX: u64 = 65_536;
 /// Inputs that share one journal write.
 const GROUP_MAX: usize = 128;
 /// What can wait for the next vote waits no longer.
@@ -87,7 +84,8 @@ pub struct Host {
     pub next_key: Arc<NextKey>,
     /// How the next epoch comes.
     pub coming: Coming,
-    /// The executor. Agreement runs ahead of it by `UNEXECUTED_MAX` blocks at most, and the fetcher waits for it.
+    /// The executor. Agreement runs ahead of a quorum's execution by K blocks with content, and of this node's until the epoch
+    /// ends: the next one is elected by it. The fetcher waits for it.
     pub executor: Sender<ForChain>,
     /// The fetcher. If it is busy, the core names what it lacks again.
     pub fetcher: mpsc::Sender<Wanted>,
@@ -432,13 +430,7 @@ impl Host {
     fn tell(&mut self, output: Output) {
         match output {
             Output::Finalized { block, finalization } => {
-                if self.board.waiting_to_execute.fetch_add(1, Ordering::Relaxed) == UNEXECUTED_MAX {
-                    tracing::warn!(
-                        "{UNEXECUTED_MAX} final blocks wait to be executed: this node starts again, in the same process, and fetches \
-                         them at its own pace; look at its disk and its processors"
-                    );
-                    self.stopper.start_again();
-                }
+                add(&self.board.waiting_to_execute, 1);
                 self.known.finalized(block.epoch, block.view);
                 if let Ok(mut open) = self.open.lock() {
                     open.retain(|_, kept| kept.height >= block.height);

@@ -19,7 +19,7 @@ use syndic_types::block::Block;
 use syndic_types::certificate::Finality;
 use syndic_types::codec::List;
 use syndic_types::hash::Digest;
-use syndic_types::message::{ANSWER_BLOCKS_MAX, ASKED_BATCHES_MAX, Request, Response};
+use syndic_types::message::{ASKED_BATCHES_MAX, Request, Response};
 use syndic_types::numbers::{Epoch, Height};
 use syndic_types::signature::PublicKey;
 use tokio::sync::{Semaphore, mpsc};
@@ -35,8 +35,6 @@ const VERIFY_PATIENCE: Duration = Duration::from_secs(5);
 const LOOK_AT_ARRIVING: Duration = Duration::from_millis(10);
 /// Final blocks that may wait for execution while more are fetched.
 const EXECUTE_AHEAD_MAX: u64 = 1024;
-/// Else a node that catches up would start again and again.
-const _: () = assert!(EXECUTE_AHEAD_MAX + (ANSWER_BLOCKS_MAX as u64) < super::agree::UNEXECUTED_MAX);
 /// How long the next epoch may take to begin here, once its first blocks are there to be had.
 const EPOCH_PATIENCE: Duration = Duration::from_secs(2);
 /// While others give final blocks, a peer that was waited for in vain is left out so many times as long: else it would cost that
