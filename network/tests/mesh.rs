@@ -49,7 +49,9 @@ async fn an_unknown_key_is_refused_and_counted() {
     let stranger = Node::start(99, chain(1), 0, peers).await;
     until("both refuse", SOON, || nodes.iter().all(|node| node.handle.counters().refused_unknown > 0)).await;
     assert!(nodes.iter().all(|node| node.connected() == 1));
-    assert!(!stranger.handle.send(&nodes[0].key(), &status(1)));
+    // Its own handshake is done before it is refused, so to itself it looks connected for a moment.
+    until("the stranger is hung up on", SOON, || !stranger.handle.send(&nodes[0].key(), &status(1))).await;
+    assert!(nodes.iter().all(|node| !node.handle.send(&stranger.key(), &status(1))));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
