@@ -84,8 +84,10 @@ struct Api {
     long_reads: Arc<Semaphore>,
     audits: Arc<Semaphore>,
     event_streams: Arc<Semaphore>,
-    /// For answers that are streamed: events, the genesis file.
+    /// For event streams.
     streams: Turns,
+    /// For pieces of the genesis file.
+    downloads: Turns,
     /// For lists that go through all objects of a kind.
     scans: Turns,
     batches: Arc<Semaphore>,
@@ -112,6 +114,7 @@ impl Api {
             audits: Arc::new(Semaphore::new(AUDITS_MAX)),
             event_streams: Arc::new(Semaphore::new(EVENT_STREAMS_MAX)),
             streams: Turns::new(processors_shared()),
+            downloads: Turns::new(1),
             scans: Turns::new(processors_shared()),
             batches: Arc::new(Semaphore::new(processors_shared())),
             waits: places::Places::default(),

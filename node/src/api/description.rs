@@ -168,9 +168,9 @@ pub(super) async fn get_genesis(State(api): State<Arc<Api>>) -> Result<impl Into
     let length = api.shared.genesis_file.metadata().map_err(unreadable)?.len();
     // With millions of accounts it is large, so it is read as it is sent. It is open once, however many ask.
     let pieces = futures::stream::iter((0..length).step_by(PIECE_BYTES)).then(move |offset| {
-        let (streams, file) = (api.streams.clone(), Arc::clone(&api.shared.genesis_file));
+        let (downloads, file) = (api.downloads.clone(), Arc::clone(&api.shared.genesis_file));
         async move {
-            let read = streams.read(move || {
+            let read = downloads.read(move || {
                 let mut piece = vec![0; PIECE_BYTES.min(usize::try_from(length - offset).unwrap_or(usize::MAX))];
                 file.read_exact_at(&mut piece, offset).map_err(unreadable)?;
                 Ok(piece)
