@@ -10,6 +10,7 @@ use crate::clock;
 use crate::recover::known_batch;
 use crate::shared::Shared;
 use std::collections::BTreeMap;
+use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
 use std::sync::mpsc::SyncSender;
 use std::time::Duration;
@@ -233,14 +234,16 @@ impl Fetcher {
                 let this = self.clone();
                 let ask = move |key: PublicKey| async move { this.ask(cause, &key, Request::Batches(missing)).await };
                 if let Some((key, answer)) = helpers.answer(ask).await {
-                    self.take_batches(cause, &key, answer, chunk).await;
+                    // All in one go: on a busy machine each change of threads takes longer than a small batch does.
+                    let (this, asked) = (self.clone(), chunk.to_vec());
+                    let _ = tokio::task::spawn_blocking(move || this.take_batches(cause, &key, answer, &asked)).await;
                 }
             }
         }
     }
 
-    /// Takes what a peer answered who was asked for some of these.
-    async fn take_batches(&self, cause: Cause, key: &PublicKey, answer: Response, asked: &[Digest]) {
+    /// Takes what a peer answered who was asked for some of these. Blocks its thread.
+    fn take_batches(&self, cause: Cause, key: &PublicKey, answer: Response, asked: &[Digest]) {
         let Response::Batches(batches) = answer else { return self.shun(*key) };
         // Who announced them must have them; another one need not.
         if batches.is_empty() && cause != Cause::Wanted {
@@ -259,27 +262,25 @@ impl Fetcher {
             if cause != Cause::Wanted && !is_welcome() {
                 continue;
             }
-            if !asked.contains(&digest) || !self.take_batch(digest, batch).await {
+            if !asked.contains(&digest) || !self.take_batch(digest, batch) {
                 return self.shun(*key);
             }
         }
         self.asked.helped(key);
     }
 
-    async fn take_batch(&self, digest: Digest, batch: Batch) -> bool {
+    fn take_batch(&self, digest: Digest, batch: Batch) -> bool {
         if self.is_held(&digest) || !self.shared.arriving.begin(&digest) {
             // Gossip brought it meanwhile, or another peer.
             return true;
         }
-        let shared = self.shared.clone();
-        let verify = move || shared.verify(batch).and_then(Result::ok);
-        let Ok(Some(batch)) = tokio::task::spawn_blocking(verify).await else {
+        let Ok(Some(Ok(batch))) = catch_unwind(AssertUnwindSafe(|| self.shared.verify(batch))) else {
             self.shared.arriving.end(&digest);
             return false;
         };
         add(&self.shared.board.tallies.batches_fetched, 1);
         // A node that rests keeps nothing, whatever a peer gives it.
-        let _ = self.keep.send(Keep { batch, origin: Origin::Peer }).await;
+        let _ = self.keep.blocking_send(Keep { batch, origin: Origin::Peer });
         true
     }
 
