@@ -146,11 +146,7 @@ impl Api {
     ) -> Result<T, Failure> {
         let permit = Arc::clone(&self.long_reads).acquire_owned().await;
         let api = Arc::clone(self);
-        let task = tokio::task::spawn_blocking(move || {
-            let _permit = permit;
-            work(&api)
-        });
-        task.await.unwrap_or_else(|_| Err(Failure::failed("the node could not finish reading")))
+        turns::read_holding(permit, move || work(&api)).await
     }
 }
 

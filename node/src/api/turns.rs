@@ -34,16 +34,9 @@ impl Turns {
         task.spawn(async move {
             let permit = Arc::clone(&turns.readers).acquire_owned().await;
             turns.pause().await;
-            let read = tokio::task::spawn_blocking(move || {
-                let _permit = permit;
-                work()
-            });
-            read.await
+            read_holding(permit, work).await
         });
-        match task.join_next().await {
-            Some(Ok(Ok(read))) => read,
-            _ => Err(Failure::failed("the node could not finish reading")),
-        }
+        task.join_next().await.and_then(Result::ok).unwrap_or_else(|| Err(unfinished()))
     }
 
     async fn pause(&self) {
@@ -53,6 +46,22 @@ impl Turns {
         }
         *last = Some(Instant::now());
     }
+}
+
+/// Reads on a thread that may block. The permit is held until the read ends, also where the asker is gone.
+pub(super) async fn read_holding<T: Send + 'static>(
+    permit: impl Send + 'static,
+    work: impl FnOnce() -> Result<T, Failure> + Send + 'static,
+) -> Result<T, Failure> {
+    let read = tokio::task::spawn_blocking(move || {
+        let _permit = permit;
+        work()
+    });
+    read.await.unwrap_or_else(|_| Err(unfinished()))
+}
+
+fn unfinished() -> Failure {
+    Failure::failed("the node could not finish reading")
 }
 
 #[cfg(test)]
