@@ -206,8 +206,30 @@ fn check_short_writes(network: &Network, node: &Node) {
         let short = std::fs::read_to_string(&log).ok()?.matches("(INJECTED)").count() as u64;
         (short >= BLOCKS_SHORT && node.height() >= height + BLOCKS_SHORT && node.is_ready()).then_some(())
     });
-    drop(tracer);
+    detach_between_calls(network, node, tracer, &log);
+    // Had a write failed, the node would say so before it stores further blocks.
+    network.wait_height(node.height() + BLOCKS_SHORT);
     assert!(!node.log().contains("ERROR"), "{}", node.log());
+}
+
+/// Ends a tracer while no thread of the node is within a call. A tracer fakes a call in two steps: it puts one that does
+/// not exist in its place, and then overwrites the result. If it leaves between them, the write fails with `ENOSYS`.
+fn detach_between_calls(network: &Network, node: &Node, tracer: Tracer, log: &str) {
+    node.freeze(true);
+    network.wait("the tracer has seen every thread stop", || {
+        let seen = std::fs::read_to_string(log).ok()?;
+        let stopped = seen.lines().filter(|line| line.contains("stopped by SIGSTOP"));
+        let stopped: Vec<&str> = stopped.filter_map(|line| line.split(' ').next()).collect();
+        let mut threads = std::fs::read_dir(format!("/proc/{}/task", node.process_id()?)).ok()?.flatten();
+        let is_safe = |thread: std::fs::DirEntry| {
+            // One that began while the tracer attached may have escaped it.
+            let status = std::fs::read_to_string(thread.path().join("status")).unwrap_or_default();
+            status.contains("TracerPid:\t0\n") || stopped.iter().any(|id| thread.file_name() == *id)
+        };
+        threads.all(is_safe).then_some(())
+    });
+    drop(tracer);
+    node.freeze(false);
 }
 
 fn check_stopped_voting(network: &Network, node: &Node) {
