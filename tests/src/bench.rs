@@ -15,4 +15,5 @@ pub mod load;
 pub mod members;
 pub mod meters;
 pub mod report;
+pub mod sustained;
 pub mod watch;

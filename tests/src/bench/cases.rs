@@ -54,6 +54,8 @@ pub struct Extent {
     pub orders: u32,
     /// Accounts and transfers of a chain that a node joins.
     pub joined: (u32, u32),
+    /// Transfers of the long load.
+    pub sustained: u32,
 }
 
 /// A rate, and the latency at half of it in milliseconds.

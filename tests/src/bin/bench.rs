@@ -4,7 +4,7 @@
 use clap::{Parser, ValueEnum};
 use syndic_tests::bench::cases::{self, Extent};
 use syndic_tests::bench::report::Report;
-use syndic_tests::bench::{file, join, links, members};
+use syndic_tests::bench::{file, join, links, members, sustained};
 
 /// What can be measured.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
@@ -27,6 +27,8 @@ enum Case {
     Links,
     /// A node without a chain: by the genesis, and by a snapshot
     Join,
+    /// Memory and look-ups after millions of transfers
+    Sustained,
 }
 
 /// Measures signed transfers on networks of real nodes.
@@ -62,6 +64,7 @@ impl Arguments {
                 nodes: vec![7],
                 orders: 3_000,
                 joined: (1_000, 10_000),
+                sustained: 5_000,
             }
         } else {
             Extent {
@@ -74,6 +77,7 @@ impl Arguments {
                 nodes: vec![4, 7, 10],
                 orders: 100_000,
                 joined: (100_000, 1_000_000),
+                sustained: 6_000_000,
             }
         };
         if !self.accounts.is_empty() {
@@ -81,6 +85,7 @@ impl Arguments {
         }
         extent.joined.0 = self.accounts.first().copied().unwrap_or(extent.joined.0);
         extent.joined.1 = self.transfers.unwrap_or(extent.joined.1);
+        extent.sustained = self.transfers.unwrap_or(extent.sustained);
         extent.transfers = self.transfers.unwrap_or(extent.transfers);
         extent
     }
@@ -107,6 +112,7 @@ fn main() {
             Case::File => file::pay(&extent, &mut report),
             Case::Links => links::links(&extent, &mut report),
             Case::Join => join::join(&extent, &mut report),
+            Case::Sustained => sustained::sustained(&extent, &mut report),
         }
     }
     let json = report.json();
