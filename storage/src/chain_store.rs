@@ -381,9 +381,9 @@ fn resume(database: &Database) -> Result<Published, StorageError> {
         return Err(database.damaged(format!("block {} is missing or another than the one executed", head.height)));
     }
     let mut executed = ExecutedIdSet::default();
-    for entry in database.scan::<ExecutedIds>(&KeyRange::default(), Direction::Forward)? {
+    for entry in database.scan::<ExecutedIds>(&all, Direction::Forward)? {
         let ((minute, _), ids) = entry?;
-        ids.iter().for_each(|id| executed.insert(minute, id));
+        executed.insert(minute, &ids);
     }
     Ok(Published { head, tree, runs, executed })
 }

@@ -125,7 +125,7 @@ impl ChainStore {
         published.head = head;
         published.runs = runs;
         for (minute, ids) in &ids {
-            ids.iter().for_each(|id| published.executed.insert(*minute, id));
+            published.executed.insert(*minute, ids);
         }
         effects.expired_id_minutes.iter().for_each(|minute| published.executed.forget(*minute));
         drop(published);

@@ -33,7 +33,7 @@ mod vote_journal;
 
 pub mod decoders;
 
-pub use adoption::{are_executed_ids, is_subtree};
+pub use adoption::{IdDigests, is_subtree};
 pub use backup::DATA_FORMAT;
 pub use batch_store::{BatchInfo, BatchStore, StoredBatch};
 pub use chain_reads::TransactionLocation;

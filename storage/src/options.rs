@@ -5,7 +5,7 @@
 //! - memory, open files, write-ahead logs and the library's own log files are bounded for each instance.
 
 use crate::error::StorageError;
-use rocksdb::{BlockBasedOptions, Cache, DBCompressionType, DBRecoveryMode, LogLevel, Options};
+use rocksdb::{BlockBasedIndexType, BlockBasedOptions, Cache, DBCompressionType, DBRecoveryMode, LogLevel, Options};
 use std::path::Path;
 
 /// Which of the three instances.
@@ -35,16 +35,16 @@ pub(crate) enum Reads {
 /// so its logs are checked before (`log_check.rs`) and its groups are numbered.
 const RECOVERY_MODE: DBRecoveryMode = DBRecoveryMode::PointInTime;
 
-/// Read cache of the chain instance, in bytes, for indexes, filters and blocks together: the index and filter
-/// blocks of about 2 million keys, and what the API reads repeatedly. The hot state is cached above it.
-const CHAIN_CACHE_BYTES: usize = 32 * 1024 * 1024;
+/// Read cache of the chain instance, in bytes, for indexes, filters and blocks together: what the API reads
+/// repeatedly. The state is in memory beside it, and the system's cache is behind it.
+const CHAIN_CACHE_BYTES: usize = 16 * 1024 * 1024;
 /// Read cache of the batches: bodies are read once, so this holds little but indexes.
-const BATCHES_CACHE_BYTES: usize = 8 * 1024 * 1024;
+const BATCHES_CACHE_BYTES: usize = 4 * 1024 * 1024;
 /// The journal is read once, at the start.
 const JOURNAL_CACHE_BYTES: usize = 1024 * 1024;
 
 /// All memtables of the chain together; a block of 1,000 transfers writes about 1 MB. Larger ones are slower to write to.
-const CHAIN_MEMTABLES_BYTES: usize = 32 * 1024 * 1024;
+const CHAIN_MEMTABLES_BYTES: usize = 16 * 1024 * 1024;
 /// Sixty of the largest batches.
 const BATCHES_MEMTABLES_BYTES: usize = 16 * 1024 * 1024;
 /// Votes are small; what is not flushed is replayed at the start.
@@ -171,9 +171,12 @@ impl Instance {
         tables.set_format_version(5);
         // Without this, indexes and filters of open files lie outside the cache and are not bounded.
         tables.set_cache_index_and_filter_blocks(true);
-        tables.set_pin_l0_filter_and_index_blocks_in_cache(true);
+        // In pieces: the filter of a large file is more than a shard of the cache holds, and would be read whole for each key.
+        tables.set_index_type(BlockBasedIndexType::TwoLevelIndexSearch);
+        tables.set_pin_top_level_index_and_filter(true);
         if reads != Reads::Ranges {
             tables.set_bloom_filter(FILTER_BITS_PER_KEY, false);
+            tables.set_partition_filters(true);
         }
         let mut options = Options::default();
         if self == Self::Chain {

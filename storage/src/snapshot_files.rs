@@ -1,6 +1,7 @@
 //! Snapshots of the chain: written as files that others fetch. `adoption.rs` reads them into a new chain.
 //!
 //! - what is written is the state as one block left it, while later blocks are committed;
+//! - no more than a part of it is in memory at a time, and a buffer for each subtree;
 //! - whoever may choose keys can choose them all in one subtree: where it is too large for a part, it has as many as it takes.
 
 use crate::chain_store::{ChainStore, Head};
@@ -25,7 +26,7 @@ use syndic_types::snapshot::{
 use syndic_types::transaction::TransactionId;
 
 /// What of a subtree is kept in memory before it goes to its file, in bytes.
-const BUFFER_BYTES: usize = 16 * 1024;
+const BUFFER_BYTES: usize = 8 * 1024;
 /// How many entries are written between two looks at what is free on the disk.
 const ENTRIES_BETWEEN_LOOKS: usize = 1 << 16;
 /// What the entries of a part have at most, in encoded bytes: their kind and number stand before them.
@@ -115,8 +116,11 @@ impl SubtreeWriter {
             *bytes += entry.len();
             *count += 1;
         }
+        if self.buffer.len() + entry.len() > BUFFER_BYTES {
+            self.flush()?;
+        }
         self.buffer.extend(entry);
-        if self.buffer.len() >= BUFFER_BYTES { self.flush() } else { Ok(()) }
+        Ok(())
     }
 
     fn flush(&mut self) -> Result<(), StorageError> {
@@ -220,41 +224,40 @@ impl ChainStore {
                 next += 1;
             }
         }
-        let more_parts = next - SUBTREES as u32;
         let mut write = |part: SnapshotPart| {
             check_room()?;
             let path = part_path(directory, next);
             next += 1;
             std::fs::write(&path, codec::encode(&part)).map_err(|error| disk_error(&path, &error))
         };
-        let ids = executed_ids(&snapshot)?;
-        let id_parts = more_parts + ids.chunks(PART_IDS_MAX).len() as u32;
-        for part in ids.chunks(PART_IDS_MAX) {
-            write(SnapshotPart::Ids(List::try_from(part.to_vec()).unwrap_or_default()))?;
+        write_ids(&snapshot, &mut write)?;
+        let heights = self.recent_heights(&head)?;
+        for part in heights.chunks(PART_BLOCKS) {
+            let gone = |height| StorageError::defect(format!("block {height} went while a snapshot was written"));
+            let blocks = part.iter().map(|height| self.block(*height)?.ok_or_else(|| gone(*height)));
+            let blocks: Vec<Block> = blocks.collect::<Result<_, _>>()?;
+            write(SnapshotPart::Blocks(List::try_from(blocks).unwrap_or_default()))?;
         }
-        let blocks = self.recent_blocks(&head)?;
-        let block_parts = blocks.chunks(PART_BLOCKS).len() as u32;
-        for part in blocks.chunks(PART_BLOCKS) {
-            write(SnapshotPart::Blocks(List::try_from(part.to_vec()).unwrap_or_default()))?;
-        }
+        let block_parts = heights.chunks(PART_BLOCKS).len() as u32;
+        let id_parts = next - SUBTREES as u32 - block_parts;
         Ok(SnapshotFiles { head, subtrees, id_parts, block_parts, directory: directory.to_owned() })
     }
 
-    /// The blocks below the head whose batches may not be ordered again, ascending.
-    fn recent_blocks(&self, head: &Head) -> Result<Vec<Block>, StorageError> {
-        let mut blocks = Vec::new();
+    /// The heights of the blocks below the head whose batches may not be ordered again, ascending.
+    fn recent_heights(&self, head: &Head) -> Result<Vec<Height>, StorageError> {
+        let mut heights = Vec::new();
         let mut height = head.height;
         while let Some(below) = height.checked_sub(1).filter(|below| *below > Height::ZERO) {
             let Some(block) = self.block(below)? else { break };
             let is_over = block.timestamp.saturating_add(BATCH_WINDOW_MILLISECONDS) <= head.timestamp;
-            blocks.push(block);
+            heights.push(below);
             if is_over {
                 break;
             }
             height = below;
         }
-        blocks.reverse();
-        Ok(blocks)
+        heights.reverse();
+        Ok(heights)
     }
 
     /// What this chain began with, if that was a snapshot.
@@ -270,14 +273,23 @@ impl ChainStore {
     }
 }
 
-/// The executed ids that are not expired, in the order of their execution.
-fn executed_ids(snapshot: &StateSnapshot<'_>) -> Result<Vec<(u64, TransactionId)>, StorageError> {
-    let mut all = Vec::new();
-    for entry in snapshot.scan_raw::<ExecutedIds>(&KeyRange::default())? {
+/// Writes the executed ids that are not expired, by minute and in the order of their execution.
+fn write_ids(
+    snapshot: &StateSnapshot<'_>,
+    mut write: impl FnMut(SnapshotPart) -> Result<(), StorageError>,
+) -> Result<(), StorageError> {
+    let mut write =
+        |part: Vec<(u64, TransactionId)>| write(SnapshotPart::Ids(List::try_from(part).unwrap_or_default()));
+    let mut part = Vec::new();
+    for entry in snapshot.scan_raw::<ExecutedIds>(&KeyRange { is_read_once: true, ..KeyRange::default() })? {
         let (key, value) = entry?;
         let (minute, _) = snapshot.database().decode_key::<ExecutedIds>(&key)?;
-        let ids = snapshot.database().decode::<ExecutedIds>(&value)?;
-        all.extend(ids.into_iter().map(|id| (minute, id)));
+        for id in snapshot.database().decode::<ExecutedIds>(&value)? {
+            part.push((minute, id));
+            if part.len() == PART_IDS_MAX {
+                write(std::mem::take(&mut part))?;
+            }
+        }
     }
-    Ok(all)
+    if part.is_empty() { Ok(()) } else { write(part) }
 }

@@ -158,6 +158,16 @@ fn a_snapshot_with_other_ids_blocks_or_entries_makes_no_chain() {
         },
         "executed ids",
     );
+    check(
+        &|part| match part {
+            SnapshotPart::Ids(ids) => {
+                let each_its_own = (0..).zip(&ids).map(|(place, (minute, id))| (minute - place, *id));
+                SnapshotPart::Ids(List::try_from(each_its_own.collect::<Vec<_>>()).unwrap())
+            }
+            other => other,
+        },
+        "minute by minute",
+    );
     // A key of no bytes reaches a table file before the root is known.
     let is_first = std::cell::Cell::new(true);
     let with_empty_key = |part| match part {

@@ -6,7 +6,7 @@ use crate::epochs::EpochInForce;
 use crate::run::RunError;
 use std::collections::{BTreeMap, HashSet};
 use std::path::Path;
-use syndic_storage::{are_executed_ids, part_path};
+use syndic_storage::{IdDigests, part_path};
 use syndic_types::codec::{self, ENCODED_BYTES_MAX};
 use syndic_types::numbers::Height;
 use syndic_types::snapshot::{PART_BYTES_MAX, SnapshotPart};
@@ -47,8 +47,8 @@ fn read(stored: &Stored<'_>, directory: &Path, height: Height) -> Result<Option<
 
 /// The state, and the executed ids that are not expired; nothing if a part is damaged or ids are missing.
 fn read_parts(directory: &Path) -> Option<(BTreeMap<StateKey, StateValue>, HashSet<TransactionId>)> {
-    let (mut entries, mut slots) = (BTreeMap::new(), BTreeMap::new());
-    let mut ids: BTreeMap<u64, Vec<TransactionId>> = BTreeMap::new();
+    let (mut entries, mut ids) = (BTreeMap::new(), HashSet::new());
+    let (mut committed, mut found) = (IdDigests::default(), IdDigests::default());
     let paths = (0u32..).map(|number| part_path(directory, number)).take_while(|path| path.exists());
     for path in paths {
         let part: SnapshotPart = codec::decode(&std::fs::read(path).ok()?, PART_BYTES_MAX).ok()?;
@@ -57,17 +57,16 @@ fn read_parts(directory: &Path) -> Option<(BTreeMap<StateKey, StateValue>, HashS
                 for (key, value) in &part {
                     let key: StateKey = codec::decode(key, ENCODED_BYTES_MAX).ok()?;
                     let value: StateValue = codec::decode(value, ENCODED_BYTES_MAX).ok()?;
-                    if let (StateKey::TransactionIds(minute), StateValue::TransactionIds(slot)) = (&key, &value) {
-                        slots.insert(*minute, slot.digest);
-                    }
+                    committed.note(&key, &value);
                     entries.insert(key, value);
                 }
             }
             SnapshotPart::Ids(part) => {
-                part.iter().for_each(|(minute, id)| ids.entry(*minute).or_default().push(*id));
+                part.iter().for_each(|(minute, id)| found.add(*minute, id));
+                ids.extend(part.iter().map(|(_, id)| *id));
             }
             SnapshotPart::Blocks(_) => {}
         }
     }
-    are_executed_ids(&ids, &slots).then(|| (entries, ids.into_values().flatten().collect()))
+    (found == committed).then_some((entries, ids))
 }
