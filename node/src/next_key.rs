@@ -75,7 +75,7 @@ impl NextKey {
         next.close()?;
         VoteJournal::succeed(&self.data)?;
         let (journal, content) = VoteJournal::open(&self.data, self.chain)?;
-        tracing::info!(vote_key = %journal.vote_key().public(), "the next vote key votes from now on; the old one is retired");
+        tracing::info!(vote_key = %journal.vote_key().public(), "the next vote key votes from now on; the old one is erased");
         Ok((journal, Some(content)))
     }
 }

@@ -244,34 +244,6 @@ impl VoteJournal {
         mark_path(data_directory).exists() || data_directory.join(Instance::Journal.directory_name()).exists()
     }
 
-    /// Moves a journal aside that must not vote again, whatever its state; gives where it is, if there was one.
-    ///
-    /// # Errors
-    /// A process uses it, or the disk fails.
-    pub fn retire(data_directory: &Path) -> Result<Option<PathBuf>, JournalError> {
-        let path = data_directory.join(Instance::Journal.directory_name());
-        let is_there = path.try_exists().map_err(|error| disk_error(&path, &error))?;
-        if is_there && let Err(error @ StorageError::Locked { .. }) = database::check_unlocked(&path) {
-            return Err(error.into());
-        }
-        let parts = [mark_path(data_directory), path, new_path(data_directory)];
-        let left: Vec<PathBuf> = parts.into_iter().filter(|part| part.exists()).collect();
-        if left.is_empty() {
-            return Ok(None);
-        }
-        let numbered = |number: u32| data_directory.join(format!("retired-journal-{number}"));
-        let retired = (1..).map(numbered).find(|place| !place.exists());
-        let retired = retired.unwrap_or_else(|| numbered(0));
-        std::fs::create_dir(&retired).map_err(|error| disk_error(&retired, &error))?;
-        // The mark goes first: without it nothing votes.
-        for part in left {
-            let to = retired.join(part.file_name().unwrap_or_default());
-            std::fs::rename(&part, &to).map_err(|error| disk_error(&part, &error))?;
-        }
-        sync_directory(data_directory)?;
-        Ok(Some(retired))
-    }
-
     /// Opens the journal, counts the start, and reads it.
     ///
     /// # Errors

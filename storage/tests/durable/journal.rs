@@ -344,7 +344,7 @@ fn a_node_that_is_killed_while_its_next_vote_key_takes_over_finishes_that_when_i
         let place = Place::new();
         let (data, next) = (place.path(), next_journal_directory(place.path()));
         VoteJournal::create(&next, &vote_key(1)).unwrap();
-        let retired = data.join("retired-journal-1");
+        let retired = next.join("retired");
         let (mark, journal) = ("vote-journal.mark", "journal");
         let renames = [
             (data.join(mark), retired.join(mark)),
@@ -357,6 +357,7 @@ fn a_node_that_is_killed_while_its_next_vote_key_takes_over_finishes_that_when_i
         VoteJournal::finish_succession(data).unwrap();
         let expected = vote_key(u8::from(done > 0)).public();
         assert_eq!(place.open().vote_key().public(), expected, "killed after {done} renames");
+        assert!(!retired.exists(), "killed after {done} renames, the old key is still there");
         // Only one that never began is still to come.
         assert_eq!(VoteJournal::is_expected(&next), done == 0, "killed after {done} renames");
     }
