@@ -360,14 +360,14 @@ impl Client {
         self.get(&with_query(routes::PROOF_RECEIPT, &pairs)).await
     }
 
-    /// The whole state, added up; this may take minutes.
+    /// The whole state, added up; with the history of a long chain this may take hours. The node gives up when this is dropped.
     ///
     /// # Errors
     /// No answer.
     pub async fn audit(&self, with_history: bool) -> Result<Audit, ClientError> {
         let history = with_history.then_some("true");
         let url = with_query(routes::AUDIT, &[("history", history)]);
-        self.read(&url, Body::Nothing, Duration::from_secs(600)).await
+        self.read(&url, Body::Nothing, Duration::from_secs(7 * 24 * 60 * 60)).await
     }
 
     /// Whether orders were paid, at most 1000.

@@ -13,8 +13,11 @@ use crate::steps::submit::Submitter;
 use crate::waiters::Waiters;
 use std::collections::BTreeMap;
 use std::fs::File;
+use std::io::Read;
+use std::os::unix::fs::FileExt;
 use std::path::PathBuf;
 use std::sync::Arc;
+use syndic_client::genesis_file;
 use syndic_network::{NetworkHandle, PeerState};
 use syndic_storage::{BatchStore, ChainStore};
 use syndic_types::batch::{Batch, CheckedBatch, InvalidBatch};
@@ -72,7 +75,28 @@ pub struct Shared {
     pub stopping: watch::Receiver<bool>,
 }
 
+/// Reads a file that others read too, each at a place of its own.
+struct ReaderAt<'a>(&'a File, u64);
+
+impl Read for ReaderAt<'_> {
+    fn read(&mut self, buffer: &mut [u8]) -> std::io::Result<usize> {
+        self.0.read_at(buffer, self.1).inspect(|read| self.1 += *read as u64)
+    }
+}
+
 impl Shared {
+    /// The genesis with its accounts, read anew: there may be millions.
+    ///
+    /// # Errors
+    /// The file can't be read, or is no longer that of this chain.
+    pub(crate) fn whole_genesis(&self) -> Result<Genesis, String> {
+        match genesis_file::read(ReaderAt(&self.genesis_file, 0)) {
+            Ok(genesis) if genesis.chain() == self.chain => Ok(genesis),
+            Ok(_) => Err("the genesis file was changed since the node started: put the right one back".to_owned()),
+            Err(error) => Err(format!("the genesis file can't be read any more: {error}")),
+        }
+    }
+
     /// The institution whose node has this key in the epoch in force, or may connect with it: then it gets or had another one.
     pub fn institution_of(&self, node_key: &PublicKey) -> Option<InstitutionCode> {
         let author = self.epoch().terms.author_of(node_key);

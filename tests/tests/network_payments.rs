@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't reach its network has failed")]
 
 use std::process::Command;
+use syndic_tests::bench::accounts;
 use syndic_tests::processes::{Network, Said, number, programs, text};
 
 const CODES: [&str; 4] = ["AB", "CD", "EF", "GH"];
@@ -87,4 +88,12 @@ fn a_proof_holds_without_a_network_and_no_bit_of_it_can_be_changed() {
     let said =
         network.syndic(&["verify", &network.argument("proof.json"), "--genesis", &other.argument("genesis.json")]);
     assert!(said.status == 1 && said.out.starts_with("false"), "{said:?}");
+}
+
+#[test]
+fn the_history_of_a_chain_whose_genesis_has_holdings_is_sound() {
+    let mut network = accounts::found(4, 10).network;
+    network.start_all();
+    let audit = network.syndic(&["--json", "audit"]).done().json();
+    assert!(audit["is_sound"] == true && audit["history"].is_object() && audit["accounts"] == "10", "{audit}");
 }

@@ -2,22 +2,35 @@
 
 use crate::context::GlobalArguments;
 use crate::failure::{Exit, Failure};
+use crate::output;
 use crate::showing::{table, text};
 use clap::Args;
+use std::time::{Duration, Instant};
 use syndic_client::api::audit::Audit;
 use syndic_types::numbers::Amount;
+
+/// How often it is said that the node is still at it.
+const SAY_EVERY: Duration = Duration::from_secs(15);
 
 /// Have the node add up its whole state, and read its whole history again
 #[derive(Debug, Args)]
 pub(crate) struct AuditCommand {
-    /// Leave the history out, which on a long chain takes minutes
+    /// Leave the history out, which on a long chain takes long
     #[arg(long)]
     state_only: bool,
 }
 
 pub(crate) async fn run(global: &GlobalArguments, command: &AuditCommand) -> Result<(), Failure> {
     let client = global.client()?;
-    let audit = client.audit(!command.state_only).await?;
+    let (begun, mut audit) = (Instant::now(), std::pin::pin!(client.audit(!command.state_only)));
+    let mut patience = Duration::from_secs(2);
+    let audit = loop {
+        match tokio::time::timeout(patience, &mut audit).await {
+            Ok(audit) => break audit?,
+            Err(_) => output::note(format_args!("note:  the node is reading, for {} s now", begun.elapsed().as_secs())),
+        }
+        patience = SAY_EVERY;
+    };
     global.answer(&audit, || describe(&audit));
     if audit.is_sound { Ok(()) } else { Err(Failure::reported(Exit::Refused)) }
 }

@@ -21,11 +21,12 @@ use syndic_types::hash::Digest;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::proof::{key_digest, value_digest};
 use syndic_types::state::{StateKey, StateValue};
+use tokio_util::sync::CancellationToken;
 
 /// Adds up the whole state.
 ///
 /// Reads every entry of the state at one height, and with `history` every block and receipt up to it; on a large
-/// chain this takes minutes. One audit runs at a time.
+/// chain this takes long, and there is no deadline. One audit runs at a time; it ends when the connection does.
 #[utoipa::path(
     get,
     path = routes::AUDIT,
@@ -40,9 +41,11 @@ pub(super) async fn get_audit(
     let permit = Arc::clone(&api.audits)
         .try_acquire_owned()
         .map_err(|_| Failure::new(ProblemKind::TryLater, "an audit is running already"))?;
+    let is_gone = CancellationToken::new();
+    let _waits = is_gone.clone().drop_guard();
     let task = tokio::task::spawn_blocking(move || {
         let _permit = permit;
-        api.audit(query.history.unwrap_or_default())
+        api.audit(query.history.unwrap_or_default(), &is_gone)
     });
     task.await.unwrap_or_else(|_| Err(Failure::failed("the audit broke off"))).map(Json)
 }
@@ -76,11 +79,13 @@ impl Gathered {
 }
 
 impl Api {
-    fn audit(&self, with_history: bool) -> Result<Audit, Failure> {
+    fn audit(&self, with_history: bool, is_gone: &CancellationToken) -> Result<Audit, Failure> {
+        let genesis = with_history.then(|| self.shared.whole_genesis()).transpose().map_err(Failure::failed)?;
         let snapshot = self.shared.store.snapshot()?;
         let (height, state_root) = (snapshot.head().height, snapshot.head().state_root);
         let mut gathered = Gathered::default();
-        let mut history = if with_history { Some(HistoryReading::new(self, &snapshot)?) } else { None };
+        let history = genesis.as_ref().map(|genesis| HistoryReading::new(self, &snapshot, genesis, is_gone));
+        let mut history = history.transpose()?;
         // The first entry that can't be read ends the scan.
         let entries = snapshot.scan(StatePrefix::All, None)?.map_while(|entry| gathered.take(entry));
         let report = syndic_ledger::audit(entries.inspect(|(key, value)| {

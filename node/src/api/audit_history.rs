@@ -17,6 +17,7 @@ use syndic_ledger::{HistoryAudit, VIOLATIONS_LISTED_MAX};
 use syndic_storage::StateSnapshot;
 use syndic_types::account::AccountId;
 use syndic_types::block::Block;
+use syndic_types::genesis::Genesis;
 use syndic_types::hash::Digest;
 use syndic_types::instruction::{Instruction, Order, PaymentId};
 use syndic_types::numbers::{Height, Timestamp};
@@ -24,6 +25,7 @@ use syndic_types::receipt::{Outcome, Receipt};
 use syndic_types::receipt_tree::receipts_root;
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::transaction::TransactionId;
+use tokio_util::sync::CancellationToken;
 
 /// An audit of the history that is under way.
 pub(super) struct HistoryReading<'a> {
@@ -38,14 +40,19 @@ pub(super) struct HistoryReading<'a> {
 }
 
 impl<'a> HistoryReading<'a> {
-    /// Reads everything up to the snapshot's height.
-    pub(super) fn new(api: &'a Api, snapshot: &'a StateSnapshot<'a>) -> Result<Self, Failure> {
+    /// Reads everything up to the snapshot's height, from a genesis with its accounts, as long as somebody waits for it.
+    pub(super) fn new(
+        api: &'a Api,
+        snapshot: &'a StateSnapshot<'a>,
+        genesis: &'a Genesis,
+        is_gone: &CancellationToken,
+    ) -> Result<Self, Failure> {
         let mut reading = Self {
             api,
             snapshot,
             batches: BatchReader::new(api),
             now: snapshot.head().timestamp,
-            replay: HistoryAudit::new(&api.shared.genesis),
+            replay: HistoryAudit::new(genesis),
             totals: HistoryTotals::default(),
             findings: Vec::new(),
         };
@@ -61,6 +68,9 @@ impl<'a> HistoryReading<'a> {
         }
         let mut parent: Option<Block> = None;
         for height in 0..=snapshot.head().height.get() {
+            if is_gone.is_cancelled() || *api.shared.stopping.borrow() {
+                return Err(Failure::new(ProblemKind::NotReady, "the audit was given up: the node ends"));
+            }
             let height = Height::new(height);
             match api.shared.store.block(height)? {
                 Some(block) => {
@@ -120,10 +130,19 @@ impl<'a> HistoryReading<'a> {
         if !matches!(receipt.outcome, Outcome::Applied { .. }) {
             return Ok(());
         }
-        // A batch may be gone; what it ordered is then no longer remembered either.
         let signed = self.batches.transaction(&id, &location);
         self.replay.take_instructions(receipt, signed.map(|signed| &*signed.content.instructions));
-        let Some(signed) = signed else { return Ok(()) };
+        let Some(signed) = signed else {
+            let batch = location.batch;
+            let finding = format!(
+                "batch {batch} of block {height} is missing or damaged at this node: its orders were not compared, nor any request \
+                 or voucher; audit another node"
+            );
+            if self.findings.last() != Some(&finding) {
+                self.find(finding);
+            }
+            return Ok(());
+        };
         let orders: Vec<(u8, AccountId, Order)> = (0u8..)
             .zip(&signed.content.instructions)
             .filter_map(|(place, instruction)| match instruction {

@@ -3,7 +3,7 @@
 //!
 //! - the node speaks to programs on its own machine: a name that somebody re-points to 127.0.0.1 (DNS rebinding)
 //!   is refused by the Host header, a web page's POST by its Origin, and no answer carries a CORS header;
-//! - no answer takes for ever, and no panic is more than one failed request.
+//! - no answer but an audit's takes long, and no panic is more than one failed request.
 
 use super::bodies::Bodies;
 use super::failure::Failure;
@@ -21,8 +21,8 @@ use syndic_client::api::routes;
 
 /// How long an answer may take to begin; longer than the longest wait that a request can ask for.
 const ANSWER_DEADLINE: Duration = Duration::from_secs(90);
-/// The same for an audit, which reads the whole state.
-const AUDIT_DEADLINE: Duration = Duration::from_secs(600);
+/// An audit takes as long as the chain is: it ends with its connection, and only one runs.
+const AUDIT_DEADLINE: Duration = Duration::MAX;
 
 /// The hosts under which the API may be addressed.
 #[derive(Debug, Clone, Copy)]

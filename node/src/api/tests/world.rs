@@ -112,6 +112,8 @@ struct World {
     waiting: mpsc::Receiver<Waiting>,
     executed: watch::Sender<u64>,
     stop: watch::Sender<bool>,
+    /// Whether what is executed is not found in the store of batches afterwards.
+    loses_batches: bool,
     _directory: tempfile::TempDir,
 }
 
@@ -152,7 +154,7 @@ impl World {
             outstanding: Arc::default(),
             institution: "AA".parse().unwrap(),
             chain,
-            genesis,
+            genesis: Genesis { accounts: List::new(), ..genesis },
             genesis_file: Arc::new(std::fs::File::open(genesis_file).unwrap()),
             arriving: Arc::default(),
             epochs,
@@ -170,7 +172,7 @@ impl World {
             stopping,
         });
         let router = router(Arc::clone(&shared));
-        Self { shared, router, waiting, executed, stop, _directory: directory }
+        Self { shared, router, waiting, executed, stop, loses_batches: false, _directory: directory }
     }
 
     /// Seals what waits, executes it in a block, and lets all attest it.
@@ -196,7 +198,7 @@ impl World {
         };
         let batch = seal(label, transactions, &key(50 + b'A')).unwrap();
         let has_batch = !batch.ids.is_empty();
-        if has_batch {
+        if has_batch && !self.loses_batches {
             shared.batches.put_all(&[&batch]).unwrap();
         }
         let block = Block {
@@ -505,7 +507,7 @@ async fn proofs_hold_against_the_genesis_alone_and_the_audit_is_sound() {
     let payment = world.pay(10, None);
     world.submit::<TransactionStatus>(&payment).await;
     world.step();
-    let genesis = &world.shared.genesis;
+    let genesis = &world.shared.whole_genesis().unwrap();
     let verified = async |path: &str| {
         let (status, text) = world.get_text(path).await;
         assert_eq!(status, StatusCode::OK, "{path}: {text}");
@@ -581,6 +583,7 @@ async fn events_come_once_in_order_from_any_cursor_and_end_when_the_node_stops()
     assert_eq!(world.problem("/v1/events?after=x").await.code, ProblemKind::Malformed);
 }
 
+mod audits;
 mod itself;
 mod outcomes;
 mod refusals;

@@ -20,7 +20,7 @@ async fn the_node_tells_its_state_and_describes_itself() {
     let (_, metrics) = world.get_text("/metrics").await;
     assert!(metrics.contains("\nsyndic_height 1\n"), "{metrics}");
     let (_, genesis) = world.get_text(routes::GENESIS).await;
-    assert_eq!(genesis_file::parse(&genesis).unwrap(), world.shared.genesis);
+    assert_eq!(genesis_file::parse(&genesis).unwrap().chain(), world.shared.chain);
     let description: serde_json::Value = world.get("/openapi.json").await;
     assert_eq!(description["paths"].as_object().unwrap().len(), ROUTED.len());
     world.shared.board.post_fault("the disk is full".to_owned(), false);
