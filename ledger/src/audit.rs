@@ -244,6 +244,7 @@ impl Audit {
             | (StateKey::EndingItem(..), StateValue::EndingItem(_))
             | (StateKey::Roster, StateValue::Roster(_))
             | (StateKey::Proposal(_), StateValue::Proposal(_))
+            | (StateKey::FormerVoteKeys(_), StateValue::FormerVoteKeys(_))
             | (StateKey::Sponsorship(_), StateValue::Sponsorship(_)) => {}
             (StateKey::Gift(_), StateValue::Gift(gift)) => {
                 let left = gift.left.iter().map(|share| i128::from(share.get())).fold(0, i128::saturating_add);

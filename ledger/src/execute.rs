@@ -34,6 +34,9 @@ const READ_AHEAD: usize = 8;
 const PAYMENT_KEYS: usize = 4;
 /// Room for what a block reads beside its payments.
 const OTHER_KEYS: usize = 128;
+/// How many ids and entries beyond its share an institution has for transactions that only [`governs`]: its customers can't keep its
+/// validator from saying that it is ready, nor its operator from voting for a larger share.
+const GOVERNANCE_RESERVE: u64 = 256;
 
 /// All that a block does.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -217,6 +220,12 @@ pub fn is_share_used_up(state: &impl StateRead, now: Timestamp, author: Institut
     Ok(growth.is_nearly_used_up(author) || replay::ids_in_use(state, now, author)? >= share)
 }
 
+/// Whether a transaction is about nothing but the consortium and its validators. It is executed also where its author's share is used
+/// up, from a reserve.
+pub fn governs(transaction: &Transaction) -> bool {
+    transaction.instructions.iter().all(decides)
+}
+
 /// A block while its transactions run.
 struct BlockRun<'a, S> {
     overlay: Overlay<'a, S>,
@@ -241,9 +250,11 @@ impl<S: StateRead> BlockRun<'_, S> {
                 self.overlay.read_ahead(next.filter_map(|signed| keys_of_payment(&signed.content)).flatten())?;
             }
             let (chain, now) = (self.block.chain, self.block.timestamp);
-            let reason =
-                self.replay.skip_reason(self.overlay.host(), chain, now, content.author, id, &signed.content)?;
-            match reason.or_else(|| self.growth.is_used_up(content.author).then_some(SkipReason::IdTableFull)) {
+            let reason = self.replay.skip_reason(self.overlay.host(), chain, now, id, &signed.content)?;
+            let reserve = if governs(&signed.content) { GOVERNANCE_RESERVE } else { 0 };
+            let is_full =
+                || self.replay.is_used_up(content.author, reserve) || self.growth.is_used_up(content.author, reserve);
+            match reason.or_else(|| is_full().then_some(SkipReason::IdTableFull)) {
                 Some(reason) => self.skipped.push(Skipped { batch, place, id: *id, reason }),
                 None => self.transaction(batch, place, content.author, *id, &signed.content)?,
             }
@@ -384,9 +395,18 @@ const fn settles(instruction: &Instruction) -> bool {
     )
 }
 
-/// Whether an instruction is a decision of the consortium, which alone can make room.
+/// Whether an instruction is a decision of the consortium, which alone can make room, or keeps its validators going.
 const fn decides(instruction: &Instruction) -> bool {
-    matches!(instruction, Instruction::Propose { .. } | Instruction::Vote { .. })
+    matches!(
+        instruction,
+        Instruction::Propose { .. }
+            | Instruction::Vote { .. }
+            | Instruction::Delegate { .. }
+            | Instruction::Stand { .. }
+            | Instruction::Ready { .. }
+            | Instruction::Unjail { .. }
+            | Instruction::Accuse(_)
+    )
 }
 
 /// The account that an instruction is about without moving anything of it.

@@ -31,19 +31,19 @@ impl Growth {
         Self { added: left.filter(|(_, added)| *added > 0).collect(), share }
     }
 
-    /// Whether an institution has to wait until less counts.
-    pub(crate) fn is_used_up(&self, author: InstitutionCode) -> bool {
-        self.has_added(author, HOUR_MILLISECONDS)
+    /// Whether an institution has to wait until less counts, also with a reserve of so many entries.
+    pub(crate) fn is_used_up(&self, author: InstitutionCode, reserve: u64) -> bool {
+        self.has_added(author, self.share.saturating_add(reserve), HOUR_MILLISECONDS)
     }
 
     /// Whether its node should wait already. What fades until the next block would else let in far more than that block has room
     /// for, and blocks pass over the rest without a word.
     pub(crate) fn is_nearly_used_up(&self, author: InstitutionCode) -> bool {
-        self.has_added(author, TAKEN_IN_MILLISECONDS_MAX)
+        self.has_added(author, self.share, TAKEN_IN_MILLISECONDS_MAX)
     }
 
-    fn has_added(&self, author: InstitutionCode, milliseconds: u64) -> bool {
-        self.added.get(&author).is_some_and(|added| *added >= self.share.saturating_mul(milliseconds))
+    fn has_added(&self, author: InstitutionCode, entries: u64, milliseconds: u64) -> bool {
+        self.added.get(&author).is_some_and(|added| *added >= entries.saturating_mul(milliseconds))
     }
 
     /// A transaction of an institution's batch added entries.
@@ -85,18 +85,18 @@ mod tests {
         let (author, other) = ("AB".parse().unwrap(), "CD".parse().unwrap());
         let mut growth = Growth { added: BTreeMap::new(), share: 10 };
         growth.add(author, 9);
-        assert!(!growth.is_used_up(author));
+        assert!(!growth.is_used_up(author, 0));
         growth.add(author, 1);
-        assert!(growth.is_used_up(author) && !growth.is_used_up(other));
+        assert!(growth.is_used_up(author, 0) && !growth.is_used_up(other, 0));
         let mut last = left(growth, 0);
         for now in 1..=HOUR_MILLISECONDS / 1_000 {
             let mut growth = Growth::at(Timestamp::new(now * 1_000), &last, 10);
-            assert!(!growth.is_used_up(author), "after {now} s");
+            assert!(!growth.is_used_up(author, 0), "after {now} s");
             // One in six minutes is what it may add for ever.
             growth.add(author, u64::from(now % 360 == 0));
             last = left(growth, now * 1_000);
         }
-        assert!(Growth::at(Timestamp::new(HOUR_MILLISECONDS), &last, 10).is_used_up(author));
+        assert!(Growth::at(Timestamp::new(HOUR_MILLISECONDS), &last, 10).is_used_up(author, 0));
         let much_later = Growth::at(Timestamp::new(2 * HOUR_MILLISECONDS), &last, 10);
         assert_eq!(much_later, Growth { added: BTreeMap::new(), share: 10 });
     }
@@ -107,7 +107,7 @@ mod tests {
         let mut growth = Growth { added: BTreeMap::new(), share: 1_000 };
         growth.add(author, 900);
         let last = left(growth, 0);
-        let is_used_up = |now| Growth::at(Timestamp::new(now), &last, 10).is_used_up(author);
+        let is_used_up = |now| Growth::at(Timestamp::new(now), &last, 10).is_used_up(author, 0);
         assert!(is_used_up(HOUR_MILLISECONDS) && !is_used_up(HOUR_MILLISECONDS + 1));
     }
 
@@ -118,7 +118,7 @@ mod tests {
         growth.add(author, 589);
         assert!(!growth.is_nearly_used_up(author));
         growth.add(author, 1);
-        assert!(growth.is_nearly_used_up(author) && !growth.is_used_up(author));
+        assert!(growth.is_nearly_used_up(author) && !growth.is_used_up(author, 0));
     }
 
     #[test]
@@ -126,6 +126,6 @@ mod tests {
         let author = "AB".parse().unwrap();
         let mut growth = Growth { added: BTreeMap::new(), share: u64::MAX };
         growth.add(author, u64::MAX / HOUR_MILLISECONDS);
-        assert!(!growth.is_used_up(author));
+        assert!(!growth.is_used_up(author, 0));
     }
 }

@@ -29,7 +29,7 @@ mod preview;
 mod program;
 
 pub use audit::{AssetAudit, AuditReport, HistoryAudit, HistoryViolation, VIOLATIONS_LISTED_MAX, Violation, audit};
-pub use execute::{Effects, Executed, SkipReason, Skipped, dry_run, execute, is_share_used_up, skip_reason};
+pub use execute::{Effects, Executed, SkipReason, Skipped, dry_run, execute, governs, is_share_used_up, skip_reason};
 pub use genesis::{found, genesis_state};
 pub use moment::Moment;
 pub use preview::preview;

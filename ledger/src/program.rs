@@ -3,7 +3,7 @@
 //! Steps are separated by `|`; each is a transaction in a block of its own, a second after the one before.
 //! `at +N` before it places it N milliseconds after the start, `by a,b` signs with the keys of these instead of
 //! those that suffice, `again` sends the transaction before it again. Instructions are separated by `;`.
-//! `show A CZK` (what A holds), `show CZK` (the supply) and `show history A` print instead.
+//! `show A CZK` (what A holds), `show CZK` (the supply) and `show history A` print instead; `epoch 2` begins one.
 //!
 //! `show proposal 1` prints what became of a proposal, `show YZ` an institution's stake, status and validator.
 //!
@@ -190,6 +190,10 @@ impl World {
             ["protocol", version] => {
                 self.protocol = version.parse().unwrap();
                 return String::new();
+            }
+            ["epoch", number] => {
+                self.block.epoch = Epoch::new(number.parse().unwrap());
+                return "begun".to_owned();
             }
             ["show", "history", name] => {
                 return format!("{:?}", self.histories.get(&account(name)).unwrap_or(&Vec::new()));

@@ -126,24 +126,25 @@ impl Replay {
         Ok(())
     }
 
-    /// Why a transaction in a batch of `author` is passed over, if it is.
+    /// Why a transaction is passed over in anybody's batch, if it is.
     pub(crate) fn skip_reason<S: StateRead>(
         &self,
         host: &S,
         chain: ChainId,
         now: Timestamp,
-        author: InstitutionCode,
         id: &TransactionId,
         content: &Transaction,
     ) -> Result<Option<SkipReason>, Unreadable> {
         if let Some(reason) = out_of_place(chain, now, content) {
             return Ok(Some(reason));
         }
-        if self.executed.contains(id) || host.is_executed(id, content.valid_until)? {
-            return Ok(Some(SkipReason::Duplicate));
-        }
-        let is_full = self.in_use.get(&author).is_some_and(|count| *count >= self.share);
-        Ok(is_full.then_some(SkipReason::IdTableFull))
+        let is_executed = self.executed.contains(id) || host.is_executed(id, content.valid_until)?;
+        Ok(is_executed.then_some(SkipReason::Duplicate))
+    }
+
+    /// Whether an institution has as many ids as its share and a reserve.
+    pub(crate) fn is_used_up(&self, author: InstitutionCode, reserve: u64) -> bool {
+        self.in_use.get(&author).is_some_and(|count| *count >= self.share.saturating_add(reserve))
     }
 
     /// Consumes an id that was not passed over.

@@ -18,9 +18,9 @@ use syndic_types::offer::OfferState;
 use syndic_types::request::RequestState;
 use syndic_types::signature::PublicKey;
 use syndic_types::state::{
-    AccountState, AssetState, ChainState, EndingItemState, EndingState, HoldingState, InstitutionState, OrderState,
-    ParametersState, PaymentState, ProposalState, RecordState, RosterState, SlotState, SponsorshipState, StateKey,
-    StateValue,
+    AccountState, AssetState, ChainState, EndingItemState, EndingState, FormerVoteKeysState, HoldingState,
+    InstitutionState, OrderState, ParametersState, PaymentState, ProposalState, RecordState, RosterState, SlotState,
+    SponsorshipState, StateKey, StateValue,
 };
 use syndic_types::transaction::TransactionId;
 use syndic_types::voucher::{SaleState, ShownCode, ShownState, VoucherHolderState, VoucherTermsState};
@@ -315,6 +315,7 @@ impl<'a, S: StateRead> Overlay<'a, S> {
         voucher_holder(account: AccountId, asset: AssetCode) = StateKey::VoucherHolder(account, asset) => VoucherHolder(VoucherHolderState);
         sale(by: AccountId, sale: Digest) = StateKey::Sale(by, sale) => Sale(SaleState);
         request(id: PaymentId) = StateKey::Request(id) => Request(RequestState);
+        former_vote_keys(code: InstitutionCode) = StateKey::FormerVoteKeys(code) => FormerVoteKeys(FormerVoteKeysState);
         sponsorship(code: InstitutionCode) = StateKey::Sponsorship(code) => Sponsorship(SponsorshipState);
     }
 }

@@ -19,7 +19,7 @@ use syndic_types::instruction::Instruction;
 use syndic_types::numbers::{Epoch, Timestamp};
 use syndic_types::reveal::{RevealAnchor, RevealChain};
 use syndic_types::signature::SecretKey;
-use syndic_types::state::Readiness;
+use syndic_types::state::{Readiness, StateKey, StateValue};
 use syndic_types::transaction::{Transaction, signers_of};
 
 /// How often a node looks for what it has to say.
@@ -124,12 +124,13 @@ fn accusations(shared: &Shared) -> Vec<Instruction> {
         let (_, epoch, _) = evidence.offence()?;
         let epoch = shared.epochs.of(&shared.store, epoch).ok()?;
         let accusation = Accusation::of(&evidence, &epoch.set)?;
-        let member = members.get(&accusation.accused)?;
-        if member.offence.is_some() || member.settled.contains(&accusation.set) {
-            return None;
-        }
-        member.candidate.filter(|candidate| accusation.proves(candidate.vote_key))?;
-        Some(Instruction::Accuse(Box::new(accusation)))
+        let member = members.get(&accusation.accused).filter(|member| member.offence.is_none())?;
+        let former = match shared.store.state(&StateKey::FormerVoteKeys(accusation.accused)) {
+            Ok(Some(StateValue::FormerVoteKeys(former))) => Some(former),
+            _ => None,
+        };
+        let bars = accusation.bars(member, former.as_ref(), shared.epoch().terms.epoch());
+        bars.then(|| Instruction::Accuse(Box::new(accusation)))
     });
     open.take(1).collect()
 }

@@ -7,6 +7,7 @@ use crate::hash::Digest;
 use crate::institution::InstitutionCode;
 use crate::numbers::{Epoch, View};
 use crate::signature::{self, PublicKey, Signature};
+use crate::state::{FormerVoteKeysState, InstitutionState, InstitutionStatus};
 use crate::validator_set::{ValidatorIndex, ValidatorSet};
 use crate::vote::{self, Subject, Vote};
 
@@ -125,6 +126,15 @@ impl Accusation {
             Evidence::Votes { first, second } => (Testimony::of_vote(first), Testimony::of_vote(second)),
         };
         Some(Self { accused: validator.institution, set: *set.digest(), view, first, second })
+    }
+
+    /// Whether it counts against an institution in an epoch: it is not settled, and of a vote key for which that answers.
+    pub fn bars(&self, member: &InstitutionState, former: Option<&FormerVoteKeysState>, epoch: Epoch) -> bool {
+        let present = member.candidate.map(|candidate| candidate.vote_key);
+        let mut keys = present.into_iter().chain(former.into_iter().flat_map(|former| former.answered_for(epoch)));
+        member.status != InstitutionStatus::Removed
+            && !member.settled.contains(&self.set)
+            && keys.any(|key| self.proves(key))
     }
 
     /// Whether the holder of a vote key signed both messages, and no honest validator signs both.

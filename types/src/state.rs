@@ -75,6 +75,8 @@ pub enum StateKey {
     Sale(AccountId, Digest),
     /// A payment request, by the instruction that made it.
     Request(PaymentId),
+    /// The vote keys that an institution gave up lately.
+    FormerVoteKeys(InstitutionCode),
 }
 
 /// A value of the state.
@@ -128,6 +130,8 @@ pub enum StateValue {
     Sale(SaleState),
     /// Of [`StateKey::Request`].
     Request(Box<RequestState>),
+    /// Of [`StateKey::FormerVoteKeys`].
+    FormerVoteKeys(FormerVoteKeysState),
 }
 
 // Every account and holding that a block touches is moved about at the size of the largest kind: a larger one gets a box.
@@ -218,9 +222,27 @@ pub struct InstitutionState {
     pub unjailed: Option<Epoch>,
     /// Set if its validator is barred from elections by evidence.
     pub offence: Option<Offence>,
-    /// The digests of the sets of those epochs whose evidence against its vote key governance has settled, so that it
+    /// The digests of the sets of those epochs whose evidence against its vote keys governance has settled, so that it
     /// counts no more; the newest last.
     pub settled: List<Digest, OFFENCES_SETTLED_MAX>,
+}
+
+/// The vote keys that an institution gave up lately. A seat keeps its key at least until the epoch ends, so the institution
+/// answers for it.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct FormerVoteKeysState {
+    /// The format.
+    pub version: Version<1>,
+    /// For the last two epochs in which it gave up any, the first one: only that can have had a seat. The newest last.
+    pub keys: List<(Epoch, PublicKey), 2>,
+}
+
+impl FormerVoteKeysState {
+    /// Those against which evidence counts in an epoch: given up in it, or in the one before. Not for longer, or whoever stole one
+    /// could bar its institution again and again.
+    pub fn answered_for(&self, epoch: Epoch) -> impl Iterator<Item = PublicKey> {
+        self.keys.iter().filter(move |(given_up, _)| epoch.since(*given_up) <= 1).map(|(_, key)| *key)
+    }
 }
 
 /// Whether an account can act.

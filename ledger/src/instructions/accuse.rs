@@ -1,7 +1,7 @@
 //! Accusations: who proves that a validator contradicted itself bars it from elections until governance reinstates it.
 //!
 //! - the two messages prove it by themselves, whoever brings them; nobody signs for it;
-//! - the key that signed them must be the validator's present vote key;
+//! - the key that signed them must be the validator's present vote key, or one that it gave up in this epoch or the last;
 //! - evidence counts once: what a key signed in an epoch whose evidence governance has settled bars nobody.
 
 use super::{Execution, Stop};
@@ -13,14 +13,13 @@ use syndic_types::state::Offence;
 impl<S: StateRead> Execution<'_, '_, S> {
     pub(super) fn accuse(&mut self, accusation: &Accusation) -> Result<(), Stop> {
         let Accusation { accused, set, view, .. } = accusation;
-        let transaction = self.transaction;
+        let (transaction, epoch) = (self.transaction, self.moment.epoch);
+        let former = self.overlay.former_vote_keys(*accused)?.cloned();
         self.change_institution(*accused, |member| {
             if member.offence.is_some() {
                 return Err(RefusalReason::BarredAlready(*accused));
             }
-            let counts = !member.settled.contains(set)
-                && member.candidate.is_some_and(|candidate| accusation.proves(candidate.vote_key));
-            if !counts {
+            if !accusation.bars(member, former.as_ref(), epoch) {
                 return Err(RefusalReason::NoOffence(*accused));
             }
             member.offence = Some(Offence { set: *set, view: *view, transaction });

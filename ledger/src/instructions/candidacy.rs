@@ -2,16 +2,18 @@
 //! jailed.
 //!
 //! - elections are decided elsewhere, from what stands here at an epoch's end;
+//! - a vote key that is given up is remembered for a while: it may go on voting until the epoch ends;
 //! - a node registers a new reveal chain each time that it says it is ready, so no chain is ever used up.
 
 use super::{Execution, Stop};
 use crate::state::StateRead;
-use syndic_types::codec::List;
+use syndic_types::codec::{List, Version};
 use syndic_types::genesis::Candidate;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::receipt::RefusalReason;
 use syndic_types::reveal::{REVEAL_LINKS_MAX, RevealAnchor};
-use syndic_types::state::{InstitutionState, Readiness, StateKey, StateValue};
+use syndic_types::signature::PublicKey;
+use syndic_types::state::{FormerVoteKeysState, InstitutionState, Readiness, StateKey, StateValue};
 
 impl<S: StateRead> Execution<'_, '_, S> {
     pub(super) fn stand(&mut self, by: InstitutionCode, candidate: Option<Candidate>) -> Result<(), Stop> {
@@ -19,19 +21,31 @@ impl<S: StateRead> Execution<'_, '_, S> {
             self.check_unused(candidate.vote_key, Some(by))?;
             check_reveal(&candidate.reveal)?;
         }
+        let mut before = None;
         self.change_institution(by, |member| {
             if candidate.is_some() && member.node_key.is_none() {
                 return Err(RefusalReason::CandidateWithoutNode(by));
             }
-            // What governance has settled is about the key that signed it.
-            if let (Some(before), Some(after)) = (member.candidate, candidate)
-                && before.vote_key != after.vote_key
-            {
-                member.settled = List::new();
-            }
+            before = member.candidate.map(|before| before.vote_key);
             (member.candidate, member.ready) = (candidate, None);
             Ok(())
-        })
+        })?;
+        match before.filter(|key| candidate.is_none_or(|candidate| candidate.vote_key != *key)) {
+            Some(key) => self.give_up(by, key),
+            None => Ok(()),
+        }
+    }
+
+    fn give_up(&mut self, by: InstitutionCode, key: PublicKey) -> Result<(), Stop> {
+        let epoch = self.moment.epoch;
+        let last = self.overlay.former_vote_keys(by)?.and_then(|former| former.keys.last().copied());
+        if last.is_some_and(|(given_up, _)| given_up == epoch) {
+            return Ok(());
+        }
+        // Two at most.
+        let keys = List::try_from(last.into_iter().chain([(epoch, key)]).collect::<Vec<_>>()).unwrap_or_default();
+        let former = StateValue::FormerVoteKeys(FormerVoteKeysState { version: Version, keys });
+        Ok(self.overlay.set(StateKey::FormerVoteKeys(by), Some(former))?)
     }
 
     pub(super) fn ready(&mut self, by: InstitutionCode, protocol: u32, reveal: RevealAnchor) -> Result<(), Stop> {

@@ -306,10 +306,24 @@ fn who_contradicts_itself_is_barred_until_governance_reinstates_it() {
 }
 
 #[test]
-fn what_governance_settled_is_forgotten_with_the_vote_key_and_after_many_epochs() {
+fn who_gives_up_its_vote_key_answers_for_it_in_that_epoch_and_the_next() {
+    let accused = |before: &str, expected: &str| {
+        let done: Vec<_> =
+            before.split('|').map(|step| if step.contains("epoch") { "begun" } else { "applied" }).collect();
+        check(&format!("{before} | accuse YZ notarize:1 notarize:2"), &format!("{} | {expected}", done.join(" | ")));
+    };
+    accused("stand YZ as NEW", "applied");
+    accused("stand YZ no longer", "applied");
+    accused("stand YZ as NEW | stand YZ as OTHER | stand YZ as THIRD", "applied");
+    accused("stand YZ as NEW | epoch 1 | stand YZ as OTHER | stand YZ as THIRD", "applied");
+    accused("stand YZ as NEW | epoch 2", "refused 0 no_offence");
+}
+
+#[test]
+fn what_governance_settled_stays_so_whatever_the_vote_key_and_is_forgotten_after_many_epochs() {
     check(
         "accuse YZ notarize:1 notarize:2 | propose YZ reinstate:YZ ; vote BK 1 yes | stand YZ no longer | stand YZ | accuse YZ notarize:1 notarize:2 | stand YZ as NEW | stand YZ | accuse YZ notarize:1 notarize:2",
-        "applied | applied | applied | applied | refused 0 no_offence | applied | applied | applied",
+        "applied | applied | applied | applied | refused 0 no_offence | applied | applied | refused 0 no_offence",
     );
     let settle = |epoch: usize| {
         let vote = format!("vote BK {} yes", epoch + 1);
@@ -367,6 +381,28 @@ fn an_institution_that_added_its_share_to_the_state_waits_until_less_of_it_count
             records.join(" ; ")
         ),
         "applied | skipped IdTableFull | applied | [1]",
+    );
+}
+
+#[test]
+fn an_institution_without_a_share_left_has_a_bounded_reserve_for_its_validator_and_its_votes() {
+    let repeated = |step: &str, count: usize| vec![step; count].join(" | ");
+    check(
+        &format!(
+            "{} | at +1000 ready YZ ; require A active | {}",
+            repeated("at +1000 require A active", 50),
+            repeated("at +1000 ready YZ", 257)
+        ),
+        &format!(
+            "{} | skipped IdTableFull | {} | skipped IdTableFull",
+            repeated("applied", 50),
+            repeated("applied", 256)
+        ),
+    );
+    let records: Vec<String> = (0..51).map(|number| format!("record A {number}")).collect();
+    check(
+        &format!("{} | require A active | propose YZ share:99 ; vote BK 1 yes | require A active", records.join(" ; ")),
+        "applied | skipped IdTableFull | applied | applied",
     );
 }
 

@@ -2,7 +2,6 @@
 //! proposal takes effect; a decided proposal and an institution that has left stay as they are.
 
 use super::TransactionChange;
-use syndic_types::codec::List;
 use syndic_types::state::{InstitutionState, InstitutionStatus, ProposalOutcome, StateValue};
 
 pub(super) fn holds(change: &TransactionChange<'_>) -> bool {
@@ -38,7 +37,7 @@ pub(super) fn holds(change: &TransactionChange<'_>) -> bool {
 }
 
 /// What an institution changes by itself: whom it elects and how it stands; evidence can only be added to it, and none
-/// that is settled; what is settled it can lose, and never gain.
+/// that is settled.
 fn is_own(before: &InstitutionState, after: &InstitutionState) -> bool {
     let own = InstitutionState {
         approvals: after.approvals.clone(),
@@ -46,7 +45,6 @@ fn is_own(before: &InstitutionState, after: &InstitutionState) -> bool {
         ready: after.ready,
         unjailed: after.unjailed,
         offence: before.offence.or(after.offence.filter(|offence| !after.settled.contains(&offence.set))),
-        settled: if after.settled.is_empty() { List::new() } else { before.settled.clone() },
         ..before.clone()
     };
     *after == own

@@ -482,7 +482,7 @@ impl Submitter {
             if let Some(reason) = syndic_ledger::skip_reason(state, self.chain, now, transaction)? {
                 return Err(SubmitError::Skipped(reason));
             }
-            if self.is_share_used_up(state, now)? {
+            if !syndic_ledger::governs(&transaction.signed.content) && self.is_share_used_up(state, now)? {
                 return Err(SubmitError::Skipped(SkipReason::IdTableFull));
             }
             match syndic_ledger::dry_run(state, epoch.moment(judged_at), transaction)? {

@@ -131,6 +131,15 @@ async fn who_has_used_up_its_share_of_ids_hears_it_instead_of_waiting_for_nothin
     let (status, problem): (_, Problem) = world.submit(&world.pay(30, None)).await;
     assert_eq!((status, problem.code), (429, ProblemKind::TryLater));
     assert!(problem.detail.contains("not yet expired"), "{}", problem.detail);
+    // Its validator is heard all the same.
+    let (by, keys) = ("AA".parse().unwrap(), [key(1)]);
+    let reveal = RevealChain::of_vote_key(&keys[0], Epoch::ZERO, 64).anchor();
+    let instructions = List::try_from(vec![Instruction::Ready { by, protocol: PROTOCOL_NEWEST, reveal }]).unwrap();
+    let ready = Transaction { instructions, signers: signers_of(&keys), ..world.pay(40, None).content }.sign(&keys);
+    let (status, _): (_, TransactionStatus) = world.submit(&ready).await;
+    assert_eq!(status, 202);
+    world.step();
+    assert!(world.shared.store.is_executed(&ready.content.id(), ready.content.valid_until).unwrap());
 }
 
 #[tokio::test]
