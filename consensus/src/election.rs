@@ -77,6 +77,8 @@ pub struct Elector {
     pub candidate: Option<Candidate>,
     /// Whether its node said in this epoch that it is ready, and no evidence bars it.
     pub is_ready: bool,
+    /// Whether evidence bars it.
+    pub is_barred: bool,
     /// The newest version of the protocol that its node knows.
     pub protocol: u32,
     /// The epoch in which its operator last asked it back into elections.
@@ -95,6 +97,7 @@ impl Elector {
                 node_key: institution.node_key,
                 candidate: institution.candidate,
                 is_ready: institution.offence.is_none() && institution.ready.is_some_and(|ready| ready.epoch == epoch),
+                is_barred: institution.offence.is_some(),
                 protocol: institution.ready.map_or(0, |ready| ready.protocol),
                 unjailed: institution.unjailed,
             }),
@@ -167,6 +170,7 @@ pub fn founders(genesis: &Genesis) -> Vec<Elector> {
         node_key: founder.node_key,
         candidate: founder.candidate,
         is_ready: true,
+        is_barred: false,
         protocol: genesis.parameters.protocol,
         unjailed: None,
     });
@@ -283,12 +287,16 @@ fn bar_shared_keys(electors: &mut [Elector]) {
 }
 
 /// The sitting validators for one more epoch, those whose nodes are ready with what they registered since. Who does not take
-/// part any more loses the seat, as long as the others are enough.
+/// part any more loses the seat, as long as the others are enough; and then who is barred.
 fn sitting(before: &EpochTerms, epoch: Epoch, electors: &[Elector]) -> ValidatorSetContent {
     let mut same = ValidatorSetContent { epoch, ..before.validators.clone() };
-    let takes_part = |validator: &&Validator| electors.iter().any(|elector| elector.code == validator.institution);
-    let left: Vec<Validator> = same.validators.iter().filter(takes_part).cloned().collect();
-    if left.len() >= 4
+    let those = |stay: fn(&Elector) -> bool| -> Vec<Validator> {
+        let stays =
+            |seat: &&Validator| electors.iter().any(|elector| elector.code == seat.institution && stay(elector));
+        same.validators.iter().filter(stays).cloned().collect()
+    };
+    let left = [those(|elector| !elector.is_barred), those(|_| true)].into_iter().find(|left| left.len() >= 4);
+    if let Some(left) = left
         && let Ok(weights) = cut_below_a_third(left.iter().map(|each| (each.institution, each.weight.get())).collect())
     {
         let weight = |code: InstitutionCode| Weight::new(weights.get(&code).copied().unwrap_or_default());

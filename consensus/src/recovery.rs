@@ -86,6 +86,7 @@ pub fn terms(
             node_key: state.node_key,
             candidate,
             is_ready: candidate.is_some(),
+            is_barred: false,
             protocol: before.parameters.protocol,
             unjailed: None,
         }

@@ -182,6 +182,7 @@ fn case_129_the_largest_election_takes_a_part_of_a_leaders_timeout() {
             reveal: RevealAnchor { anchor: Digest::ZERO, links: 1, epoch: Epoch::ZERO },
         }),
         is_ready: true,
+        is_barred: false,
         protocol: PARAMETERS.protocol,
         unjailed: None,
     };
@@ -251,6 +252,7 @@ fn where_nodes_had_no_time_to_say_that_they_are_ready_the_sitting_validators_go_
             node_key: None,
             candidate: Some(Candidate { vote_key: vote_key.public(), reveal: reveal.anchor() }),
             is_ready: place < 5,
+            is_barred: false,
             protocol: parameters.protocol,
             unjailed: None,
         }

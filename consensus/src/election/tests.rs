@@ -208,6 +208,19 @@ fn who_was_removed_does_not_sit_on_where_an_election_finds_too_few() {
 }
 
 #[test]
+fn who_is_barred_does_not_sit_on_where_four_others_do() {
+    let genesis = genesis("AA 10 AA; BB 10 BB; CC 10 CC; DD 10 DD; EE 10 EE", 5);
+    let terms = genesis_terms(&genesis).unwrap();
+    let (last, turns) = end_of_epoch(&genesis, &terms, None);
+    let mut electors = founders(&genesis);
+    electors.iter_mut().for_each(|elector| elector.is_ready = false);
+    electors[1].is_barred = true;
+    let next = |electors: &[Elector]| codes(&next_terms(&terms, &last, &terms.parameters, electors.to_vec(), &turns));
+    assert_eq!(next(&electors), "AA CC DD EE");
+    assert_eq!(next(&electors[..4]), "AA BB CC DD");
+}
+
+#[test]
 fn an_epoch_is_no_longer_than_the_reveal_chains_that_were_made_for_it() {
     let genesis = genesis("AA 10 AA; BB 10 BB; CC 10 CC; DD 10 DD", 4);
     let terms = genesis_terms(&genesis).unwrap();
@@ -353,7 +366,7 @@ proptest! {
                 let candidate = Some(Candidate { vote_key, reveal });
                 let stake = Weight::new(stake);
                 let (node_key, is_ready, unjailed) = (None, true, None);
-                electors.push(Elector { code: *code, stake, approvals, node_key, candidate, is_ready, protocol: PROTOCOL_NEWEST, unjailed });
+                electors.push(Elector { code: *code, stake, approvals, node_key, candidate, is_ready, is_barred: false, protocol: PROTOCOL_NEWEST, unjailed });
             }
         }
         let elected = phragmen::elect(&electors, seats);

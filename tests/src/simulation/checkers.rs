@@ -68,7 +68,7 @@ impl Checkers {
         Self {
             promises: PromisesChecker::default(),
             final_blocks: FinalBlocksChecker::new(genesis),
-            ballots: Ballots::new(first.content(), liars.iter().copied()),
+            ballots: Ballots::new(plan.institutions(), first.content(), liars.iter().copied()),
             elections: ElectionsChecker::new(plan),
             evidence: EvidenceChecker::new(liars.into_iter().collect()),
             starts: StartsChecker::default(),

@@ -174,6 +174,15 @@ impl Disk {
         lost
     }
 
+    /// Replaces the ledger with that of another disk as an epoch began. A snapshot has blocks, and no finalization or batch.
+    pub fn adopt(&mut self, other: &Self, epoch: usize) {
+        let blocks = other.chain.iter().take(usize::try_from(other.terms[epoch].after.get()).unwrap() + 1);
+        self.chain = blocks.map(|found| FinalBlock { finalization: None, ..found.clone() }).collect();
+        (self.chain_synced, self.chain_found) = (self.chain.len(), self.chain.len());
+        (self.terms, self.ended) = (other.terms[..=epoch].to_vec(), other.ended[..epoch].to_vec());
+        self.attested = self.ended.last().cloned();
+    }
+
     /// A block that is in the journal or final.
     pub fn block(&self, digest: &Digest) -> Option<&Block> {
         let kept = self.journal.iter().rev().find_map(|record| match record {

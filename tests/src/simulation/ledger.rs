@@ -12,15 +12,15 @@ use std::sync::Arc;
 use syndic_consensus::agreement::BatchInfo;
 use syndic_consensus::election::Elector;
 use syndic_ledger::{Effects, StateRead, Unreadable};
-use syndic_types::account::KeySet;
 use syndic_types::batch::{Batch, BatchContent, CheckedBatch};
 use syndic_types::block::Block;
 use syndic_types::codec::{List, Text, Version};
-use syndic_types::genesis::{Candidate, Genesis, GenesisInstitution, Parameters};
+use syndic_types::genesis::{Genesis, GenesisInstitution, Parameters};
+use syndic_types::governance::Admission;
 use syndic_types::hash::{self, Context, Digest};
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::Instruction;
-use syndic_types::numbers::{Epoch, Timestamp, Weight};
+use syndic_types::numbers::{Epoch, Timestamp};
 use syndic_types::receipt::Outcome;
 use syndic_types::signature::{PublicKey, Signature};
 use syndic_types::state::{InstitutionState, StateKey, StateValue};
@@ -117,17 +117,10 @@ impl Ledger {
     /// They are more than there are keys.
     pub fn new(genesis: &Block, plan: &Plan) -> Self {
         let founder = |(place, weight): (usize, &u64)| {
-            let (code, (vote_key, reveal)) = (members::code(place), &members::keys()[place]);
-            let (operator, node_key) = members::institution_keys()[place];
-            GenesisInstitution {
-                code,
-                name: Text::default(),
-                operator: KeySet::single(operator),
-                node_key: Some(node_key),
-                candidate: Some(Candidate { vote_key: vote_key.public(), reveal: reveal.anchor() }),
-                stake: Weight::new(*weight),
-                approvals: List::try_from(vec![code]).unwrap(),
-            }
+            let Admission { institution: code, name, operator, node_key, candidate, stake } =
+                members::admission(place, *weight);
+            let approvals = List::try_from(vec![code]).unwrap();
+            GenesisInstitution { code, name, operator, node_key, candidate, stake, approvals }
         };
         let founders: Vec<GenesisInstitution> = plan.weights.iter().enumerate().map(founder).collect();
         let content = Genesis {

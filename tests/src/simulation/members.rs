@@ -2,8 +2,10 @@
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, OnceLock};
-use syndic_types::codec::{List, Version};
-use syndic_types::genesis::{ChainId, Parameters};
+use syndic_types::account::KeySet;
+use syndic_types::codec::{List, Text, Version};
+use syndic_types::genesis::{Candidate, ChainId, Parameters};
+use syndic_types::governance::Admission;
 use syndic_types::hash::Digest;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::{Epoch, Timestamp, Weight};
@@ -66,6 +68,19 @@ pub fn institution_keys() -> &'static [(PublicKey, PublicKey)] {
         let key = |number| SecretKey::from_seed(&[number; 32]).public();
         (1u8..).take(VALIDATORS_MAX).map(|number| (key(100 + number), key(200 + number))).collect()
     })
+}
+
+/// The institution at a place as it asks to be let in.
+pub fn admission(place: usize, stake: u64) -> Admission {
+    let ((vote_key, reveal), (operator, node_key)) = (&keys()[place], institution_keys()[place]);
+    Admission {
+        institution: code(place),
+        name: Text::default(),
+        operator: KeySet::single(operator),
+        node_key: Some(node_key),
+        candidate: Some(Candidate { vote_key: vote_key.public(), reveal: reveal.anchor() }),
+        stake: Weight::new(stake),
+    }
 }
 
 /// The chain of all simulations.

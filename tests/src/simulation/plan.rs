@@ -1,7 +1,7 @@
 //! What a schedule does: drawn from its seed before it begins.
 
 use super::byzantine::Kind;
-use super::members::PARAMETERS;
+use super::members::{PARAMETERS, VALIDATORS_MAX};
 use super::random::Random;
 use syndic_types::genesis::{ElectionMethod, PROTOCOL_NEWEST, Parameters};
 use syndic_types::numbers::Epoch;
@@ -48,6 +48,10 @@ pub struct Plan {
     pub governance: Option<u64>,
     /// How many nodes follow without being validators; they come after the validators.
     pub observers: usize,
+    /// Whether the first of them is admitted on the way, and stands for election.
+    pub admits: bool,
+    /// Whether who is an epoch behind begins anew with a snapshot of another node.
+    pub has_snapshots: bool,
     /// The validators that do not start by themselves.
     pub absent: Vec<usize>,
     /// The validators that lie, and how; together below a third of the weight.
@@ -99,6 +103,8 @@ impl Plan {
             weights: vec![1; validators],
             governance: None,
             observers: 0,
+            admits: false,
+            has_snapshots: false,
             absent: Vec::new(),
             liars: Vec::new(),
             skews: vec![0; validators],
@@ -159,6 +165,11 @@ impl Plan {
         plan
     }
 
+    /// How many institutions there can be: the founders, and who is admitted.
+    pub fn institutions(&self) -> usize {
+        self.weights.len() + usize::from(self.admits)
+    }
+
     /// Whether a validator lies, or may run from an older disk, which counts as lying.
     pub fn is_lying(&self, validator: usize) -> bool {
         self.liars.iter().any(|(liar, _)| *liar == validator)
@@ -187,6 +198,9 @@ impl Plan {
         let (decisions, decides) = (random.next(), random.permille(700));
         let has_elections = self.parameters.epoch_length > 0;
         self.governance = (has_elections && decides && DRAWN.governance).then_some(decisions);
+        self.admits = self.governance.is_some() && decisions & 6 == 0 && self.weights.len() < VALIDATORS_MAX;
+        self.observers = self.observers.max(usize::from(self.admits));
+        self.has_snapshots = has_elections && decisions & 1 == 1;
         let share = [2_500, 5_000, 5_000, 10_000][random.below(4)];
         self.parameters.jail_share = if DRAWN.jail { share } else { 10_000 };
         if random.permille(300) {

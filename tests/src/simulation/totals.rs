@@ -74,11 +74,15 @@ pub enum Fault {
     OtherVoteKey,
     /// An epoch began with a new version of the protocol.
     Upgrade,
+    /// An institution that was admitted on the way had a seat.
+    Admitted,
+    /// A node that was behind began anew with a snapshot.
+    Snapshot,
 }
 
 impl Fault {
     /// Every kind.
-    pub const ALL: [Self; 34] = [
+    pub const ALL: [Self; 36] = [
         Self::Delay,
         Self::Loss,
         Self::Duplicate,
@@ -113,6 +117,8 @@ impl Fault {
         Self::VotedOut,
         Self::OtherVoteKey,
         Self::Upgrade,
+        Self::Admitted,
+        Self::Snapshot,
     ];
 
     /// In one of so many schedules it happens at least.
@@ -132,6 +138,8 @@ impl Fault {
             Self::FalseAnswer | Self::Jailed => 200,
             // One decision of many, in the schedules that have any.
             Self::VotedOut | Self::OtherVoteKey | Self::Upgrade => 100,
+            // Few schedules have a node to admit, or one that is an epoch behind.
+            Self::Admitted | Self::Snapshot => 400,
             _ => 25,
         }
     }

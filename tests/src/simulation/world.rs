@@ -6,6 +6,7 @@ mod epochs;
 mod governance;
 mod host;
 mod network;
+mod snapshots;
 
 use super::byzantine::Kind;
 use super::checkers::{Broken, Checkers, Standing, place};

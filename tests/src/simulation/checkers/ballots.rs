@@ -53,10 +53,10 @@ const fn found(attestation: &Attestation) -> Found {
 }
 
 impl Ballots {
-    /// Nobody has signed anything.
-    pub(super) fn new(first: &ValidatorSetContent, liars: impl IntoIterator<Item = usize>) -> Self {
+    /// Nobody of so many has signed anything.
+    pub(super) fn new(count: usize, first: &ValidatorSetContent, liars: impl IntoIterator<Item = usize>) -> Self {
         let liars = liars.into_iter().fold(0, |mask, liar| mask | bit(liar));
-        let (count, votes, attested) = (first.validators.len(), BTreeMap::new(), BTreeMap::new());
+        let (votes, attested) = (BTreeMap::new(), BTreeMap::new());
         let mut ballots = Self { count, epochs: Vec::new(), liars, votes, attested, newest_attested: 0 };
         ballots.begins(first);
         ballots

@@ -9,7 +9,8 @@
 //!   nodes had no time to speak;
 //! - jailed is who missed its turns in views that a quorum nullified, so nobody for an outage in which there was none;
 //!   only where enough others are left; and until its operator asks;
-//! - who is suspended or removed makes no batches, and its stake elects nobody; it keeps no seat where four others sit;
+//! - who is suspended or removed makes no batches, and its stake elects nobody; it keeps no seat where four others sit, nor does who
+//!   is barred;
 //! - who is ready votes with the key that it registered last;
 //! - a new protocol begins only as governance wants it, and only with validators that know it;
 //! - every node elects the same, and an epoch ends by one certificate.
@@ -73,7 +74,7 @@ impl ElectionsChecker {
         let member = |(place, stake): (usize, &u64)| Member {
             stake: *stake,
             approves: BTreeSet::from([place]),
-            is_active: true,
+            is_active: place < plan.weights.len(),
             vote_key: Some(members::keys()[place].0.public()),
             protocol: members::PARAMETERS.protocol,
             ready: None,
@@ -81,7 +82,7 @@ impl ElectionsChecker {
             is_barred: false,
         };
         Self {
-            members: plan.weights.iter().enumerate().map(member).collect(),
+            members: plan.weights.iter().chain(plan.admits.then_some(&0)).enumerate().map(member).collect(),
             parameters: plan.parameters,
             protocol: members::PARAMETERS.protocol,
             lying: (0..plan.weights.len())
@@ -111,6 +112,10 @@ impl ElectionsChecker {
             Instruction::Accuse(accusation) => self.member(accusation.accused).is_barred = true,
             Instruction::Propose { changes, .. } => changes.iter().for_each(|change| match change {
                 Change::SetStake { institution, stake } => self.member(*institution).stake = stake.get(),
+                Change::Admit(admission) => {
+                    let member = self.member(admission.institution);
+                    (member.is_active, member.stake) = (true, admission.stake.get());
+                }
                 Change::Reinstate { institution } => {
                     let member = self.member(*institution);
                     (member.is_active, member.is_barred) = (true, false);
@@ -221,13 +226,14 @@ impl ElectionsChecker {
         usize::from(self.parameters.validators_min.max(4))
     }
 
-    /// The weights with which the sitting validators go on: without those who are out, and the heaviest cut unit by unit.
+    /// The weights with which the sitting validators go on: without those who are out or barred, and the heaviest cut unit by unit.
     fn sitting(&self, before: &[u64]) -> Vec<u64> {
-        let kept = |(weight, member): (&u64, &Member)| if member.is_active { *weight } else { 0 };
-        let mut left: Vec<u64> = before.iter().zip(&self.members).map(kept).collect();
-        if left.iter().filter(|weight| **weight > 0).count() < 4 {
-            return before.to_vec();
-        }
+        let those = |stays: fn(&Member) -> bool| -> Vec<u64> {
+            before.iter().zip(&self.members).map(|(weight, member)| if stays(member) { *weight } else { 0 }).collect()
+        };
+        let choices = [those(|member| member.is_active && !member.is_barred), those(|member| member.is_active)];
+        let are_enough = |weights: &Vec<u64>| weights.iter().filter(|weight| **weight > 0).count() >= 4;
+        let Some(mut left) = choices.into_iter().find(are_enough) else { return before.to_vec() };
         while let Some(heavy) = left.iter().position(|weight| 3 * weight >= left.iter().sum()) {
             left[heavy] -= 1;
         }

@@ -14,6 +14,11 @@ pub struct Image {
 impl World {
     /// Ends a process; with the power, if `power_kept` says how much of the unsynced writes survives.
     pub fn crash(&mut self, node: usize, power_kept: Option<usize>) {
+        self.end_process(node, power_kept);
+        self.totals.count(if power_kept.is_some() { Fault::PowerFailure } else { Fault::Crash });
+    }
+
+    pub(super) fn end_process(&mut self, node: usize, power_kept: Option<usize>) {
         let host = &mut self.nodes[node];
         host.core = None;
         host.timers.clear();
@@ -24,7 +29,6 @@ impl World {
         if host.disk.forgets {
             self.totals.count(Fault::LostCertificates);
         }
-        self.totals.count(if power_kept.is_some() { Fault::PowerFailure } else { Fault::Crash });
     }
 
     pub(super) fn plan_crash(&mut self) {

@@ -25,7 +25,10 @@ const TELL_END_EVERY: u64 = 50;
 pub fn first_terms(set: &ValidatorSet, parameters: Parameters) -> EpochTerms {
     let parameters = Parameters { protocol: members::PARAMETERS.protocol, ..parameters };
     let (validators, ends) = (set.content().clone(), parameters.epoch_end(members::BEGIN));
-    let (authors, jailed) = (List::new(), List::new());
+    let author =
+        |seat: &Validator| (seat.institution, members::institution_keys()[members::validator_of(seat.institution)].1);
+    let (authors, jailed) =
+        (List::try_from(set.validators().iter().map(author).collect::<Vec<_>>()).unwrap(), List::new());
     EpochTerms { version: Version, validators, authors, jailed, parameters, after: Height::ZERO, ends }
 }
 
@@ -132,6 +135,10 @@ impl World {
             if next.node_key_of(&seat.institution).is_none() {
                 self.totals.count(Fault::VotedOut);
             }
+        }
+        let newcomer = members::code(self.plan.weights.len());
+        if next.validators.validators.iter().any(|seat| seat.institution == newcomer) {
+            self.totals.count(Fault::Admitted);
         }
         let jailed = next.jailed.iter().filter(|(_, since)| since.get() == ended);
         jailed.for_each(|_| self.totals.count(Fault::Jailed));

@@ -5,7 +5,7 @@
 //!   half of an epoch, and it accuses whom it has seen contradict itself;
 //! - who lies makes no batches of its own, and says so in those of others;
 //! - now and then an institution delegates its stake, withdraws its candidate or lets it stand again, gives it another vote key,
-//!   asks a jailed one back, or proposes another stake, or to suspend, remove or readmit somebody.
+//!   asks a jailed one back, or proposes another stake, or to admit, suspend, remove or readmit somebody.
 
 use super::World;
 use crate::simulation::members;
@@ -56,7 +56,7 @@ impl World {
         let mut said = Vec::new();
         for node in 0..self.nodes.len() {
             let is_near = self.nodes[node].liar.is_some() && self.is_connected(node, author);
-            let is_validator = self.nodes[node].is_up() && self.nodes[node].validator < self.plan.weights.len();
+            let is_validator = self.nodes[node].is_up() && self.nodes[node].validator < self.plan.institutions();
             if is_validator && (node == author || is_near) {
                 said.extend(self.readiness(node));
                 said.extend(self.accusation(node));
@@ -75,7 +75,13 @@ impl World {
         let is_due = now >= terms.ends.saturating_sub(terms.parameters.epoch_length / 2);
         let has_said = member.ready.is_some_and(|ready| ready.epoch == epoch);
         let is_synced = self.highest() <= host.disk.last_executed().height.get() + BEHIND_MAX;
-        let says = is_due && is_synced && member.candidate.is_some() && !has_said && !self.unready.contains(&node);
+        let is_author = terms.node_key_of(&by).is_some();
+        let says = is_author
+            && is_due
+            && is_synced
+            && member.candidate.is_some()
+            && !has_said
+            && !self.unready.contains(&node);
         let reveal = || members::reveal(host.validator, epoch).anchor();
         // Two more get the new program in each epoch.
         let protocol = if host.validator < 2 * (host.epoch + 1) { PROTOCOL_NEWEST } else { 1 };
@@ -103,13 +109,16 @@ impl World {
         if !luck.permille(DECISIONS_PERMILLE) {
             return None;
         }
-        let (disk, validators) = (&self.nodes[author].disk, self.plan.weights.len());
+        let (disk, validators) = (&self.nodes[author].disk, self.plan.institutions());
         let state = self.ledger.state(&disk.last_executed_digest());
         let (by, of) = (members::code(luck.below(validators)), members::code(luck.below(validators)));
         let propose = |change: Change| {
             let changes = List::try_from(vec![change]).unwrap();
             Instruction::Propose { by, changes, reason: Text::default() }
         };
+        if state.institution(members::code(validators - 1)).is_none() {
+            return Some(propose(Change::Admit(Box::new(members::admission(validators - 1, luck.between(1, 12))))));
+        }
         Some(match luck.between(0, 12) {
             0..=2 => {
                 let approved = (0..validators).filter(|_| luck.permille(600)).map(members::code);

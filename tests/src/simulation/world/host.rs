@@ -135,7 +135,7 @@ impl World {
     pub(super) fn look(&mut self) {
         for node in 0..self.nodes.len() {
             let height = self.nodes[node].height();
-            if std::mem::replace(&mut self.nodes[node].seen_at, height) == height {
+            if std::mem::replace(&mut self.nodes[node].seen_at, height) == height && !self.takes_snapshot(node) {
                 self.catch_up(node);
             }
         }
@@ -151,7 +151,7 @@ impl World {
         }
     }
 
-    fn is_reachable(&self, node: usize, peer: usize) -> bool {
+    pub(super) fn is_reachable(&self, node: usize, peer: usize) -> bool {
         self.nodes[peer].validator != self.nodes[node].validator
             && self.nodes[peer].is_up()
             && self.is_connected(peer, node)
