@@ -177,6 +177,7 @@ routed! {
     get routes::ASSET => assets::get_asset;
     get routes::INSTITUTIONS => institutions::list_institutions;
     get routes::PROPOSALS => proposals::list_proposals;
+    post routes::PROPOSALS_TRIAL => proposals::try_proposal;
     get routes::PROPOSAL => proposals::get_proposal;
     get routes::PARAMETERS => proposals::get_parameters;
     get routes::BLOCKS => blocks::list_blocks;

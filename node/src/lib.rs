@@ -9,6 +9,7 @@ pub mod run;
 pub mod api;
 pub mod commands;
 pub mod config;
+pub mod decoders;
 pub mod metrics;
 pub mod node_key;
 pub mod recover;

@@ -2,12 +2,13 @@
 //!
 //! - a node may connect if its institution takes part by the newest state, or makes batches in the epoch in force: so one that
 //!   is admitted can follow at once, and one that is removed stays until the epoch ends in which it may still validate;
-//! - so a node that gets another key may use either until the epoch ends, and some seconds more if it has not changed over;
+//! - so may one that has a seat: where fewer than four would be left, those sit on who take no part any more, and a quorum needs them;
+//! - a node that gets another key may use either until the epoch ends, and some seconds more if it has not changed over;
 //! - a key that the operator named counts beside those until the chain here knows it, for a node that got it while this one was
 //!   away; so does one that the chain knew here when it had come further, before it was lost. Whoever has it is let in, no more:
 //!   weight, votes and batches go by the chain.
 
-mod noted_keys;
+pub(crate) mod noted_keys;
 
 use crate::config::Config;
 use crate::epochs::EpochInForce;
@@ -154,7 +155,9 @@ fn present(members: &MemberList) -> impl Iterator<Item = (InstitutionCode, Publi
 
 /// The nodes that may connect by the chain.
 fn nodes(members: &MemberList, epoch: &EpochInForce) -> BTreeSet<(InstitutionCode, PublicKey)> {
-    present(members).chain(epoch.terms.authors.iter().copied()).collect()
+    let seated = epoch.set.validators().iter().map(|seat| seat.institution);
+    let seated = seated.filter_map(|code| Some((code, members.get(&code)?.node_key?)));
+    present(members).chain(epoch.terms.authors.iter().copied()).chain(seated).collect()
 }
 
 /// The others' nodes that may connect. One that gets another key is there with both, and is looked for with the new one; one of

@@ -71,6 +71,31 @@ fn an_institution_joins_votes_gets_a_new_key_and_leaves_while_payments_go_on() {
     network.check_logs();
 }
 
+/// The ledger counts four candidates, but one has no node yet: the election finds three, and the five go on who sat.
+#[test]
+fn validators_that_are_voted_out_before_others_can_take_their_seats_are_not_cut_off() {
+    let mut network = Network::found_with(&CODES, "idle_interval = 500\nepoch_length = 3000\nleader_timeout = 500");
+    network.start_all();
+    decide(&network, &["--stake", "AB=100"], &["CD", "EF", "GH"]);
+    let joined = network.join("LM");
+    let file = network.nodes.remove(joined).directory.join("institution.json").display().to_string();
+    let key = network.argument("AB.key");
+    let propose =
+        |changes: &[&str]| network.syndic(&[&["proposal", "new", "--by", "AB", "--key", &key], changes].concat());
+    // A node that is ahead of another would find no quorum for that reason too.
+    network.wait_height(network.height());
+    let changes = ["--admit", &file, "--suspend", "GH", "--suspend", "JK"];
+    let stopped = propose(&changes);
+    assert!(stopped.status == 2 && stopped.err.contains("no quorum") && stopped.err.contains("--force"), "{stopped:?}");
+    propose(&[&changes[..], &["--force"]].concat()).done();
+
+    let present = epoch(&network.nodes[0]);
+    network.wait("epochs pass", || (epoch(&network.nodes[0]) >= present + 3).then_some(()));
+    wait_for_validators(&network, &network.nodes, &CODES);
+    propose(&["--reinstate", "GH", "--force"]).done();
+    wait_for_validators(&network, &network.nodes[..4], &CODES[..4]);
+}
+
 /// Only this node is asked to pay, so only its institution can make the batch.
 fn pay_through(network: &Network, node: &Node) {
     let (operator, holder) = (network.argument("AB.key"), network.new_key("holder.key"));
@@ -120,6 +145,8 @@ fn a_validator_gets_new_keys_and_misses_no_turn_while_payments_go_on() {
     network.wait("the old journal is retired", || {
         (!network.nodes[1].directory.join("data/next-vote-key").exists()).then_some(())
     });
+    let left = std::fs::read_dir(network.nodes[1].directory.join("data")).unwrap().flatten();
+    assert!(!left.into_iter().any(|entry| entry.file_name().to_string_lossy().starts_with("retired")));
     // With the end of the epoch nobody takes the old node key any more; then a whole one passes with the new keys alone.
     let present = epoch(&network.nodes[0]);
     network.wait("an epoch passes", || (epoch(&network.nodes[0]) >= present + 2).then_some(()));

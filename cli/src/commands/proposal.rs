@@ -8,7 +8,7 @@ use crate::showing::{table, text};
 use clap::{Args, Subcommand};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
-use syndic_client::api::governance::{Proposal, ProposalStatus};
+use syndic_client::api::governance::{Proposal, ProposalStatus, TrialRequest};
 use syndic_client::client::Client;
 use syndic_client::genesis_file::InstitutionEntry;
 use syndic_client::time_text;
@@ -70,6 +70,9 @@ pub(crate) struct New {
     /// Change a parameter, such as idle_interval=5000: see "Found a consortium" in docs/operations.md
     #[arg(long, value_name = "NAME=VALUE")]
     set: Vec<String>,
+    /// Propose it even though it would take effect at once and something speaks against it
+    #[arg(long)]
+    force: bool,
     #[command(flatten)]
     signing: SigningArguments,
 }
@@ -179,7 +182,16 @@ fn describe(proposal: &Proposal) -> String {
 async fn propose(global: &GlobalArguments, client: &Client, new: &New) -> Result<(), Failure> {
     let by = parse::<InstitutionCode>("--by", &new.by)?;
     let changes = changes(client, new).await?;
+    let trial = TrialRequest { by: by.to_string(), changes: changes.iter().map(Into::into).collect() };
     let changes = List::try_from(changes).map_err(|error| Failure::usage(format!("too many changes: {error}")))?;
+    if !new.force {
+        // Where others have to vote, they are the ones who are stopped. What can't take effect at all, the ledger refuses.
+        let trial = client.try_proposal(&trial).await?;
+        if let Some(warning) = trial.warnings.first().filter(|_| trial.is_decided_alone && trial.election.is_some()) {
+            let failure = Failure::usage(format!("the stake of {by} decides this at once, and {warning}"));
+            return Err(failure.hint("mend that first, or propose it with --force"));
+        }
+    }
     let reason = parse("--reason", &new.reason)?;
     let instruction = Instruction::Propose { by, changes, reason };
     let id = act_for_id(global, client, &new.signing, &AssetBook::default(), vec![instruction]).await?;

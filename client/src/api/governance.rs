@@ -247,3 +247,26 @@ pub struct ProposalList {
     /// The proposals.
     pub proposals: Vec<Proposal>,
 }
+
+/// A proposal that is not made yet.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct TrialRequest {
+    /// Who would propose it.
+    pub by: String,
+    /// What it would change, 16 things at most.
+    pub changes: Vec<Change>,
+}
+
+/// What a proposal would do if it took effect now.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct TrialAnswer {
+    /// Whether the stake of who proposes it is enough, so that it takes effect at once.
+    pub is_decided_alone: bool,
+    /// The next election with it; missing if it can't take effect.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub election: Option<TrialElection>,
+    /// What speaks against it, in words.
+    pub warnings: Vec<String>,
+}

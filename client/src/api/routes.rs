@@ -28,6 +28,8 @@ pub const ASSET: &str = "/v1/assets/{asset}";
 pub const INSTITUTIONS: &str = "/v1/institutions";
 /// Proposals to change the consortium, newest first ([`super::governance::ProposalList`]).
 pub const PROPOSALS: &str = "/v1/proposals";
+/// `POST`: what changes would do, before they are proposed ([`super::governance::TrialRequest`]).
+pub const PROPOSALS_TRIAL: &str = "/v1/proposals/trial";
 /// One of them ([`super::governance::Proposal`]).
 pub const PROPOSAL: &str = "/v1/proposals/{proposal}";
 /// The consortium's parameters ([`crate::genesis_file::ParametersEntry`]).

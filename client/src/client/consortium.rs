@@ -1,12 +1,13 @@
 //! The consortium: who belongs to it, who validates now and next, and what is proposed.
 
-use super::{Client, ClientError, with_query};
+use super::{Client, ClientError, json, with_query};
 use crate::api::election::{ElectionQuery, TrialElection};
-use crate::api::governance::{Proposal, ProposalList};
+use crate::api::governance::{Proposal, ProposalList, TrialAnswer, TrialRequest};
 use crate::api::institution::InstitutionList;
 use crate::api::routes::{self, path};
 use crate::api::validator::ValidatorList;
 use crate::genesis_file::ParametersEntry;
+use std::time::Duration;
 
 impl Client {
     /// All institutions.
@@ -23,6 +24,14 @@ impl Client {
     /// No answer.
     pub async fn proposals(&self) -> Result<ProposalList, ClientError> {
         self.get(routes::PROPOSALS).await
+    }
+
+    /// What a proposal would do, before it is made.
+    ///
+    /// # Errors
+    /// No answer.
+    pub async fn try_proposal(&self, request: &TrialRequest) -> Result<TrialAnswer, ClientError> {
+        self.read(routes::PROPOSALS_TRIAL, json(request), Duration::ZERO).await
     }
 
     /// One proposal by its number.

@@ -2,12 +2,14 @@
 
 use super::accounts::read_place;
 use super::events::read_cursor;
+use super::proposals::read_trial;
 use super::request::{MediaType, read_json};
 use super::transactions::{OutcomeQuery, read_batch, read_instructions, read_signers, read_submission};
 use axum::extract::Query;
 use axum::http::Uri;
 use serde::de::DeserializeOwned;
 use syndic_client::api::account::AccountsQuery;
+use syndic_client::api::audit::AuditQuery;
 use syndic_client::api::block::BlockQuery;
 use syndic_client::api::election::ElectionQuery;
 use syndic_client::api::event::EventsQuery;
@@ -15,6 +17,7 @@ use syndic_client::api::order::{OrderQuery, OrdersRequest};
 use syndic_client::api::page::{BeforeQuery, WaitQuery};
 use syndic_client::api::proof::{BalanceProofQuery, ReceiptProofQuery, StepsQuery};
 use syndic_client::api::record::RecordQuery;
+use syndic_client::api::request::RequestsQuery;
 use syndic_client::api::transaction::StatusesRequest;
 use syndic_types::instruction::Instruction;
 use syndic_types::signature::PublicKey;
@@ -35,6 +38,11 @@ pub fn batch(body: &[u8], is_json: bool) -> Option<Vec<Option<SignedTransaction>
 pub fn preparation(body: &[u8]) -> Option<(Vec<Instruction>, Vec<PublicKey>)> {
     let request = read_json(body).ok()?;
     Some((read_instructions(&request).ok()?, read_signers(&request.signers).ok()?.into_vec()))
+}
+
+/// How many changes a proposal has that is to be tried.
+pub fn trial(body: &[u8]) -> Option<usize> {
+    read_trial(&read_json(body).ok()?).ok().map(|(_, changes)| changes.len())
 }
 
 /// How many ids or orders a question in JSON asks for.
@@ -58,6 +66,7 @@ pub fn queries(target: &str) -> usize {
     let Ok(target) = target.parse::<Uri>() else { return 0 };
     let is_one = [
         is_query::<AccountsQuery>,
+        is_query::<AuditQuery>,
         is_query::<BalanceProofQuery>,
         is_query::<BeforeQuery>,
         is_query::<BlockQuery>,
@@ -67,6 +76,7 @@ pub fn queries(target: &str) -> usize {
         is_query::<OutcomeQuery>,
         is_query::<ReceiptProofQuery>,
         is_query::<RecordQuery>,
+        is_query::<RequestsQuery>,
         is_query::<StepsQuery>,
         is_query::<WaitQuery>,
     ];

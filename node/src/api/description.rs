@@ -48,6 +48,7 @@ pub(super) const OPENAPI: &str = "/openapi.json";
         super::assets::get_asset,
         super::institutions::list_institutions,
         super::proposals::list_proposals,
+        super::proposals::try_proposal,
         super::proposals::get_proposal,
         super::proposals::get_parameters,
         super::blocks::list_blocks,

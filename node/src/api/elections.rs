@@ -171,7 +171,9 @@ impl Trial {
         let mut electors = electors(terms.epoch(), &self.members);
         for elector in &mut electors {
             let Some(member) = self.members.get(&elector.code) else { continue };
-            if has_time && member.offence.is_none() && self.heard.contains(&elector.code) {
+            // Who was admitted or reinstated in this epoch makes no batches in it, and so can't say it.
+            let can_say = has_time && terms.node_key_of(&elector.code).is_some();
+            if can_say && member.offence.is_none() && self.heard.contains(&elector.code) {
                 elector.is_ready = true;
             }
             // It has not said yet what it knows; it follows the chain with what is in force.
@@ -216,6 +218,10 @@ impl Trial {
                 ),
                 None => "it missed too many of its last turns and is jailed when the epoch ends: see to its node".into(),
             },
+            LeftOutReason::NotReady if self.epoch.terms.node_key_of(code).is_none() => {
+                "it is new in this epoch: its node says in the next one that it is ready, and it can be elected at the end of that"
+                    .to_owned()
+            }
             LeftOutReason::NotReady => {
                 "its node has not said in this epoch that it is ready, which it does by itself in the second half of each: \
                  see that it runs, is synced and has the registered vote key"
@@ -245,7 +251,7 @@ fn heard(shared: &Shared, terms: &EpochTerms, members: &MemberList) -> BTreeSet<
     if !observes {
         keys.extend(shared.members.present().get(&shared.institution).and_then(|own| own.node_key));
     }
-    // Who takes no part is cut off with the end of the epoch.
+    // Who takes no part is let in after the epoch only for a seat that nobody else can take, and can't be counted on to stay.
     let stays =
         |member: &InstitutionState| member.status == InstitutionStatus::Active || terms.parameters.epoch_length == 0;
     let is_there = |member: &InstitutionState| member.node_key.is_some_and(|key| keys.contains(&key));

@@ -3,7 +3,8 @@
 use super::Api;
 use super::description::Problems;
 use super::elections::Trial;
-use super::failure::Failure;
+use super::failure::{Failure, parsed};
+use super::request::JsonBody;
 use crate::clock;
 use crate::members::MemberList;
 use crate::shared::Shared;
@@ -11,14 +12,16 @@ use axum::Json;
 use axum::extract::{Path, State};
 use std::sync::Arc;
 use syndic_client::api::election::TrialElection;
-use syndic_client::api::governance::{Ballot, Change, Difference, Proposal, ProposalList, ProposalStatus};
+use syndic_client::api::governance::{
+    Ballot, Change, Difference, Proposal, ProposalList, ProposalStatus, TrialAnswer, TrialRequest,
+};
 use syndic_client::api::instruction::change_meaning;
 use syndic_client::api::number::Whole;
 use syndic_client::api::routes;
 use syndic_client::genesis_file::ParametersEntry;
 use syndic_storage::StatePrefix;
 use syndic_types::genesis::Parameters;
-use syndic_types::governance::{self, ProposalNumber};
+use syndic_types::governance::{self, CHANGES_MAX, ProposalNumber};
 use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::{Epoch, Weight};
 use syndic_types::state::{InstitutionState, InstitutionStatus, ProposalOutcome, ProposalState, StateKey, StateValue};
@@ -73,6 +76,40 @@ pub(super) async fn get_proposal(
     api.long_read(read).await.map(Json)
 }
 
+/// Tries changes before they are proposed.
+///
+/// Nothing is signed or kept.
+#[utoipa::path(
+    post,
+    path = routes::PROPOSALS_TRIAL,
+    tag = "institutions",
+    request_body = TrialRequest,
+    responses((status = 200, description = "What they would do.", body = TrialAnswer), Problems)
+)]
+pub(super) async fn try_proposal(
+    State(api): State<Arc<Api>>,
+    JsonBody(request): JsonBody<TrialRequest>,
+) -> Result<Json<TrialAnswer>, Failure> {
+    let (by, changes) = read_trial(&request)?;
+    let read = move |api: &Api| {
+        let members = api.shared.members.present();
+        let stake = members.get(&by).map_or(Weight::ZERO, stake_that_counts);
+        let is_decided_alone = stake.get() >= stake_needed(&members, &parameters(&api.shared));
+        let (election, warnings) = judge(&api.shared, &changes);
+        Ok(TrialAnswer { is_decided_alone, election, warnings })
+    };
+    api.long_read(read).await.map(Json)
+}
+
+pub(super) fn read_trial(request: &TrialRequest) -> Result<(InstitutionCode, Vec<governance::Change>), Failure> {
+    let malformed = |detail: String| Failure::malformed(detail).with_field("changes");
+    if request.changes.len() > CHANGES_MAX {
+        return Err(malformed(format!("changes: a proposal has {CHANGES_MAX} at most")));
+    }
+    let changes: Result<Vec<_>, _> = request.changes.iter().map(governance::Change::try_from).collect();
+    Ok((parsed("by", &request.by)?, changes.map_err(|error| malformed(error.to_string()))?))
+}
+
 /// The consortium's parameters, by the newest state.
 ///
 /// Those of agreement and election count from the next epoch on when they are changed.
@@ -94,8 +131,6 @@ fn describe(shared: &Shared, number: ProposalNumber, state: &ProposalState) -> P
         |stakes: &mut dyn Iterator<Item = Weight>| stakes.fold(0u64, |sum, stake| sum.saturating_add(stake.get()));
     let voted =
         |approves: bool| sum(&mut state.votes.iter().filter(|vote| vote.1 == approves).map(|vote| stake(&vote.0)));
-    let all = sum(&mut members.values().map(stake_that_counts));
-    let needed = u128::from(all) * u128::from(parameters.approval_share) / 10_000 + 1;
     let (status, decided) = match state.outcome {
         ProposalOutcome::Enacted(at) => (ProposalStatus::Enacted, Some(at)),
         ProposalOutcome::Rejected(at) => (ProposalStatus::Rejected, Some(at)),
@@ -130,11 +165,17 @@ fn describe(shared: &Shared, number: ProposalNumber, state: &ProposalState) -> P
             .collect(),
         stake_in_favour: Whole(voted(true)),
         stake_against: Whole(voted(false)),
-        stake_needed: Whole(u64::try_from(needed).unwrap_or(u64::MAX)),
+        stake_needed: Whole(stake_needed(&members, &parameters)),
         // An election on trial costs too much for each of a list.
         election: None,
         warnings: Vec::new(),
     }
+}
+
+/// The least stake that decides.
+fn stake_needed(members: &MemberList, parameters: &Parameters) -> u64 {
+    let all: u128 = members.values().map(|member| u128::from(stake_that_counts(member).get())).sum();
+    u64::try_from(all * u128::from(parameters.approval_share) / 10_000 + 1).unwrap_or(u64::MAX)
 }
 
 fn stake_that_counts(member: &InstitutionState) -> Weight {

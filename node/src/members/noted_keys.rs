@@ -30,7 +30,10 @@ pub(super) fn write(data: &Path, chain: ChainId, height: Height, keys: &NamedKey
 
 /// The noted keys, if the chain was above a height when it named them.
 pub(super) fn later_than(data: &Path, chain: ChainId, height: Height) -> NamedKeys {
-    let text = std::fs::read_to_string(file(data)).unwrap_or_default();
+    parse(&std::fs::read_to_string(file(data)).unwrap_or_default(), chain, height)
+}
+
+pub(crate) fn parse(text: &str, chain: ChainId, height: Height) -> NamedKeys {
     let mut lines = text.lines();
     let noted: Option<u64> = lines.next().and_then(|first| first.strip_prefix(&format!("{chain} "))?.parse().ok());
     if noted.is_none_or(|noted| noted <= height.get()) {

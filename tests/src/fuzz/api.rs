@@ -6,12 +6,15 @@ use crate::fixture;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use syndic_client::api::event::Event;
+use syndic_client::api::governance::TrialRequest;
 use syndic_client::api::instruction::InstructionFields;
 use syndic_client::api::number::Whole;
 use syndic_client::api::problem::Problem;
 use syndic_client::api::transaction::{BatchAnswer, StatusesAnswer, TransactionStatus};
 use syndic_node::api::decoders;
 use syndic_types::codec::{self, encode};
+use syndic_types::genesis::Parameters;
+use syndic_types::governance::Change;
 use syndic_types::instruction::Instruction;
 use syndic_types::transaction::{SignedTransaction, TRANSACTION_BYTES_MAX};
 
@@ -73,6 +76,7 @@ pub(super) fn targets() -> Vec<Target> {
             decoders::batch(bytes, false).is_some_and(|all| all.iter().flatten().all(is_encodable))
         }),
         json("api_preparation", preparations(), preparation),
+        json("api_trial", trials(), |bytes| decoders::trial(bytes).is_some()),
         json("api_question", vec![question.to_owned(), orders.to_owned()], |bytes| decoders::question(bytes).is_some()),
         json("api_answer", answers(), answer),
         json("api_event", EVENTS.iter().map(|event| (*event).to_owned()).collect(), is_written_as_read::<Event>),
@@ -101,6 +105,7 @@ const QUERIES: &[&str] = &[
     "/?from=1&limit=1000",
     "/?withdraws=YZ",
     "/?since=7",
+    "/?history=true",
     "/?wait=5&valid_until=1795564800000",
 ];
 
@@ -139,6 +144,17 @@ fn preparations() -> Vec<String> {
         serde_json::json!({ "instructions": [fields], "signers": [key], "valid_for_seconds": 60 }).to_string()
     };
     decoded.map(request).collect()
+}
+
+fn trials() -> Vec<String> {
+    let institution = fixture::account(1).institution;
+    let changes = [
+        Change::Suspend { institution },
+        Change::SetNodeKey { institution, node_key: Some(fixture::key(1).public()) },
+        Change::SetParameters(Box::new(Parameters::DEFAULT)),
+    ];
+    let request = |change: &Change| TrialRequest { by: institution.to_string(), changes: vec![change.into()] };
+    changes.iter().filter_map(|change| serde_json::to_string(&request(change)).ok()).collect()
 }
 
 /// What was read as an instruction is shown as fields that are read as the same.

@@ -80,7 +80,18 @@ pub(super) fn targets() -> Vec<Target> {
     let key_files = keys.examples([3; 32]);
     let node_key =
         format!("syndic node key v1 (secret: whoever has it can speak for this node)\n{}\n", "07".repeat(32));
+    let chain = trusted.chain();
+    let manifest = serde_json::json!({
+        "format": syndic_storage::DATA_FORMAT, "chain": chain.to_string(), "height": "7", "block": "00", "state_root": "00", "made": "",
+    });
+    let known_nodes = format!("{chain} 500\nAB={}\nCD={}\n", fixture::key(1).public(), fixture::key(2).public());
     vec![
+        Target::of_text("file_backup_manifest", &[&compact(&manifest)], JSON_WORDS, move |text| {
+            syndic_node::decoders::backup_manifest(text, chain)
+        }),
+        Target::of_text("file_known_nodes", &[&known_nodes], &["\n", "=", " ", "ed25519:"], move |text| {
+            syndic_node::decoders::known_nodes(text, chain) > 0
+        }),
         Target { words: JSON_WORDS, ..Target::new("file_genesis", vec![compact(&genesis).into_bytes()], read_genesis) },
         Target::of_text("file_institution", &[&institution], JSON_WORDS, |text| {
             serde_json::from_str::<InstitutionEntry>(text).is_ok()

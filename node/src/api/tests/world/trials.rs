@@ -3,7 +3,7 @@
 use super::*;
 use crate::api::elections::Trial;
 use syndic_client::api::election::TrialElection;
-use syndic_client::api::governance::Proposal;
+use syndic_client::api::governance::{Proposal, TrialAnswer, TrialRequest};
 use syndic_client::api::validator::StakeShare;
 use syndic_consensus::turns::Turns;
 use syndic_types::governance::Change;
@@ -103,6 +103,33 @@ async fn an_election_on_trial_counts_the_weight_that_is_there_and_says_who_is_le
     let mut full = trial(&world, "AA BB CC DD EE");
     full.parameters.validators_max = 4;
     check(&full, "AA BB CC DD, 400 of 400; EE LessStake");
+}
+
+#[tokio::test]
+async fn who_is_admitted_in_an_epoch_is_not_counted_on_at_its_end() {
+    let world = World::of(five_banks()).await;
+    let mut trial = trial(&world, "AA BB CC FF");
+    let (code, mut new) = ("FF".parse().unwrap(), trial.members.values().last().unwrap().clone());
+    new.approvals = List::try_from(vec![code]).unwrap();
+    new.candidate.as_mut().unwrap().vote_key = key(6).public();
+    trial.members.values_mut().skip(3).for_each(|member| member.status = InstitutionStatus::Suspended);
+    trial.members.insert(code, new);
+    check(&trial, "AA BB CC DD EE go on, 300 of 500; FF NotReady");
+    assert!(trial.hold().left_out[0].advice.contains("new in this epoch"));
+}
+
+#[tokio::test]
+async fn changes_are_tried_before_they_are_proposed() {
+    let world = World::of(five_banks()).await;
+    let change = Change::Remove { institution: "EE".parse().unwrap() };
+    let request = |count| TrialRequest { by: "AA".to_owned(), changes: vec![(&change).into(); count] };
+    let (_, answer): (_, TrialAnswer) = world.post(routes::PROPOSALS_TRIAL, &request(1)).await;
+    assert_eq!(text(&answer.election.unwrap()), "AA BB CC DD go on, 100 of 400");
+    assert!(!answer.is_decided_alone && answer.warnings[0].contains("no quorum"), "{:?}", answer.warnings);
+    let (_, answer): (_, TrialAnswer) = world.post(routes::PROPOSALS_TRIAL, &request(2)).await;
+    assert!(answer.election.is_none() && answer.warnings[0].contains("can't take effect"), "{answer:?}");
+    let (status, _): (_, Problem) = world.post(routes::PROPOSALS_TRIAL, &request(17)).await;
+    assert_eq!(status, 400);
 }
 
 #[tokio::test]
