@@ -3,6 +3,7 @@
 //! - what a peer says of its snapshot is checked from the genesis on before anything is fetched;
 //! - each part of the state is checked when it comes, whoever sent it; a peer that sends a false one is not asked again;
 //! - ids and blocks are checked when all are there, and bounded until then, as is what is too much for a subtree's part;
+//! - a peer that takes too long is asked after the others, and waited for longer;
 //! - parts that are there stay there: a node that is killed meanwhile goes on where it was;
 //! - whoever asks its API is told how far it is.
 
@@ -20,7 +21,9 @@ use crate::own_key::OwnKey;
 use crate::rejoin;
 use crate::run::{self, Identity, RunError};
 use futures::StreamExt;
-use std::collections::BTreeSet;
+use futures::stream::FuturesUnordered;
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicU32, Ordering};
@@ -55,7 +58,15 @@ const PARTS_BESIDE_STATE: usize = REQUESTS_AT_ONCE * ASKED_PARTS_MAX;
 const _: () = assert!((PARTS_BESIDE_STATE * PART_BYTES_MAX) as u64 <= UNCOUNTED_BYTES_MAX);
 /// How often a part is asked for from all peers before another snapshot is looked for.
 const ROUNDS: u32 = 5;
+/// A round that brings so many bytes does not count: the link is slow, and the parts are large.
+const ROUND_BYTES_MIN: u32 = 1024 * 1024;
 const PAUSE: Duration = Duration::from_millis(500);
+/// How long a peer has for parts that are asked for together, and how often that doubles for one that was late: then it is more than
+/// the network waits for an answer.
+const TURN: Duration = Duration::from_secs(2);
+const TURN_DOUBLINGS_MAX: u32 = 3;
+/// Each byte that it gives adds so much to its turn: large parts come in several answers.
+const TURN_PER_BYTE: Duration = Duration::from_micros(1);
 /// How often it is looked whether a first peer is connected.
 const FIRST_PEER_PAUSE: Duration = Duration::from_millis(20);
 /// How long peers that have not answered are waited for while others say that they have no snapshot.
@@ -105,6 +116,7 @@ pub(crate) async fn join(config: &Config, identity: &Identity) -> Result<(), Run
         uncounted_bytes_max: UNCOUNTED_BYTES_MAX,
         shunned: Mutex::default(),
         withheld: Mutex::default(),
+        late: Mutex::default(),
         progress,
     };
     let mut run = std::pin::pin!(joining.run());
@@ -146,6 +158,8 @@ struct Joining<'a> {
     shunned: Mutex<BTreeSet<PublicKey>>,
     /// Whose snapshot of which height could not be had whole.
     withheld: Mutex<BTreeSet<(PublicKey, Height)>>,
+    /// How often each peer's turn has doubled.
+    late: Mutex<BTreeMap<PublicKey, u32>>,
     progress: Arc<Progress>,
 }
 
@@ -197,33 +211,7 @@ impl Joining<'_> {
         // Who is not asked again has answered: else a node whose peers have false ones would wait for ever.
         let mut answered = self.shunned.lock().unwrap_or_else(PoisonError::into_inner).clone();
         loop {
-            let mut best: Option<(PublicKey, Snapshot)> = None;
-            for peer in self.peers() {
-                let Ok(Response::Snapshot(offered)) = self.network.request(&peer, Request::Snapshot).await else {
-                    continue;
-                };
-                answered.insert(peer);
-                let Some(offered) = offered else { continue };
-                let offered = match checked(offered, self.terms).await {
-                    Ok(offered) => offered,
-                    Err(reason) => {
-                        self.shun(&peer, &reason);
-                        continue;
-                    }
-                };
-                if offered.id_parts.max(offered.block_parts) > UNATTESTED_PARTS_MAX {
-                    self.shun(&peer, "its snapshot has more parts than there can be");
-                    continue;
-                }
-                let place = (peer, offered.block.height);
-                if self.withheld.lock().unwrap_or_else(PoisonError::into_inner).contains(&place) {
-                    continue;
-                }
-                let is_newer = best.as_ref().is_none_or(|(_, known)| offered.block.height > known.block.height);
-                if is_newer && is_worth_it(offered.block.height, self.replaced_from) {
-                    best = Some((peer, *offered));
-                }
-            }
+            let best = self.best_offer(&mut answered).await;
             let is_over = (self.config.founder || self.replaced_from.is_some()) && begun.elapsed() > FOUNDER_PATIENCE;
             let have_answered =
                 answered.len() >= self.config.peers.len() || !answered.is_empty() && begun.elapsed() > OTHERS_PATIENCE;
@@ -238,6 +226,40 @@ impl Joining<'_> {
             };
             self.progress.say(SAY_EVERY, waits_for);
             tokio::time::sleep(if is_alone { FIRST_PEER_PAUSE } else { PAUSE }).await;
+        }
+    }
+
+    /// Asks all peers at once for their snapshots, and notes who answers. Once one has a good one, the others have a turn's time.
+    async fn best_offer(&self, answered: &mut BTreeSet<PublicKey>) -> Option<(PublicKey, Snapshot)> {
+        let ask = async |peer| (peer, self.network.request(&peer, Request::Snapshot).await);
+        let mut answers: FuturesUnordered<_> = self.peers().into_iter().map(ask).collect();
+        let (mut best, mut found): (Option<(PublicKey, Snapshot)>, Option<Instant>) = (None, None);
+        loop {
+            let left = found.map_or(Duration::MAX, |found| TURN.saturating_sub(found.elapsed()));
+            let Ok(Some((peer, answer))) = tokio::time::timeout(left, answers.next()).await else { return best };
+            let Ok(Response::Snapshot(offered)) = answer else { continue };
+            answered.insert(peer);
+            let Some(offered) = offered else { continue };
+            let offered = match checked(offered, self.terms).await {
+                Ok(offered) => offered,
+                Err(reason) => {
+                    self.shun(&peer, &reason);
+                    continue;
+                }
+            };
+            if offered.id_parts.max(offered.block_parts) > UNATTESTED_PARTS_MAX {
+                self.shun(&peer, "its snapshot has more parts than there can be");
+                continue;
+            }
+            let height = offered.block.height;
+            let is_withheld = self.withheld.lock().unwrap_or_else(PoisonError::into_inner).contains(&(peer, height));
+            // Of equal ones that of the same peer each time: what it gave of ids and blocks goes with no other's.
+            let is_better = best
+                .as_ref()
+                .is_none_or(|(other, known)| (height, Reverse(peer)) > (known.block.height, Reverse(*other)));
+            if is_better && !is_withheld && is_worth_it(height, self.replaced_from) {
+                (best, found) = (Some((peer, *offered)), found.or(Some(Instant::now())));
+            }
         }
     }
 
@@ -311,7 +333,8 @@ impl Joining<'_> {
             wanted.start += 1;
         }
         let turn = wanted.start as usize / ASKED_PARTS_MAX;
-        for _ in 0..ROUNDS {
+        let mut rounds = 0;
+        while rounds < ROUNDS {
             let mut peers = self.peers();
             // What the state alone can't check comes from whom it is checked by at the end.
             if wanted.start as usize >= snapshot.subtrees.len() {
@@ -319,9 +342,10 @@ impl Joining<'_> {
             }
             let first = turn % peers.len().max(1);
             peers.rotate_left(first);
+            peers.sort_by_cached_key(|peer| self.lateness(peer));
+            let mut bytes = 0;
             for peer in peers {
-                let from = (&peer, peer == *source);
-                while !wanted.is_empty() && self.some_parts(from, snapshot, &mut wanted, directory, incoming).await? {}
+                bytes += self.turn((&peer, peer == *source), snapshot, &mut wanted, directory, incoming).await?;
             }
             if wanted.is_empty() {
                 return Ok(true);
@@ -330,12 +354,45 @@ impl Joining<'_> {
             if self.shunned.lock().unwrap_or_else(PoisonError::into_inner).contains(source) {
                 break;
             }
-            tokio::time::sleep(PAUSE).await;
+            if bytes < ROUND_BYTES_MIN {
+                rounds += 1;
+                tokio::time::sleep(PAUSE).await;
+            }
         }
         Ok(false)
     }
 
-    /// Fetches the first of some parts, as many as a peer gives at once, who may be the source; `false` if it gives none.
+    /// Fetches parts from one peer until it has no more or is late; gives their bytes.
+    async fn turn(
+        &self,
+        from: (&PublicKey, bool),
+        snapshot: &Snapshot,
+        wanted: &mut Range<u32>,
+        directory: &Path,
+        incoming: &Incoming,
+    ) -> Result<u32, RunError> {
+        let (begun, lateness, mut bytes) = (Instant::now(), self.lateness(from.0), 0u32);
+        let turn = TURN * (1 << lateness);
+        while !Range::is_empty(wanted) {
+            let has_time = begun.elapsed() < turn + TURN_PER_BYTE * bytes;
+            let some = tokio::time::timeout(turn, self.some_parts(from, snapshot, wanted, directory, incoming));
+            let Some(some) = (if has_time { some.await.ok() } else { None }) else {
+                let doubled = TURN_DOUBLINGS_MAX.min(lateness + 1);
+                self.late.lock().unwrap_or_else(PoisonError::into_inner).insert(*from.0, doubled);
+                break;
+            };
+            let Some(more) = some? else { break };
+            bytes = bytes.saturating_add(u32::try_from(more).unwrap_or(u32::MAX));
+        }
+        Ok(bytes)
+    }
+
+    fn lateness(&self, peer: &PublicKey) -> u32 {
+        self.late.lock().unwrap_or_else(PoisonError::into_inner).get(peer).copied().unwrap_or_default()
+    }
+
+    /// Fetches the first of some parts, as many as a peer gives at once, who may be the source; gives their bytes, unless it has
+    /// no more to give.
     async fn some_parts(
         &self,
         (peer, is_source): (&PublicKey, bool),
@@ -343,19 +400,19 @@ impl Joining<'_> {
         wanted: &mut Range<u32>,
         directory: &Path,
         incoming: &Incoming,
-    ) -> Result<bool, RunError> {
+    ) -> Result<Option<usize>, RunError> {
         let (height, first, count) = (snapshot.block.height, wanted.start, wanted.len() as u32);
         let answer = self.network.request(peer, Request::SnapshotParts { height, first, count }).await;
-        let Ok(Response::SnapshotParts(parts)) = answer else { return Ok(false) };
+        let Ok(Response::SnapshotParts(parts)) = answer else { return Ok(None) };
         for (number, bytes) in wanted.clone().zip(&parts) {
             let is_elsewhere = is_elsewhere(bytes, snapshot, number);
             if is_elsewhere && !is_source {
                 // Whether that is true shows at the end, and then the source answers for it.
-                return Ok(false);
+                return Ok(None);
             }
             if !is_elsewhere && !incoming.admits(bytes, snapshot, number) {
                 self.shun(peer, &format!("its part {number} can't be of the snapshot that a quorum attested"));
-                return Ok(false);
+                return Ok(None);
             }
             // Whole or not at all: what is there is not fetched again.
             let path = part_path(directory, number);
@@ -365,7 +422,7 @@ impl Joining<'_> {
                 .map_err(|error| said(format!("{}: {error}", path.display())))?;
             wanted.start = number.saturating_add(1);
         }
-        Ok(!parts.is_empty())
+        Ok((!parts.is_empty()).then(|| parts.iter().map(|part| part.len()).sum()))
     }
 
     /// Makes the chain; `false` if the source had lied about what only shows now.

@@ -15,6 +15,9 @@ use syndic_types::validator_set::{Validator, ValidatorSetContent};
 use syndic_types::vote::{Attestation, AttestationVote};
 
 const CHAIN: ChainId = ChainId(Digest::from_bytes([1; 32]));
+/// The peer with this key never answers, and this one gives one part at a time, each just in time.
+const SILENT: u8 = 8;
+const DRIPPING: u8 = 9;
 
 fn key(seed: u8) -> SecretKey {
     SecretKey::from_seed(&[seed; 32])
@@ -86,10 +89,22 @@ async fn network(peers: &[u8], snapshot: &Snapshot) -> (NetworkHandle, NetworkEv
         let (other, mut asked) = start(*seed).await;
         other.set_allowed(vec![peer(3, &network)]).await;
         allowed.push(peer(*seed, &other));
-        let snapshot = snapshot.clone();
+        let (snapshot, seed) = (snapshot.clone(), *seed);
         tokio::spawn(async move {
+            let mut unanswered = Vec::new();
             while let Some(asked) = asked.requests.recv().await {
-                other.respond(asked.token, &answer(&snapshot, &asked.request)).unwrap();
+                match (seed, &asked.request) {
+                    (SILENT, _) => unanswered.push(asked),
+                    (DRIPPING, &Request::SnapshotParts { height, first, .. }) => {
+                        let one = answer(&snapshot, &Request::SnapshotParts { height, first, count: 1 });
+                        let other = other.clone();
+                        tokio::spawn(async move {
+                            tokio::time::sleep(TURN * 3 / 4).await;
+                            other.respond(asked.token, &one)
+                        });
+                    }
+                    _ => other.respond(asked.token, &answer(&snapshot, &asked.request)).unwrap(),
+                }
             }
         });
     }
@@ -111,6 +126,7 @@ fn joining<'a>(config: &'a Config, terms: &'a EpochTerms, network: NetworkHandle
         uncounted_bytes_max: 200,
         shunned: Mutex::default(),
         withheld: Mutex::default(),
+        late: Mutex::default(),
         progress: Arc::new(Progress::new(String::new())),
     }
 }
@@ -153,6 +169,33 @@ async fn what_there_is_of_a_snapshot_makes_room_where_the_chain_goes_on_without_
     assert!(!parts.exists() && ChainStore::is_there(&config.data).unwrap());
 }
 
+async fn wait_for_peers(joining: &Joining<'_>, count: usize) {
+    let are_there = async {
+        while joining.peers().len() < count {
+            tokio::time::sleep(FIRST_PEER_PAUSE).await;
+        }
+    };
+    tokio::time::timeout(Duration::from_secs(30), are_there).await.unwrap();
+}
+
+/// Waited for in each of their turns, they would take minutes.
+#[tokio::test]
+async fn a_peer_that_is_silent_or_gives_part_by_part_is_left_for_one_that_is_quick() {
+    let (directory, snapshot) = (tempfile::tempdir().unwrap(), snapshot(1, 0));
+    let (network, _events) = network(&[4, SILENT, DRIPPING], &snapshot).await;
+    let config = config(directory.path());
+    let joining = joining(&config, &snapshot.present, network);
+    wait_for_peers(&joining, 3).await;
+    let parts = directory.path().join("joining/parts");
+    std::fs::create_dir_all(&parts).unwrap();
+    let fetched = async {
+        let (source, offered) = joining.newest().await.unwrap();
+        joining.fetch(&source, &offered, &parts).await.unwrap()
+    };
+    assert_eq!(tokio::time::timeout(Duration::from_secs(40), fetched).await, Ok(true));
+    assert!([SILENT, DRIPPING].iter().all(|seed| joining.lateness(&key(*seed).public()) > 0));
+}
+
 #[tokio::test]
 async fn that_a_subtree_is_too_large_for_its_part_is_believed_of_the_source_alone() {
     let (directory, mut snapshot) = (tempfile::tempdir().unwrap(), snapshot(1, 1));
@@ -162,12 +205,7 @@ async fn that_a_subtree_is_too_large_for_its_part_is_believed_of_the_source_alon
     let (network, _events) = network(&[4, 5], &snapshot).await;
     let config = config(directory.path());
     let joining = joining(&config, &snapshot.present, network);
-    let both_are_there = async {
-        while joining.peers().len() < 2 {
-            tokio::time::sleep(FIRST_PEER_PAUSE).await;
-        }
-    };
-    tokio::time::timeout(Duration::from_secs(30), both_are_there).await.unwrap();
+    wait_for_peers(&joining, 2).await;
     let incoming = Incoming::new(0);
     for (source, expected) in [(6, false), (5, true)] {
         let fetched = joining.parts(&key(source).public(), &snapshot, 0..1, directory.path(), &incoming).await;
