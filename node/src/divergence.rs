@@ -4,6 +4,7 @@
 //! - it takes no longer than a bound, and holds up nothing: nothing is promised any more. What could not be found out is said;
 //! - the quorum's word is kept, so that whoever starts the node again gets the same report, and no vote.
 
+mod answers;
 mod search;
 
 use crate::shared::Shared;
@@ -16,7 +17,7 @@ use syndic_types::certificate::AttestationCertificate;
 use syndic_types::hash::Digest;
 use syndic_types::message::{Request, Response};
 use syndic_types::numbers::Height;
-use syndic_types::proof::{BUCKET_BITS, StateProof, Statement, key_digest};
+use syndic_types::proof::{BUCKET_BITS, StateProof, key_digest};
 use syndic_types::receipt::{Outcome, Place, Receipt};
 use syndic_types::receipt_tree::{ReceiptPath, receipts_root};
 use syndic_types::signature::PublicKey;
@@ -230,34 +231,20 @@ impl Inquiry {
 
     /// What a quorum attested at the lowest height, at or above one, of which a peer has a certificate.
     async fn attested(&self, from: Height) -> Option<Attestation> {
-        let take = |answer: Response| {
-            let Response::Attested(Some(certificate)) = answer else { return None };
-            let epoch = self.shared.epochs.of(&self.shared.store, certificate.attestation.epoch).ok()?;
-            let certificate = certificate.verify(&epoch.set).ok()?;
-            (certificate.attestation.height >= from).then_some(certificate.attestation)
-        };
-        self.ask(Request::Attested { from }, take).await
+        let set_of = |epoch| Some(self.shared.epochs.of(&self.shared.store, epoch).ok()?.set.clone());
+        self.ask(Request::Attested { from }, |answer| answers::attested(answer, from, set_of)).await
     }
 
     /// A receipt that is proven by what a quorum attested.
     async fn receipt(&self, of: &Attestation, position: u32) -> Option<(Receipt, ReceiptPath)> {
-        let take = |answer: Response| {
-            let Response::Statement(Some(statement)) = answer else { return None };
-            let Statement::Receipt { receipt, path, .. } = *statement else { return None };
-            let is_proven = path.position == position && path.root(receipt.leaf()) == Some(of.receipts_root);
-            is_proven.then_some((receipt, path))
-        };
+        let take = |answer| answers::receipt(answer, position, of.receipts_root);
         self.ask(Request::Receipt { height: of.height, position }, take).await
     }
 
     /// What the state says about a key by what a quorum attested, if a peer still has that state.
     async fn proof(&self, after: &Attestation, key: StateKey) -> Option<StateProof> {
-        let take = |answer: Response| {
-            let Response::Statement(Some(statement)) = answer else { return None };
-            let Statement::State(proof) = *statement else { return None };
-            (proof.key == key && proof.root() == Ok(after.state_root)).then_some(proof)
-        };
-        self.ask(Request::State { height: after.height, key }, take).await
+        self.ask(Request::State { height: after.height, key }, |answer| answers::state(answer, key, after.state_root))
+            .await
     }
 
     /// Asks one peer after the other, until the answer of one is of use.
