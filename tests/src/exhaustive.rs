@@ -2,6 +2,7 @@
 //!
 //! - each honest one runs the real core. What a core does depends on its own past alone, so each of its states is worked out
 //!   once, and a state of the world is no more than the numbers of the states of its honest nodes;
+//! - states of a node that differ by steps in which it signed nothing are searched together ([`groups`]);
 //! - every message that was ever possible may arrive at any time, or never: a proposal, or a certificate whose honest signers
 //!   have all signed, since the liar signs everything. Votes arrive as certificates; fewer than a quorum change nothing that
 //!   is signed;
@@ -17,6 +18,7 @@
     reason = "test code: a broken expectation of the search itself should stop it at that place"
 )]
 
+pub mod groups;
 pub mod local;
 pub mod rules;
 pub mod search;

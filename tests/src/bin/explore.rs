@@ -34,7 +34,7 @@ fn main() -> ExitCode {
     let report = |liars: Vec<u16>| {
         let (began, time) = (Instant::now(), Duration::from_secs(60 * arguments.minutes));
         let (views, restarts) = (arguments.views, arguments.restarts);
-        let found = search(Bounds { liars: liars.clone(), views, restarts, time });
+        let found = search(Bounds { liars: liars.clone(), views, restarts, is_plain: false, time });
         let seconds = began.elapsed().as_secs_f64();
         println!("liar {liars:?}, {views} views, restarts {restarts}, {seconds:.1} s: {found}");
         found.broken.is_none() && (found.is_complete || !arguments.whole)

@@ -71,7 +71,7 @@ impl Numbers {
 }
 
 /// Everything that a validator ever signed, whether it remembers it or not.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Ballots {
     /// Its votes, by subject.
     pub votes: Numbers,

@@ -1,12 +1,12 @@
 //! The search itself: every state of the world that can be reached, breadth first.
 
+use super::groups::{Actions, Groups};
 use super::local::{self, Action, Locals};
 use super::rules::{Ballots, Book, Numbers};
 use crate::simulation::members;
 use std::collections::{HashMap, HashSet, VecDeque};
 use std::fmt;
 use std::hash::{BuildHasherDefault, Hasher};
-use std::rc::Rc;
 use std::time::{Duration, Instant};
 use syndic_consensus::leader_schedule::LeaderSchedule;
 use syndic_types::hash::Digest;
@@ -17,8 +17,6 @@ use syndic_types::validator_set::ValidatorSet;
 const VALIDATORS: u16 = 4;
 /// How many of them make a quorum.
 const QUORUM: usize = 3;
-/// How many bits number the states of a node.
-const STATE_BITS: u32 = 21;
 
 /// What to search.
 #[derive(Debug, Clone)]
@@ -29,6 +27,8 @@ pub struct Bounds {
     pub views: u64,
     /// Whether processes are killed.
     pub restarts: bool,
+    /// Whether every state is searched by itself: slow, and what the search by groups is compared with.
+    pub is_plain: bool,
     /// How long at most.
     pub time: Duration,
 }
@@ -36,8 +36,10 @@ pub struct Bounds {
 /// What was found.
 #[derive(Debug)]
 pub struct Found {
-    /// States of the world.
+    /// States of the world, or groups of them.
     pub states: usize,
+    /// The different things that all together had signed in them.
+    pub histories: usize,
     /// States of each honest node.
     pub locals: Vec<usize>,
     /// Whether there is no other state.
@@ -49,7 +51,8 @@ pub struct Found {
 impl fmt::Display for Found {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let end = if self.is_complete { "all" } else { "not all, the time was over" };
-        write!(formatter, "{} states of the world ({end}), of the nodes {:?}", self.states, self.locals)?;
+        write!(formatter, "{} groups of states of the world ({end}), ", self.states)?;
+        write!(formatter, "{} sets of signatures, states of the nodes {:?}", self.histories, self.locals)?;
         match &self.broken {
             Some(broken) => write!(formatter, "\nBROKEN: {broken}"),
             None => Ok(()),
@@ -57,8 +60,8 @@ impl fmt::Display for Found {
     }
 }
 
-/// The states of the honest nodes, one number after the other.
-type World = u64;
+/// The group of each honest node.
+type World = [u32; QUORUM];
 
 /// Numbers of states are mixed by a multiplication; they need no protection from an adversary.
 #[derive(Default)]
@@ -70,7 +73,7 @@ impl Hasher for Mixer {
     }
 
     fn write(&mut self, bytes: &[u8]) {
-        bytes.iter().for_each(|byte| self.write_u64(u64::from(*byte)));
+        bytes.as_chunks().0.iter().for_each(|word| self.write_u64(u64::from(u32::from_le_bytes(*word))));
     }
 
     fn write_u64(&mut self, number: u64) {
@@ -86,10 +89,10 @@ struct Search {
     set: ValidatorSet,
     schedule: LeaderSchedule,
     batches: Vec<Digest>,
-    nodes: Vec<Locals>,
+    nodes: Vec<Groups>,
     book: Book,
     /// What may happen to anybody, by what has a quorum and what was proposed.
-    actions: HashMap<(Numbers, Numbers), Rc<[Action]>, Mixed>,
+    actions: HashMap<(Numbers, Numbers), Actions, Mixed>,
     /// The sets of subjects with a quorum that were checked.
     checked: HashSet<Numbers, Mixed>,
 }
@@ -100,7 +103,8 @@ pub fn search(bounds: Bounds) -> Found {
     let batches = local::batches(u8::try_from(bounds.views).unwrap() + 3);
     let mut book = Book::default();
     let honest = (0..VALIDATORS).filter(|index| !bounds.liars.contains(index));
-    let nodes: Vec<Locals> = honest.map(|own| Locals::new(own, &set, batches.clone(), &mut book)).collect();
+    let node = |own| Groups::new(Locals::new(own, &set, batches.clone(), &mut book), bounds.is_plain);
+    let nodes: Vec<Groups> = honest.map(node).collect();
     let schedule = LeaderSchedule::new(&set);
     let batches = batches.iter().map(|batch| batch.digest).collect();
     let (actions, checked) = (HashMap::default(), HashSet::default());
@@ -111,21 +115,19 @@ impl Search {
     fn run(mut self) -> Found {
         let began = Instant::now();
         let mut seen: HashSet<World, Mixed> = HashSet::default();
-        let mut waiting = VecDeque::from([0]);
-        seen.insert(0);
+        let first = self.closed([0; QUORUM]);
+        let mut waiting = VecDeque::from([first]);
+        seen.insert(first);
         let mut broken = self.book.take_broken();
-        let mut handled = 0u64;
-        while broken.is_none() && (!handled.is_multiple_of(1 << 12) || began.elapsed() < self.bounds.time) {
+        while broken.is_none() && began.elapsed() < self.bounds.time {
             let Some(world) = waiting.pop_front() else { break };
-            handled += 1;
             let actions = self.actions(world);
             for node in 0..self.nodes.len() {
-                let (state, shift) = (state_of(world, node), node as u32 * STATE_BITS);
-                for action in &*actions {
-                    let next = self.nodes[node].after(state, *action, &mut self.book);
-                    assert!(next < 1 << STATE_BITS, "a node has more states than there are numbers");
-                    let reached = world ^ u64::from(state ^ next) << shift;
-                    if next != state && seen.insert(reached) {
+                for next in self.nodes[node].steps(world[node], &actions, &mut self.book).next.iter() {
+                    let mut reached = world;
+                    reached[node] = *next;
+                    let reached = self.closed(reached);
+                    if seen.insert(reached) {
                         broken = broken.or_else(|| self.check(reached));
                         waiting.push_back(reached);
                     }
@@ -133,12 +135,23 @@ impl Search {
             }
             broken = broken.or_else(|| self.book.take_broken());
         }
-        let locals = self.nodes.iter().map(Locals::count).collect();
-        Found { states: seen.len(), locals, is_complete: waiting.is_empty() && broken.is_none(), broken }
+        let locals = self.nodes.iter().map(|node| node.locals.count()).collect();
+        let histories: HashSet<Vec<&Ballots>> = seen.iter().map(|world| self.ballots(*world).collect()).collect();
+        let is_complete = waiting.is_empty() && broken.is_none();
+        Found { states: seen.len(), histories: histories.len(), locals, is_complete, broken }
+    }
+
+    /// The same with all that the nodes may do without signing anything.
+    fn closed(&mut self, mut world: World) -> World {
+        let actions = self.actions(world);
+        for (group, node) in world.iter_mut().zip(&mut self.nodes) {
+            *group = node.steps(*group, &actions, &mut self.book).closed;
+        }
+        world
     }
 
     fn ballots(&self, world: World) -> impl Iterator<Item = &Ballots> {
-        self.nodes.iter().enumerate().map(move |(node, locals)| locals.ballots(state_of(world, node)))
+        self.nodes.iter().zip(world).map(|(node, group)| node.ballots(group))
     }
 
     /// What has a quorum, the liars' votes counted.
@@ -149,7 +162,7 @@ impl Search {
     }
 
     /// What may happen to any node now.
-    fn actions(&mut self, world: World) -> Rc<[Action]> {
+    fn actions(&mut self, world: World) -> Actions {
         let certified = self.certified(world);
         let proposed = self.ballots(world).fold(Numbers::default(), |all, ballots| all.or(ballots.proposals));
         if let Some(known) = self.actions.get(&(certified, proposed)) {
@@ -164,7 +177,7 @@ impl Search {
         let near = |number: &usize| self.book.proposal(*number).block.view.get() <= views;
         actions.extend(proposed.iter().filter(near).map(Action::Proposal));
         actions.extend(self.lies(certified));
-        let actions: Rc<[Action]> = actions.into();
+        let actions: Actions = (u32::try_from(self.actions.len()).unwrap(), actions.into());
         self.actions.insert((certified, proposed), actions.clone());
         actions
     }
@@ -200,9 +213,4 @@ impl Search {
         let (one, other) = (self.book.describe(one), self.book.describe(other));
         Some(format!("both have a quorum: {one} and {other}{}", said.collect::<String>()))
     }
-}
-
-/// The state of one node.
-const fn state_of(world: World, node: usize) -> u32 {
-    (world >> (node as u32 * STATE_BITS)) as u32 & ((1 << STATE_BITS) - 1)
 }
