@@ -15,7 +15,7 @@ fn positive(object: &Value, name: &str) -> f64 {
 fn check_rate(object: &Value) {
     let (rate, ceiling) = (positive(object, "transfers_per_second"), positive(object, "ceiling_per_second"));
     assert!((positive(object, "ceiling_ratio") - rate / ceiling).abs() < 0.01, "{object}");
-    for name in ["cpu_seconds_per_thousand", "stored_bytes_per_thousand", "peak_rss_mb"] {
+    for name in ["cpu_seconds_per_thousand", "peak_rss_mb"] {
         positive(object, name);
     }
 }
@@ -25,7 +25,7 @@ fn a_quick_measurement_has_every_figure() {
     let mut command = Command::new(env!("CARGO_BIN_EXE_bench"));
     let said = Said::of(command.args(["--quick", "--json"]).env("SYNDIC_BIN", programs())).done().json();
     check_rate(&said);
-    for name in ["final_p50_ms", "final_p99_ms", "lone_p50_ms"] {
+    for name in ["final_p50_ms", "final_p99_ms", "lone_p50_ms", "stored_bytes_per_thousand"] {
         positive(&said, name);
     }
     check_rate(said.get("merchant").unwrap());

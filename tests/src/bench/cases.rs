@@ -192,7 +192,7 @@ impl Running {
     pub(super) fn rate_of(&mut self, transfers: &[Prepared], offer: Offer) -> Rate {
         let own = std::process::id();
         let (used, own_used) = (meters::Used::by_all(self.nodes()), meters::Used::by(own).cpu_seconds);
-        let (stored, machine) = (meters::stored_bytes(self.nodes()), meters::machine_cpu_seconds());
+        let machine = meters::machine_cpu_seconds();
         eprintln!("  {} transfers in requests of {}", transfers.len(), offer.in_request);
         let begun = Instant::now();
         let (took, _, blocks) = self.offer(transfers, offer);
@@ -211,7 +211,6 @@ impl Running {
             blocks,
             cpu_seconds: cpu / thousands,
             client_cpu_seconds: own_cpu / thousands,
-            stored_bytes: meters::stored_bytes(self.nodes()).saturating_sub(stored) as f64 / nodes / thousands,
             written_bytes: now.written_bytes.saturating_sub(used.written_bytes) as f64 / nodes / thousands,
             peak_memory: meters::peak_memory(self.nodes()),
             others_share: (others / all / cores).max(0.0),
@@ -345,6 +344,12 @@ pub fn plain(extent: &Extent, report: &mut Report) {
     eprintln!("  in requests of {}", SMALL.in_request);
     report.set("small_requests", running.rounds(extent, SMALL).json());
     running.founded.network.check_logs();
+    // Of nodes that run, logs come and go that are larger than what a round adds.
+    let thousands = running.applied().iter().sum::<u64>() as f64 / 1000.0;
+    running.founded.network.nodes.iter_mut().for_each(|node| assert!(node.stop().success()));
+    let stored = meters::stored_bytes(running.nodes()) as f64 / thousands;
+    eprintln!("  at rest a node has {:.0} kB for a thousand transfers", stored / 1000.0);
+    report.set("stored_bytes_per_thousand", json!(stored.round()));
 }
 
 /// The rate with one of four nodes dead, after the first turn of its that the others missed.

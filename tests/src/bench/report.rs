@@ -18,8 +18,6 @@ pub struct Rate {
     pub cpu_seconds: f64,
     /// The same of the client that sends them.
     pub client_cpu_seconds: f64,
-    /// Bytes that one node's data directory grew by, for a thousand transfers.
-    pub stored_bytes: f64,
     /// Bytes that one node had written to the device, for a thousand transfers.
     pub written_bytes: f64,
     /// The most memory of any node, in megabytes.
@@ -52,7 +50,6 @@ impl Rate {
             "transfers_per_block": rounded(self.transfers as f64 / self.blocks.max(1) as f64, 1),
             "cpu_seconds_per_thousand": rounded(self.cpu_seconds, 3),
             "client_cpu_seconds_per_thousand": rounded(self.client_cpu_seconds, 3),
-            "stored_bytes_per_thousand": self.stored_bytes.round(),
             "written_bytes_per_thousand": self.written_bytes.round(),
             "peak_rss_mb": self.peak_memory,
             "others_cpu_share": rounded(self.others_share, 2),
@@ -63,14 +60,13 @@ impl Rate {
     pub fn text(&self) -> String {
         format!(
             "{:.0} transfers/s final on all nodes, {:.2} of the {:.0}/s that their signatures alone allow; \
-             {:.3} CPU s (signatures {:.2} of it), {:.0} kB stored, {:.0} kB written a node for a thousand; {} MB at most; \
+             {:.3} CPU s (signatures {:.2} of it), {:.0} kB written a node for a thousand; {} MB at most; \
              others used {:.0} % of the machine",
             self.per_second,
             self.ratio(),
             self.ceiling.per_second,
             self.cpu_seconds,
             self.cpu_ratio(),
-            self.stored_bytes / 1000.0,
             self.written_bytes / 1000.0,
             self.peak_memory,
             self.others_share * 100.0,

@@ -46,6 +46,7 @@ pub fn sustained(extent: &Extent, report: &mut Report) {
         }));
     }
     report.set("sustained", stretches.into());
+    running.founded.network.check_logs();
 }
 
 /// How long a node takes to say that it has not executed a transaction, as it must for each one that a client waits for.

@@ -77,7 +77,7 @@ impl Arguments {
                 nodes: vec![4, 7, 10],
                 orders: 100_000,
                 joined: (100_000, 1_000_000),
-                sustained: 6_000_000,
+                sustained: 4_000_000,
             }
         };
         if !self.accounts.is_empty() {
