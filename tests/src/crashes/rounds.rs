@@ -21,9 +21,6 @@ use syndic_client::client::Client;
 pub const CODES: [&str; 4] = ["AB", "CD", "EF", "GH"];
 /// So many orders at least are unanswered whenever all nodes crash.
 pub const UNANSWERED_MIN: usize = 100;
-/// A crash with fewer is no round, and is repeated: once for each round, and so often more. Answers go on while disks are cut one by
-/// one, so that happens by chance, also several times at the beginning.
-const IN_VAIN_SPARE: u64 = 10;
 /// So many orders at least are paid between two crashes.
 const PAID_MIN: u64 = 100;
 /// Reports that are compared again after each crash; after the last one all are.
@@ -140,11 +137,7 @@ impl Crashing {
             self.summary.unanswered_min = self.summary.unanswered_min.min(unanswered);
             self.summary.rounds += 1;
         }
-        assert!(
-            self.crashes <= 2 * self.summary.rounds + IN_VAIN_SPARE,
-            "in vain: {} orders are unanswered",
-            unanswered
-        );
+        assert!(self.crashes <= 2 * self.summary.rounds + 1, "in vain: {} orders are unanswered", unanswered);
         self.summary.votes += self.journals.read(&self.network.nodes);
     }
 
