@@ -116,7 +116,7 @@ impl Agreement {
             // Rule 2: what a quorum holds can be listed.
             Input::Announced { epoch: _, from, batches } => self.on_announced(now, from, batches),
             Input::BatchHeld(info) => self.on_batch_held(info),
-            Input::Block(block) => self.on_block(now, block),
+            Input::Block(block) => self.on_block(block),
             Input::FinalBlocks { blocks, finality } => self.on_final_blocks(now, blocks, finality),
             Input::Executed { height, block, state_root, receipts_root, next_terms } => {
                 self.on_executed(height, block, (state_root, receipts_root), next_terms);
@@ -131,8 +131,10 @@ impl Agreement {
         std::mem::take(&mut self.outputs)
     }
 
-    /// Does what the state now allows: announce, notarize (rule 3), propose (rule 2), start timers (rule 1).
+    /// Does what the state now allows: finalize (rule 7), announce, notarize (rule 3), propose (rule 2), start timers (rule 1).
     fn advance(&mut self, now: Timestamp) {
+        // Blocks come by many ways, and any may be the last that was lacking.
+        self.try_finalize(now);
         self.announce_new(now);
         if self.chain.is_closed() {
             return;

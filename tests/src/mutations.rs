@@ -401,6 +401,11 @@ pub const MUTATIONS: &[Mutation] = &[
         &[("consensus/src/agreement/certificates.rs", "self.vote(now, view, Subject::Finalize(digest));", "")],
     ),
     mutation(
+        "late-blocks-not-final",
+        "rule 7: what a finalization proves is final once its blocks are there",
+        &[("consensus/src/agreement.rs", "self.try_finalize(now);", "")],
+    ),
+    mutation(
         "attests-twice",
         "one attestation a height, and only the own result",
         &[(

@@ -4,7 +4,7 @@
 
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
-use syndic_consensus::agreement::{Fetch, Input};
+use syndic_consensus::agreement::{Fetch, Input, Recovered};
 use syndic_consensus::election::{Elector, elect, next_terms};
 use syndic_consensus::turns::Turns;
 use syndic_tests::simulation::byzantine::Kind;
@@ -94,6 +94,23 @@ fn case_21_who_starts_anew_at_an_epochs_end_elects_the_same_validators() {
         reaches(&mut world, height + 5, 20_000, &[0, 1, 2, 3, 4]);
         assert_eq!(world.nodes[node].disk.terms[epoch], elected);
     }
+}
+
+/// Seed 13154872298047101873: nobody can send the last block as a final one before it is attested, and with one validator gone that
+/// needed this one.
+#[test]
+fn an_epochs_last_block_is_final_also_where_the_proposals_come_after_the_finalization() {
+    let ends = members::BEGIN.saturating_add(500);
+    let mut stage = Stage::start_until(ends, 3, 1, Recovered::genesis(members::chain(), members::BEGIN));
+    stage.confirm();
+    let last = stage.block(1, &genesis());
+    let closing = Block { height: last.height, ..stage.block(2, &last) };
+    stage.step(Input::Certificate(stage.certificate(1, Subject::Notarize(last.digest()))));
+    stage.step(Input::Certificate(stage.certificate(2, Subject::Finalize(closing.digest()))));
+    for block in [last.clone(), closing] {
+        stage.step(Input::Proposal(stage.proposal(block)));
+    }
+    assert_eq!(stage.core.last_final(), (last.height, last.digest()));
 }
 
 /// Votes to finalize are held back from the block on that ends the epoch; once all have left its view, its leader dies,

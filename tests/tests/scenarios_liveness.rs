@@ -16,7 +16,7 @@ use syndic_types::hash::Digest;
 use syndic_types::message::Message;
 use syndic_types::numbers::{Epoch, Height};
 use syndic_types::validator_set::ValidatorIndex;
-use syndic_types::vote::Subject;
+use syndic_types::vote::{AttestationVote, Subject};
 
 fn world(plan: &Plan) -> World {
     World::new(plan.clone(), Random::new(1))
@@ -393,26 +393,51 @@ fn who_is_gone_for_good_gets_its_whole_time_once() {
     assert_eq!(full_turns, [1, 68, 72]);
 }
 
+/// Lets a core execute heights; gives those that it attests.
+fn attests(stage: &mut Stage, heights: std::ops::RangeInclusive<u64>) -> Vec<u64> {
+    let (block, state_root, receipts_root) = (Stage::other(), Stage::other(), Stage::other());
+    let executed = |height| Input::Executed { height, block, state_root, receipts_root, next_terms: None };
+    let outputs = heights.flat_map(|height| stage.step(executed(Height::new(height))));
+    let attested = |output| match output {
+        Output::Promise(Promise::Attestation(vote)) => Some(vote.attestation.height.get()),
+        _ => None,
+    };
+    outputs.filter_map(attested).collect()
+}
+
 /// A validator that was away for thousands of heights hears of the newest attested one by the next proposal, and attests
-/// from there on: else the next failure would leave too few who do.
+/// from there on, not all that it executes until then.
 #[test]
 fn who_was_away_for_long_attests_again() {
     let leader = Stage::voting(0).leader(1);
     let mut stage = Stage::voting((leader.0 + 1) % 4);
-    let executed = |height: u64| Input::Executed {
-        height: Height::new(height),
-        block: Stage::other(),
-        state_root: Stage::other(),
-        receipts_root: Stage::other(),
-        next_terms: None,
-    };
-    let attests =
-        |outputs: &[Output]| outputs.iter().any(|output| matches!(output, Output::Promise(Promise::Attestation(_))));
-    assert!(!attests(&stage.step(executed(5_001))), "a height so far above the newest attested one is not stored");
     let (block, attested) = (stage.block(1, &genesis()), stage.attested(5_000).into_inner());
     let key = &members::keys()[usize::from(leader.0)].0;
     stage.step(Input::Proposal(Proposal::sign(block, Some(attested), leader, &stage.set, key)));
-    assert!(attests(&stage.step(executed(5_001))));
+    assert_eq!(attests(&mut stage, 1..=3), [0; 0]);
+    assert_eq!(attests(&mut stage, 5_001..=5_001), [5_001]);
+}
+
+/// Nobody tells it of a newer certificate: there is none, since the ledger of another validator stood still for hours while a
+/// third one was down; or the epoch's last block is final, and nobody proposes any more.
+#[test]
+fn results_are_attested_however_far_they_are_above_the_newest_certificate() {
+    let mut stage = Stage::voting(0);
+    assert_eq!(attests(&mut stage, 1..=2_200).len(), 2_200);
+    let resent = stage.step(Input::Timer(Timer::Resend));
+    let is_highest = |output: &Output| matches!(output, Output::Send(_, Message::Attestation(vote)) if vote.attestation.height.get() == 2_200);
+    assert!(resent.iter().any(is_highest), "what may have been lost comes again");
+    let mut is_certified = |height: u64| {
+        let attestation = stage.attested(height).attestation;
+        let sign = |by: u16| {
+            AttestationVote::sign(attestation, ValidatorIndex(by), &stage.set, &members::keys()[usize::from(by)].0)
+        };
+        let outputs: Vec<Output> =
+            [1, 2].map(sign).into_iter().flat_map(|vote| stage.step(Input::Attestation(vote))).collect();
+        outputs.iter().any(|output| matches!(output, Output::NewAttested(_)))
+    };
+    assert!(!is_certified(1_100), "what is far from both ends is not kept");
+    assert!(is_certified(2_200));
 }
 
 /// After a payment that is alone nothing is left to order: no view is nullified because its leader rightly does nothing.

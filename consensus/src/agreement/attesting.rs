@@ -18,7 +18,8 @@ use syndic_types::verified::Verified;
 use syndic_types::vote::{Attestation, AttestationVote};
 
 /// Heights around the newest attested one of which attestations are stored: above it for those who run ahead, below
-/// it so that heights that were passed over still get their certificate.
+/// it so that heights that were passed over still get their certificate. As many as above it are stored on either side of the
+/// highest one that was executed here: however long nothing was attested, or heard to be, attesting goes on from there.
 const HEIGHTS_ABOVE: u64 = 1024;
 const HEIGHTS_BELOW: u64 = 64;
 
@@ -56,7 +57,7 @@ impl OfHeight {
     }
 }
 
-/// The attestations of the heights near the newest attested one.
+/// The attestations of the heights near the newest attested one, and near the highest executed one.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Attestations {
     heights: BTreeMap<Height, OfHeight>,
@@ -65,12 +66,14 @@ pub(super) struct Attestations {
     after: Height,
     /// Up to here this validator may have signed what its journal no longer has: it signs nothing again.
     sign_above: Height,
+    /// The highest height that this node has a result of.
+    executed: Height,
 }
 
 impl Attestations {
     pub(super) fn recover(newest: Option<Verified<AttestationCertificate>>, after: Height) -> Self {
         let sign_above = newest.as_ref().map_or(after, |certificate| certificate.attestation.height);
-        Self { heights: BTreeMap::new(), newest, after, sign_above }
+        Self { heights: BTreeMap::new(), newest, after, sign_above, executed: after }
     }
 
     pub(super) const fn newest(&self) -> Option<&Verified<AttestationCertificate>> {
@@ -84,7 +87,18 @@ impl Attestations {
 
     fn is_near(&self, height: Height) -> bool {
         let newest = self.newest_height();
-        height > self.after && height.since(newest) <= HEIGHTS_ABOVE && newest.since(height) <= HEIGHTS_BELOW
+        let from_executed = height.since(self.executed).max(self.executed.since(height));
+        let is_old = height <= self.after || newest.since(height) > HEIGHTS_BELOW;
+        !is_old && height.since(newest).min(from_executed) <= HEIGHTS_ABOVE
+    }
+
+    /// This node has a result of a height: what is near neither that nor the newest attested one any more is forgotten.
+    fn reach(&mut self, height: Height) {
+        self.executed = self.executed.max(height);
+        let beyond = (Bound::Excluded(self.newest_height().saturating_add(HEIGHTS_ABOVE)), Bound::Unbounded);
+        while let Some(far) = self.heights.range(beyond).next().map(|(far, _)| *far).filter(|far| !self.is_near(*far)) {
+            self.heights.remove(&far);
+        }
     }
 
     /// Stores a vote; gives the certificate that it completes.
@@ -126,15 +140,13 @@ impl Attestations {
         self.heights.get(&height)?.own
     }
 
-    /// Own attestations of heights that no certificate covers. Those above the newest attested height come first: what lies
-    /// below helps nobody go on.
+    /// Own attestations of the highest heights that no certificate covers: all validators get there. Those above the newest attested
+    /// height come first: what lies below helps nobody go on.
     pub(super) fn open(&self, me: ValidatorIndex, limit: usize) -> Vec<Verified<AttestationVote>> {
-        let newest = self.newest_height();
-        let (above, below) =
-            (self.heights.range((Bound::Excluded(newest), Bound::Unbounded)), self.heights.range(..=newest));
-        let open =
-            above.chain(below.rev()).map(|(_, of_height)| of_height).filter(|of_height| of_height.attested.is_none());
-        open.filter_map(|of_height| of_height.votes.get(&me)).take(limit).cloned().collect()
+        let open = self.heights.values().rev().filter(|of_height| of_height.attested.is_none());
+        let mut votes: Vec<_> = open.filter_map(|of_height| of_height.votes.get(&me)).take(limit).cloned().collect();
+        votes.sort_by_key(|vote| (vote.attestation.height <= self.newest_height(), vote.attestation.height));
+        votes
     }
 }
 
@@ -151,6 +163,7 @@ impl Agreement {
     pub(super) fn recover_attestations(&mut self, recovered: &Recovered) {
         for promise in &recovered.promises {
             let Promise::Attestation(vote) = promise else { continue };
+            self.attestations.reach(vote.attestation.height);
             if self.attestations.is_near(vote.attestation.height) {
                 let of_height = self.attestations.heights.entry(vote.attestation.height).or_default();
                 of_height.own = Some(vote.attestation);
@@ -166,6 +179,7 @@ impl Agreement {
         (state_root, receipts_root): (Digest, Digest),
         next_terms: Option<Digest>,
     ) {
+        self.attestations.reach(height);
         if !self.attestations.is_near(height) {
             return;
         }

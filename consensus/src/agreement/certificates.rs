@@ -186,11 +186,10 @@ impl Agreement {
         }
     }
 
-    pub(super) fn on_block(&mut self, now: Timestamp, block: Block) {
+    pub(super) fn on_block(&mut self, block: Block) {
         let digest = block.digest();
         if self.chain.wants(&digest).is_some() {
             self.take_block(digest, block);
-            self.try_finalize(now);
         }
     }
 
@@ -240,7 +239,6 @@ impl Agreement {
         if let Some(attested) = attested {
             self.on_attested(attested);
         }
-        self.try_finalize(now);
     }
 
     /// Makes final what the newest finalization proves final, as far as the blocks are known.

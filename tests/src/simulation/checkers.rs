@@ -3,6 +3,7 @@
 
 mod ballots;
 mod certificates;
+mod due_blocks;
 mod elections;
 mod evidence;
 mod final_blocks;
@@ -21,6 +22,7 @@ pub use tallies::Standing;
 use super::disk::Disk;
 use super::plan::Plan;
 use ballots::Ballots;
+use due_blocks::DueBlocksChecker;
 use elections::ElectionsChecker;
 use evidence::EvidenceChecker;
 use starts::StartsChecker;
@@ -49,6 +51,7 @@ pub struct Checkers {
     /// Every final block.
     pub final_blocks: FinalBlocksChecker,
     ballots: Ballots,
+    due_blocks: DueBlocksChecker,
     elections: ElectionsChecker,
     evidence: EvidenceChecker,
     starts: StartsChecker,
@@ -69,6 +72,7 @@ impl Checkers {
             promises: PromisesChecker::default(),
             final_blocks: FinalBlocksChecker::new(genesis),
             ballots: Ballots::new(plan.institutions(), first.content(), liars.iter().copied()),
+            due_blocks: DueBlocksChecker::default(),
             elections: ElectionsChecker::new(plan),
             evidence: EvidenceChecker::new(liars.into_iter().collect()),
             starts: StartsChecker::default(),
@@ -102,6 +106,7 @@ impl Checkers {
     pub fn booted(&mut self, at: Standing, disk: &Disk) {
         self.final_blocks.started(at.node, disk.last().height.get());
         self.tallies.booted(at.node, disk.certificates());
+        self.due_blocks.booted(at.node, disk.certificates());
         if !disk.forgets && !self.tallies.is_doubled(at.validator) {
             let came_back = self.promises.came_back(at.validator, at.view);
             self.note(came_back);
@@ -184,7 +189,12 @@ impl Checkers {
     /// A node does something else.
     pub fn does(&mut self, at: Standing, output: &Output) {
         let result = match output {
+            Output::KeepBlock(block) => {
+                self.due_blocks.keeps_block(at.node, block);
+                Ok(())
+            }
             Output::KeepCertificate(certificate) => {
+                self.due_blocks.keeps_certificate(at.node, certificate);
                 self.tallies.keeps(at.node, certificate);
                 certificates::check(&self.ballots, certificate)
             }
@@ -204,6 +214,7 @@ impl Checkers {
             }
             Output::Finalized { block, .. } => {
                 let digest = block.digest();
+                self.due_blocks.finalized(at.node);
                 let result = self.final_blocks.finalized(at.node, block, digest);
                 result.and_then(|()| self.valid_blocks.finalized(&digest))
             }
@@ -241,5 +252,9 @@ impl Checkers {
         }
         let result = self.tallies.settled(at);
         self.note(result);
+        if let Some(Standing { node, .. }) = at {
+            let result = self.due_blocks.settled(node, || self.final_blocks.last_of(node));
+            self.note(result);
+        }
     }
 }

@@ -21,6 +21,7 @@ use super::wire::Wire;
 use crashes::Image;
 pub use epochs::{epoch_of_promise, first_terms};
 use std::collections::BTreeMap;
+use std::sync::Arc;
 use syndic_consensus::agreement::{Agreement, BatchInfo, Fetch, Input, Output, Timer};
 use syndic_types::block::Block;
 use syndic_types::hash::Digest;
@@ -36,9 +37,9 @@ const ANSWER_BLOCKS: usize = 64;
 /// The longest a message takes in a network that behaves, in milliseconds.
 const CALM_DELAY: u64 = 5;
 
-/// What happens at a moment.
+/// What happens at a moment. Inputs are large, and the queue moves its events.
 enum Event {
-    Deliver { from: usize, to: usize, epoch: usize, input: Input },
+    Deliver { from: usize, to: usize, epoch: usize, input: Arc<Input> },
     Fire { node: usize, timer: Timer, number: u64 },
     Boot { node: usize },
     Crash,
@@ -52,8 +53,8 @@ enum Event {
     Hold { node: usize, info: BatchInfo },
     Execute { node: usize, boot: u64 },
     Ask { node: usize, boot: u64, what: Fetch, attempt: u32 },
-    Mislead { node: usize, boot: u64, input: Input },
-    Answer { node: usize, boot: u64, what: Fetch, input: Input },
+    Mislead { node: usize, boot: u64, input: Box<Input> },
+    Answer { node: usize, boot: u64, what: Fetch, input: Box<Input> },
     Look,
 }
 
@@ -86,8 +87,7 @@ pub struct World {
     pub notable: Vec<(usize, Output)>,
     plan: Plan,
     random: Random,
-    /// Boxed: events are large, and the tree moves them.
-    queue: BTreeMap<(u64, u64), Box<Event>>,
+    queue: BTreeMap<(u64, u64), Event>,
     events: u64,
     wire: Wire,
     batches: BTreeMap<Digest, BatchInfo>,
@@ -182,7 +182,7 @@ impl World {
 
     fn after(&mut self, milliseconds: u64, event: Event) {
         self.events += 1;
-        self.queue.insert((self.now + milliseconds, self.events), Box::new(event));
+        self.queue.insert((self.now + milliseconds, self.events), event);
     }
 
     /// Whether the faults of the schedule are still going on.
@@ -219,7 +219,7 @@ impl World {
             }
             let Some(((at, _), event)) = self.queue.pop_first() else { break };
             self.now = at;
-            self.happen(*event);
+            self.happen(event);
             if let Some(broken) = self.checkers.take_broken() {
                 return Err(broken);
             }
@@ -236,7 +236,7 @@ impl World {
             return self.after(left, event);
         }
         match event {
-            Event::Deliver { from, to, epoch, input } => self.deliver(from, to, epoch, input),
+            Event::Deliver { from, to, epoch, input } => self.deliver(from, to, epoch, Arc::unwrap_or_clone(input)),
             Event::Fire { node, timer, number } => {
                 if self.nodes[node].timers.get(&timer).is_some_and(|(_, current)| *current == number) {
                     self.nodes[node].timers.remove(&timer);
@@ -257,14 +257,14 @@ impl World {
             Event::Ask { node, boot, what, attempt } => self.ask(node, boot, what, attempt),
             Event::Mislead { node, boot, input } => {
                 if self.nodes[node].boots == boot {
-                    self.take_answer(node, input);
+                    self.take_answer(node, *input);
                 }
             }
             Event::Answer { node, boot, what, input } => {
                 if self.nodes[node].boots == boot {
                     self.nodes[node].fetching.retain(|other| *other != what);
                     let height = self.nodes[node].height();
-                    self.take_answer(node, input);
+                    self.take_answer(node, *input);
                     if what == Fetch::FinalBlocks && self.nodes[node].height() > height {
                         self.catch_up(node);
                     }

@@ -63,6 +63,11 @@ impl FinalBlocksChecker {
         Ok(())
     }
 
+    /// The last final block of a node.
+    pub fn last_of(&self, node: usize) -> Option<Digest> {
+        self.by_height.get(self.heights.get(&node)?).copied()
+    }
+
     /// The highest final height of any node.
     pub fn highest(&self) -> u64 {
         self.by_height.last_key_value().map_or(0, |(height, _)| *height)

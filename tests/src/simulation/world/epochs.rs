@@ -7,6 +7,7 @@ use crate::simulation::disk::FinalBlock;
 use crate::simulation::ledger::State;
 use crate::simulation::members;
 use crate::simulation::totals::Fault;
+use std::sync::Arc;
 use syndic_consensus::agreement::{Agreement, Config, Input, Me, Promise};
 use syndic_consensus::election;
 use syndic_consensus::turns::Turns;
@@ -188,7 +189,7 @@ impl World {
                 }
                 *told = self.now;
                 if let Some(end) = self.nodes[to].disk.ended.get(epoch).cloned() {
-                    self.carry(to, from, epoch, Input::Attested(end));
+                    self.carry(to, from, epoch, &Arc::new(Input::Attested(end)));
                 }
             }
             std::cmp::Ordering::Less => {}

@@ -177,6 +177,7 @@ impl World {
         match answer {
             Some(truth) if misleads => {
                 let Answer { says: input, is_true, later } = Answer::instead_of(truth, &mut self.random);
+                let input = Box::new(input);
                 self.totals.count(Fault::FalseAnswer);
                 if is_true {
                     return self.after(delay + later, Event::Answer { node, boot, what, input });
@@ -185,7 +186,7 @@ impl World {
                 self.after(delay, Event::Mislead { node, boot, input });
                 self.after(delay + 40, Event::Ask { node, boot, what, attempt: attempt + 1 });
             }
-            Some(input) => self.after(delay, Event::Answer { node, boot, what, input }),
+            Some(input) => self.after(delay, Event::Answer { node, boot, what, input: Box::new(input) }),
             None => self.after(delay + 40, Event::Ask { node, boot, what, attempt: attempt + 1 }),
         }
     }

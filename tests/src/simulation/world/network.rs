@@ -5,6 +5,7 @@ use crate::simulation::byzantine::Liar;
 use crate::simulation::checkers::Broken;
 use crate::simulation::members;
 use crate::simulation::totals::Fault;
+use std::sync::Arc;
 use syndic_consensus::agreement::{Input, Promise, To};
 use syndic_types::message::Message;
 use syndic_types::validator_set::ValidatorIndex;
@@ -121,6 +122,7 @@ impl World {
                 None => return,
             },
         };
+        let shared = Arc::new(input.clone());
         for receiver in 0..self.nodes.len() {
             // Two processes of one validator have one identity: they hear what it is sent, and not each other.
             let validator = self.nodes[receiver].validator;
@@ -128,11 +130,11 @@ impl World {
             if !is_meant || self.filter.as_mut().is_some_and(|passes| !passes(from, receiver, input)) {
                 continue;
             }
-            self.carry(from, receiver, epoch, input.clone());
+            self.carry(from, receiver, epoch, &shared);
         }
     }
 
-    pub(super) fn carry(&mut self, from: usize, to: usize, epoch: usize, input: Input) {
+    pub(super) fn carry(&mut self, from: usize, to: usize, epoch: usize, input: &Arc<Input>) {
         if !self.is_connected(from, to) {
             return;
         }
