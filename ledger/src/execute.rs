@@ -223,7 +223,7 @@ pub fn is_share_used_up(state: &impl StateRead, now: Timestamp, author: Institut
 /// Whether a transaction is about nothing but the consortium and its validators. It is executed also where its author's share is used
 /// up, from a reserve.
 pub fn governs(transaction: &Transaction) -> bool {
-    transaction.instructions.iter().all(decides)
+    transaction.instructions.iter().all(is_governance)
 }
 
 /// A block while its transactions run.
@@ -375,7 +375,7 @@ fn run_instructions<S: StateRead>(
     if let Some(invariant) = invariants::first_violated(&change) {
         return Ok(Err(Refusal { instruction: last, reason: RefusalReason::InvariantViolated(invariant) }));
     }
-    if overlay.added() > room && !instructions.iter().all(|one| settles(one) || decides(one)) {
+    if overlay.added() > room && !instructions.iter().all(|one| settles(one) || is_governance(one)) {
         return Ok(Err(Refusal { instruction: last, reason: RefusalReason::StateFull }));
     }
     Ok(Ok((postings, concerned)))
@@ -396,7 +396,7 @@ const fn settles(instruction: &Instruction) -> bool {
 }
 
 /// Whether an instruction is a decision of the consortium, which alone can make room, or keeps its validators going.
-const fn decides(instruction: &Instruction) -> bool {
+const fn is_governance(instruction: &Instruction) -> bool {
     matches!(
         instruction,
         Instruction::Propose { .. }

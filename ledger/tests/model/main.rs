@@ -347,6 +347,21 @@ proptest! {
     }
 }
 
+#[test]
+fn the_ledger_does_what_the_model_does_where_room_is_short() {
+    use proptest::strategy::ValueTree;
+    let mut runner = proptest::test_runner::TestRunner::deterministic();
+    let mut counts = [0; 2];
+    for _ in 0..programs() / 2 {
+        let (share, more, program) = (1u64..24, 0u64..16, any_program()).new_tree(&mut runner).unwrap().current();
+        let outcomes = World::within(share, more, &program).outcomes;
+        for (count, kind) in counts.iter_mut().zip(["IdTableFull", "state_full"]) {
+            *count += u32::from(outcomes.iter().any(|outcome| outcome.ends_with(kind)));
+        }
+    }
+    assert!(counts.iter().all(|count| *count >= programs() / 20), "programs that met each bound: {counts:?}");
+}
+
 /// Who issues what is bid in freezes a bidder while bids are revealed, and lifts the freeze before the end.
 #[test]
 fn a_freeze_brings_nobody_the_deposit_of_a_sealed_bid() {

@@ -2,6 +2,7 @@
 
 mod comparison;
 mod orders;
+mod room;
 
 use crate::auctions::Auction;
 use crate::consortium::{Fate, Member, Standing};
@@ -264,8 +265,7 @@ impl World {
         }
     }
 
-    /// Runs a block of a program on both sides and compares them.
-    pub(crate) fn step(&mut self, advance: &Advance, submissions: &[Submission], division: Division) {
+    fn advance(&mut self, advance: &Advance) {
         self.now = match advance {
             Advance::By(milliseconds) => self.now + milliseconds,
             Advance::ToDeadline(..) if self.deadlines.is_empty() => self.now + 1,
@@ -273,6 +273,11 @@ impl World {
                 (self.deadlines[which % self.deadlines.len()] + offset - 1).max(self.now + 1)
             }
         };
+    }
+
+    /// Runs a block of a program on both sides and compares them.
+    pub(crate) fn step(&mut self, advance: &Advance, submissions: &[Submission], division: Division) {
+        self.advance(advance);
         let transactions: Vec<Transaction> =
             submissions.iter().map(|submission| self.transaction(submission)).collect();
         if let Some(first) = transactions.first() {
@@ -302,8 +307,13 @@ impl World {
             (id, self.model.judge(self.now, id, transaction))
         };
         let verdicts: Vec<(TransactionId, Verdict)> = transactions.iter().map(&mut judge).collect();
+        self.follow(&verdicts, transactions, batches);
+    }
+
+    /// The ledger executes what the model has judged.
+    fn follow(&mut self, verdicts: &[(TransactionId, Verdict)], transactions: &[Transaction], batches: usize) {
         let effects = self.execute(transactions, batches);
-        self.compare_outcomes(&verdicts, &effects);
+        self.compare_outcomes(verdicts, &effects);
         self.store.commit(&effects);
         self.compare_states();
     }
