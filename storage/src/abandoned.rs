@@ -28,6 +28,8 @@ impl BatchStore {
     /// # Errors
     /// The disk fails; what went before it failed stays gone.
     pub fn remove_abandoned(&self, chain: &ChainStore) -> Result<Option<u64>, StorageError> {
+        // A block that went under the walk below would end it, and what later ones list would go.
+        let _no_pruning = chain.lock_past();
         let from = match self.looked_through()? {
             Some(from) => from,
             None => match self.first_created()? {

@@ -130,7 +130,7 @@ impl ChainStore {
     }
 
     /// The blocks of one epoch above a height, at most `limit`, ending with the last one among them that can be proven
-    /// final. If none of them can, there are none: ask with a larger limit.
+    /// final: by a finalization, else by attestations. If none of them can, there are none.
     ///
     /// # Errors
     /// The disk fails.
@@ -144,7 +144,8 @@ impl ChainStore {
         let Some(epoch) = self.block(first)?.map(|block| block.epoch) else { return nothing() };
         let end_of_epoch = self.epoch_after(epoch)?.map(|next| next.after);
         let above = first.saturating_add(u64::try_from(limit).unwrap_or(u64::MAX));
-        let above = end_of_epoch.map_or(above, |end| above.min(end.saturating_add(1)));
+        // A height may be attested before it is executed here.
+        let above = above.min(end_of_epoch.unwrap_or(self.head().height).saturating_add(1));
         let range = KeyRange {
             from: Some(tables::encode_height(&first)),
             to: Some(tables::encode_height(&above)),
@@ -156,7 +157,14 @@ impl ChainStore {
         };
         let newest = self.database.scan::<Finalizations>(&range, Direction::Reverse)?.next().transpose()?;
         let newest = newest.map(|(height, certificate)| (height, Finality::Finalization(certificate)));
-        let Some((last, finality)) = attested.or(newest) else { return nothing() };
+        let (last, finality) = match attested.or(newest) {
+            Some(proven) => proven,
+            // Blocks can become final by one far above them.
+            None => match self.database.scan::<Attestations>(&range, Direction::Reverse)?.next().transpose()? {
+                Some((height, certificate)) => (height, Finality::Attested(certificate)),
+                None => return nothing(),
+            },
+        };
         let mut blocks = Vec::new();
         for entry in self.database.scan::<Blocks>(&range, Direction::Forward)? {
             let (height, block) = entry?;

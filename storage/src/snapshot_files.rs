@@ -2,15 +2,17 @@
 //!
 //! - what is written is the state as one block left it, while later blocks are committed;
 //! - no more than a part of it is in memory at a time, and a buffer for each subtree;
-//! - whoever may choose keys can choose them all in one subtree: where it is too large for a part, it has as many as it takes.
+//! - whoever may choose keys can choose them all in one subtree: where it is too large for a part, it has as many as it takes;
+//! - nothing of it is synced: its manifest has a checksum over all, by which a later process knows that it is whole.
 
-use crate::chain_store::{ChainStore, Head};
+use crate::chain_store::{ChainStore, Head, encode_head};
 use crate::database::{KeyRange, disk_error};
 use crate::error::StorageError;
 use crate::state_tree::subtree_of;
 use crate::state_view::StateSnapshot;
 use crate::tables::executed_ids::ExecutedIds;
 use crate::tables::metadata::{self, Metadata};
+use std::collections::BTreeMap;
 use std::io::{Read, Write};
 use std::path::{Path, PathBuf};
 use syndic_types::batch::BATCH_WINDOW_MILLISECONDS;
@@ -34,8 +36,14 @@ const PART_CONTENT_BYTES_MAX: usize = PART_BYTES_MAX - 16;
 /// Blocks of a part: the fullest headers together are well below what a part can have.
 const PART_BLOCKS: usize = PART_BLOCKS_MAX / 4;
 
+/// The file that is written last: a checksum, and a [`Manifest`].
+const MANIFEST: &str = "manifest";
+
+/// The roots of the subtrees that have entries, with their numbers; the numbers of parts with ids, and with blocks.
+type Manifest = (List<(u16, Digest), SUBTREES>, u32, u32);
+
 /// The files of a snapshot, without what proves it.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SnapshotFiles {
     /// The block after which the state is.
     pub head: Head,
@@ -60,6 +68,25 @@ impl SnapshotFiles {
             Err(error) if error.kind() == std::io::ErrorKind::NotFound => Ok(None),
             Err(error) => Err(disk_error(&path, &error)),
         }
+    }
+
+    fn write_manifest(&self) -> Result<(), StorageError> {
+        let subtrees = (0u16..).zip(self.subtrees.iter().copied()).filter(|(_, root)| *root != Digest::ZERO);
+        // They are no more than there are.
+        let subtrees = List::try_from(subtrees.collect::<Vec<_>>()).unwrap_or_default();
+        let manifest = codec::encode::<Manifest>(&(subtrees, self.id_parts, self.block_parts));
+        let (path, checksum) = (self.directory.join(MANIFEST), self.checksum(&manifest)?);
+        std::fs::write(&path, [checksum.as_bytes(), manifest.as_slice()].concat())
+            .map_err(|error| disk_error(&path, &error))
+    }
+
+    /// Over the head too: the chain may have been replaced, or executed anew with another result.
+    fn checksum(&self, manifest: &[u8]) -> Result<Digest, StorageError> {
+        let mut checksum = hash::hash(Context::Document, &[&encode_head(&self.head), manifest].concat());
+        for part in (0..).map_while(|number| self.part(number).transpose()) {
+            checksum = hash::hash_of(Context::Document, &(checksum, hash::hash(Context::Document, &part?)));
+        }
+        Ok(checksum)
     }
 
     /// Deletes the files.
@@ -240,7 +267,35 @@ impl ChainStore {
         }
         let block_parts = heights.chunks(PART_BLOCKS).len() as u32;
         let id_parts = next - SUBTREES as u32 - block_parts;
-        Ok(SnapshotFiles { head, subtrees, id_parts, block_parts, directory: directory.to_owned() })
+        let files = SnapshotFiles { head, subtrees, id_parts, block_parts, directory: directory.to_owned() };
+        files.write_manifest().map(|()| files)
+    }
+
+    /// What [`Self::export`] wrote into a directory after a height, if it is whole and of this chain as it is now. Reads all of it.
+    ///
+    /// # Errors
+    /// The disk fails.
+    pub fn exported(&self, directory: &Path, height: Height) -> Result<Option<SnapshotFiles>, StorageError> {
+        let written = std::fs::read(directory.join(MANIFEST)).unwrap_or_default();
+        let (Some(block), Some((state_root, receipts_root)), Some((checksum, manifest))) =
+            (self.block(height)?, self.roots(height)?, written.split_first_chunk())
+        else {
+            return Ok(None);
+        };
+        let Block { epoch, view, timestamp, .. } = block;
+        let head = Head { epoch, view, height, block: block.digest(), timestamp, state_root, receipts_root };
+        let files =
+            SnapshotFiles { head, subtrees: Vec::new(), id_parts: 0, block_parts: 0, directory: directory.to_owned() };
+        if files.checksum(manifest)?.as_bytes() != checksum {
+            return Ok(None);
+        }
+        let Ok((roots, id_parts, block_parts)) = codec::decode::<Manifest>(manifest, PART_BYTES_MAX) else {
+            return Ok(None);
+        };
+        let roots: BTreeMap<u16, Digest> = roots.iter().copied().collect();
+        let subtrees =
+            (0u16..).take(SUBTREES).map(|number| roots.get(&number).copied().unwrap_or(Digest::ZERO)).collect();
+        Ok(Some(SnapshotFiles { subtrees, id_parts, block_parts, ..files }))
     }
 
     /// The heights of the blocks below the head whose batches may not be ordered again, ascending.

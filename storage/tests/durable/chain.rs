@@ -303,7 +303,7 @@ fn readers_never_see_half_a_block() {
 }
 
 #[test]
-fn final_blocks_end_with_one_that_has_a_finalization() {
+fn final_blocks_end_with_one_that_has_a_finalization_or_else_attestations() {
     let directory = tempfile::tempdir().unwrap();
     let genesis = genesis(10);
     let (store, _) = open(directory.path(), &genesis);
@@ -322,6 +322,13 @@ fn final_blocks_end_with_one_that_has_a_finalization() {
     check(0, 4, &[1, 2]);
     check(3, 2, &[4, 5]);
     check(2, 2, &[]);
+    check(5, 9, &[]);
+    for height in [3, 7].map(Height::new) {
+        let mut certificate = attested(&set(&genesis), height, store.head().state_root).into_inner();
+        certificate.attestation.block = store.block(height).unwrap().map_or(store.head().block, |block| block.digest());
+        store.save_attested(&certificate).unwrap();
+    }
+    check(2, 2, &[3]);
     check(5, 9, &[]);
 }
 

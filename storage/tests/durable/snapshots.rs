@@ -3,7 +3,7 @@
 use crate::fixture::{account, attested, genesis, key, open, run_blocks, set};
 use std::path::Path;
 use syndic_consensus::election;
-use syndic_storage::{ChainStart, ChainStore, SnapshotFiles, StorageError, is_subtree};
+use syndic_storage::{ChainStart, ChainStore, SnapshotFiles, StorageError, is_subtree, part_path};
 use syndic_types::account::{AccountId, AccountNumber, KEYS_MAX, KeySet, LABEL_BYTES_MAX, WeightedKey};
 use syndic_types::codec::{self, List, Version};
 use syndic_types::genesis::{Genesis, GenesisAccount};
@@ -232,4 +232,28 @@ fn a_chain_that_was_set_aside_is_back_or_replaced_and_then_kept_only_if_it_is_to
         assert!(!data.join("chain.replaced-by-snapshot").exists());
     }
     assert!(data.join("chain.old-1").exists() && data.join("chain.old-2").exists());
+}
+
+#[test]
+fn what_was_written_is_found_again_unless_anything_of_it_is_lost_or_the_chain_is_another() {
+    let [first, second, files] = [(); 3].map(|()| tempfile::tempdir().unwrap());
+    let [(store, _), (other, _)] =
+        [(&first, 10), (&second, 11)].map(|(data, accounts)| open(data.path(), &genesis(accounts)));
+    run_blocks(&store, &genesis(10), 5);
+    run_blocks(&other, &genesis(11), 5);
+    let (directory, height) = (files.path(), store.head().height);
+    let written = store.export(directory, || run_blocks(&store, &genesis(10), 1), || true).unwrap();
+    assert_eq!(store.exported(directory, height).unwrap().as_ref(), Some(&written));
+    assert_eq!(other.exported(directory, height).unwrap(), None);
+    let last = SUBTREES as u32 + written.id_parts + written.block_parts - 1;
+    for path in [directory.join("manifest"), part_path(directory, 0), part_path(directory, last)] {
+        let whole = std::fs::read(&path).unwrap();
+        assert!(whole.len() < 4_096, "an idle chain's snapshots stay small");
+        // As a power failure leaves it.
+        for damaged in [Vec::new(), whole[..whole.len() - 1].to_vec(), vec![0xff; whole.len()]] {
+            std::fs::write(&path, damaged).unwrap();
+            assert_eq!(store.exported(directory, height).unwrap(), None, "{}", path.display());
+        }
+        std::fs::write(&path, whole).unwrap();
+    }
 }
