@@ -51,7 +51,7 @@ mod status;
 pub mod decoders;
 
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;
 
 pub(crate) use joining::serve_joining;
 pub(crate) use seats::HANDLES_MAX;

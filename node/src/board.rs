@@ -97,6 +97,8 @@ tallies! {
     commit_microseconds,
     /// Agreement messages whose signature did not hold.
     messages_invalid,
+    /// Agreement messages that were not looked at because too many final blocks waited to be executed.
+    messages_passed_over,
     /// Writes of the vote journal.
     journal_writes,
     /// Microseconds spent writing the vote journal.

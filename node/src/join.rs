@@ -422,7 +422,8 @@ impl Joining<'_> {
                 .map_err(|error| said(format!("{}: {error}", path.display())))?;
             wanted.start = number.saturating_add(1);
         }
-        Ok((!parts.is_empty()).then(|| parts.iter().map(|part| part.len()).sum()))
+        // What was not asked for earns no time.
+        Ok((!parts.is_empty()).then(|| parts.iter().take(count as usize).map(|part| part.len()).sum()))
     }
 
     /// Makes the chain; `false` if the source had lied about what only shows now.

@@ -44,6 +44,7 @@ mod pruning;
 mod rejoin;
 mod snapshots;
 mod standing;
+mod start_report;
 mod unreadable;
 mod voter;
 mod waiters;

@@ -3,7 +3,8 @@
 
 use std::path::PathBuf;
 use std::sync::{Mutex, MutexGuard, PoisonError};
-use syndic_storage::{JournalContent, JournalError, VoteJournal, next_journal_directory};
+use syndic_storage::{ChainStore, JournalContent, JournalError, VoteJournal, next_journal_directory};
+use syndic_types::certificate::AttestationCertificate;
 use syndic_types::genesis::ChainId;
 use syndic_types::signature::{PublicKey, SecretKey};
 use syndic_types::validator_set::ValidatorSet;
@@ -51,7 +52,7 @@ impl NextKey {
     }
 
     /// The journal with which a node enters an epoch: the present one, or, if its key was elected, the next one with what it
-    /// holds.
+    /// holds. `end` is the certificate that ended the epoch before, if the chain may not have it yet.
     ///
     /// # Errors
     /// The disk fails.
@@ -59,6 +60,8 @@ impl NextKey {
         &self,
         present: VoteJournal,
         set: &ValidatorSet,
+        chain: &ChainStore,
+        end: Option<&AttestationCertificate>,
     ) -> Result<(VoteJournal, Option<JournalContent>), JournalError> {
         let is_elected = |key: PublicKey| set.index_of_key(key).is_some();
         if is_elected(present.vote_key().public()) {
@@ -67,6 +70,9 @@ impl NextKey {
         if !set.validators().iter().any(|validator| self.secret_of(validator.vote_key).is_some()) {
             return Ok((present, None));
         }
+        // Without the old key this node can't help to end that epoch again, after a power failure at all nodes.
+        end.map_or(Ok(()), |end| chain.save_attested(end))?;
+        chain.sync()?;
         let Some((next, _)) = self.lock().1.take() else { return Ok((present, None)) };
         if let Some((number, digest)) = present.followed()? {
             next.follow(number, digest)?;

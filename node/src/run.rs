@@ -15,7 +15,7 @@ use crate::overdue::{self, Overdue};
 use crate::own_key::OwnKey;
 use crate::shared::Shared;
 use crate::snapshots::Snapshots;
-use crate::steps::agree::{Coming, EVENTS_MAX, Event, Host, Later};
+use crate::steps::agree::{EVENTS_MAX, Event, Host, Wiring};
 use crate::steps::execute::{Ahead, Executor};
 use crate::steps::fetch::{Fetcher, WANTED_MAX};
 use crate::steps::keep::{KEEP_QUEUE_MAX, Keeper};
@@ -30,11 +30,10 @@ use crate::{
     abandoned, api, backup, clock, disk_watch, duties, entropy, join, node_key, open_files, pipeline, protocol,
     pruning, recover, rejoin,
 };
-use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 use syndic_client::genesis_file::{self, GenesisFileError};
-use syndic_consensus::agreement::{Agreement, Output};
+use syndic_consensus::agreement::Recovered;
 use syndic_network::{Network, NetworkEvents, NetworkHandle};
 use syndic_storage::{BatchStore, ChainStart, ChainStore, JournalContent, StorageError, VoteJournal};
 use syndic_types::epoch::EpochTerms;
@@ -189,9 +188,9 @@ impl Stores {
         let (chain, start) =
             ChainStore::open_or_found(&config.data, chain_id, || founding.map_or_else(|| read_genesis(config), Ok))?;
         let chain = chain.with_runs_of(config.table_every);
-        report_start(&start);
+        let has_executed = crate::start_report::report(&chain, &start)?;
         let (batches, is_new) = BatchStore::open_or_begin(&config.data, chain_id).map_err(said)?;
-        if is_new && matches!(start, ChainStart::Resumed { .. }) {
+        if is_new && has_executed {
             tracing::warn!(
                 "the batches of earlier blocks are not here: this node can't give them to others or show their transactions"
             );
@@ -213,7 +212,7 @@ impl Stores {
         let journal = match journal {
             Some((present, content)) => {
                 // The process may have ended between the election and the epoch.
-                let (journal, next) = next_key.take_over(present, &in_force.set).map_err(said)?;
+                let (journal, next) = next_key.take_over(present, &in_force.set, &chain, None).map_err(said)?;
                 Some((journal, next.unwrap_or(content)))
             }
             None => None,
@@ -234,32 +233,6 @@ impl Stores {
             && let Err(error) = self.chain.close()
         {
             tracing::warn!("{error}");
-        }
-    }
-}
-
-fn report_start(start: &ChainStart) {
-    match start {
-        ChainStart::Created { entries, took } => {
-            tracing::info!(
-                entries,
-                took_ms = took.as_millis() as u64,
-                "new chain: the state of the genesis was written"
-            );
-        }
-        ChainStart::Resumed { head, entries, clean, took } => {
-            let found = if *clean {
-                "the last shutdown was clean"
-            } else {
-                "the last process was killed or crashed, or this is a backup"
-            };
-            tracing::info!(
-                height = head.height.get(),
-                entries,
-                state_root = %head.state_root,
-                took_ms = took.as_millis() as u64,
-                "chain found: {found}; the state tree was rebuilt and has the recorded root"
-            );
         }
     }
 }
@@ -380,7 +353,7 @@ fn wire(
     if stores.has_crashed {
         submitter.expect_lost_blocks();
     }
-    let snapshots = Arc::new(Snapshots::new(&config.data, Duration::from_secs(config.snapshot_every)));
+    let snapshots = Arc::new(Snapshots::open(&config.data, Duration::from_secs(config.snapshot_every), &stores.chain));
     let shared = Arc::new(Shared {
         institution: config.institution,
         chain,
@@ -408,33 +381,19 @@ fn wire(
     let (alarm, alarmed) = Alarm::new(stopper.clone());
     alarm.look_back(&shared.store)?;
     tokio::spawn(divergence::report(shared.clone(), stopper.clone(), alarmed));
-    let (voter, core, first, journal) =
-        start_core(&shared, &stores.batches, stores.journal, (&open, stores.recoveries.signs_from()))?;
+    let (voter, journal, recovered) = read_promises(&shared, stores.journal, stores.recoveries.signs_from())?;
     if let Some(vote_key) = voter.vote_key() {
         tokio::spawn(duties::run(shared.clone(), vote_key.clone(), stores.next_key.clone()));
     }
-    let host = Host {
-        core,
-        journal,
-        network: network.clone(),
-        outstanding: outstanding.clone(),
-        epochs: epochs.clone(),
-        members: members.clone(),
-        voter,
+    let wiring = Wiring {
         next_key: stores.next_key,
-        coming: Coming::default(),
         executor: blocks,
         fetcher: wanted.clone(),
         open: Arc::clone(&open),
-        board: board.clone(),
         stopper: stopper.clone(),
         alarm,
-        timers: BTreeMap::new(),
-        last_vote: None,
-        later: Later::default(),
-        protocol: config.protocol,
-        known: shared.known.clone(),
     };
+    let (host, first) = Host::start(&shared, wiring, (voter, journal), recovered);
     let overdue = Arc::new(Overdue::read(&stores.chain)?);
     tokio::spawn(overdue::run(shared.clone(), overdue.clone(), identity.node_key));
     let sealer = Sealer {
@@ -499,12 +458,11 @@ fn wire(
     Ok(Running { shared, events, threads })
 }
 
-fn start_core(
+fn read_promises(
     shared: &Shared,
-    batches: &BatchStore,
     journal: Option<(VoteJournal, JournalContent)>,
-    (open, signs_from): (&OpenBlocks, Epoch),
-) -> Result<(Voter, Agreement, Vec<Output>, Option<VoteJournal>), RunError> {
+    signs_from: Epoch,
+) -> Result<(Voter, Option<VoteJournal>, Recovered), RunError> {
     let (journal, content) = journal.unzip();
     let epoch = shared.epoch();
     let vote_key = journal.as_ref().map(|journal| journal.vote_key().clone());
@@ -512,7 +470,8 @@ fn start_core(
         check_vote_key(shared, &epoch, vote_key.public())?;
     }
     let start_counter = content.as_ref().map_or(0, JournalContent::starts);
-    let recovered = recover::recover(&shared.genesis, &epoch.set, &shared.store, batches, content).map_err(said)?;
+    let recovered =
+        recover::recover(&shared.genesis, &epoch.set, &shared.store, &shared.batches, content).map_err(said)?;
     tracing::info!(
         epoch = epoch.terms.epoch().get(),
         start = start_counter,
@@ -521,17 +480,12 @@ fn start_core(
         batches = recovered.batches.len(),
         "read the vote journal and the batches"
     );
-    // Others may lack a block that only those have who voted for it before they stopped.
-    if let Ok(mut open) = open.lock() {
-        open.extend(recovered.blocks.iter().map(|block| (block.digest(), block.clone())));
-    }
     if let Some(attested) = &recovered.attested {
         let height = attested.attestation.height.get();
         shared.board.attested.store(height, std::sync::atomic::Ordering::Release);
     }
-    let mut voter = Voter::new(vote_key, (start_counter, entropy::bytes().map_err(said)?), signs_from);
-    let (core, first) = Agreement::new(voter.config(&epoch), recovered, clock::now());
-    Ok((voter, core, first, journal))
+    let voter = Voter::new(vote_key, (start_counter, entropy::bytes().map_err(said)?), signs_from);
+    Ok((voter, journal, recovered))
 }
 
 /// A journal of another institution's is one of another node: files were mixed up. A key that nobody has registered is new.

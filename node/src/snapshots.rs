@@ -1,12 +1,14 @@
 //! Snapshots that this node has for those who join: the state after an epoch's last block, written now and then.
 //!
 //! - the executor waits only until the state is held fast; writing it goes on beside the next blocks;
-//! - the newest two are kept, so that whoever fetches one can finish; those of an earlier process are gone;
+//! - the newest two are kept, so that whoever fetches one can finish; of an earlier process the newest whole one, since no
+//!   other is made while the chain waits for a validator that needs one;
 //! - none is written, and nothing is left of one that was begun, where the disk has little room: votes come first.
 
 use crate::disk_watch::free_bytes;
 use crate::epoch_path;
 use crate::shared::Shared;
+use std::fs::DirEntry;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -45,19 +47,29 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 }
 
 impl Snapshots {
-    /// None so far.
-    pub fn new(data: &Path, every: Duration) -> Self {
+    /// Takes over the newest whole snapshot of an earlier process, and deletes the rest.
+    pub fn open(data: &Path, every: Duration, store: &ChainStore) -> Self {
         let directory = data.join("snapshots");
-        if let Err(error) = std::fs::remove_dir_all(&directory)
-            && error.kind() != std::io::ErrorKind::NotFound
-        {
-            tracing::warn!("{}: old snapshots can't be deleted: {error}", directory.display());
+        let with_height =
+            |entry: DirEntry| (entry.file_name().to_str().and_then(|name| name.parse().ok()), entry.path());
+        let mut found: Vec<(Option<u64>, PathBuf)> =
+            std::fs::read_dir(&directory).into_iter().flatten().flatten().map(with_height).collect();
+        found.sort_unstable();
+        let mut taken = Vec::new();
+        for (height, path) in found.into_iter().rev() {
+            let wanted = height.filter(|_| taken.is_empty() && !every.is_zero());
+            // One that can't be read serves nobody either.
+            if let Some(files) = wanted.and_then(|height| store.exported(&path, Height::new(height)).ok()?) {
+                taken.push(Arc::new(files));
+            } else if let Err(error) = std::fs::remove_dir_all(&path) {
+                tracing::warn!("{}: an old snapshot can't be deleted: {error}", path.display());
+            }
         }
         Self {
             directory,
             every,
             begun: Mutex::default(),
-            taken: Mutex::default(),
+            taken: Mutex::new(taken),
             proven: Mutex::default(),
             writing: Mutex::default(),
             is_ending: AtomicBool::new(false),
@@ -219,9 +231,24 @@ mod tests {
         found(directory.path());
         let genesis = crate::run::read_genesis(&config(directory.path())).unwrap();
         let store = Arc::new(ChainStore::open(directory.path(), &genesis).unwrap().0);
-        let snapshots = Arc::new(Snapshots::new(directory.path(), Duration::from_secs(1)));
+        let snapshots = Arc::new(Snapshots::open(directory.path(), Duration::from_secs(1), &store));
         snapshots.epoch_ended(&store);
         snapshots.end();
         assert_eq!(Arc::strong_count(&store), 1);
+    }
+
+    #[test]
+    fn a_whole_snapshot_outlasts_a_restart_and_one_that_was_begun_does_not() {
+        let directory = tempfile::tempdir().unwrap();
+        found(directory.path());
+        let genesis = crate::run::read_genesis(&config(directory.path())).unwrap();
+        let (store, _) = ChainStore::open(directory.path(), &genesis).unwrap();
+        let [whole, begun] = ["snapshots/0", "snapshots/9"].map(|name| directory.path().join(name));
+        store.export(&whole, || {}, || true).unwrap();
+        std::fs::create_dir(&begun).unwrap();
+        let snapshots = Snapshots::open(directory.path(), Duration::from_secs(1), &store);
+        assert!(snapshots.part(Height::ZERO, 0).unwrap().is_some() && !begun.exists());
+        Snapshots::open(directory.path(), Duration::ZERO, &store);
+        assert!(!whole.exists(), "who is to have none has none");
     }
 }

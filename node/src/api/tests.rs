@@ -1,4 +1,4 @@
-mod world;
+pub(crate) mod world;
 
 use super::description::Description;
 use super::events::read_cursor;

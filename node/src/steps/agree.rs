@@ -14,13 +14,14 @@ use crate::board::{AgreementReport, Board, add};
 use crate::clock;
 use crate::divergence::Alarm;
 use crate::entropy;
-use crate::epochs::{EpochInForce, Epochs};
+use crate::epochs::{self, EpochInForce, Epochs};
 use crate::known_certificates::KnownCertificates;
 use crate::members::Members;
 use crate::next_key::NextKey;
 use crate::outstanding::Outstanding;
 use crate::protocol;
 use crate::recover;
+use crate::shared::Shared;
 use crate::steps::execute::{FinalBlock, ForChain};
 use crate::steps::fetch::Wanted;
 use crate::steps::serve::OpenBlocks;
@@ -30,9 +31,9 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender};
 use std::time::{Duration, Instant};
-use syndic_consensus::agreement::{Agreement, Fetch, Input, Output, Promise, Timer, To};
+use syndic_consensus::agreement::{Agreement, Config, Fetch, Input, Output, Promise, Recovered, Timer, To};
 use syndic_network::NetworkHandle;
-use syndic_storage::{DurableHead, JournalError, JournalRecord, Journaled, VoteJournal};
+use syndic_storage::{ChainStore, DurableHead, JournalError, JournalRecord, Journaled, VoteJournal};
 use syndic_types::certificate::AttestationCertificate;
 use syndic_types::hash::Digest;
 use syndic_types::message::Message;
@@ -64,49 +65,51 @@ pub enum Event {
     Stop,
 }
 
-/// The host.
-pub struct Host {
-    /// The core.
-    pub core: Agreement,
-    /// The journal; none for an observer.
-    pub journal: Option<VoteJournal>,
-    /// The other nodes.
-    pub network: NetworkHandle,
-    /// The batches that are not executed yet.
-    pub outstanding: Arc<Outstanding>,
-    /// Which epoch is in force.
-    pub epochs: Arc<Epochs>,
-    /// Who has which node key.
-    pub members: Arc<Members>,
-    /// This node's keys.
-    pub voter: Voter,
+/// What a host is connected with, besides what all steps share.
+pub struct Wiring {
     /// The vote key that is to replace the present one.
     pub next_key: Arc<NextKey>,
-    /// How the next epoch comes.
-    pub coming: Coming,
-    /// The executor. Agreement runs ahead of a quorum's execution by K blocks with content, and of this node's until the epoch
-    /// ends: the next one is elected by it. The fetcher waits for it.
+    /// The executor. Agreement runs ahead of a quorum's execution by K blocks with content, and of this node's by about
+    /// [`super::listen::WAITING_TO_EXECUTE_MAX`] at most, which bounds this queue. The fetcher waits for it.
     pub executor: Sender<ForChain>,
     /// The fetcher. If it is busy, the core names what it lacks again.
     pub fetcher: mpsc::Sender<Wanted>,
     /// Blocks that are not final yet, for peers that missed a proposal.
     pub open: OpenBlocks,
-    /// What is said of all this.
-    pub board: Arc<Board>,
     /// The end.
     pub stopper: Stopper,
     /// Raised where a quorum found another result than this node.
     pub alarm: Alarm,
+}
+
+/// The host.
+pub struct Host {
+    core: Agreement,
+    /// None for an observer.
+    journal: Option<VoteJournal>,
+    store: Arc<ChainStore>,
+    network: NetworkHandle,
+    outstanding: Arc<Outstanding>,
+    epochs: Arc<Epochs>,
+    members: Arc<Members>,
+    voter: Voter,
+    next_key: Arc<NextKey>,
+    coming: Coming,
+    executor: Sender<ForChain>,
+    fetcher: mpsc::Sender<Wanted>,
+    open: OpenBlocks,
+    board: Arc<Board>,
+    stopper: Stopper,
+    alarm: Alarm,
     /// When each timer fires.
-    pub timers: BTreeMap<Timer, Timestamp>,
+    timers: BTreeMap<Timer, Timestamp>,
     /// The newest view in which this node voted.
-    pub last_vote: Option<View>,
-    /// What nobody waits for.
-    pub later: Later,
+    last_vote: Option<View>,
+    later: Later,
     /// The newest version of the protocol that this node knows.
-    pub protocol: u32,
+    protocol: u32,
     /// Certificates that need not be verified when peers send them.
-    pub known: Arc<KnownCertificates>,
+    known: Arc<KnownCertificates>,
 }
 
 /// What leaves after the journal write.
@@ -144,20 +147,67 @@ impl Departure {
 
 /// The next epoch is in force when this node knows whom its state elects, and that a quorum found the same.
 #[derive(Default)]
-pub struct Coming {
+struct Coming {
     elected: Option<EpochInForce>,
     named: Option<Digest>,
+    /// The epoch certificate; a recovery has none.
+    end: Option<AttestationCertificate>,
+}
+
+impl Coming {
+    fn hear(&mut self, attested: &AttestationCertificate) {
+        if self.named.is_none() && attested.attestation.next_terms.is_some() {
+            (self.named, self.end) = (attested.attestation.next_terms, Some(attested.clone()));
+        }
+    }
 }
 
 /// What waits for the next vote.
 #[derive(Default)]
-pub struct Later {
+struct Later {
     records: Vec<JournalRecord>,
     departures: Vec<Departure>,
     due: Option<Instant>,
 }
 
 impl Host {
+    /// Starts the core of the epoch in force from what the disk holds; gives what is to be done first.
+    pub fn start(
+        shared: &Shared,
+        Wiring { next_key, executor, fetcher, open, stopper, alarm }: Wiring,
+        (mut voter, journal): (Voter, Option<VoteJournal>),
+        recovered: Recovered,
+    ) -> (Self, Vec<Output>) {
+        let mut coming = Coming::default();
+        // The epoch certificate may have come before the last block.
+        recovered.attested.iter().for_each(|attested| coming.hear(attested));
+        let (core, first) = start_core(voter.config(&shared.epoch()), recovered, &open);
+        let host = Self {
+            core,
+            journal,
+            store: shared.store.clone(),
+            network: shared.network.clone(),
+            outstanding: shared.outstanding.clone(),
+            epochs: shared.epochs.clone(),
+            members: shared.members.clone(),
+            voter,
+            next_key,
+            coming,
+            executor,
+            fetcher,
+            open,
+            board: shared.board.clone(),
+            stopper,
+            alarm,
+            timers: BTreeMap::new(),
+            last_vote: None,
+            later: Later::default(),
+            protocol: shared.protocol,
+            known: shared.known.clone(),
+        };
+        (host, first)
+    }
+
     /// Runs until the node ends. `first` are the core's outputs at its start.
     pub fn run(mut self, first: Vec<Output>, events: &Receiver<Event>) {
         let mut outputs = first;
@@ -212,7 +262,7 @@ impl Host {
                 Event::Elected(next) => self.coming.elected = Some(*next),
                 // The operators' word stands in place of the quorum's.
                 Event::Recovered(next) => {
-                    self.coming = Coming { named: Some(next.terms.digest()), elected: Some(*next) };
+                    self.coming = Coming { named: Some(next.terms.digest()), elected: Some(*next), end: None };
                 }
                 Event::Stop => return false,
             }
@@ -225,11 +275,11 @@ impl Host {
     /// Lets the core of the next epoch take over once this one is over. Its journal may hold promises of that epoch: the
     /// chain can lose its end in a power failure, and be executed again.
     fn enter_next(&mut self) -> Result<Vec<Output>, JournalError> {
-        let Coming { elected: Some(next), named } = &self.coming else { return Ok(Vec::new()) };
+        let Coming { elected: Some(next), named, .. } = &self.coming else { return Ok(Vec::new()) };
         if *named != Some(next.terms.digest()) {
             return Ok(Vec::new());
         }
-        let Some(next) = std::mem::take(&mut self.coming).elected else { return Ok(Vec::new()) };
+        let Coming { elected: Some(next), end, .. } = std::mem::take(&mut self.coming) else { return Ok(Vec::new()) };
         if let Err(error) = protocol::check(&next.terms, self.protocol) {
             // What is over is served until the process ends.
             self.stopper.fail(error);
@@ -246,7 +296,7 @@ impl Host {
         self.hurry()?;
         let mut recovered = self.core.end();
         if let Some(present) = self.journal.take() {
-            let (journal, content) = self.next_key.take_over(present, &next.set)?;
+            let (journal, content) = self.next_key.take_over(present, &next.set, &self.store, end.as_ref())?;
             if let Some(content) = content {
                 match entropy::bytes() {
                     Ok(nonce) => self.voter.replace(journal.vote_key().clone(), content.starts(), nonce),
@@ -272,7 +322,7 @@ impl Host {
         self.epochs.enter(next);
         self.timers.clear();
         self.last_vote = None;
-        let (core, first) = Agreement::new(config, recovered, clock::now());
+        let (core, first) = start_core(config, recovered, &self.open);
         self.core = core;
         Ok(first)
     }
@@ -326,8 +376,7 @@ impl Host {
                     continue;
                 }
                 other => {
-                    // The next epoch waits for it.
-                    is_urgent |= matches!(&other, Output::NewAttested(last) if last.attestation.next_terms.is_some());
+                    is_urgent |= self.ends_epoch(&other);
                     departures.push(Departure::of(other));
                     continue;
                 }
@@ -349,6 +398,16 @@ impl Host {
             self.later.due = Some(Instant::now() + WAIT_MAX);
         }
         Ok(())
+    }
+
+    /// Whether it is the epoch certificate, for which the next epoch waits; or the last block, final by a closing one's
+    /// finalization. That must be on the disk first: who has executed the last block votes no more, and others may need the proof.
+    fn ends_epoch(&self, output: &Output) -> bool {
+        match output {
+            Output::NewAttested(last) => last.attestation.next_terms.is_some(),
+            Output::Finalized { block, finalization: None } => epochs::ends(block, self.epochs.present().terms.ends),
+            _ => false,
+        }
     }
 
     /// Writes and sends what waited.
@@ -442,7 +501,7 @@ impl Host {
             Output::NewAttested(certificate) => {
                 self.known.add(&certificate.attestation);
                 self.known.attested(certificate.attestation.height);
-                self.coming.named = self.coming.named.or(certificate.attestation.next_terms);
+                self.coming.hear(&certificate);
                 // The ledger's disk never keeps a vote waiting. The executor ends only when the node does.
                 let _ = self.executor.send(ForChain::Attested(Box::new(certificate.into_inner())));
             }
@@ -498,6 +557,14 @@ impl Host {
     }
 }
 
+fn start_core(config: Config, recovered: Recovered, open: &OpenBlocks) -> (Agreement, Vec<Output>) {
+    // Others may lack a block that only those have who voted for it before they stopped.
+    if let Ok(mut open) = open.lock() {
+        open.extend(recovered.blocks.iter().map(|block| (block.digest(), block.clone())));
+    }
+    Agreement::new(config, recovered, clock::now())
+}
+
 /// What a quorum found where this node found something else.
 fn other_result(outputs: &[Output]) -> Option<AttestationCertificate> {
     outputs.iter().find_map(|output| match output {
@@ -527,3 +594,6 @@ fn append_singly(
     }
     Ok(journaled)
 }
+
+#[cfg(test)]
+mod tests;

@@ -9,6 +9,7 @@ use crate::clock;
 use crate::shared::Shared;
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 use std::sync::mpsc::SyncSender;
 use syndic_consensus::agreement::Input;
 use syndic_network::{InboundBatch, InboundMessage, Verdict};
@@ -29,6 +30,10 @@ const TELL_END_EVERY: u64 = 100;
 /// How far ahead of this node's clock a batch may have been made, in milliseconds.
 const CREATED_AHEAD_MAX: u64 = 60_000;
 
+/// While so many final blocks wait for this node's executor it takes nothing that makes more of them final; later it catches up
+/// like a node that was away. Far more than a node that catches up lets wait.
+pub const WAITING_TO_EXECUTE_MAX: u64 = 8_192;
+
 /// Verifies agreement messages until the network ends. Runs on a thread of its own: it verifies and may wait.
 pub fn messages(
     shared: &Shared,
@@ -48,6 +53,12 @@ pub fn messages(
             // It is ahead; what this node lacks is fetched when nothing moves here.
             Some(other) if other > set.epoch() => continue,
             Some(_) | None => {}
+        }
+        if moves_the_chain(&message)
+            && shared.board.waiting_to_execute.load(Ordering::Relaxed) >= WAITING_TO_EXECUTE_MAX
+        {
+            add(&shared.board.tallies.messages_passed_over, 1);
+            continue;
         }
         let input = match message {
             Message::Proposal(mut proposal) => {
@@ -94,6 +105,10 @@ pub fn messages(
                 Ok(Input::Announced { epoch: set.epoch(), from: validator, batches })
             }
             Message::Status(status) => {
+                // Who has no seat in its epoch may say nothing else, and be needed in the next.
+                if status.epoch < set.epoch() {
+                    tell_end(shared, &mut told, from, status.epoch);
+                }
                 if Recovery::count_until(status.epoch) > Recovery::count_until(epoch.terms.epoch()) && !has_warned {
                     has_warned = true;
                     tracing::warn!(
@@ -118,6 +133,18 @@ pub fn messages(
                 }
             }
         }
+    }
+}
+
+/// Whether a message can bring the executor a block or a certificate.
+const fn moves_the_chain(message: &Message) -> bool {
+    match message {
+        Message::Proposal(_)
+        | Message::Vote(_)
+        | Message::Certificate(_)
+        | Message::Attestation(_)
+        | Message::Attested(_) => true,
+        Message::Start(_) | Message::StartRecord(_) | Message::Announce { .. } | Message::Status(_) => false,
     }
 }
 
@@ -243,3 +270,6 @@ fn look_at(shared: &Shared, bytes: &[u8]) -> Result<(Digest, Batch), Verdict> {
     }
     Ok((digest, batch))
 }
+
+#[cfg(test)]
+mod tests;

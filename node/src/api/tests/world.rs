@@ -59,7 +59,7 @@ fn key(seed: u8) -> SecretKey {
     SecretKey::from_seed(&[seed; 32])
 }
 
-fn vote_keys() -> Vec<SecretKey> {
+pub(crate) fn vote_keys() -> Vec<SecretKey> {
     (1..=4).map(key).collect()
 }
 
@@ -106,8 +106,8 @@ fn genesis() -> Genesis {
     }
 }
 
-struct World {
-    shared: Arc<Shared>,
+pub(crate) struct World {
+    pub(crate) shared: Arc<Shared>,
     router: Router,
     waiting: mpsc::Receiver<Waiting>,
     executed: watch::Sender<u64>,
@@ -118,7 +118,7 @@ struct World {
 }
 
 impl World {
-    async fn new() -> Self {
+    pub(crate) async fn new() -> Self {
         Self::of(genesis()).await
     }
 
@@ -161,7 +161,7 @@ impl World {
             members,
             data: directory.path().to_owned(),
             vote_key: None,
-            snapshots: Arc::new(Snapshots::new(directory.path(), std::time::Duration::ZERO)),
+            snapshots: Arc::new(Snapshots::open(directory.path(), std::time::Duration::ZERO, &store)),
             batches: Arc::new(BatchStore::open(directory.path(), chain).unwrap()),
             store,
             network,
