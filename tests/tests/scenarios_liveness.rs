@@ -425,8 +425,10 @@ fn results_are_attested_however_far_they_are_above_the_newest_certificate() {
     let mut stage = Stage::voting(0);
     assert_eq!(attests(&mut stage, 1..=2_200).len(), 2_200);
     let resent = stage.step(Input::Timer(Timer::Resend));
-    let is_highest = |output: &Output| matches!(output, Output::Send(_, Message::Attestation(vote)) if vote.attestation.height.get() == 2_200);
-    assert!(resent.iter().any(is_highest), "what may have been lost comes again");
+    let is_resent = |height: u64| {
+        resent.iter().any(|output| matches!(output, Output::Send(_, Message::Attestation(vote)) if vote.attestation.height.get() == height))
+    };
+    assert!(is_resent(1) && is_resent(2_200), "what may have been lost comes again");
     let mut is_certified = |height: u64| {
         let attestation = stage.attested(height).attestation;
         let sign = |by: u16| {

@@ -140,13 +140,18 @@ impl Attestations {
         self.heights.get(&height)?.own
     }
 
-    /// Own attestations of the highest heights that no certificate covers: all validators get there. Those above the newest attested
-    /// height come first: what lies below helps nobody go on.
+    /// Own attestations of heights that no certificate covers: the highest, which all validators get to, and the first above the newest
+    /// attested one, where results may have parted. What lies below that comes last: it helps nobody go on.
     pub(super) fn open(&self, me: ValidatorIndex, limit: usize) -> Vec<Verified<AttestationVote>> {
-        let open = self.heights.values().rev().filter(|of_height| of_height.attested.is_none());
-        let mut votes: Vec<_> = open.filter_map(|of_height| of_height.votes.get(&me)).take(limit).cloned().collect();
-        votes.sort_by_key(|vote| (vote.attestation.height <= self.newest_height(), vote.attestation.height));
-        votes
+        let (newest, half) = (self.newest_height(), limit.div_ceil(2));
+        let open = |from: Bound<Height>| {
+            let heights = self.heights.range((from, Bound::Unbounded)).map(|(_, of_height)| of_height);
+            heights.filter(|of_height| of_height.attested.is_none()).filter_map(|of_height| of_height.votes.get(&me))
+        };
+        let chosen = open(Bound::Excluded(newest)).take(half).chain(open(Bound::Unbounded).rev().take(half));
+        let chosen: BTreeMap<_, _> =
+            chosen.map(|vote| ((vote.attestation.height <= newest, vote.attestation.height), vote)).collect();
+        chosen.into_values().cloned().collect()
     }
 }
 

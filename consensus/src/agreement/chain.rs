@@ -49,6 +49,7 @@ pub(super) struct Chain {
     last_final: Block,
     last_final_digest: Digest,
     blocks: BTreeMap<Digest, Block>,
+    has_new_blocks: bool,
     /// Blocks that are lacking, with the view of the certificate that asks for them.
     wanted: BTreeMap<Digest, View>,
     ordered: BTreeSet<Digest>,
@@ -69,7 +70,17 @@ impl Chain {
         let ordered = ordered_until.iter().map(|(_, digest)| *digest).collect();
         let (blocks, wanted) = (BTreeMap::new(), BTreeMap::new());
         let ordered_until = ordered_until.into();
-        Self { epoch, ends, last_final, last_final_digest, blocks, wanted, ordered, ordered_until }
+        Self {
+            epoch,
+            ends,
+            last_final,
+            last_final_digest,
+            blocks,
+            has_new_blocks: false,
+            wanted,
+            ordered,
+            ordered_until,
+        }
     }
 
     /// The view of a block, as one of this epoch counts: the block before the epoch comes before its first view.
@@ -112,11 +123,17 @@ impl Chain {
     /// Stores a block; false if it was there, or is of a view that is over for good.
     pub(super) fn insert(&mut self, digest: Digest, block: Block) -> bool {
         self.wanted.remove(&digest);
+        self.has_new_blocks = true;
         if block.view <= self.final_view() || self.blocks.contains_key(&digest) {
             return false;
         }
         self.blocks.insert(digest, block);
         true
+    }
+
+    /// Whether a block came since this was last asked.
+    pub(super) fn has_new_blocks(&mut self) -> bool {
+        std::mem::take(&mut self.has_new_blocks)
     }
 
     /// Notes that a block is lacking; true if that is new.
