@@ -96,6 +96,9 @@ pub(crate) const MESSAGE_RATE: Rate = Rate { count: 2_000, bytes: 4 * 1024 * 102
 /// Batches that come from a peer, own or forwarded: normally 100 a second, 2 MiB. To verify what this lets through takes
 /// half a processor.
 pub(crate) const BATCH_RATE: Rate = Rate { count: 1_000, bytes: 8 * 1024 * 1024, burst_seconds: 3 };
+/// Gossip of a peer, also what is dropped: the id of each is remembered for two minutes. More than anybody can have verified, stored
+/// and passed on.
+pub(crate) const GOSSIP_RATE: Rate = Rate { count: 4_000, bytes: 0, burst_seconds: 3 };
 /// Requests of a peer: normally 10 a second while it catches up.
 pub(crate) const REQUEST_RATE: Rate = Rate { count: 100, bytes: 1024 * 1024, burst_seconds: 3 };
 /// Answers to a peer: eight of the largest at once, and then as fast as a node that catches up can execute several times

@@ -9,11 +9,16 @@
 //!   the handshake and in the topic
 
 use crate::bounds::{GOSSIP_CONTROL_BYTES_MAX, GOSSIP_FRAME_BYTES_MAX, GOSSIP_QUEUED_MAX};
-use libp2p::PeerId;
+use libp2p::core::ConnectedPoint;
 use libp2p::gossipsub::{
-    self, ConfigBuilder, IdentTopic, IdentityTransform, Message, MessageAuthenticity, MessageId, PeerScoreParams,
-    PeerScoreThresholds, TopicScoreParams, ValidationMode, WhitelistSubscriptionFilter,
+    self, ConfigBuilder, DataTransform, IdentTopic, IdentityTransform, Message, MessageAuthenticity, MessageId,
+    PeerScoreParams, PeerScoreThresholds, RawMessage, TopicHash, TopicScoreParams, ValidationMode,
+    WhitelistSubscriptionFilter,
 };
+use libp2p::swarm::behaviour::ConnectionEstablished;
+use libp2p::swarm::{ConnectionId, FromSwarm, NetworkBehaviour};
+use libp2p::{Multiaddr, PeerId};
+use std::io;
 use std::time::Duration;
 use syndic_types::genesis::ChainId;
 use syndic_types::hash::{self, Context};
@@ -25,7 +30,24 @@ pub(crate) const SCORE_MIN: f64 = -1_000.0;
 
 /// Gossip that knows one topic: a peer's wish for any other is not even remembered, so that what peers can make this
 /// node remember does not grow with what they ask for.
-pub(crate) type Behaviour = gossipsub::Behaviour<IdentityTransform, WhitelistSubscriptionFilter>;
+pub(crate) type Behaviour = gossipsub::Behaviour<BatchesOnly, WhitelistSubscriptionFilter>;
+
+/// Refuses what is of another topic or has a key beside its bytes, before anything of it is remembered. The library would keep the id
+/// of the one, and pass on the other, padded to a size at which the next peer ends the stream.
+pub(crate) struct BatchesOnly(TopicHash);
+
+impl DataTransform for BatchesOnly {
+    fn inbound_transform(&self, message: RawMessage) -> io::Result<Message> {
+        if message.topic != self.0 || message.key.is_some() {
+            return Err(io::ErrorKind::InvalidData.into());
+        }
+        IdentityTransform.inbound_transform(message)
+    }
+
+    fn outbound_transform(&self, _: &TopicHash, data: Vec<u8>) -> io::Result<Vec<u8>> {
+        Ok(data)
+    }
+}
 
 /// The topic of a chain's batches.
 pub(crate) fn topic(chain: ChainId) -> IdentTopic {
@@ -58,15 +80,17 @@ pub(crate) fn behaviour(chain: ChainId) -> Result<Behaviour, String> {
         .heartbeat_interval(Duration::from_secs(1))
         .history_length(4)
         .history_gossip(3)
-        .duplicate_cache_time(Duration::from_secs(300))
+        .duplicate_cache_time(Duration::from_secs(120))
         .connection_handler_queue_len(GOSSIP_QUEUED_MAX)
         .forward_queue_duration(Duration::from_secs(3))
         .publish_queue_duration(Duration::from_secs(5))
         .build()
         .map_err(|error| error.to_string())?;
     let topics = WhitelistSubscriptionFilter([topic(chain).hash()].into());
-    let mut gossip = Behaviour::new_with_subscription_filter(MessageAuthenticity::Anonymous, config, topics)
-        .map_err(str::to_owned)?;
+    let only = BatchesOnly(topic(chain).hash());
+    let mut gossip =
+        Behaviour::new_with_subscription_filter_and_transform(MessageAuthenticity::Anonymous, config, topics, only)
+            .map_err(str::to_owned)?;
     gossip.with_peer_score(score(chain), thresholds())?;
     gossip.subscribe(&topic(chain)).map_err(|error| error.to_string())?;
     Ok(gossip)
@@ -106,6 +130,14 @@ fn thresholds() -> PeerScoreThresholds {
         graylist_threshold: SCORE_MIN,
         ..PeerScoreThresholds::default()
     }
+}
+
+/// Tells a peer again that this node wants batches. The library does so on a first connection only, which may be one that the peer's
+/// last process left behind, or the one of two that was closed.
+pub(crate) fn subscribe_again(gossip: &mut Behaviour, peer_id: PeerId, connection_id: ConnectionId) {
+    let endpoint = &ConnectedPoint::Listener { local_addr: Multiaddr::empty(), send_back_addr: Multiaddr::empty() };
+    let first = ConnectionEstablished { peer_id, connection_id, endpoint, failed_addresses: &[], other_established: 0 };
+    gossip.on_swarm_event(FromSwarm::ConnectionEstablished(first));
 }
 
 /// Whether a peer's score has fallen so far that it is disconnected.

@@ -3,7 +3,7 @@
 //! - below the burst everything passes; between one burst and two it is dropped; above two it is a flood
 //! - a peer that keeps to the rate is never dropped, whatever it did before, once the bucket has drained
 
-use crate::bounds::{ANSWER_RATE, BATCH_RATE, MESSAGE_RATE, REQUEST_RATE, Rate, STREAM_RATE};
+use crate::bounds::{ANSWER_RATE, BATCH_RATE, GOSSIP_RATE, MESSAGE_RATE, REQUEST_RATE, Rate, STREAM_RATE};
 use std::time::Instant;
 
 /// What a charge came to.
@@ -22,6 +22,7 @@ pub(crate) enum Charge {
 pub(crate) struct Quotas {
     pub(crate) messages: Quota,
     pub(crate) batches: Quota,
+    pub(crate) gossip: Quota,
     pub(crate) requests: Quota,
     pub(crate) answers: Quota,
     pub(crate) streams: Quota,
@@ -32,6 +33,7 @@ impl Quotas {
         Self {
             messages: Quota::new(MESSAGE_RATE, now),
             batches: Quota::new(BATCH_RATE, now),
+            gossip: Quota::new(GOSSIP_RATE, now),
             requests: Quota::new(REQUEST_RATE, now),
             answers: Quota::new(ANSWER_RATE, now),
             streams: Quota::new(STREAM_RATE, now),

@@ -402,7 +402,9 @@ impl Driver {
         let now = Instant::now();
         let established = slot.connections.iter().find(|one| one.id == connection).map(|one| one.established);
         slot.connection_ended(connection);
-        if slot.connections.is_empty() {
+        if let Some(left) = slot.active() {
+            gossip::subscribe_again(&mut self.swarm.behaviour_mut().gossip, peer, left);
+        } else {
             let lived = established.map_or(Duration::ZERO, |since| now.saturating_duration_since(since));
             slot.dial.ended(now, lived);
             self.answering.retain(|_, asker| *asker != peer);

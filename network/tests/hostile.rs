@@ -8,6 +8,7 @@ mod support;
 use futures::{AsyncReadExt, AsyncWriteExt, StreamExt};
 use libp2p::swarm::dial_opts::DialOpts;
 use libp2p::{Stream, StreamProtocol, Swarm, SwarmBuilder, identity::Keypair, noise, tcp, yamux};
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use support::{Node, SOON, chain, connected_nodes, publish, secret, soon, status, until, view_of};
 use syndic_network::{Peer, Verdict};
@@ -18,6 +19,8 @@ use syndic_types::codec;
 struct Hostile {
     control: libp2p_stream::Control,
     target: libp2p::PeerId,
+    /// All that it was sent as gossip.
+    heard: Arc<Mutex<Vec<u8>>>,
 }
 
 const MARK: u8 = 66;
@@ -53,9 +56,16 @@ impl Hostile {
         let mut control = swarm.behaviour().new_control();
         // Who does not take gossip is not heard on it either.
         let mut gossip = control.accept(gossip()).unwrap();
+        let heard: Arc<Mutex<Vec<u8>>> = Arc::default();
+        let hearing = heard.clone();
         tokio::spawn(async move {
-            while let Some((_, stream)) = gossip.next().await {
-                tokio::spawn(async move { futures::io::copy(stream, &mut futures::io::sink()).await });
+            while let Some((_, mut stream)) = gossip.next().await {
+                let (hearing, mut bytes) = (hearing.clone(), [0; 1024]);
+                tokio::spawn(async move {
+                    while let Ok(count @ 1..) = stream.read(&mut bytes).await {
+                        hearing.lock().unwrap().extend(&bytes[..count]);
+                    }
+                });
             }
         });
         tokio::spawn(async move {
@@ -63,7 +73,19 @@ impl Hostile {
                 swarm.select_next_some().await;
             }
         });
-        Self { control, target: target_id }
+        Self { control, target: target_id, heard }
+    }
+
+    fn has_heard_of_the_topic(&self) -> bool {
+        String::from_utf8_lossy(&self.heard.lock().unwrap()).contains("/batches/1")
+    }
+
+    /// Gossips frames; the connection may end before they do.
+    async fn gossip(&mut self, frames: &[u8]) -> Stream {
+        let mut stream = self.control.open_stream(self.target, gossip()).await.unwrap();
+        let _ = stream.write_all(frames).await;
+        let _ = stream.flush().await;
+        stream
     }
 
     async fn open(&mut self, name: &str) -> Stream {
@@ -256,8 +278,12 @@ fn control_frame(kind: u8, ids: std::ops::Range<u64>) -> Vec<u8> {
 
 /// One gossip frame with a batch.
 fn batch_frame(bytes: &[u8]) -> Vec<u8> {
-    let topic = format!("syndic/{}/batches/1", chain(1));
-    let frame = field(2, &[field(2, bytes), field(4, topic.as_bytes())].concat());
+    message_frame(bytes, &format!("syndic/{}/batches/1", chain(1)), &[])
+}
+
+/// One gossip frame with a message of a topic, and further fields.
+fn message_frame(bytes: &[u8], topic: &str, more: &[u8]) -> Vec<u8> {
+    let frame = field(2, &[&field(2, bytes), &field(4, topic.as_bytes()), more].concat());
     [varint(frame.len()), frame].concat()
 }
 
@@ -290,6 +316,40 @@ async fn who_publishes_a_batch_above_the_limit_is_dropped() {
     let _ = stream.write_all(&batch_frame(&vec![7; BATCH_BYTES_MAX + 1])).await;
     let _ = stream.flush().await;
     dropped_and_honest_traffic_goes_on(nodes).await;
+}
+
+/// What was remembered of them would make the same bytes a duplicate.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn gossip_of_another_topic_or_padded_with_a_key_is_neither_taken_nor_remembered() {
+    let (mut nodes, mut hostile) = scene().await;
+    let topic = format!("syndic/{}/batches/1", chain(1));
+    let odd = [message_frame(b"foreign", "another", &[]), message_frame(b"padded", &topic, &field(6, &[0; 1000]))];
+    let plain = [&b"first"[..], b"foreign", b"padded"];
+    let _stream = hostile.gossip(&[odd.concat(), plain.map(batch_frame).concat()].concat()).await;
+    for expected in plain {
+        assert_eq!(soon("a batch", nodes[0].events.batches.recv()).await.bytes, expected);
+    }
+}
+
+/// Nobody judges what is over the quota, and the id of each takes memory.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn who_gossips_more_messages_than_anybody_could_pass_on_is_dropped() {
+    let (mut nodes, mut hostile) = scene().await;
+    let frames: Vec<u8> = (0u32..200_000).flat_map(|number| batch_frame(&number.to_be_bytes())).collect();
+    let _stream = hostile.gossip(&frames).await;
+    until("it is dropped", SOON, || !nodes[0].is_connected_to(as_peer().key)).await;
+    assert!(nodes[0].handle.counters().violations > 0);
+    publish(&nodes[1], b"an honest batch".to_vec()).await;
+    while soon("an honest batch", nodes[0].events.batches.recv()).await.bytes != b"an honest batch" {}
+}
+
+/// Its machine was reset, and it is back before anybody has noticed.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn who_connects_anew_beside_its_old_connection_is_told_again_that_batches_are_wanted() {
+    let (nodes, old) = scene().await;
+    until("the first process is told", SOON, || old.has_heard_of_the_topic()).await;
+    let new = Hostile::connect(&nodes[0]);
+    until("the second process is told", SOON, || new.has_heard_of_the_topic()).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -79,8 +79,12 @@ impl Driver {
             self.accept(&id, source, Verdict::Ignore);
             return self.punish(source, Violation::Undecodable);
         }
+        if slot.record.charge(|quotas| &mut quotas.gossip, 0) == Charge::Flood {
+            self.accept(&id, source, Verdict::Ignore);
+            return self.punish(source, Violation::Flood);
+        }
         if charge != Charge::Within {
-            // It may only pass on what others flood it with, so it is not blamed for the number.
+            // It may only pass on what others flood it with, so it is not blamed for such a number.
             counters.over_quota.add(1);
             return self.accept(&id, source, Verdict::Ignore);
         }
