@@ -194,7 +194,7 @@ async fn an_answer_of_garbage_and_one_without_end_drop_their_sender() {
         let protocol = StreamProtocol::try_from_owned(format!("/syndic/{}/sync/1", chain(1))).unwrap();
         let mut asked = hostile.control.accept(protocol).unwrap();
         // Streams are accepted on connections that come up after the registration.
-        let again = Hostile { control: hostile.control.clone(), target: hostile.target };
+        let again = Hostile { control: hostile.control.clone(), target: hostile.target, heard: Arc::default() };
         let answering = tokio::spawn(async move {
             while let Some((_, mut stream)) = asked.next().await {
                 let mut question = Vec::new();
