@@ -1,16 +1,23 @@
 //! Inspection: whether what a chain store has is still what was written.
 //!
 //! - each piece of a table file has a checksum, and reading every entry compares them all;
-//! - a block has the digest under which it was executed, and its receipts have the root that they had then.
+//! - a block has the digest under which it was executed, and its receipts have the root that they had then;
+//! - what the store notes of its last block and of executed ids is what that block and the state say.
 
+use crate::adoption::IdDigests;
 use crate::chain_store::ChainStore;
+use crate::database::KeyRange;
 use crate::error::StorageError;
 use crate::tables::block_heights::BlockHeights;
+use crate::tables::executed_ids::{ExecutedIds, minute_of};
 use crate::tables::receipts::Receipts;
+use rocksdb::Direction;
 use syndic_types::block::Block;
 use syndic_types::hash::Digest;
 use syndic_types::numbers::Height;
 use syndic_types::receipt_tree::receipts_root;
+use syndic_types::state::StateKey;
+use syndic_types::transaction::VALIDITY_MILLISECONDS_MAX;
 
 /// A block that was compared with what else is stored of it.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -32,6 +39,38 @@ impl ChainStore {
     /// A piece of a file has another checksum than when it was written, and is named; or the disk fails.
     pub fn inspect_tables(&self, tell: impl FnMut(u64)) -> Result<u64, StorageError> {
         self.database.read_all(tell)
+    }
+
+    /// Compares what is noted beside the state, and has no root of its own: the last block's place and time, and the executed ids. No
+    /// block may be committed meanwhile.
+    ///
+    /// # Errors
+    /// They are not those of the chain, or the disk fails.
+    pub fn inspect_notes(&self) -> Result<(), StorageError> {
+        let head = self.head();
+        let noted =
+            |block: Block| (block.epoch, block.view, block.timestamp) == (head.epoch, head.view, head.timestamp);
+        if !self.block(head.height)?.is_some_and(noted) {
+            return Err(self.database.damaged(format!("block {} is not as it is noted of the last one", head.height)));
+        }
+        let (mut committed, mut found) = (IdDigests::default(), IdDigests::default());
+        for minute in minute_of(head.timestamp)..=minute_of(head.timestamp.saturating_add(VALIDITY_MILLISECONDS_MAX)) {
+            let key = StateKey::TransactionIds(minute);
+            if let Some(slot) = self.state(&key)? {
+                committed.note(&key, &slot);
+            }
+        }
+        let all = KeyRange { is_read_once: true, ..KeyRange::default() };
+        for entry in self.database.scan::<ExecutedIds>(&all, Direction::Forward)? {
+            let ((minute, _), ids) = entry?;
+            ids.iter().for_each(|id| found.add(minute, id));
+        }
+        if found != committed {
+            return Err(self
+                .database
+                .damaged("the ids of executed transactions are not those of the state".to_owned()));
+        }
+        Ok(())
     }
 
     /// The block at a height, compared with its digest and its receipts' root.

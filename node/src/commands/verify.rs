@@ -57,6 +57,7 @@ fn verify(config: &Config) -> Result<String, RunError> {
     let stored = Stored { config, store, batches, recoveries };
     let mut progress = Progress::new();
     stored.read_tables(&mut progress)?;
+    stored.store.inspect_notes().map_err(said)?;
     let found = match stored.store.origin().map_err(said)? {
         None => {
             let (transactions, attested) = Replay::genesis(&genesis, first).run(&stored, &mut progress)?;
@@ -95,7 +96,7 @@ fn verify_since(
 
 fn report(stored: &Stored<'_>, origin: &Origin, kept: &Kept, replayed: Option<(Height, u64)>) -> String {
     let (head, begins) = (stored.store.head(), origin.height);
-    let Kept { blocks, receipts, batches, batches_missing, attested, recovered } = *kept;
+    let Kept { blocks, receipts, batches, batches_missing, attested, ref recovered } = *kept;
     let mut lines = vec![
         format!("verified what this node has of a chain that begins after block {begins} here:"),
         format!(
@@ -109,10 +110,10 @@ fn report(stored: &Stored<'_>, origin: &Origin, kept: &Kept, replayed: Option<(H
         lines.push(format!("{batches_missing} batches of these blocks are not here"));
     }
     // Where that block was executed again, the stake of those who signed was counted.
-    if let Some(after) = recovered.filter(|after| replayed.is_none_or(|(from, _)| from >= *after)) {
+    for (after, validators) in recovered.iter().filter(|(after, _)| replayed.is_none_or(|(from, _)| from >= *after)) {
         lines.push(format!(
             "after block {after} a recovery file alone says who validates, and nothing here tells whether enough \
-             operators signed it: compare it with the others'"
+             operators signed it: compare it with the others', and the validators' fingerprint {validators}"
         ));
     }
     lines.push(match replayed {

@@ -7,12 +7,13 @@ use crate::run::RunError;
 use syndic_storage::{InspectedBlock, Origin};
 use syndic_types::block::Block;
 use syndic_types::epoch::EpochTerms;
+use syndic_types::hash::Digest;
 use syndic_types::numbers::Height;
 use syndic_types::recovery::Recovery;
 use syndic_types::validator_set::{Validator, ValidatorSet};
 
 /// What was found whole.
-#[derive(Debug, Default, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Default, Clone, PartialEq, Eq)]
 pub(super) struct Kept {
     /// The blocks, with those before the beginning that are still here.
     pub(super) blocks: u64,
@@ -24,8 +25,8 @@ pub(super) struct Kept {
     pub(super) batches_missing: u64,
     /// The newest block whose result a quorum attested.
     pub(super) attested: Height,
-    /// The first block after which nothing but a recovery file leads on.
-    pub(super) recovered: Option<Height>,
+    /// The blocks after which nothing but a recovery file leads on, each with the digest of the validators that follow.
+    pub(super) recovered: Vec<(Height, Digest)>,
 }
 
 /// Compares all that is kept. `genesis` are the validators of the first epoch.
@@ -48,11 +49,7 @@ pub(super) fn check(
         kept.blocks += 1;
         // Blocks before the beginning are here for the batches that they listed, which must not be ordered again.
         if height >= origin.height {
-            epoch = reach(stored, epoch, &found.block)?;
-            let (number, after) = (epoch.terms.epoch(), epoch.terms.after);
-            if Recovery::first_epoch_of(number) == number && after >= origin.height {
-                kept.recovered = kept.recovered.or(Some(after));
-            }
+            epoch = kept.reach(stored, epoch, &found.block)?;
             kept.take(stored, &found, &epoch.set, height > origin.height)?;
         }
         progress.show(|| format!("compared block {height} of {head}"));
@@ -61,6 +58,18 @@ pub(super) fn check(
 }
 
 impl Kept {
+    /// The epoch of a block, if that of an earlier one leads there.
+    fn reach(&mut self, stored: &Stored<'_>, mut epoch: EpochInForce, block: &Block) -> Result<EpochInForce, RunError> {
+        while epoch.terms.epoch() < block.epoch {
+            epoch = follower(stored, &epoch)?.ok_or_else(|| stored.unreached(block.height, block.epoch))?;
+            // Also before the beginning: who invents a chain says where it begins.
+            if Recovery::first_epoch_of(epoch.terms.epoch()) == epoch.terms.epoch() {
+                self.recovered.push((epoch.terms.after, *epoch.set.digest()));
+            }
+        }
+        if epoch.terms.epoch() == block.epoch { Ok(epoch) } else { Err(stored.unreached(block.height, block.epoch)) }
+    }
+
     fn take(
         &mut self,
         stored: &Stored<'_>,
@@ -100,15 +109,6 @@ fn led_to(stored: &Stored<'_>, genesis: &ValidatorSet, origin: &Origin) -> Resul
     let epoch = terms.filter(|terms| terms.validators == *set.content()).map(EpochInForce::of);
     let missing = || stored.damaged(format!("the validators of epoch {} are not those of its terms", set.epoch()));
     epoch.ok_or_else(missing)?.map_err(said)
-}
-
-/// The epoch of a block, if that of an earlier one leads there.
-fn reach(stored: &Stored<'_>, mut epoch: EpochInForce, block: &Block) -> Result<EpochInForce, RunError> {
-    while epoch.terms.epoch() < block.epoch {
-        let next = follower(stored, &epoch)?;
-        epoch = next.ok_or_else(|| stored.unreached(block.height, block.epoch))?;
-    }
-    if epoch.terms.epoch() == block.epoch { Ok(epoch) } else { Err(stored.unreached(block.height, block.epoch)) }
 }
 
 /// The epoch that followed one: its validators named it, or the operators did.

@@ -102,6 +102,7 @@ impl Replay {
         progress: &mut Progress,
     ) -> Result<(u64, Option<Height>), RunError> {
         let head = stored.store.head();
+        self.compare_terms(stored)?;
         while let Some(height) = self.last.0.next().filter(|height| *height <= head.height) {
             self.execute(stored, height)?;
             progress.show(|| format!("executed block {height} of {}", head.height));
@@ -156,8 +157,18 @@ impl Replay {
         if let Some(next) = recovered.or(next) {
             self.turns = Turns::new(&next.set);
             self.epoch = next;
+            self.compare_terms(stored)?;
         }
         self.last = (height, found.digest);
+        Ok(())
+    }
+
+    /// A node that starts trusts the validators that are stored. None may be yet: it elects them again.
+    fn compare_terms(&self, stored: &Stored<'_>) -> Result<(), RunError> {
+        let (terms, epoch) = (&self.epoch.terms, self.epoch.terms.epoch());
+        if stored.store.epoch(epoch).map_err(said)?.is_some_and(|found| found != *terms) {
+            return Err(stored.damaged(format!("the stored terms of epoch {epoch} are not those that the chain gives")));
+        }
         Ok(())
     }
 

@@ -88,6 +88,8 @@ struct World {
     turns: Turns,
     /// Whoever does not know them can make blocks, but no certificates.
     knows_vote_keys: bool,
+    /// Whether executed ids are stored where nobody looks for them.
+    hides_ids: bool,
 }
 
 impl World {
@@ -100,7 +102,7 @@ impl World {
         let epoch = EpochInForce::of(election::genesis_terms(&genesis).unwrap()).unwrap();
         store.save_epoch(&epoch.terms).unwrap();
         let turns = Turns::new(&epoch.set);
-        Self { directory, genesis, store, batches, epoch, turns, knows_vote_keys: true }
+        Self { directory, genesis, store, batches, epoch, turns, knows_vote_keys: true, hides_ids: false }
     }
 
     fn transaction(&self, number: u64) -> SignedTransaction {
@@ -147,8 +149,11 @@ impl World {
         };
         let batch = batch.into_inner();
         let protocol = terms.parameters.protocol;
-        let effects =
+        let mut effects =
             self.store.with_state(|state| syndic_ledger::execute(state, &block, protocol, &[&batch])).unwrap();
+        for entry in effects.entries.iter_mut().filter(|_| self.hides_ids) {
+            entry.valid_until = entry.valid_until.saturating_add(60_000);
+        }
         let (set, subject) = (&self.epoch.set, Subject::Finalize(block.digest()));
         let votes: Vec<_> = set
             .indices()
@@ -313,6 +318,47 @@ fn where_a_recovery_file_alone_leads_on_it_is_said() {
     world.blocks(2);
     let found = verified(world.close().path()).unwrap();
     assert!(found.contains("after block 10 a recovery file alone says who validates"), "{found}");
+}
+
+#[test]
+fn a_recovery_before_the_first_block_that_is_kept_is_said_too() {
+    let mut world = World::new();
+    world.blocks(2);
+    world.recover();
+    let validators = *world.epoch.set.digest();
+    world.epoch.terms.ends = CREATED.saturating_add(8000);
+    world.blocks(10);
+    world.prune();
+    let found = verified(world.close().path()).unwrap();
+    assert!(
+        found.contains("after block 2 a recovery file alone") && found.contains(&validators.to_string()),
+        "{found}"
+    );
+}
+
+#[test]
+fn validators_that_somebody_put_into_a_genuine_chain_are_found() {
+    for blocks in [2, 6] {
+        let mut world = World::new();
+        world.blocks(blocks);
+        let (mut terms, mut validators) = (world.epoch.terms.clone(), world.epoch.set.validators().to_vec());
+        validators[0].vote_key = key(99).public();
+        terms.validators.validators = List::try_from(validators).unwrap();
+        world.store.save_epoch(&terms).unwrap();
+        let said = verified(world.close().path()).unwrap_err();
+        assert!(said.contains(&format!("the stored terms of epoch {} are not", terms.epoch())), "{said}");
+    }
+}
+
+/// The node would execute such a transaction a second time.
+#[test]
+fn an_executed_id_that_the_store_would_not_find_is_missed() {
+    let mut world = World::new();
+    world.blocks(2);
+    world.hides_ids = true;
+    world.block();
+    let said = verified(world.close().path()).unwrap_err();
+    assert!(said.contains("the ids of executed transactions are not those of the state"), "{said}");
 }
 
 #[test]
