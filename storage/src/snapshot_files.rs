@@ -8,7 +8,7 @@
 use crate::chain_store::{ChainStore, Head, encode_head};
 use crate::database::{KeyRange, disk_error};
 use crate::error::StorageError;
-use crate::state_tree::subtree_of;
+use crate::state_tree::{StateTree, subtree_of};
 use crate::state_view::StateSnapshot;
 use crate::tables::executed_ids::ExecutedIds;
 use crate::tables::metadata::{self, Metadata};
@@ -71,7 +71,8 @@ impl SnapshotFiles {
     }
 
     fn write_manifest(&self) -> Result<(), StorageError> {
-        let subtrees = (0u16..).zip(self.subtrees.iter().copied()).filter(|(_, root)| *root != Digest::ZERO);
+        let both = (0u16..).zip(&self.subtrees).zip(StateTree::new().subtrees());
+        let subtrees = both.filter(|((_, root), empty)| *root != empty).map(|((number, root), _)| (number, *root));
         // They are no more than there are.
         let subtrees = List::try_from(subtrees.collect::<Vec<_>>()).unwrap_or_default();
         let manifest = codec::encode::<Manifest>(&(subtrees, self.id_parts, self.block_parts));
@@ -293,8 +294,8 @@ impl ChainStore {
             return Ok(None);
         };
         let roots: BTreeMap<u16, Digest> = roots.iter().copied().collect();
-        let subtrees =
-            (0u16..).take(SUBTREES).map(|number| roots.get(&number).copied().unwrap_or(Digest::ZERO)).collect();
+        let root = |(number, empty): (u16, Digest)| roots.get(&number).copied().unwrap_or(empty);
+        let subtrees = (0u16..).zip(StateTree::new().subtrees()).map(root).collect();
         Ok(Some(SnapshotFiles { subtrees, id_parts, block_parts, ..files }))
     }
 
