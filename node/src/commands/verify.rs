@@ -57,7 +57,6 @@ fn verify(config: &Config) -> Result<String, RunError> {
     let stored = Stored { config, store, batches, recoveries };
     let mut progress = Progress::new();
     stored.read_tables(&mut progress)?;
-    stored.store.inspect_notes().map_err(said)?;
     let found = match stored.store.origin().map_err(said)? {
         None => {
             let (transactions, attested) = Replay::genesis(&genesis, first).run(&stored, &mut progress)?;
@@ -72,6 +71,8 @@ fn verify(config: &Config) -> Result<String, RunError> {
         }
         Some(origin) => verify_since(&stored, &first.set, &origin, &mut progress)?,
     };
+    // Last: where a block was executed otherwise, that block says more.
+    stored.store.inspect_notes().map_err(said)?;
     // It is left as it was found: the next start must still see whether the last node had crashed.
     if matches!(start, ChainStart::Resumed { clean: true, .. }) {
         stored.store.close().and_then(|()| stored.batches.close()).map_err(said)?;
