@@ -134,7 +134,7 @@ impl Agreement {
     /// Does what the state now allows: finalize (rule 7), announce, notarize (rule 3), propose (rule 2), start timers (rule 1).
     fn advance(&mut self, now: Timestamp) {
         // Blocks come by many ways, and any may be the last that was lacking.
-        if self.chain.has_new_blocks() {
+        if self.chain.take_new_blocks() {
             self.try_finalize(now);
         }
         self.announce_new(now);

@@ -132,7 +132,7 @@ impl Chain {
     }
 
     /// Whether a block came since this was last asked.
-    pub(super) fn has_new_blocks(&mut self) -> bool {
+    pub(super) fn take_new_blocks(&mut self) -> bool {
         std::mem::take(&mut self.has_new_blocks)
     }
 
