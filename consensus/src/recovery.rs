@@ -5,6 +5,7 @@ use crate::turns::Turns;
 use syndic_types::block::Block;
 use syndic_types::epoch::EpochTerms;
 use syndic_types::genesis::{Candidate, Parameters};
+use syndic_types::hash::Digest;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::Epoch;
 use syndic_types::recovery::SignedRecovery;
@@ -46,6 +47,29 @@ pub enum RecoveryError {
     /// Its validators make no set.
     #[error("the validators of the recovery: {0}")]
     Validators(#[from] ElectionError),
+}
+
+/// A block that the operators call final. No certificate may be left that says so: an epoch's last block can become final by a
+/// closing block, which is on no chain, and the quorum be lost before it has attested the result.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Vouched(Digest);
+
+impl Vouched {
+    /// The block from which a recovery goes on, by the institutions of a state at it or shortly before.
+    ///
+    /// # Errors
+    /// Too few of them signed.
+    pub fn by(
+        recovery: &SignedRecovery,
+        institutions: &[(InstitutionCode, InstitutionState)],
+    ) -> Result<Self, RecoveryError> {
+        check_signers(recovery, institutions).map(|()| Self(recovery.content.block))
+    }
+
+    /// Its digest.
+    pub const fn block(self) -> Digest {
+        self.0
+    }
 }
 
 /// The terms of the epoch with which the chain goes on after a block, by the state after it. `before` are the terms of that
@@ -129,7 +153,6 @@ mod tests {
     use syndic_types::account::KeySet;
     use syndic_types::codec::{List, Text, Version};
     use syndic_types::genesis::ChainId;
-    use syndic_types::hash::Digest;
     use syndic_types::numbers::{Height, Timestamp, Weight};
     use syndic_types::recovery::Recovery;
     use syndic_types::reveal::RevealAnchor;

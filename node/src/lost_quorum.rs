@@ -11,13 +11,13 @@ use std::cmp::Ordering;
 use std::fs;
 use std::path::{Path, PathBuf};
 use syndic_client::recovery_file::RecoveryFile;
-use syndic_consensus::recovery::{self, RecoveryError};
-use syndic_storage::{ChainStore, JournalError, StatePrefix, StorageError, VoteJournal};
+use syndic_consensus::recovery::{self, RecoveryError, Vouched};
+use syndic_storage::{ChainStore, JournalError, StorageError, VoteJournal};
 use syndic_types::block::Block;
 use syndic_types::genesis::ChainId;
 use syndic_types::hash::Digest;
 use syndic_types::institution::InstitutionCode;
-use syndic_types::numbers::Epoch;
+use syndic_types::numbers::{Epoch, Height};
 use syndic_types::recovery::{Recovery, SignedRecovery};
 use syndic_types::state::{InstitutionState, StateKey, StateValue};
 
@@ -176,6 +176,11 @@ impl Recoveries {
         self.0.iter().rev().find(|recovery| recovery.content.block == *block)
     }
 
+    /// The next one that a chain of some height comes to.
+    pub fn first_above(&self, height: Height) -> Option<&SignedRecovery> {
+        self.0.iter().find(|recovery| recovery.content.height > height)
+    }
+
     /// The one with which an epoch begins.
     pub fn of_epoch(&self, epoch: Epoch) -> Option<&SignedRecovery> {
         self.0.iter().find(|recovery| recovery.content.epoch() == epoch)
@@ -207,7 +212,8 @@ impl Recoveries {
     }
 }
 
-fn path_of(data: &Path, number: u32) -> PathBuf {
+/// Where the recovery of a number is kept.
+pub(crate) fn path_of(data: &Path, number: u32) -> PathBuf {
     data.join(RECOVERIES).join(format!("{number}.json"))
 }
 
@@ -248,16 +254,23 @@ pub(crate) fn follow(
 ) -> Result<EpochInForce, LostQuorumError> {
     let missing = || StorageError::defect(format!("the terms of epoch {} are missing", last.epoch));
     let before = EpochInForce::of(store.epoch(last.epoch)?.ok_or_else(missing)?)?;
-    let snapshot = store.snapshot()?;
-    let mut institutions = Vec::new();
-    for entry in snapshot.scan(StatePrefix::Institutions, None)? {
-        let (key, value) = entry?;
-        institutions.extend(institution(&key, &value));
-    }
+    let institutions = institutions(store)?;
     let turns = epochs::turns_until_now(store, &before)?;
     let state = (&epochs::parameters(store)?, institutions.as_slice());
     let terms = recovery::terms(recovery, &before.terms, last, state, &turns)?;
     Ok(EpochInForce::of(terms)?)
+}
+
+/// The block of a recovery that the chain has not come to, if enough operators signed it by the state here.
+///
+/// # Errors
+/// They did not, or the disk fails.
+pub(crate) fn vouched(store: &ChainStore, recovery: &SignedRecovery) -> Result<Vouched, LostQuorumError> {
+    Ok(Vouched::by(recovery, &institutions(store)?)?)
+}
+
+fn institutions(store: &ChainStore) -> Result<Vec<(InstitutionCode, InstitutionState)>, StorageError> {
+    Ok(crate::members::list(store)?.into_iter().collect())
 }
 
 /// An entry of the state, if it is an institution.

@@ -85,7 +85,8 @@ impl Members {
     }
 }
 
-fn list(store: &ChainStore) -> Result<MemberList, StorageError> {
+/// The institutions by the newest state.
+pub(crate) fn list(store: &ChainStore) -> Result<MemberList, StorageError> {
     let snapshot = store.snapshot()?;
     let mut list = MemberList::new();
     for entry in snapshot.scan(StatePrefix::Institutions, None)? {

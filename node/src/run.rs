@@ -423,7 +423,7 @@ fn wire(
         snapshots,
         overdue,
         ahead: Ahead::default(),
-        recoveries: stores.recoveries,
+        recoveries: stores.recoveries.clone(),
         turns: None,
         batches: stores.batches,
         cache,
@@ -436,7 +436,7 @@ fn wire(
         board,
         stopping,
     };
-    let fetcher = Fetcher::new(shared.clone(), keep.clone(), events.clone());
+    let fetcher = Fetcher::new(shared.clone(), keep.clone(), events.clone(), stores.recoveries);
 
     pipeline::seal(sealer, waiting, stopper);
     pipeline::gossip(shared.clone(), incoming.batches, keep, stopper);

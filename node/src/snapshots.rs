@@ -21,6 +21,8 @@ use syndic_types::message::ANSWER_BYTES_MAX;
 use syndic_types::numbers::{Epoch, Height};
 use syndic_types::snapshot::Snapshot;
 
+/// Where they lie in a data directory.
+const SNAPSHOTS: &str = "snapshots";
 const KEPT: usize = 2;
 /// What stays free on the disk beside a snapshot, in bytes.
 const FREE_MIN: u64 = 1024 * 1024 * 1024;
@@ -46,27 +48,30 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
+/// What lies where a data directory has its snapshots, whole or not, ascending by the height that its name says.
+pub(crate) fn listed(data: &Path) -> Vec<(Option<Height>, PathBuf)> {
+    let height = |entry: &DirEntry| entry.file_name().to_str()?.parse().ok().map(Height::new);
+    let entries = std::fs::read_dir(data.join(SNAPSHOTS)).into_iter().flatten().flatten();
+    let mut found: Vec<_> = entries.map(|entry| (height(&entry), entry.path())).collect();
+    found.sort_unstable();
+    found
+}
+
 impl Snapshots {
     /// Takes over the newest whole snapshot of an earlier process, and deletes the rest.
     pub fn open(data: &Path, every: Duration, store: &ChainStore) -> Self {
-        let directory = data.join("snapshots");
-        let with_height =
-            |entry: DirEntry| (entry.file_name().to_str().and_then(|name| name.parse().ok()), entry.path());
-        let mut found: Vec<(Option<u64>, PathBuf)> =
-            std::fs::read_dir(&directory).into_iter().flatten().flatten().map(with_height).collect();
-        found.sort_unstable();
         let mut taken = Vec::new();
-        for (height, path) in found.into_iter().rev() {
+        for (height, path) in listed(data).into_iter().rev() {
             let wanted = height.filter(|_| taken.is_empty() && !every.is_zero());
             // One that can't be read serves nobody either.
-            if let Some(files) = wanted.and_then(|height| store.exported(&path, Height::new(height)).ok()?) {
+            if let Some(files) = wanted.and_then(|height| store.exported(&path, height).ok()?) {
                 taken.push(Arc::new(files));
             } else if let Err(error) = std::fs::remove_dir_all(&path) {
                 tracing::warn!("{}: an old snapshot can't be deleted: {error}", path.display());
             }
         }
         Self {
-            directory,
+            directory: data.join(SNAPSHOTS),
             every,
             begun: Mutex::default(),
             taken: Mutex::new(taken),

@@ -165,15 +165,7 @@ impl ChainStore {
         })?;
         let (mut writes, attestation) = (Writes::default(), &snapshot.attested.attestation);
         put_block(&database, &mut writes, &snapshot.block)?;
-        let head = Head {
-            epoch: snapshot.block.epoch,
-            view: snapshot.block.view,
-            height: snapshot.block.height,
-            block: attestation.block,
-            timestamp: snapshot.block.timestamp,
-            state_root: attestation.state_root,
-            receipts_root: attestation.receipts_root,
-        };
+        let head = Head::after(&snapshot.block, attestation.state_root, attestation.receipts_root);
         writes.put::<Roots>(&database, &head.height, &(head.state_root, head.receipts_root))?;
         writes.put::<Attestations>(&database, &head.height, &snapshot.attested)?;
         writes.put::<Epochs>(&database, &snapshot.present.epoch(), &snapshot.present)?;

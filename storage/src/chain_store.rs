@@ -57,6 +57,14 @@ pub struct Head {
     pub receipts_root: Digest,
 }
 
+impl Head {
+    /// After a block whose execution gave these roots.
+    pub(crate) fn after(block: &Block, state_root: Digest, receipts_root: Digest) -> Self {
+        let Block { epoch, view, height, timestamp, .. } = *block;
+        Self { epoch, view, height, block: block.digest(), timestamp, state_root, receipts_root }
+    }
+}
+
 /// The chain up to here survives a power cut. Made only by [`ChainStore::sync`]; what the vote journal still
 /// holds below it can go.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -324,15 +332,7 @@ fn create(database: &Database, chain: ChainId, genesis: Genesis) -> Result<Publi
     })?;
     let tree = tree.finish();
     let block = Block::genesis(chain, created);
-    let head = Head {
-        epoch: block.epoch,
-        view: block.view,
-        height: block.height,
-        block: block.digest(),
-        timestamp: block.timestamp,
-        state_root: tree.root(),
-        receipts_root: receipts_root(&[]),
-    };
+    let head = Head::after(&block, tree.root(), receipts_root(&[]));
     writes.put::<Blocks>(database, &head.height, &block)?;
     writes.put::<BlockHeights>(database, &head.block, &head.height)?;
     let no_receipts = BlockReceipts::new(&[]).ok_or_else(|| StorageError::defect("no receipts fit"))?;

@@ -95,15 +95,7 @@ impl ChainStore {
             assert_eq!(block.parent, published.head.block, "a block is committed on its parent");
             published.tree.update_values(changes.iter().map(EncodedChange::for_tree))
         };
-        let head = Head {
-            epoch: block.epoch,
-            view: block.view,
-            height: block.height,
-            block: block.digest(),
-            timestamp: block.timestamp,
-            state_root: update.root(),
-            receipts_root: effects.receipts_root,
-        };
+        let head = Head::after(block, update.root(), effects.receipts_root);
         let ids = ids_by_minute(effects);
         let run = run_of(effects, block.height, &changes);
         let mut writes = self.write_batch(commit, &head, &ids)?;

@@ -4,7 +4,7 @@
 use crate::batch_store::EncodedLookedThrough;
 use crate::chain_store::EncodedHead;
 use crate::log_check::{LogEnd, check_log};
-use crate::snapshot_files::EncodedOrigin;
+use crate::snapshot_files::{EncodedOrigin, Manifest};
 use crate::tables::{self, Table};
 use crate::tables::{
     attestations::Attestations, batch_bodies::BatchBodies, batch_index::BatchIndex, batch_times::BatchTimes,
@@ -64,6 +64,7 @@ pub const READERS: &[(&str, Reader)] = &[
     ("note_of_the_floor", note::<EncodedFloor>),
     ("note_of_the_followed_recovery", note::<EncodedFollowed>),
     ("note_of_abandoned_batches", note::<EncodedLookedThrough>),
+    ("snapshot_manifest", note::<Manifest>),
     ("vote_journal_group", journal_group),
     ("vote_journal_mark", journal_mark),
     ("write_ahead_log", write_ahead_log),

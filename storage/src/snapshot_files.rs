@@ -40,7 +40,7 @@ const PART_BLOCKS: usize = PART_BLOCKS_MAX / 4;
 const MANIFEST: &str = "manifest";
 
 /// The roots of the subtrees that have entries, with their numbers; the numbers of parts with ids, and with blocks.
-type Manifest = (List<(u16, Digest), SUBTREES>, u32, u32);
+pub(crate) type Manifest = (List<(u16, Digest), SUBTREES>, u32, u32);
 
 /// The files of a snapshot, without what proves it.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -283,8 +283,7 @@ impl ChainStore {
         else {
             return Ok(None);
         };
-        let Block { epoch, view, timestamp, .. } = block;
-        let head = Head { epoch, view, height, block: block.digest(), timestamp, state_root, receipts_root };
+        let head = Head::after(&block, state_root, receipts_root);
         let files =
             SnapshotFiles { head, subtrees: Vec::new(), id_parts: 0, block_parts: 0, directory: directory.to_owned() };
         if files.checksum(manifest)?.as_bytes() != checksum {

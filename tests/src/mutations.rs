@@ -406,6 +406,11 @@ pub const MUTATIONS: &[Mutation] = &[
         &[("consensus/src/agreement.rs", "self.try_finalize(now);", "")],
     ),
     mutation(
+        "recovery-proves-nothing",
+        "the block from which a recovery goes on is final, also where no certificate says so",
+        &[("consensus/src/agreement/interface.rs", "vouched.block() == block", "false")],
+    ),
+    mutation(
         "attests-twice",
         "one attestation a height, and only the own result",
         &[(

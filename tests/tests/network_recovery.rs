@@ -20,6 +20,16 @@ fn epoch(node: &Node) -> u64 {
     node.status().and_then(|status| number(&status, "epoch")).unwrap_or_default()
 }
 
+/// Leaves a chain as the loss of a quorum can at the end of an epoch: no certificate proves its last block.
+fn drop_proofs(node: &Node, height: u64) {
+    let (path, options) = (node.directory.join("data/chain"), rocksdb::Options::default());
+    let database = rocksdb::DB::open_cf(&options, &path, rocksdb::DB::list_cf(&options, &path).unwrap()).unwrap();
+    for table in ["finalizations", "attestations"].map(|name| database.cf_handle(name).unwrap()) {
+        database.delete_cf(&table, height.to_be_bytes()).unwrap();
+        database.flush_cf(&table).unwrap();
+    }
+}
+
 #[test]
 fn operators_bring_back_a_consortium_that_lost_its_quorum_for_good() {
     let mut network = Network::found_with(&CODES, "idle_interval = 500\nepoch_length = 4000");
@@ -56,6 +66,7 @@ fn operators_bring_back_a_consortium_that_lost_its_quorum_for_good() {
         let key = network.argument(&format!("{code}.key"));
         network.syndic(&["recovery", "sign", &file, "--key", &key]).done().out
     };
+    let unsigned = std::fs::read_to_string(&file).unwrap();
     assert!(sign("AB").contains("more than two thirds are needed"));
     assert!(sign("CD").contains("more than two thirds are needed"));
     let few = std::fs::read_to_string(&file).unwrap();
@@ -71,6 +82,10 @@ fn operators_bring_back_a_consortium_that_lost_its_quorum_for_good() {
     std::fs::write(&file, enough.replace(&format!("\"height\": \"{height}\""), "\"height\": \"1\"")).unwrap();
     let refused = run(&network.nodes[0], &["recover", &file]);
     assert!(refused.err.contains("what that holds was promised"), "{refused:?}");
+    // Of a block that is not here nothing is kept that nobody signed: it would silence the node.
+    std::fs::write(&file, unsigned.replace(&format!("\"height\": \"{height}\""), "\"height\": \"9999\"")).unwrap();
+    let refused = run(&network.nodes[0], &["recover", &file]);
+    assert!(refused.status == 1 && refused.err.contains("nobody has signed"), "{refused:?}");
     std::fs::write(&file, &enough).unwrap();
     for node in &network.nodes {
         let said = run(node, &["recover", &file]).done().out;
@@ -95,11 +110,15 @@ fn operators_bring_back_a_consortium_that_lost_its_quorum_for_good() {
     let from_genesis = network.syndic(&["verify", &proof, "--genesis", &network.argument("genesis.json")]);
     assert!(from_genesis.out.starts_with("false: "), "{from_genesis:?}");
 
-    // One that has to fetch the whole chain again finds the same way through it.
-    let last = &mut network.nodes[3];
-    assert!(last.stop().success(), "{}", last.log());
-    std::fs::remove_dir_all(last.directory.join("data/chain")).unwrap();
-    last.start();
+    // One that has to fetch the whole chain again finds the same way through it, also where only the recovery says that its
+    // last block is final.
+    for node in &mut network.nodes {
+        assert!(node.stop().success(), "{}", node.log());
+        drop_proofs(node, height);
+    }
+    let behind = &network.nodes[LOST[0]];
+    std::fs::remove_dir_all(behind.directory.join("data/chain")).unwrap();
+    network.nodes.iter_mut().for_each(Node::start);
     network.wait_ready();
     network.check_same_chain();
     network.check_logs();

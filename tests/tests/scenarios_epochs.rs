@@ -11,7 +11,7 @@ use syndic_tests::simulation::byzantine::Kind;
 use syndic_tests::simulation::members::{self, PARAMETERS};
 use syndic_tests::simulation::plan::Plan;
 use syndic_tests::simulation::random::Random;
-use syndic_tests::simulation::run::{reaches, runs};
+use syndic_tests::simulation::run::{reaches, run_world, runs};
 use syndic_tests::simulation::stage::{Stage, genesis};
 use syndic_tests::simulation::world::{World, first_terms};
 use syndic_types::block::Block;
@@ -48,6 +48,24 @@ fn seats(world: &World) -> Vec<usize> {
 fn until(world: &mut World, within: u64, what: &str, is_so: impl Fn(&World) -> bool) {
     world.run_until(world.now + within, &is_so).unwrap();
     assert!(is_so(world), "not within {within} ms: {what}; validators {:?} at {}", seats(world), world.now);
+}
+
+/// Seed 16010010546600080340: the quorum was lost when an epoch's last block was final by a closing one, and not attested. No
+/// certificate that a chain keeps proved it, so who began anew never came to the recovery.
+#[test]
+fn who_begins_anew_comes_to_a_recovery_whose_block_no_certificate_proves() {
+    let plan = Plan { loses_quorum: true, faults_until: 500, ..plan(5) };
+    let is_unproven = |luck: u64| {
+        let mut world = World::new(plan.clone(), Random::new(luck));
+        run_world(&mut world, &plan).unwrap();
+        let height = world.nodes[0].disk.recovery.as_ref().unwrap().content.height;
+        let mut disks = world.nodes.iter().map(|node| &node.disk);
+        disks.all(|disk| {
+            disk.chain[height.get() as usize].finalization.is_none()
+                && disk.ended.iter().all(|end| end.attestation.height != height)
+        })
+    };
+    assert!((0..20).any(is_unproven), "no run had such a block");
 }
 
 /// Who gave its seat to another one has signed for the old set, and signs for the new one.

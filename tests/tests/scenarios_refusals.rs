@@ -4,7 +4,10 @@
 use syndic_consensus::agreement::{
     Disagreement, Fetch, Input, Output, Promise, Proven, Recovered, StopReason, Timer, VotingState,
 };
+use syndic_consensus::recovery::{RecoveryError, Vouched};
+use syndic_tests::simulation::ledger::Ledger;
 use syndic_tests::simulation::members::{self, BEGIN, PARAMETERS};
+use syndic_tests::simulation::plan::Plan;
 use syndic_tests::simulation::stage::{Stage, genesis};
 use syndic_types::block::Block;
 use syndic_types::certificate::{AttestationCertificate, Certificate, Finality};
@@ -12,6 +15,7 @@ use syndic_types::codec::{List, Version};
 use syndic_types::hash::Digest;
 use syndic_types::message::Message;
 use syndic_types::numbers::{Epoch, Height, View};
+use syndic_types::recovery::{Recovery, SignedRecovery};
 use syndic_types::validator_set::ValidatorIndex;
 use syndic_types::verified::Verified;
 use syndic_types::vote::{Attestation, AttestationVote, Start, Subject};
@@ -112,6 +116,34 @@ fn final_blocks_count_only_if_they_follow_and_their_last_one_is_proven() {
     let newer = attested(&stage, &stage.block(9, &third));
     let known = Input::FinalBlocks { blocks: vec![third], finality: Proven::Attested(newer.clone()) };
     assert!(stage.step(known).contains(&Output::NewAttested(newer)));
+}
+
+#[test]
+fn a_recovery_proves_the_block_that_more_than_two_thirds_of_the_stake_named_and_no_other() {
+    let mut stage = Stage::voting(0);
+    let (named, other) = (stage.block(1, &genesis()), stage.block(2, &genesis()));
+    let content = Recovery {
+        version: Version,
+        chain: members::chain(),
+        number: 1,
+        made: BEGIN,
+        height: named.height,
+        block: named.digest(),
+        validators: List::new(),
+    };
+    let ledger = Ledger::new(&genesis(), &Plan::calm(4));
+    let institutions = ledger.state(&genesis().digest()).institutions();
+    let institutions: Vec<_> = institutions.map(|(code, state)| (code, state.clone())).collect();
+    let signed_by = |count: usize| {
+        let signatures = (0..count).map(|place| members::signed_by_operator(members::code(place), &content.digest()));
+        Vouched::by(&SignedRecovery { content: content.clone(), signatures: signatures.collect() }, &institutions)
+    };
+    assert!(matches!(signed_by(2), Err(RecoveryError::FewSigned { .. })));
+    let finality = Proven::Recovery(signed_by(3).unwrap());
+    let mut give =
+        |block: Block| finalized(&stage.step(Input::FinalBlocks { blocks: vec![block], finality: finality.clone() }));
+    assert!(give(other).is_empty());
+    assert_eq!(give(named), [1]);
 }
 
 /// More than a third of the weight lied: there is nothing to go on with, and the node says so.

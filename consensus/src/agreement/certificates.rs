@@ -229,6 +229,7 @@ impl Agreement {
                 None
             }
             Proven::Attested(certificate) => Some(certificate),
+            Proven::Recovery(_) => None,
         };
         // A newer finalization may be known whose blocks are not: these are final all the same.
         if let Path::Complete(path) = self.chain.path_to(parent)

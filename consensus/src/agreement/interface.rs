@@ -1,5 +1,6 @@
 //! What goes into the agreement core and what comes out of it.
 
+use crate::recovery::Vouched;
 use syndic_types::block::{Block, Proposal};
 use syndic_types::certificate::{AttestationCertificate, Certificate, CertificateError, Finality};
 use syndic_types::evidence::Evidence;
@@ -183,6 +184,7 @@ impl Input {
             Self::FinalBlocks { finality, .. } => match finality {
                 Proven::Finalization(certificate) => certificate.epoch,
                 Proven::Attested(certificate) => certificate.attestation.epoch,
+                Proven::Recovery(_) => return None,
             },
             Self::BatchHeld(_) | Self::Block(_) | Self::Executed { .. } | Self::Timer(_) => return None,
         })
@@ -196,6 +198,8 @@ pub enum Proven {
     Finalization(Verified<Certificate>),
     /// A quorum attested its result.
     Attested(Verified<AttestationCertificate>),
+    /// The operators let the chain go on from it.
+    Recovery(Vouched),
 }
 
 impl Proven {
@@ -217,6 +221,7 @@ impl Proven {
                 certificate.subject == Subject::Finalize(block) && certificate.view == view
             }
             Self::Attested(certificate) => certificate.attestation.block == block,
+            Self::Recovery(vouched) => vouched.block() == block,
         }
     }
 }

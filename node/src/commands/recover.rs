@@ -101,6 +101,7 @@ fn follow(config: &Config, store: &ChainStore, recovery: &SignedRecovery) -> Res
     lost_quorum::check_chain(store, recovery).map_err(said)?;
     let head = store.head();
     if head.height < content.height {
+        check_ahead(config, store, recovery)?;
         Recoveries::keep(&config.data, recovery).map_err(said)?;
         println!(
             "kept recovery {}. This node's chain ends at block {}: start it; it fetches what is missing up to block {}, checks who \
@@ -134,6 +135,25 @@ fn follow(config: &Config, store: &ChainStore, recovery: &SignedRecovery) -> Res
     );
     println!("start the node: it votes if its vote key is among them, and signs nothing of an older epoch any more");
     Ok(true)
+}
+
+/// Looks at who signed a recovery that the chain has not come to: once it is kept, the node signs nothing older. Stakes and
+/// operator keys may change until there, so too few are no reason to refuse it.
+fn check_ahead(config: &Config, store: &ChainStore, recovery: &SignedRecovery) -> Result<(), RunError> {
+    if recovery.signatures.is_empty() {
+        return Err(said("nobody has signed the recovery: the operators do so with `syndic recovery sign FILE`"));
+    }
+    match lost_quorum::vouched(store, recovery) {
+        Err(LostQuorumError::Recovery(few @ RecoveryError::FewSigned { .. })) => eprintln!(
+            "warning: by the state at block {}, {few}. Unless stakes or operator keys have changed since, run this again with a \
+             file that enough have signed. This node does not vote meanwhile; to undo that, delete {}",
+            store.head().height,
+            lost_quorum::path_of(&config.data, recovery.content.number).display()
+        ),
+        Err(error) => return Err(said(error)),
+        Ok(_) => {}
+    }
+    Ok(())
 }
 
 /// Keeps a recovery again whose file was lost after the chain had gone on by it.

@@ -7,6 +7,7 @@ use super::keep::{Keep, Origin};
 use super::listen::can_be_ordered;
 use crate::board::add;
 use crate::clock;
+use crate::lost_quorum::{self, Recoveries};
 use crate::recover::known_batch;
 use crate::shared::Shared;
 use std::collections::BTreeMap;
@@ -20,7 +21,7 @@ use syndic_types::block::Block;
 use syndic_types::certificate::Finality;
 use syndic_types::codec::List;
 use syndic_types::hash::Digest;
-use syndic_types::message::{ASKED_BATCHES_MAX, Request, Response};
+use syndic_types::message::{ANSWER_BLOCKS_MAX, ASKED_BATCHES_MAX, Request, Response};
 use syndic_types::numbers::{Epoch, Height};
 use syndic_types::signature::PublicKey;
 use tokio::sync::{Semaphore, mpsc};
@@ -63,14 +64,21 @@ pub struct Fetcher {
     shared: Arc<Shared>,
     keep: mpsc::Sender<Keep>,
     agreement: SyncSender<Event>,
+    recoveries: Arc<Recoveries>,
     asked: Asked,
     catching_up: Arc<Semaphore>,
 }
 
 impl Fetcher {
     /// A fetcher.
-    pub fn new(shared: Arc<Shared>, keep: mpsc::Sender<Keep>, agreement: SyncSender<Event>) -> Self {
-        Self { shared, keep, agreement, asked: Asked::default(), catching_up: Arc::new(Semaphore::new(1)) }
+    pub fn new(
+        shared: Arc<Shared>,
+        keep: mpsc::Sender<Keep>,
+        agreement: SyncSender<Event>,
+        recoveries: Recoveries,
+    ) -> Self {
+        let recoveries = Arc::new(recoveries);
+        Self { shared, keep, agreement, recoveries, asked: Asked::default(), catching_up: Arc::new(Semaphore::new(1)) }
     }
 
     /// Fetches until nobody wants anything any more.
@@ -117,13 +125,16 @@ impl Fetcher {
                     tokio::spawn(async move {
                         let _permit = permit;
                         this.final_blocks().await;
+                        this.vouched_blocks().await;
                     });
                 }
             }
             Wanted::Fetch(Fetch::Block(digest)) => {
                 tokio::spawn(async move {
                     if this.asked.claim(Cause::Wanted, &digest) {
-                        this.block(digest).await;
+                        if let Some(block) = this.block(digest).await {
+                            this.tell(Input::Block(block)).await;
+                        }
                         this.asked.release(Cause::Wanted, &[digest]);
                     }
                 });
@@ -284,7 +295,7 @@ impl Fetcher {
         true
     }
 
-    async fn block(&self, digest: Digest) {
+    async fn block(&self, digest: Digest) -> Option<Block> {
         let mut helpers = self.asked.in_turn(self.helpers(), ALONE_MAX);
         while !helpers.is_over() {
             let this = self.clone();
@@ -292,13 +303,14 @@ impl Fetcher {
             match helpers.answer(ask).await {
                 Some((key, Response::Block(Some(block)))) if block.digest() == digest => {
                     self.asked.helped(&key);
-                    return self.tell(Input::Block(block)).await;
+                    return Some(block);
                 }
                 // It need not have it.
                 Some((_, Response::Block(None))) | None => {}
                 Some((key, _)) => self.shun(key),
             }
         }
+        None
     }
 
     async fn tell(&self, input: Input) {
@@ -334,6 +346,23 @@ impl Fetcher {
                 return;
             }
         }
+    }
+
+    /// Gets the last blocks before a recovery, which nobody could prove, from its block downwards: each names the one below.
+    async fn vouched_blocks(&self) -> Option<()> {
+        let own = self.final_height();
+        let recovery = self.recoveries.first_above(own)?;
+        let lacking =
+            usize::try_from(recovery.content.height.since(own)).ok().filter(|count| *count <= ANSWER_BLOCKS_MAX)?;
+        let vouched = lost_quorum::vouched(&self.shared.store, recovery).ok()?;
+        let mut blocks: Vec<Block> = Vec::new();
+        while blocks.len() < lacking {
+            blocks.push(self.block(blocks.last().map_or(vouched.block(), |above| above.parent)).await?);
+        }
+        blocks.reverse();
+        self.prefetch(&blocks);
+        self.tell(Input::FinalBlocks { blocks, finality: Proven::Recovery(vouched) }).await;
+        Some(())
     }
 
     fn present_epoch(&self) -> Epoch {

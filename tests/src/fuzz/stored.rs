@@ -55,6 +55,8 @@ fn seeds(name: &str) -> Vec<Vec<u8>> {
         }
         "write_ahead_log" => vec![with_right_sums(&log())],
         "note_of_the_followed_recovery" => vec![vec![7; 33]],
+        // Numbered roots of subtrees, and two numbers of parts.
+        "snapshot_manifest" => vec![vec![0, 1, 2], [&[2, 0][..], &[7; 32], &[251, 1, 3], &[9; 32], &[3, 1]].concat()],
         // Height and time of the first block, and the steps that lead there.
         "note_of_the_beginning" => {
             made("epoch_step").into_iter().map(|step| [vec![7, 9, 1], step].concat()).chain([vec![7, 9, 0]]).collect()

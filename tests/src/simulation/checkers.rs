@@ -35,6 +35,7 @@ use syndic_types::hash::Digest;
 use syndic_types::instruction::Instruction;
 use syndic_types::message::Message;
 use syndic_types::numbers::{Epoch, Timestamp};
+use syndic_types::recovery::Recovery;
 use syndic_types::validator_set::ValidatorSet;
 use syndic_types::vote::Subject;
 use tallies::TalliesChecker;
@@ -233,7 +234,28 @@ impl Checkers {
     pub fn elected(&mut self, next: &EpochTerms, blocks: &[(u64, u64)], ends: u64) {
         let result = self.elections.elected(next, (blocks, ends), &self.ballots);
         self.note(result);
-        self.ballots.begins(&next.validators);
+        self.ballots.begins(&next.validators, Some(next.epoch().get() - 1));
+    }
+
+    /// The operators signed a recovery, which gives these terms after this block.
+    pub fn recovered(&mut self, recovery: &Recovery, terms: &EpochTerms, last: &Block) {
+        let result = self.elections.recovered(recovery, terms);
+        self.note(result);
+        self.valid_blocks.recovered(recovery, last);
+        self.ballots.begins(&terms.validators, Some(last.epoch.get()));
+        self.ballots.recovered(recovery.height.get());
+    }
+
+    /// A node follows the recovery from now on: what its validator said before binds it no more.
+    pub fn follows(&mut self, validator: usize, node: usize) {
+        self.promises.forget(validator);
+        self.starts.forget(node);
+    }
+
+    /// A node has come to where the recovery goes on, and finds these terms.
+    pub fn reaches(&mut self, terms: &EpochTerms) {
+        let result = self.elections.reaches(terms);
+        self.note(result);
     }
 
     /// A validator with an older disk is seen to contradict itself.

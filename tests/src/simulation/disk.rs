@@ -15,6 +15,7 @@ use syndic_types::certificate::{AttestationCertificate, Certificate};
 use syndic_types::epoch::EpochTerms;
 use syndic_types::hash::Digest;
 use syndic_types::numbers::{Epoch, View};
+use syndic_types::recovery::SignedRecovery;
 use syndic_types::verified::Verified;
 use syndic_types::vote::Start;
 
@@ -67,6 +68,8 @@ pub struct Disk {
     pub ended: Vec<Verified<AttestationCertificate>>,
     /// The newest attestation certificate.
     pub attested: Option<Verified<AttestationCertificate>>,
+    /// The recovery that the node follows.
+    pub recovery: Option<SignedRecovery>,
     /// How often the node has started.
     pub starts: u64,
     /// Whether it loses certificates.
@@ -88,6 +91,7 @@ impl Disk {
             terms: vec![first],
             ended: Vec::new(),
             attested: None,
+            recovery: None,
             starts: 0,
             forgets: false,
         }
@@ -102,6 +106,39 @@ impl Disk {
     pub fn sync(&mut self) {
         let last = self.journal.iter().rposition(|record| matches!(record, Record::Promise(_) | Record::Stopped(_)));
         self.synced = self.synced.max(last.map_or(0, |last| last + 1));
+    }
+
+    /// Makes all executed blocks durable.
+    pub const fn sync_chain(&mut self) {
+        self.chain_found = self.chain_synced;
+    }
+
+    fn known_terms(&self, epoch: usize) -> Option<&EpochTerms> {
+        self.terms.iter().rfind(|terms| terms.epoch().get() == epoch as u64)
+    }
+
+    /// The terms of an epoch.
+    ///
+    /// # Panics
+    /// They are not known here.
+    pub fn terms_of(&self, epoch: usize) -> &EpochTerms {
+        self.known_terms(epoch).unwrap()
+    }
+
+    /// Keeps the terms of the epoch that comes next.
+    pub fn keep_terms(&mut self, next: EpochTerms) {
+        self.terms.retain(|terms| terms.epoch() < next.epoch());
+        self.terms.push(next);
+    }
+
+    /// The certificate that ended an epoch.
+    pub fn end_of(&self, epoch: usize) -> Option<&Verified<AttestationCertificate>> {
+        self.ended.iter().rfind(|end| end.attestation.epoch.get() == epoch as u64)
+    }
+
+    /// The node signs nothing of an older epoch.
+    pub fn signs_from(&self) -> usize {
+        self.recovery.as_ref().map_or(0, |recovery| recovery.content.epoch().get() as usize)
     }
 
     /// The certificates in the journal, newest first.
@@ -150,9 +187,9 @@ impl Disk {
         self.chain_synced = left.max(self.chain_found);
         self.chain.truncate(self.chain_synced);
         let last = self.last_executed();
-        let (height, epoch) = (last.height, usize::try_from(last.epoch.get()).unwrap());
+        let (height, epoch) = (last.height, last.epoch.get());
         self.ended.retain(|end| end.attestation.height <= height);
-        self.terms.truncate(epoch + 2);
+        self.terms.retain(|terms| terms.epoch().get() <= epoch + 1);
         self.attested = self.attested.take().filter(|certificate| certificate.attestation.height <= height);
     }
 
@@ -165,7 +202,7 @@ impl Disk {
             self.lose_blocks(kept);
             self.journal.truncate((self.synced + kept).min(journal));
         }
-        self.chain_found = self.chain_synced;
+        self.sync_chain();
         let lost = journal - self.journal.len();
         if self.forgets {
             self.journal.retain(|record| !matches!(record, Record::Certificate(_)));
@@ -212,12 +249,18 @@ impl Disk {
         self.synced = self.journal.len();
     }
 
-    /// The epoch in force: the one after that of the last executed block, if that one ended it and a quorum says so.
+    /// The epoch in force: the one after that of the last executed block, if that one ended it and a quorum says so, or that of a
+    /// recovery which goes on from there.
     pub fn epoch(&self) -> usize {
         let last = self.last_executed();
+        if self.recovery.is_some()
+            && self.known_terms(self.signs_from()).is_some_and(|terms| terms.after == last.height)
+        {
+            return self.signs_from();
+        }
         let epoch = usize::try_from(last.epoch.get()).unwrap();
-        let is_over = self.ended.get(epoch).is_some_and(|end| end.attestation.height == last.height);
-        epoch + usize::from(is_over && self.terms.len() > epoch + 1)
+        let is_over = self.end_of(epoch).is_some_and(|end| end.attestation.height == last.height);
+        epoch + usize::from(is_over && self.known_terms(epoch + 1).is_some())
     }
 
     /// Adds what the journal has of an epoch.

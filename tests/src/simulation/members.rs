@@ -10,7 +10,7 @@ use syndic_types::hash::Digest;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::{Epoch, Timestamp, Weight};
 use syndic_types::reveal::RevealChain;
-use syndic_types::signature::{PublicKey, SecretKey};
+use syndic_types::signature::{PublicKey, SecretKey, Signature};
 use syndic_types::validator_set::{Validator, ValidatorSet, ValidatorSetContent};
 
 /// The most validators of a schedule.
@@ -61,13 +61,19 @@ pub fn reveal(validator: usize, epoch: Epoch) -> RevealChain {
     CHAINS.lock().unwrap().entry((validator, epoch)).or_insert_with(new).clone()
 }
 
-/// Operator key and node key of each institution: both only name somebody here.
+/// Operator key and node key of each institution.
 pub fn institution_keys() -> &'static [(PublicKey, PublicKey)] {
     static KEYS: OnceLock<Vec<(PublicKey, PublicKey)>> = OnceLock::new();
     KEYS.get_or_init(|| {
         let key = |number| SecretKey::from_seed(&[number; 32]).public();
         (1u8..).take(VALIDATORS_MAX).map(|number| (key(100 + number), key(200 + number))).collect()
     })
+}
+
+/// The signature of an institution's operator.
+pub fn signed_by_operator(code: InstitutionCode, digest: &Digest) -> (PublicKey, Signature) {
+    let key = SecretKey::from_seed(&[101 + validator_of(code) as u8; 32]);
+    (key.public(), key.sign_digest(digest))
 }
 
 /// The institution at a place as it asks to be let in.

@@ -82,6 +82,8 @@ pub struct Plan {
     pub blackout_at: Option<u64>,
     /// How long nobody reaches anybody after all other faults, in milliseconds, if that happens.
     pub outage: Option<u64>,
+    /// Whether a quorum is lost for good when the faults were to end.
+    pub loses_quorum: bool,
     /// The longest that executing a block takes while the faults last, in milliseconds.
     pub execution_max: u64,
     /// How many of a thousand batches are odd.
@@ -120,6 +122,7 @@ impl Plan {
             imaged: None,
             blackout_at: None,
             outage: None,
+            loses_quorum: false,
             execution_max: EXECUTION_MAX,
             odd_permille: 0,
             parameters: PARAMETERS,
@@ -162,6 +165,8 @@ impl Plan {
             kinds = plan.draw_faults(random);
         }
         plan.outage = random.permille(100).then(|| OUTAGES[random.below(OUTAGES.len())]);
+        // By a copy of the luck, so that kept seeds stay the schedules that they were.
+        plan.loses_quorum = plan.imaged.is_none() && random.clone().permille(150);
         plan
     }
 

@@ -40,6 +40,9 @@ pub fn run_world(world: &mut World, plan: &Plan) -> Result<(), String> {
         format!("at {} ms: {what}\n{}", world.now, nodes.collect::<Vec<_>>().join("\n"))
     };
     world.run_until(plan.faults_until, |_| false).map_err(|what| at(world, what))?;
+    if plan.loses_quorum {
+        world.recover().map_err(|what| at(world, what))?;
+    }
     if let Some(length) = plan.outage {
         world.cut_off(length).map_err(|what| at(world, what))?;
     }

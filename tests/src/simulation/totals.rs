@@ -78,11 +78,13 @@ pub enum Fault {
     Admitted,
     /// A node that was behind began anew with a snapshot.
     Snapshot,
+    /// A quorum was lost for good, and the chain went on by a recovery.
+    Recovery,
 }
 
 impl Fault {
     /// Every kind.
-    pub const ALL: [Self; 36] = [
+    pub const ALL: [Self; 37] = [
         Self::Delay,
         Self::Loss,
         Self::Duplicate,
@@ -119,6 +121,7 @@ impl Fault {
         Self::Upgrade,
         Self::Admitted,
         Self::Snapshot,
+        Self::Recovery,
     ];
 
     /// In one of so many schedules it happens at least.

@@ -6,6 +6,7 @@ mod epochs;
 mod governance;
 mod host;
 mod network;
+mod recovery;
 mod snapshots;
 
 use super::byzantine::Kind;
@@ -20,12 +21,13 @@ use super::totals::{Fault, Totals};
 use super::wire::Wire;
 use crashes::Image;
 pub use epochs::{epoch_of_promise, first_terms};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use syndic_consensus::agreement::{Agreement, BatchInfo, Fetch, Input, Output, Timer};
 use syndic_types::block::Block;
 use syndic_types::hash::Digest;
 use syndic_types::numbers::{Epoch, Timestamp};
+use syndic_types::recovery::SignedRecovery;
 use syndic_types::validator_set::ValidatorSet;
 
 /// How often the host asks another peer before it leaves it to the core to name the lack again.
@@ -48,6 +50,7 @@ enum Event {
     Pause,
     Image(Imaged),
     Restore(Imaged),
+    Follow { node: usize },
     Split,
     Seal,
     Hold { node: usize, info: BatchInfo },
@@ -99,6 +102,10 @@ pub struct World {
     cut_off_until: u64,
     last_arrival: BTreeMap<(usize, usize), u64>,
     image: Option<Image>,
+    /// The machines that are gone for good.
+    lost: BTreeSet<usize>,
+    /// What the operators signed then.
+    recovery: Option<SignedRecovery>,
 }
 
 impl World {
@@ -140,6 +147,8 @@ impl World {
             decisions: plan.governance.map(Random::new),
             last_arrival: BTreeMap::new(),
             image: None,
+            lost: BTreeSet::new(),
+            recovery: None,
             checkers,
             plan,
             random,
@@ -163,6 +172,10 @@ impl World {
         }
         self.after(20, Event::Seal);
         self.after(LOOK_EVERY, Event::Look);
+        self.plan_faults();
+    }
+
+    fn plan_faults(&mut self) {
         if let Some(every) = self.plan.partition_every {
             self.after(every, Event::Split);
         }
@@ -250,6 +263,7 @@ impl World {
             Event::Pause => self.plan_pause(),
             Event::Image(imaged) => self.take_image(imaged),
             Event::Restore(imaged) => self.restore(imaged),
+            Event::Follow { node } => self.follow(node),
             Event::Split => self.split(),
             Event::Seal => self.seal(),
             Event::Hold { node, info } => self.hold(node, info),
@@ -295,7 +309,7 @@ impl World {
     fn standing(&self, node: usize) -> Option<Standing> {
         let host = &self.nodes[node];
         let (core, last) = (host.core.as_ref()?, host.disk.last());
-        let ends = host.disk.terms[host.epoch].ends;
+        let ends = host.disk.terms_of(host.epoch).ends;
         Some(Standing {
             node,
             validator: host.validator,
@@ -308,10 +322,11 @@ impl World {
     /// Starts a node.
     pub fn boot(&mut self, node: usize) {
         let now = self.clock(node);
-        let host = &mut self.nodes[node];
-        if host.is_up() {
+        if self.nodes[node].is_up() || self.lost.contains(&node) {
             return;
         }
+        self.reach_recovery(node);
+        let host = &mut self.nodes[node];
         host.boots += 1;
         host.disk.starts += 1;
         host.nonce.copy_from_slice(&self.random.bytes()[..16]);
@@ -393,7 +408,7 @@ impl World {
                 self.wire.attested(&certificate);
                 let disk = &mut self.nodes[node].disk;
                 let epoch = usize::try_from(certificate.attestation.epoch.get()).unwrap();
-                if certificate.attestation.next_terms.is_some() && disk.ended.len() == epoch {
+                if certificate.attestation.next_terms.is_some() && disk.end_of(epoch).is_none() {
                     disk.ended.push(certificate.clone());
                 }
                 let attested = &mut disk.attested;

@@ -18,12 +18,11 @@ use syndic_types::transaction::TransactionId;
 /// # Errors
 /// The disk fails.
 pub(super) fn oldest(stored: &Stored<'_>, begins: Height) -> Result<Option<(Height, Replay)>, RunError> {
-    let (directory, head) = (stored.config.data.join("snapshots"), stored.store.head().height);
-    let entries = std::fs::read_dir(&directory).into_iter().flatten().flatten();
-    let mut heights: Vec<u64> = entries.filter_map(|entry| entry.file_name().to_str()?.parse().ok()).collect();
-    heights.sort_unstable();
-    for height in heights.into_iter().map(Height::new).filter(|height| (begins..head).contains(height)) {
-        if let Some(replay) = read(stored, &directory.join(height.to_string()), height)? {
+    let head = stored.store.head().height;
+    for (height, directory) in crate::snapshots::listed(&stored.config.data) {
+        if let Some(height) = height.filter(|height| (begins..head).contains(height))
+            && let Some(replay) = read(stored, &directory, height)?
+        {
             return Ok(Some((height, replay)));
         }
     }

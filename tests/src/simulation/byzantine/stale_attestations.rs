@@ -25,13 +25,11 @@ pub(super) fn promise(liar: &mut Liar<'_>, promise: &Promise) -> Vec<(To, Messag
 }
 
 fn of_epoch_before(liar: &Liar<'_>, before: usize, present: Attestation) -> Vec<Message> {
-    let (Some(terms), Some(end)) = (liar.disk.terms.get(before), liar.disk.ended.get(before)) else {
-        return Vec::new();
-    };
+    let Some(end) = liar.disk.end_of(before) else { return Vec::new() };
     // The very signatures of the quorum that ended the epoch before.
     let mixed = AttestationCertificate { attestation: present, signatures: end.signatures.clone() };
     let mut messages = vec![Message::Attested(mixed)];
-    let set = terms.set().unwrap();
+    let set = liar.disk.terms_of(before).set().unwrap();
     if let Some(index) = set.index_of(members::code(liar.validator)) {
         let other_end = Attestation { next_terms: present.next_terms, ..end.attestation };
         let key = members::vote_key(&set.validators()[usize::from(index.0)]);

@@ -11,9 +11,14 @@ use syndic_types::vote::{Attestation, Subject, Vote};
 /// Validators, one bit each: a simulated set has at most ten.
 pub(super) type Mask = u16;
 
-/// A view among those of all epochs.
+/// A view among those of all epochs: eight bits count recoveries, 24 the epochs since, 32 the views.
 pub const fn place(epoch: Epoch, view: View) -> u64 {
-    epoch.get() << 32 | view.get()
+    (epoch.get() >> 40 << 24 | epoch.get() & 0xff_ffff) << 32 | view.get()
+}
+
+/// The epoch of such a view.
+const fn epoch_at(place: u64) -> u64 {
+    place >> 56 << 40 | place >> 32 & 0xff_ffff
 }
 
 /// The bit of a validator.
@@ -30,6 +35,8 @@ struct Members {
     weights: Vec<u64>,
     /// The end of each validator's reveal chain.
     anchors: BTreeMap<usize, Digest>,
+    /// The epoch of the block that its first one follows.
+    before: Option<u64>,
 }
 
 /// All that was signed.
@@ -38,7 +45,7 @@ pub(super) struct Ballots {
     /// How many validators there are in all.
     count: usize,
     /// By epoch.
-    epochs: Vec<Members>,
+    epochs: BTreeMap<u64, Members>,
     liars: Mask,
     votes: BTreeMap<(u64, Subject), Mask>,
     attested: BTreeMap<Found, Mask>,
@@ -57,39 +64,47 @@ impl Ballots {
     pub(super) fn new(count: usize, first: &ValidatorSetContent, liars: impl IntoIterator<Item = usize>) -> Self {
         let liars = liars.into_iter().fold(0, |mask, liar| mask | bit(liar));
         let (votes, attested) = (BTreeMap::new(), BTreeMap::new());
-        let mut ballots = Self { count, epochs: Vec::new(), liars, votes, attested, newest_attested: 0 };
-        ballots.begins(first);
+        let mut ballots = Self { count, epochs: BTreeMap::new(), liars, votes, attested, newest_attested: 0 };
+        ballots.begins(first, None);
         ballots
     }
 
-    /// The validators of an epoch are known; each was elected after the one before.
-    pub(super) fn begins(&mut self, elected: &ValidatorSetContent) {
-        if elected.epoch.get() != self.epochs.len() as u64 {
-            return;
-        }
-        let mut next = Members { validators: Vec::new(), weights: vec![0; self.count], anchors: BTreeMap::new() };
+    /// The validators of an epoch are known, who go on after another one.
+    pub(super) fn begins(&mut self, elected: &ValidatorSetContent, before: Option<u64>) {
+        let mut next =
+            Members { validators: Vec::new(), weights: vec![0; self.count], anchors: BTreeMap::new(), before };
         for seat in &elected.validators {
             let validator = members::validator_of(seat.institution);
             next.validators.push(validator);
             next.weights[validator] = seat.weight.get();
             next.anchors.insert(validator, seat.reveal.anchor);
         }
-        self.epochs.push(next);
+        self.epochs.entry(elected.epoch.get()).or_insert(next);
+    }
+
+    /// The epoch after which one goes on.
+    pub(super) fn before(&self, epoch: u64) -> Option<u64> {
+        self.epochs[&epoch].before
+    }
+
+    /// The operators vouch for a height in place of a quorum.
+    pub(super) const fn recovered(&mut self, height: u64) {
+        self.newest_attested = height;
     }
 
     /// Who has an index in the set of an epoch.
     pub(super) fn who(&self, epoch: Epoch, index: ValidatorIndex) -> usize {
-        self.epochs[epoch.get() as usize].validators[usize::from(index.0)]
+        self.epochs[&epoch.get()].validators[usize::from(index.0)]
     }
 
     /// The end of the reveal chain that a validator opens in an epoch.
     pub(super) fn anchor(&self, epoch: u64, validator: usize) -> Option<Digest> {
-        self.epochs[epoch as usize].anchors.get(&validator).copied()
+        self.epochs[&epoch].anchors.get(&validator).copied()
     }
 
     /// Whether validators weigh more than two thirds in the epoch of a view.
     pub(super) fn is_quorum(&self, view: u64, validators: Mask) -> bool {
-        let weights = self.weights(view >> 32);
+        let weights = self.weights(epoch_at(view));
         let of = |(place, weight): (usize, &u64)| if validators & bit(place) == 0 { 0 } else { *weight };
         let total: u64 = weights.iter().sum();
         3 * weights.iter().enumerate().map(of).sum::<u64>() > 2 * total
@@ -97,7 +112,7 @@ impl Ballots {
 
     /// The weights in an epoch, by validator.
     pub(super) fn weights(&self, epoch: u64) -> &[u64] {
-        &self.epochs[epoch as usize].weights
+        &self.epochs[&epoch].weights
     }
 
     /// Whether a validator lies.

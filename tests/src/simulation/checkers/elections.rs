@@ -29,7 +29,9 @@ use syndic_types::hash::Digest;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::Instruction;
 use syndic_types::numbers::{Epoch, View};
+use syndic_types::recovery::Recovery;
 use syndic_types::signature::PublicKey;
+use syndic_types::validator_set::Validator;
 use syndic_types::vote::Subject;
 
 /// Who misses fewer turns is not jailed, and only the newest so many count.
@@ -156,6 +158,31 @@ impl ElectionsChecker {
         }
         self.seats((epoch - 1, self.could_speak(blocks, ends)), before, &weights)
             .map_err(|broken| format!("epoch {epoch}: {broken}: {weights:?} after {before:?}, {:?}", self.members))
+    }
+
+    /// The terms of a recovery: those who are listed sit as far as there are seats, with the keys that the operators signed, by
+    /// their own stake and none with a third; nobody is jailed.
+    pub(super) fn recovered(&mut self, recovery: &Recovery, terms: &EpochTerms) -> Result<(), Broken> {
+        self.terms.insert(terms.epoch().get(), terms.digest());
+        (self.jailed, self.protocol) = (BTreeMap::new(), terms.parameters.protocol);
+        let seats = &terms.validators.validators;
+        let total: u64 = seats.iter().map(|seat| seat.weight.get()).sum();
+        let is_right = |seat: &Validator| {
+            let (weight, stake) = (seat.weight.get(), self.members[members::validator_of(seat.institution)].stake);
+            let mut listed = recovery.validators.iter().map(|(code, candidate)| (*code, candidate.vote_key));
+            listed.any(|listed| listed == (seat.institution, seat.vote_key)) && weight <= stake && 3 * weight < total
+        };
+        let count = recovery.validators.len().min(usize::from(self.parameters.validators_max));
+        if seats.len() == count && seats.iter().all(is_right) && terms.jailed.is_empty() {
+            return Ok(());
+        }
+        Err(format!("{recovery:?} gives {terms:?}"))
+    }
+
+    /// Every node that comes to a recovery finds the same terms.
+    pub(super) fn reaches(&self, terms: &EpochTerms) -> Result<(), Broken> {
+        let are_same = self.terms.get(&terms.epoch().get()) == Some(&terms.digest());
+        are_same.then_some(()).ok_or_else(|| "nodes find different terms of the recovery".to_owned())
     }
 
     fn upgrade(&mut self, next: &EpochTerms) -> Result<(), Broken> {

@@ -41,10 +41,10 @@ pub(super) fn check(disk: &Disk, promise: &Promise) -> Result<(), Broken> {
 }
 
 /// The way into a view: a certificate of the one before, or the last block that was executed; into the first of an epoch the
-/// certificate that ended the one before.
+/// certificate that ended the one before, or a recovery.
 fn left(disk: &Disk, epoch: Epoch, view: View) -> Result<(), Broken> {
-    // A node that catches up may know already that this epoch has ended too.
-    let is_first = view.get() == 1 && disk.ended.len() as u64 >= epoch.get();
+    let number = epoch.get() as usize;
+    let is_first = view.get() == 1 && (number == disk.signs_from() || disk.end_of(number - 1).is_some());
     let (mut certificates, last) = (disk.certificates(), disk.last_executed());
     let view = place(epoch, view);
     if disk.forgets

@@ -58,6 +58,12 @@ impl PromisesChecker {
         }
     }
 
+    /// A node signs nothing more in the epochs in which it has said something.
+    pub(super) fn forget(&mut self, node: usize) {
+        self.views.retain(|(other, _), _| *other != node);
+        self.attested.retain(|(other, _), _| *other != node);
+    }
+
     /// The highest view in which a node has voted.
     pub fn newest_view(&self, node: usize) -> u64 {
         self.views.range((node, 0)..=(node, u64::MAX)).next_back().map_or(0, |((_, view), _)| *view)

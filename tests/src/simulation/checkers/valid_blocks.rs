@@ -11,7 +11,8 @@ use syndic_consensus::agreement::BatchInfo;
 use syndic_types::block::Block;
 use syndic_types::genesis::Parameters;
 use syndic_types::hash::{self, Context, Digest};
-use syndic_types::numbers::View;
+use syndic_types::numbers::{Epoch, View};
+use syndic_types::recovery::Recovery;
 use syndic_types::vote::Subject;
 
 const HOUR: u64 = 60 * 60 * 1000;
@@ -31,6 +32,8 @@ pub(super) struct ValidBlocksChecker {
     before: BTreeMap<u64, (u64, u64)>,
     /// The height at which a proven block lists a batch.
     ordered: BTreeMap<Digest, u64>,
+    /// The epoch that begins with a recovery, and the block from which it goes on.
+    recovery: Option<(Epoch, Digest)>,
 }
 
 impl ValidBlocksChecker {
@@ -46,7 +49,14 @@ impl ValidBlocksChecker {
             proven: BTreeSet::from([digest]),
             before: BTreeMap::from([(0, (genesis.timestamp.get(), 0))]),
             ordered: BTreeMap::new(),
+            recovery: None,
         }
+    }
+
+    /// The chain goes on by a recovery from a block: its epoch ends by when it was made.
+    pub(super) fn recovered(&mut self, recovery: &Recovery, last: &Block) {
+        self.recovery = Some((recovery.epoch(), recovery.block));
+        self.before.insert(recovery.epoch().get(), (recovery.made.get(), last.view.get()));
     }
 
     /// Somebody honest, whose clock shows `now`, proposes or notarizes a block.
@@ -81,7 +91,7 @@ impl ValidBlocksChecker {
     fn place(&self, block: &Block, ballots: &Ballots) -> Result<(), &'static str> {
         let Some(parent) = self.blocks.get(&block.parent) else { return Err("its parent is not valid") };
         let is_over = self.is_over(parent);
-        if parent.epoch != block.epoch {
+        if parent.epoch != block.epoch && self.recovery != Some((block.epoch, block.parent)) {
             let follows = is_over && parent.epoch.get() + 1 == block.epoch.get() && self.proven.contains(&block.parent);
             if !follows
                 || self
@@ -143,9 +153,9 @@ impl ValidBlocksChecker {
     /// to 64 views after the last block of each.
     fn opened_before(&mut self, epoch: u64, leader: usize, ballots: &Ballots) -> u64 {
         let anchor = ballots.anchor(epoch, leader);
-        let mut opened = 0;
-        for before in (0..epoch).rev().take_while(|before| ballots.anchor(*before, leader) == anchor) {
-            let last = self.before[&(before + 1)].1 + 64;
+        let (mut opened, mut after) = (0, epoch);
+        while let Some(before) = ballots.before(after).filter(|before| ballots.anchor(*before, leader) == anchor) {
+            let last = self.before[&std::mem::replace(&mut after, before)].1 + 64;
             let weights = ballots.weights(before);
             let order = self.leaders.entry(before).or_insert_with(|| Leaders::new(weights.len()));
             opened += order.through(last, weights).iter().filter(|(other, _)| *other == leader).count() as u64;

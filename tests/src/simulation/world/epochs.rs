@@ -33,13 +33,20 @@ pub fn first_terms(set: &ValidatorSet, parameters: Parameters) -> EpochTerms {
     EpochTerms { version: Version, validators, authors, jailed, parameters, after: Height::ZERO, ends }
 }
 
+/// What became of the turns of an epoch, by its blocks.
+pub(super) fn turns(terms: &EpochTerms, blocks: &[FinalBlock]) -> Turns {
+    let mut turns = Turns::new(&terms.set().unwrap());
+    blocks.iter().for_each(|found| turns.take(&found.block, terms));
+    turns
+}
+
 impl World {
     /// What a node's core of an epoch begins with.
     pub(super) fn config(&self, node: usize, epoch: usize) -> Config {
         let host = &self.nodes[node];
-        let terms = &host.disk.terms[epoch];
+        let terms = host.disk.terms_of(epoch);
         let set = terms.set().unwrap();
-        let me = set.index_of(members::code(host.validator)).map(|index| {
+        let me = set.index_of(members::code(host.validator)).filter(|_| epoch >= host.disk.signs_from()).map(|index| {
             let seat = &set.validators()[usize::from(index.0)];
             let (vote_key, registered) = (members::vote_key(seat).clone(), seat.reveal.epoch);
             Me { index, vote_key, reveal: members::reveal(host.validator, registered) }
@@ -64,7 +71,7 @@ impl World {
         let disk = &self.nodes[node].disk;
         let last = &disk.chain[height];
         let epoch = usize::try_from(last.block.epoch.get()).unwrap();
-        let terms = &disk.terms[epoch];
+        let terms = disk.terms_of(epoch);
         if height == 0 || last.block.timestamp < terms.ends {
             return None;
         }
@@ -83,20 +90,16 @@ impl World {
         }
         self.checkers.elected(&next, &places, ends);
         let (set, digest) = (next.set().unwrap(), next.digest());
-        let disk = &mut self.nodes[node].disk;
-        disk.terms.truncate(epoch + 1);
-        disk.terms.push(next);
-        self.totals.epochs = self.totals.epochs.max(epoch as u64 + 1);
+        self.nodes[node].disk.keep_terms(next);
         self.sets.entry(epoch as u64 + 1).or_insert(set);
+        self.totals.epochs = self.sets.len() as u64 - 1;
         Some(digest)
     }
 
     /// The next terms by an epoch's blocks and the state after them. Everything is promised for as long as less than a third
     /// of the weight lies: where stakes would make it more, those who lie are not ready, the heaviest first.
     fn elect(&self, terms: &EpochTerms, blocks: &[FinalBlock], state: &State) -> EpochTerms {
-        let mut turns = Turns::new(&terms.set().unwrap());
-        blocks.iter().for_each(|found| turns.take(&found.block, terms));
-        let last = &blocks[blocks.len() - 1].block;
+        let (turns, last) = (turns(terms, blocks), &blocks[blocks.len() - 1].block);
         let mut electors = state.electors(terms.epoch());
         loop {
             let next = election::next_terms(terms, last, &state.parameters(), electors.clone(), &turns);
@@ -109,7 +112,7 @@ impl World {
     }
 
     /// The heaviest of those who lie, if together they reach a third.
-    fn too_heavy(&self, terms: &EpochTerms) -> Option<InstitutionCode> {
+    pub(super) fn too_heavy(&self, terms: &EpochTerms) -> Option<InstitutionCode> {
         let seats = &terms.validators.validators;
         let lies = |seat: &&Validator| self.plan.is_lying(members::validator_of(seat.institution));
         let lying: Vec<&Validator> = seats.iter().filter(lies).collect();
@@ -188,7 +191,7 @@ impl World {
                     return;
                 }
                 *told = self.now;
-                if let Some(end) = self.nodes[to].disk.ended.get(epoch).cloned() {
+                if let Some(end) = self.nodes[to].disk.end_of(epoch).cloned() {
                     self.carry(to, from, epoch, &Arc::new(Input::Attested(end)));
                 }
             }

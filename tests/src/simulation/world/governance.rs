@@ -30,7 +30,7 @@ impl World {
         let disk = &self.nodes[node].disk;
         let next = &disk.chain[disk.chain_synced];
         let epoch = next.block.epoch;
-        let protocol = disk.terms[epoch.get() as usize].parameters.protocol;
+        let protocol = disk.terms_of(epoch.get() as usize).parameters.protocol;
         for instruction in self.ledger.execute((next.digest, &next.block), protocol, &self.batches) {
             if matches!(instruction, Instruction::Accuse(_)) {
                 self.totals.count(Fault::Barred);
@@ -69,7 +69,7 @@ impl World {
     /// That a validator's node is ready for the next epoch.
     fn readiness(&self, node: usize) -> Option<Instruction> {
         let (host, now) = (&self.nodes[node], self.clock(node));
-        let (terms, by) = (&host.disk.terms[host.epoch], members::code(host.validator));
+        let (terms, by) = (host.disk.terms_of(host.epoch), members::code(host.validator));
         let epoch = terms.epoch();
         let member = self.ledger.state(&host.disk.last_executed_digest()).institution(by)?;
         let is_due = now >= terms.ends.saturating_sub(terms.parameters.epoch_length / 2);

@@ -104,6 +104,10 @@ impl World {
         let height = host.disk.chain_synced as u64 - 1;
         host.disk.prune();
         self.tell_executed(node, height);
+        if self.nodes[node].is_up() {
+            self.reach_recovery(node);
+            self.enter_next(node);
+        }
         self.start_executing(node);
     }
 
@@ -212,7 +216,7 @@ impl World {
                 let range = peer.disk.chain.get(first..end)?;
                 let of_epoch = range.iter().position(|found| found.block.epoch != epoch).unwrap_or(range.len());
                 let range = &range[..of_epoch];
-                let attested = peer.disk.ended.get(epoch.get() as usize).and_then(|end| {
+                let attested = peer.disk.end_of(epoch.get() as usize).and_then(|end| {
                     let last = range.iter().position(|found| found.digest == end.attestation.block)?;
                     Some((last, Proven::Attested(end.clone())))
                 });
@@ -220,7 +224,11 @@ impl World {
                     let last = range.iter().rposition(|found| found.finalization.is_some())?;
                     Some((last, Proven::Finalization(range[last].finalization.clone()?)))
                 };
-                let (last, finality) = attested.or_else(finalized)?;
+                let vouched = || {
+                    let vouched = self.vouched(node)?;
+                    Some((range.iter().position(|found| found.digest == vouched.block())?, Proven::Recovery(vouched)))
+                };
+                let (last, finality) = attested.or_else(finalized).or_else(vouched)?;
                 let blocks = range[..=last].iter().map(|found| found.block.clone()).collect();
                 Some(Input::FinalBlocks { blocks, finality })
             }

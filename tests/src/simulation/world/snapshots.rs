@@ -2,6 +2,7 @@
 
 use super::{Event, World};
 use crate::simulation::totals::Fault;
+use syndic_types::recovery::Recovery;
 
 impl World {
     /// Has a node take the newest snapshot of some peer, if that is past the end of the epoch which it is in; gives whether it does.
@@ -12,7 +13,11 @@ impl World {
         }
         let peer = self.random.below(self.nodes.len());
         let (own, other) = (&self.nodes[node], &self.nodes[peer]);
-        let epoch = other.disk.epoch();
+        // No certificate leads from the genesis to the validators of a recovery: the newest snapshot that can be proven is older.
+        let epoch = other
+            .disk
+            .epoch()
+            .min(other.disk.ended.iter().take_while(|end| Recovery::count_until(end.attestation.epoch) == 0).count());
         // False snapshots are found by their roots, before anything is kept.
         if !self.is_reachable(node, peer) || epoch <= own.epoch || other.disk.terms[epoch].after.get() <= own.height() {
             return false;
