@@ -7,11 +7,11 @@ use serde::{Deserialize, Serialize};
 use syndic_types::codec::{List, TooMany, Version};
 use syndic_types::genesis::ChainId;
 use syndic_types::institution::InstitutionCode;
-use syndic_types::numbers::{Height, Timestamp};
+use syndic_types::numbers::{Epoch, Height, Timestamp};
 use syndic_types::recovery::{Recovery, SignedRecovery};
 
 /// What stands in [`RecoveryFile::format`].
-const FORMAT: &str = "syndic recovery 1";
+const FORMAT: &str = "syndic recovery 2";
 
 /// Who validates after the recovery.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -37,7 +37,7 @@ pub struct OperatorSignature {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct RecoveryFile {
-    /// `syndic recovery 1`.
+    /// `syndic recovery 2`.
     pub format: String,
     /// The chain id.
     pub chain: String,
@@ -49,6 +49,8 @@ pub struct RecoveryFile {
     pub height: Whole,
     /// The digest of that block.
     pub block: String,
+    /// Its epoch.
+    pub block_epoch: Whole,
     /// Who validates from there.
     pub validators: Vec<RecoveredValidator>,
     /// Who agreed so far.
@@ -84,7 +86,7 @@ fn read<T: std::str::FromStr<Err: std::fmt::Display>>(field: &'static str, text:
 impl RecoveryFile {
     /// The file of a recovery.
     pub fn of(recovery: &SignedRecovery) -> Self {
-        let Recovery { version: _, chain, number, made, height, block, validators } = &recovery.content;
+        let Recovery { version: _, chain, number, made, height, block, block_epoch, validators } = &recovery.content;
         let validators = validators.iter().map(|(institution, candidate)| RecoveredValidator {
             institution: institution.to_string(),
             candidate: CandidateEntry::from(candidate),
@@ -100,6 +102,7 @@ impl RecoveryFile {
             made: Whole(made.get()),
             height: Whole(height.get()),
             block: block.to_string(),
+            block_epoch: Whole(block_epoch.get()),
             validators: validators.collect(),
             signatures: signatures.collect(),
         }
@@ -131,6 +134,7 @@ impl RecoveryFile {
             made: Timestamp::new(file.made.0),
             height: Height::new(file.height.0),
             block: read("block", &file.block)?,
+            block_epoch: Epoch::new(file.block_epoch.0),
             validators: List::try_from(validators).map_err(count)?,
         };
         if !content.has_epoch() {
@@ -167,6 +171,7 @@ mod tests {
                 made: Timestamp::ZERO,
                 height: Height::ZERO,
                 block: Digest::ZERO,
+                block_epoch: Epoch::ZERO,
                 validators: List::new(),
             };
             let text = RecoveryFile::of(&SignedRecovery { content, signatures: Vec::new() }).to_text();

@@ -73,7 +73,7 @@ impl Vouched {
 }
 
 /// The terms of the epoch with which the chain goes on after a block, by the state after it. `before` are the terms of that
-/// block's epoch, `turns` what its turns came to.
+/// block's epoch. No earlier block counts: a node that began with a snapshot need not have any.
 ///
 /// # Errors
 /// The recovery is not of this block, too few signed it, or its validators make no set.
@@ -82,10 +82,10 @@ pub fn terms(
     before: &EpochTerms,
     last: &Block,
     (parameters, institutions): (&Parameters, &[(InstitutionCode, InstitutionState)]),
-    turns: &Turns,
 ) -> Result<EpochTerms, RecoveryError> {
     let content = &recovery.content;
-    if content.chain != before.validators.chain || content.height != last.height || content.block != last.digest() {
+    let named = (content.chain, content.height, content.block_epoch, content.block);
+    if named != (before.validators.chain, last.height, last.epoch, last.digest()) {
         return Err(RecoveryError::OtherBlock(content.height.get()));
     }
     // An epoch has one set for ever.
@@ -115,7 +115,9 @@ pub fn terms(
             unjailed: None,
         }
     };
-    Ok(election::recovered_terms(content, before, parameters, members().map(elector).collect(), turns)?)
+    let mut turns = Turns::new(&before.set().map_err(ElectionError::from)?);
+    turns.block(last.view);
+    Ok(election::recovered_terms(content, before, parameters, members().map(elector).collect(), &turns)?)
 }
 
 /// A listed validator with the reveal chain that it opens. Who sat with its vote key goes on with the chain of that seat: what
@@ -234,12 +236,13 @@ mod tests {
             made: Timestamp::new(1),
             height,
             block: last.digest(),
+            block_epoch: last.epoch,
             validators: List::try_from(sent).unwrap(),
         };
         let digest = content.digest();
         let signatures = (0..signers).map(|place| key(10 + place)).map(|key| (key.public(), key.sign_digest(&digest)));
         let recovery = SignedRecovery { signatures: signatures.collect(), content };
-        terms(&recovery, &before, &last, (&parameters, members), &Turns::new(&set))
+        terms(&recovery, &before, &last, (&parameters, members))
     }
 
     /// A recovery of this number in an epoch, to which so many of four operators agreed who have this stake each.

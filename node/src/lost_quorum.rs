@@ -4,6 +4,7 @@
 //! - a recovery lies beside the stores, one file each, and is durable before it is followed; no later start forgets it:
 //!   the vote journal notes the newest one, and without its file the node does not start;
 //! - the node switches as soon as its chain has the block from which the recovery goes on, be that at once or after it has caught up;
+//! - one by which no block was made can be replaced by a later one, and counts no more then;
 //! - a node with other final blocks there says so and follows nothing.
 
 use crate::epochs::{self, EpochInForce};
@@ -59,7 +60,7 @@ pub enum LostQuorumError {
     #[error(
         "recovery {number} goes on after block {height}, and this node has another final block {found}: what that holds was \
          promised to somebody. Follow nothing; send the others this node's last block (`syndic block`), and agree on a recovery \
-         that goes on from there"
+         that goes on from there, with a higher --number"
     )]
     LeavesOut {
         /// The recovery.
@@ -104,7 +105,9 @@ impl Recoveries {
             found.push(recovery);
         }
         found.sort_by_key(|recovery| recovery.content.number);
-        Ok(Self(found))
+        let is_replaced =
+            |earlier: &&SignedRecovery| found.iter().any(|later| later.content.replaces(earlier.content.epoch()));
+        Ok(Self(found.iter().filter(|recovery| !is_replaced(recovery)).cloned().collect()))
     }
 
     /// Compares them with the newest one that the vote journal of a data directory notes. One that is newer is noted
@@ -204,12 +207,26 @@ impl Recoveries {
     pub fn in_force(&self, store: &ChainStore) -> Result<Option<EpochInForce>, LostQuorumError> {
         if let Some(newest) = self.newest() {
             check_chain(store, newest)?;
+            forget_replaced(store, &newest.content)?;
         }
         match store.block(store.head().height)? {
             Some(last) => self.after(store, &last),
             None => Ok(None),
         }
     }
+}
+
+/// Deletes the terms of the recoveries that one replaces: by them the epoch before would end too early.
+fn forget_replaced(store: &ChainStore, recovery: &Recovery) -> Result<(), StorageError> {
+    let mut epoch = recovery.block_epoch;
+    while let Some(next) = store.epoch_after(epoch)?.map(|terms| terms.epoch()).filter(|next| *next < recovery.epoch())
+    {
+        if recovery.replaces(next) {
+            store.forget_epoch(next)?;
+        }
+        epoch = next;
+    }
+    Ok(())
 }
 
 /// Where the recovery of a number is kept.
@@ -237,6 +254,9 @@ pub(crate) fn check_chain(store: &ChainStore, recovery: &SignedRecovery) -> Resu
     if head.height > content.height && head.epoch < content.epoch() {
         return Err(leaves_out(height.saturating_add(1)));
     }
+    if head.epoch > content.block_epoch && head.epoch < content.epoch() {
+        return Err(leaves_out(head.height.get()));
+    }
     match store.block(content.height)? {
         Some(block) if block.digest() != content.block => Err(leaves_out(height)),
         Some(_) | None => Ok(()),
@@ -253,11 +273,10 @@ pub(crate) fn follow(
     last: &Block,
 ) -> Result<EpochInForce, LostQuorumError> {
     let missing = || StorageError::defect(format!("the terms of epoch {} are missing", last.epoch));
-    let before = EpochInForce::of(store.epoch(last.epoch)?.ok_or_else(missing)?)?;
+    let before = store.epoch(last.epoch)?.ok_or_else(missing)?;
     let institutions = institutions(store)?;
-    let turns = epochs::turns_until_now(store, &before)?;
     let state = (&epochs::parameters(store)?, institutions.as_slice());
-    let terms = recovery::terms(recovery, &before.terms, last, state, &turns)?;
+    let terms = recovery::terms(recovery, &before, last, state)?;
     Ok(EpochInForce::of(terms)?)
 }
 
@@ -285,7 +304,7 @@ pub(crate) fn institution(key: &StateKey, value: &StateValue) -> Option<(Institu
 mod tests {
     use super::*;
     use syndic_types::codec::{List, Version};
-    use syndic_types::numbers::{Height, Timestamp};
+    use syndic_types::numbers::Timestamp;
     use syndic_types::signature::SecretKey;
 
     const CHAIN: ChainId = ChainId(Digest::from_bytes([7; 32]));
@@ -298,6 +317,7 @@ mod tests {
             made: Timestamp::new(5),
             height: Height::new(height),
             block: Digest::from_bytes([1; 32]),
+            block_epoch: Epoch::ZERO,
             validators: List::new(),
         };
         SignedRecovery { content, signatures: Vec::new() }
@@ -307,6 +327,19 @@ mod tests {
     fn start(data: &Path) -> Result<(), LostQuorumError> {
         let (journal, _) = VoteJournal::open(data, CHAIN)?;
         Recoveries::read(data, CHAIN)?.hold_to(data, &journal, |epoch| Ok(Recovery::count_until(epoch) < 4))
+    }
+
+    #[test]
+    fn a_recovery_counts_unless_a_later_one_goes_on_from_a_block_before_its_epoch() {
+        let directory = tempfile::tempdir().unwrap();
+        let counting = |second: &SignedRecovery| {
+            [&recovery(1, 9), second].iter().for_each(|recovery| Recoveries::keep(directory.path(), recovery).unwrap());
+            Recoveries::read(directory.path(), CHAIN).unwrap().first_above(Height::ZERO).unwrap().content.number
+        };
+        let mut second = recovery(2, 10);
+        assert_eq!(counting(&second), 2);
+        second.content.block_epoch = recovery(1, 9).content.epoch();
+        assert_eq!(counting(&second), 1);
     }
 
     #[test]

@@ -271,6 +271,16 @@ impl ChainStore {
         self.database.write(writes, Durability::Process)
     }
 
+    /// Deletes the terms of an epoch of which the chain has no block, and will have none.
+    ///
+    /// # Errors
+    /// The disk fails.
+    pub fn forget_epoch(&self, epoch: Epoch) -> Result<(), StorageError> {
+        let mut writes = Writes::default();
+        writes.delete::<Epochs>(&self.database, &epoch)?;
+        self.database.write(writes, Durability::Process)
+    }
+
     /// The terms of an epoch, if it has been elected here.
     ///
     /// # Errors

@@ -215,6 +215,7 @@ pub fn recovery() -> SignedRecovery {
         made: Timestamp::new(1_700_000_003_000),
         height: Height::new(1),
         block: block().digest(),
+        block_epoch: block().epoch,
         validators: list(validators.collect()),
     };
     let digest = content.digest();

@@ -2,6 +2,7 @@
 //! consortium goes on from its last final block.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't reach its network has failed")]
 
+use serde_json::Value;
 use std::process::Command;
 use std::time::Duration;
 use syndic_tests::crashes::payer::{Load, Payer};
@@ -138,4 +139,66 @@ fn operators_bring_back_a_consortium_that_lost_its_quorum_for_good() {
     std::fs::write(&file, &enough).unwrap();
     run(&network.nodes[0], &["recover", &file]).done();
     assert!(kept.exists());
+}
+
+/// Has three operators sign a recovery from the last block of the one node that runs; gives the file.
+fn signed_at(network: &Network, node: usize, number: &str) -> String {
+    let (file, url) = (network.argument(&format!("recovery-{number}.json")), network.nodes[node].url());
+    let entries: Vec<String> =
+        network.nodes.iter().map(|node| node.directory.join("institution.json").display().to_string()).collect();
+    let mut new = vec!["recovery", "new", "--number", number, "--out", &file, "--node", &url];
+    entries.iter().for_each(|entry| new.extend(["--validator", entry]));
+    network.syndic(&new).done();
+    for code in &CODES[..3] {
+        let key = network.argument(&format!("{code}.key"));
+        network.syndic(&["recovery", "sign", &file, "--key", &key, "--node", &url]).done();
+    }
+    file
+}
+
+#[test]
+fn a_recovery_that_leaves_out_final_blocks_is_replaced_by_one_that_has_them() {
+    let mut network = Network::found_with(&CODES, "idle_interval = 300");
+    network.start_all();
+    let (ahead, behind) = (0, 3);
+    network.wait_height(2);
+    assert!(network.nodes[behind].stop().success());
+    let height = network.nodes[ahead].height() + 3;
+    network.wait("the others go on", || (network.nodes[ahead].height() >= height).then_some(()));
+    // The one that goes on longest has whatever became final.
+    for node in [1, 2, ahead] {
+        assert!(network.nodes[node].stop().success());
+    }
+    for lost in LOST {
+        std::fs::remove_dir_all(network.nodes[lost].directory.join("data")).unwrap();
+        run(&network.nodes[lost], &["new-vote-key"]).done();
+    }
+    let mut made_at = |node: usize, count: &str| {
+        network.nodes[node].start();
+        // What its journal proves final is executed first.
+        let is_still = |status: &Value| number(status, "height") == number(status, "final_height");
+        network.wait("it answers", || network.nodes[node].status().filter(is_still));
+        let file = signed_at(&network, node, count);
+        assert!(network.nodes[node].stop().success());
+        file
+    };
+    let (first, second) = (made_at(behind, "1"), made_at(ahead, "2"));
+
+    let refused = run(&network.nodes[ahead], &["recover", &first]);
+    assert!(refused.status == 1 && refused.err.contains("with a higher --number"), "{refused:?}");
+    for node in [LOST[0], behind] {
+        run(&network.nodes[node], &["recover", &first]).done();
+    }
+    network.nodes[behind].start();
+    network.wait("it follows the first", || (epoch(&network.nodes[behind]) == 1 << 40).then_some(()));
+    assert!(network.nodes[behind].stop().success());
+
+    network.nodes.iter().for_each(|node| drop(run(node, &["recover", &second]).done()));
+    network.start_all();
+    network.wait_height(network.height() + 2);
+    network.check_same_chain();
+    for node in &mut network.nodes {
+        assert!(epoch(node) >= 2 << 40 && node.stop().success(), "{}", node.log());
+        assert!(run(node, &["verify"]).done().out.starts_with("verified "));
+    }
 }

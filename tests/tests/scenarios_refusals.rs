@@ -129,6 +129,7 @@ fn a_recovery_proves_the_block_that_more_than_two_thirds_of_the_stake_named_and_
         made: BEGIN,
         height: named.height,
         block: named.digest(),
+        block_epoch: named.epoch,
         validators: List::new(),
     };
     let ledger = Ledger::new(&genesis(), &Plan::calm(4));

@@ -19,10 +19,10 @@ const EPOCHS_EACH: u64 = 1 << 40;
 #[derive(Debug, Clone, PartialEq, Eq, Encode)]
 pub struct Recovery {
     /// The format.
-    pub version: Version<1>,
+    pub version: Version<2>,
     /// The chain.
     pub chain: ChainId,
-    /// Counts the recoveries of the chain, from 1. Of two that go on from the same block the higher one holds.
+    /// Counts the recoveries of the chain, from 1.
     pub number: u32,
     /// When it was made: its first epoch ends after that.
     pub made: Timestamp,
@@ -30,6 +30,8 @@ pub struct Recovery {
     pub height: Height,
     /// The digest of that block.
     pub block: Digest,
+    /// The epoch of that block.
+    pub block_epoch: Epoch,
     /// Who validates from there, in ascending order of the codes.
     pub validators: List<(InstitutionCode, Candidate), INSTITUTIONS_MAX>,
 }
@@ -44,6 +46,11 @@ impl Recovery {
     pub fn epoch(&self) -> Epoch {
         // What does not fit is refused before.
         Epoch::new(u64::from(self.number).saturating_mul(EPOCHS_EACH))
+    }
+
+    /// Whether it takes the place of an earlier recovery, or of an epoch since: its block was made before that one began.
+    pub fn replaces(&self, epoch: Epoch) -> bool {
+        self.block_epoch < Self::first_epoch_of(epoch) && epoch < self.epoch()
     }
 
     /// Whether its number gives an epoch that is no other's: it counts from 1, and the numbers of epochs have an end.

@@ -42,6 +42,9 @@ pub(crate) struct New {
     /// The institution.json of a node that is there, from `syndic-node init` or `new-vote-key`; repeat it, at least 4 are needed
     #[arg(long, value_name = "FILE", required = true)]
     validator: Vec<PathBuf>,
+    /// Its number, if it is to replace one that others follow already and by which no block was made [default: the next]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..1 << 24))]
+    number: Option<u32>,
     /// Where the file goes
     #[arg(long, value_name = "FILE", default_value = "recovery.json")]
     out: PathBuf,
@@ -104,13 +107,18 @@ async fn make(global: &GlobalArguments, new: &New) -> Result<(), Failure> {
     {
         return Err(Failure::usage(format!("--validator: {code} is there twice")));
     }
+    let next = Recovery::count_until(Epoch::new(status.epoch.0)).saturating_add(1);
+    if new.number.is_some_and(|number| number < next) {
+        return Err(Failure::usage(format!("--number: at this node the next one is {next}")));
+    }
     let content = Recovery {
         version: Version,
         chain: ChainId(parse("chain", &status.chain)?),
-        number: Recovery::count_until(Epoch::new(status.epoch.0)).saturating_add(1),
+        number: new.number.unwrap_or(next),
         made: now(),
         height: Height::new(status.height.0),
         block: parse("block", &status.block)?,
+        block_epoch: Epoch::new(client.block(&status.height.to_string()).await?.block.epoch.0),
         validators: List::try_from(validators).map_err(|error| Failure::usage(format!("--validator: {error}")))?,
     };
     let recovery = SignedRecovery { content, signatures: Vec::new() };

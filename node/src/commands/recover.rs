@@ -85,8 +85,8 @@ fn check_number(content: &Recovery, (number, digest): (u32, Digest)) -> Result<(
         return Ok(());
     }
     Err(said(format!(
-        "this node follows recovery {number} already; another one needs a higher number, and the signatures of the \
-         operators"
+        "this node follows recovery {number} already; another one needs a higher number (`syndic recovery new --number`), \
+         and the signatures of the operators"
     )))
 }
 
@@ -133,6 +133,12 @@ fn follow(config: &Config, store: &ChainStore, recovery: &SignedRecovery) -> Res
         checkpoint.display(),
         next.set.digest()
     );
+    if config.keep > 0 {
+        eprintln!(
+            "warning: this node deletes old blocks (`keep`). After a recovery others join by executing the whole chain, or from a \
+             backup: see to it that some member keeps everything"
+        );
+    }
     println!("start the node: it votes if its vote key is among them, and signs nothing of an older epoch any more");
     Ok(true)
 }

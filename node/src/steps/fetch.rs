@@ -7,13 +7,13 @@ use super::keep::{Keep, Origin};
 use super::listen::can_be_ordered;
 use crate::board::add;
 use crate::clock;
-use crate::lost_quorum::{self, Recoveries};
+use crate::lost_quorum::{self, LostQuorumError, Recoveries};
 use crate::recover::known_batch;
 use crate::shared::Shared;
 use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::sync::Arc;
 use std::sync::mpsc::SyncSender;
+use std::sync::{Arc, Once};
 use std::time::Duration;
 use syndic_consensus::agreement::{Fetch, Input, Proven};
 use syndic_types::batch::Batch;
@@ -65,6 +65,8 @@ pub struct Fetcher {
     keep: mpsc::Sender<Keep>,
     agreement: SyncSender<Event>,
     recoveries: Arc<Recoveries>,
+    /// That too few have signed a recovery is said once.
+    unvouched: Arc<Once>,
     asked: Asked,
     catching_up: Arc<Semaphore>,
 }
@@ -77,8 +79,16 @@ impl Fetcher {
         agreement: SyncSender<Event>,
         recoveries: Recoveries,
     ) -> Self {
-        let recoveries = Arc::new(recoveries);
-        Self { shared, keep, agreement, recoveries, asked: Asked::default(), catching_up: Arc::new(Semaphore::new(1)) }
+        let (recoveries, unvouched) = (Arc::new(recoveries), Arc::new(Once::new()));
+        Self {
+            shared,
+            keep,
+            agreement,
+            recoveries,
+            unvouched,
+            asked: Asked::default(),
+            catching_up: Arc::new(Semaphore::new(1)),
+        }
     }
 
     /// Fetches until nobody wants anything any more.
@@ -354,7 +364,15 @@ impl Fetcher {
         let recovery = self.recoveries.first_above(own)?;
         let lacking =
             usize::try_from(recovery.content.height.since(own)).ok().filter(|count| *count <= ANSWER_BLOCKS_MAX)?;
-        let vouched = lost_quorum::vouched(&self.shared.store, recovery).ok()?;
+        let warn = |error: &LostQuorumError| {
+            self.unvouched.call_once(|| {
+                tracing::warn!(
+                    "after block {own} this node needs the operators' word, but by its state {error}; if it gets no further, \
+                     have more of them sign, and run `syndic-node recover FILE` again"
+                );
+            });
+        };
+        let vouched = lost_quorum::vouched(&self.shared.store, recovery).inspect_err(warn).ok()?;
         let mut blocks: Vec<Block> = Vec::new();
         while blocks.len() < lacking {
             blocks.push(self.block(blocks.last().map_or(vouched.block(), |above| above.parent)).await?);

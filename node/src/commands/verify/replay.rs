@@ -190,7 +190,7 @@ impl Replay {
         let entries = self.state.entries.iter();
         let institutions: Vec<_> = entries.filter_map(|(key, value)| lost_quorum::institution(key, value)).collect();
         let state = (&self.state.parameters()?, institutions.as_slice());
-        let terms = recovery::terms(recovery, &self.epoch.terms, last, state, &self.turns).map_err(said)?;
+        let terms = recovery::terms(recovery, &self.epoch.terms, last, state).map_err(said)?;
         EpochInForce::of(terms).map_err(said)
     }
 }

@@ -211,6 +211,7 @@ impl World {
             made: head.timestamp,
             height: head.height,
             block: head.block,
+            block_epoch: head.epoch,
             validators: List::try_from(validators).unwrap(),
         };
         let mut terms = self.epoch.terms.clone();

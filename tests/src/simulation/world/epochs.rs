@@ -33,13 +33,6 @@ pub fn first_terms(set: &ValidatorSet, parameters: Parameters) -> EpochTerms {
     EpochTerms { version: Version, validators, authors, jailed, parameters, after: Height::ZERO, ends }
 }
 
-/// What became of the turns of an epoch, by its blocks.
-pub(super) fn turns(terms: &EpochTerms, blocks: &[FinalBlock]) -> Turns {
-    let mut turns = Turns::new(&terms.set().unwrap());
-    blocks.iter().for_each(|found| turns.take(&found.block, terms));
-    turns
-}
-
 impl World {
     /// What a node's core of an epoch begins with.
     pub(super) fn config(&self, node: usize, epoch: usize) -> Config {
@@ -99,7 +92,9 @@ impl World {
     /// The next terms by an epoch's blocks and the state after them. Everything is promised for as long as less than a third
     /// of the weight lies: where stakes would make it more, those who lie are not ready, the heaviest first.
     fn elect(&self, terms: &EpochTerms, blocks: &[FinalBlock], state: &State) -> EpochTerms {
-        let (turns, last) = (turns(terms, blocks), &blocks[blocks.len() - 1].block);
+        let mut turns = Turns::new(&terms.set().unwrap());
+        blocks.iter().for_each(|found| turns.take(&found.block, terms));
+        let last = &blocks[blocks.len() - 1].block;
         let mut electors = state.electors(terms.epoch());
         loop {
             let next = election::next_terms(terms, last, &state.parameters(), electors.clone(), &turns);

@@ -129,6 +129,7 @@ impl World {
                 made: self.clock(witness),
                 height: last.height,
                 block,
+                block_epoch: last.epoch,
                 validators: List::try_from(validators).unwrap(),
             };
             let signatures = signers.iter().map(|code| members::signed_by_operator(*code, &content.digest())).collect();
@@ -165,15 +166,7 @@ impl World {
         let disk = &self.nodes[node].disk;
         let (last, state) = (disk.last_executed(), self.ledger.state(&disk.last_executed_digest()));
         let before = disk.terms_of(last.epoch.get() as usize);
-        let blocks = &disk.chain[before.after.get() as usize + 1..disk.chain_synced];
-        let institutions = self.institutions(node);
-        recovery::terms(
-            recovery,
-            before,
-            last,
-            (&state.parameters(), &institutions),
-            &super::epochs::turns(before, blocks),
-        )
+        recovery::terms(recovery, before, last, (&state.parameters(), &self.institutions(node)))
     }
 
     /// The institutions by what a node has executed.
