@@ -3,6 +3,7 @@
 //! - who missed more than the set share of its turns in an epoch, and of the newest of them, and says all the same that it is
 //!   ready, is out from the next election on, until its operator asks it back in; but who has a new vote key could not lead
 //!   with it;
+//! - where validators with more than half of the weight missed that much it says nothing of any of them, and nobody is jailed;
 //! - nobody is jailed if too few would be left to elect, the worst ones first as long as there are enough: so an outage of
 //!   many jails nobody who is needed.
 
@@ -53,10 +54,22 @@ pub(super) fn jailed(
     // Under load the newest turns are the last seconds of the epoch: who starts anew just then is as good as the others.
     let (newest, all) = (turns.each(), turns.in_epoch());
     let exceeding = newest.iter().filter(|(code, each)| exceeds(each) && all.get(code).is_some_and(exceeds));
+    if weigh_most(before, &exceeding.clone().map(|(code, _)| *code).collect()) {
+        return jailed;
+    }
     let exceeding = exceeding.filter(|(code, _)| free.contains(code) && has_led(code));
     let mut worst: Vec<(InstitutionCode, &Missed)> = exceeding.map(|(code, each)| (*code, each)).collect();
     worst.sort_by(|(code, each), (other_code, other)| other.missed.cmp(&each.missed).then(code.cmp(other_code)));
     worst.truncate(to_spare);
     jailed.extend(worst.into_iter().map(|(code, _)| (code, before.epoch())));
     jailed
+}
+
+/// Whether some validators have more than half of an epoch's weight: more than liars can muster, to hide among them.
+fn weigh_most(terms: &EpochTerms, some: &BTreeSet<InstitutionCode>) -> bool {
+    let weight = |are_among: bool| -> u128 {
+        let seats = terms.validators.validators.iter().filter(|seat| some.contains(&seat.institution) == are_among);
+        seats.map(|seat| u128::from(seat.weight.get())).sum()
+    };
+    weight(true) > weight(false)
 }

@@ -294,6 +294,22 @@ fn who_is_away_just_as_an_epoch_ends_is_not_jailed() {
     assert_eq!(after(100), "AA CC DD EE");
 }
 
+/// As where timeouts are too short for the links: a quorum nullifies view after view.
+#[test]
+fn an_outage_of_most_validators_jails_nobody() {
+    let genesis = genesis("AA 10 AA; BB 10 BB; CC 10 CC; DD 10 DD; EE 10 EE; FF 10 FF", 6);
+    let terms = genesis_terms(&genesis).unwrap();
+    let (last, _) = end_of_epoch(&genesis, &terms, None);
+    let jailed = |has_block: &dyn Fn(u64) -> bool| {
+        let mut turns = Turns::new(&terms.set().unwrap());
+        (1..=420).filter(|view| has_block(*view)).for_each(|view| turns.block(View::new(view)));
+        next_terms(&terms, &last, &terms.parameters, founders(&genesis), &turns).jailed.len()
+    };
+    assert_eq!(jailed(&|view| view % 7 == 0), 0, "everybody");
+    assert_eq!(jailed(&|view| view % 6 < 2), 0, "four of six");
+    assert_eq!(jailed(&|view| view % 6 < 3), 2, "half of them, of whom two can be spared");
+}
+
 #[test]
 fn nobody_is_jailed_in_whose_place_only_a_candidate_without_stake_could_sit() {
     let genesis = genesis("AA 10 AA; BB 10 BB; CC 10 CC; DD 10 DD; EE 0", 5);
