@@ -1,10 +1,12 @@
-//! The readers of files that a node wrote beside its stores, without the disk, for tests that feed them garbage.
+//! The readers of files that a node wrote beside its stores or fetches, without the disk, for tests that feed them garbage.
 
 use crate::backup::manifest::Manifest;
+use crate::join::incoming::{Incoming, UNCOUNTED_BYTES_MAX, is_elsewhere};
 use crate::members::noted_keys;
 use std::path::Path;
 use syndic_types::genesis::ChainId;
 use syndic_types::numbers::Height;
+use syndic_types::snapshot::Snapshot;
 
 /// Whether a text is the manifest of a backup of a chain.
 pub fn backup_manifest(text: &str, chain: ChainId) -> bool {
@@ -14,4 +16,9 @@ pub fn backup_manifest(text: &str, chain: ChainId) -> bool {
 /// How many node keys a text notes of a chain.
 pub fn known_nodes(text: &str, chain: ChainId) -> usize {
     noted_keys::parse(text, chain, Height::ZERO).len()
+}
+
+/// Whether bytes are taken as the part of a number of a snapshot, or as the word that its entries come elsewhere.
+pub fn snapshot_part(bytes: &[u8], snapshot: &Snapshot, number: u32) -> bool {
+    Incoming::new(UNCOUNTED_BYTES_MAX).admits(bytes, snapshot, number) || is_elsewhere(bytes, snapshot, number)
 }

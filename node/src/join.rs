@@ -7,7 +7,7 @@
 //! - parts that are there stay there: a node that is killed meanwhile goes on where it was;
 //! - whoever asks its API is told how far it is.
 
-mod incoming;
+pub(crate) mod incoming;
 mod progress;
 
 use incoming::{Incoming, UNCOUNTED_BYTES_MAX, is_elsewhere};

@@ -86,3 +86,8 @@ pub fn queries(target: &str) -> usize {
 fn is_query<T: DeserializeOwned>(target: &Uri) -> bool {
     Query::<T>::try_from_uri(target).is_ok()
 }
+
+/// Whether a Host header names this machine's loopback.
+pub fn host(text: &str) -> bool {
+    super::guard::Hosts::loopback().allows(text)
+}

@@ -13,33 +13,33 @@ use syndic_types::state::{STATE_ENTRY_BYTES_MAX, StateKey, StateValue};
 
 /// What cannot be checked by itself may have beyond the ids that the state counts, in bytes. An hour of 70 blocks a second with 64
 /// batches each takes half of it.
-pub(super) const UNCOUNTED_BYTES_MAX: u64 = 1024 * 1024 * 1024;
+pub(crate) const UNCOUNTED_BYTES_MAX: u64 = 1024 * 1024 * 1024;
 /// An entry counts as at least so many bytes: the shortest have two, and take this much of the memory.
 const ENTRY_BYTES_MIN: usize = 64;
 /// The longest encoded id with its minute.
 const ID_BYTES_MAX: u64 = 41;
 
 /// Whether a part says that its subtree has too much for one: then it is empty, and the entries come beside the ids.
-pub(super) fn is_elsewhere(bytes: &[u8], snapshot: &Snapshot, number: u32) -> bool {
+pub(crate) fn is_elsewhere(bytes: &[u8], snapshot: &Snapshot, number: u32) -> bool {
     let place = number as usize;
     let has_entries = || snapshot.subtrees.get(place).is_some_and(|root| !is_subtree(place, &[], root));
     bytes == codec::encode(&SnapshotPart::Entries(List::new())) && has_entries()
 }
 
 /// Checks the parts of one snapshot, each once.
-pub(super) struct Incoming {
+pub(crate) struct Incoming {
     /// How many bytes can still come of what can't be checked by itself.
     room: Mutex<u64>,
 }
 
 impl Incoming {
     /// Nothing has come so far.
-    pub(super) fn new(uncounted_bytes_max: u64) -> Self {
+    pub(crate) fn new(uncounted_bytes_max: u64) -> Self {
         Self { room: Mutex::new(uncounted_bytes_max) }
     }
 
     /// Whether bytes are the part of a number, as far as that can be told before all are there.
-    pub(super) fn admits(&self, bytes: &[u8], snapshot: &Snapshot, number: u32) -> bool {
+    pub(crate) fn admits(&self, bytes: &[u8], snapshot: &Snapshot, number: u32) -> bool {
         let Ok(part) = codec::decode::<SnapshotPart>(bytes, PART_BYTES_MAX) else { return false };
         let place = number as usize;
         let first_of_blocks = snapshot.subtrees.len() + snapshot.id_parts as usize;

@@ -4,7 +4,7 @@ use super::codec::made;
 use super::targets::Target;
 use crate::fixture;
 use serde::Serialize;
-use serde::de::DeserializeOwned;
+use serde::de::{DeserializeOwned, IgnoredAny};
 use syndic_client::api::event::Event;
 use syndic_client::api::governance::TrialRequest;
 use syndic_client::api::instruction::InstructionFields;
@@ -79,6 +79,13 @@ pub(super) fn targets() -> Vec<Target> {
         json("api_trial", trials(), |bytes| decoders::trial(bytes).is_some()),
         json("api_question", vec![question.to_owned(), orders.to_owned()], |bytes| decoders::question(bytes).is_some()),
         json("api_answer", answers(), answer),
+        json("api_readings", vec![r#"{"blocks":[],"next":"7"}"#.to_owned()], reading),
+        Target::of_text(
+            "api_host",
+            &["localhost:7100", "127.0.0.1", "[::1]:80"],
+            &["@", ":", "[", "]", ".", "%"],
+            host,
+        ),
         json("api_event", EVENTS.iter().map(|event| (*event).to_owned()).collect(), is_written_as_read::<Event>),
         Target::of_text("api_cursor", &["1207:0", "0:0", "18446744073709551615:4294967295"], &[":", "+", "00"], cursor),
         Target::of_text("api_place", &["1207", "1207:3", "18446744073709551615:4294967295"], &[":", "+", "00"], place),
@@ -194,6 +201,55 @@ fn answer(bytes: &[u8]) -> bool {
         is_written_as_read::<Problem>,
     ];
     is_one.iter().filter(|is_one| is_one(bytes)).count() > 0
+}
+
+/// The answers to everything that is only read. The kept corpus has those of a real node.
+fn reading(bytes: &[u8]) -> bool {
+    use syndic_client::api;
+    let is_one = [
+        is_written_as_read::<api::account::Account>,
+        is_written_as_read::<api::account::AccountPage>,
+        is_written_as_read::<api::account::Balances>,
+        is_written_as_read::<api::account::HistoryPage>,
+        is_written_as_read::<api::asset::Asset>,
+        is_written_as_read::<api::asset::AssetList>,
+        is_written_as_read::<api::auction::Auction>,
+        is_written_as_read::<api::auction::AuctionList>,
+        is_written_as_read::<api::audit::Audit>,
+        is_written_as_read::<api::block::BlockDetail>,
+        is_written_as_read::<api::block::BlockPage>,
+        is_written_as_read::<api::election::TrialElection>,
+        is_written_as_read::<api::gift::Gift>,
+        is_written_as_read::<api::governance::Proposal>,
+        is_written_as_read::<api::governance::ProposalList>,
+        is_written_as_read::<api::governance::TrialAnswer>,
+        is_written_as_read::<api::institution::Institution>,
+        is_written_as_read::<api::institution::InstitutionList>,
+        is_written_as_read::<api::offer::Offer>,
+        is_written_as_read::<api::offer::OfferList>,
+        is_written_as_read::<api::order::OrdersAnswer>,
+        is_written_as_read::<api::prepare::PrepareAnswer>,
+        is_written_as_read::<api::proof::ProofDocument>,
+        is_written_as_read::<api::proof::StepList>,
+        is_written_as_read::<api::record::Record>,
+        is_written_as_read::<api::request::PaymentRequest>,
+        is_written_as_read::<api::request::RequestList>,
+        is_written_as_read::<api::status::Status>,
+        is_written_as_read::<api::validator::ValidatorList>,
+        is_written_as_read::<api::voucher::ShownVoucher>,
+        is_written_as_read::<api::voucher::Voucher>,
+        is_written_as_read::<api::voucher::VoucherList>,
+    ];
+    // Most of what a changed text becomes is no JSON at all, which need not be found out for each.
+    serde_json::from_slice::<IgnoredAny>(bytes).is_ok() && is_one.iter().filter(|is_one| is_one(bytes)).count() > 0
+}
+
+/// Nothing passes for this machine that does not begin with a name or an address of it.
+fn host(text: &str) -> bool {
+    let is_ours = decoders::host(text);
+    let begins = |start: &&str| text.to_ascii_lowercase().starts_with(*start);
+    assert!(!is_ours || ["localhost", "127.", "["].iter().any(begins), "{text} passes for this machine");
+    is_ours
 }
 
 /// Where a page ends is read again from how nodes write it.

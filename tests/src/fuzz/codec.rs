@@ -10,16 +10,18 @@ use syndic_consensus::election;
 use syndic_types::batch::{BATCH_BYTES_MAX, Batch};
 use syndic_types::block::{Block, PROPOSAL_BYTES_MAX, Proposal};
 use syndic_types::certificate::{AttestationCertificate, Certificate};
+use syndic_types::codec::List;
 use syndic_types::codec::{self, Decode, ENCODED_BYTES_MAX, Encode, encode};
 use syndic_types::epoch::{EpochStep, EpochTerms};
 use syndic_types::evidence::{Accusation, Evidence};
 use syndic_types::genesis::{ChainId, Genesis};
+use syndic_types::hash::Digest;
 use syndic_types::instruction::Instruction;
 use syndic_types::message::{ANSWER_BYTES_MAX, MESSAGE_BYTES_MAX, Message, Request, Response};
 use syndic_types::proof::{PROOF_BYTES_MAX, Proof, Statement};
 use syndic_types::receipt::{Outcome, RECEIPT_BYTES_MAX, Receipt};
 use syndic_types::signature::{Claim, PublicKey, Signature, verify, verify_bulk};
-use syndic_types::snapshot::{PART_BYTES_MAX, Snapshot, SnapshotPart};
+use syndic_types::snapshot::{PART_BYTES_MAX, SUBTREES, Snapshot, SnapshotPart};
 use syndic_types::state::{STATE_ENTRY_BYTES_MAX, StateKey, StateValue};
 use syndic_types::transaction::{SignedTransaction, TRANSACTION_BYTES_MAX, Transaction};
 use syndic_types::validator_set::{ValidatorSet, ValidatorSetContent};
@@ -103,6 +105,15 @@ pub(super) fn targets() -> Vec<Target> {
     let set = fixture::set();
     let proofs = [fixed("proof"), made("proof")].concat();
     targets.push(Target::new("proof_check", proofs, move |bytes| proof_check(&set, bytes)));
+    let terms = election::genesis_terms(&fixture::genesis()).ok();
+    targets.push(Target::new("snapshot_check", made("snapshot"), move |bytes| snapshot_check(terms.as_ref(), bytes)));
+    let snapshot = made("snapshot").iter().find_map(|bytes| codec::decode(bytes, ANSWER_BYTES_MAX).ok());
+    let snapshot = snapshot.map(|snapshot: Snapshot| {
+        let subtrees = List::try_from(vec![Digest::ZERO; SUBTREES]).unwrap_or_default();
+        Snapshot { subtrees, id_parts: 1, block_parts: 1, ..snapshot }
+    });
+    let check = move |bytes: &[u8]| snapshot.as_ref().is_some_and(|snapshot| snapshot_part_check(snapshot, bytes));
+    targets.push(Target::new("snapshot_part_check", made("snapshot_part"), check));
     targets.push(Target::new("genesis_check", [fixed("genesis"), made("genesis")].concat(), genesis_check));
     let (chain, good) = (fixture::genesis().chain(), fixture::transactions());
     let seeds = fixed("signed_transaction");
@@ -167,6 +178,24 @@ fn proof_check(set: &ValidatorSet, bytes: &[u8]) -> bool {
     }
     let _ = ProofDocument::of(&proof).map(|document| document.to_text());
     true
+}
+
+/// Nor is a snapshot.
+fn snapshot_check(genesis: Option<&EpochTerms>, bytes: &[u8]) -> bool {
+    let (Ok(snapshot), Some(genesis)) = (codec::decode::<Snapshot>(bytes, ANSWER_BYTES_MAX), genesis) else {
+        return false;
+    };
+    assert!(snapshot.verify(genesis).is_err(), "a snapshot that nobody attested was accepted");
+    true
+}
+
+/// No entries pass for those of a subtree with another root, and nothing is both a part of ids and one of blocks.
+fn snapshot_part_check(snapshot: &Snapshot, bytes: &[u8]) -> bool {
+    let is_part = |number: usize| syndic_node::decoders::snapshot_part(bytes, snapshot, number as u32);
+    assert!(!is_part(0) || bytes == encode(&SnapshotPart::Entries(List::new())), "entries of another root were taken");
+    let (is_ids, is_blocks) = (is_part(SUBTREES), is_part(SUBTREES + 1));
+    assert!(!(is_ids && is_blocks), "a part is of two kinds");
+    is_ids || is_blocks
 }
 
 fn genesis_check(bytes: &[u8]) -> bool {
