@@ -127,6 +127,17 @@ fn scenarios(dir: &Path) -> io::Result<Vec<String>> {
     Ok(names)
 }
 
+/// Faults that need more than schedules have (`docs/measurements/mutations.md`).
+const FOR_SCENARIOS: [&str; 5] = [
+    "finalized-view-not-guarded",
+    "attests-twice",
+    "content-after-last-block",
+    "certificates-not-resent",
+    "timeouts-without-end",
+];
+/// So many schedules must notice every other one.
+const SCHEDULES_ENOUGH: u64 = 2_000;
+
 /// Builds the copy; how long all schedules take on it without any fault.
 fn build(arguments: &Arguments) -> io::Result<Duration> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap_or(Path::new("."));
@@ -161,7 +172,7 @@ fn mutate(mut arguments: Arguments) -> io::Result<bool> {
     {
         return Err(io::Error::other(format!("without any fault: {scenario} fails")));
     }
-    let mut rows = Vec::new();
+    let (mut rows, mut escaped) = (Vec::new(), Vec::new());
     for (fault, noticed) in faults.into_iter().zip(simulated) {
         let scenario = if is_left(&noticed) { failing_scenario(&arguments, Some(fault.name))? } else { None };
         let by = match (&noticed, &scenario) {
@@ -170,6 +181,9 @@ fn mutate(mut arguments: Arguments) -> io::Result<bool> {
             (None, Some(_)) => "scenario",
             (None, None) => "nobody",
         };
+        if noticed.is_none() && arguments.schedules >= SCHEDULES_ENOUGH && !FOR_SCENARIOS.contains(&fault.name) {
+            escaped.push(fault.name);
+        }
         let Noticed { what, passed } = noticed.unwrap_or_default();
         let scenario = scenario.map(|name| format!(" `{name}`")).unwrap_or_default();
         rows.push((by, format!("| `{}` | {} | {by} | {passed} | {what}{scenario} |", fault.name, fault.why)));
@@ -184,7 +198,8 @@ fn mutate(mut arguments: Arguments) -> io::Result<bool> {
         "\n| fault | the rule that it breaks | noticed by | schedules before | as |\n| --- | --- | --- | --- | --- |"
     );
     rows.iter().for_each(|(_, row)| println!("{row}"));
-    Ok(nobody == 0)
+    escaped.iter().for_each(|name| println!("error: no schedule noticed {name}, and one should"));
+    Ok(nobody == 0 && escaped.is_empty())
 }
 
 fn main() -> ExitCode {
