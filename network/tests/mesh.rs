@@ -11,14 +11,12 @@ use support::{
 use syndic_network::{NetworkConfig, NetworkError, Peer, PeerChange};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn four_nodes_started_at_once_are_all_connected_within_five_seconds_every_time() {
-    let start = Instant::now();
-    for _ in 0..20 {
-        let nodes = nodes(4).await;
+async fn seven_nodes_started_at_once_are_all_connected_within_five_seconds_every_time() {
+    for _ in 0..100 {
+        let nodes = nodes(7).await;
         full_mesh(&nodes, Duration::from_secs(5)).await;
         futures::future::join_all(nodes.iter().map(|node| node.handle.shutdown())).await;
     }
-    assert!(start.elapsed() < Duration::from_secs(100));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -231,6 +229,25 @@ async fn names_and_several_addresses_lead_to_one_connection() {
     until("they are connected", SOON, || first.connected() == 1 && second.connected() == 1).await;
     until("the round trip is known", SOON, || second.handle.peers()[0].round_trip.is_some()).await;
     assert_eq!((first.handle.counters().connections, second.handle.counters().connections), (1, 1));
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_node_that_starts_a_hundred_times_on_other_ports_is_connected_each_time() {
+    let first = Node::start(1, chain(1), 0, Vec::new()).await;
+    // Who comes more often than twice a second, for long, floods and is kept out.
+    let mut pace = tokio::time::interval(Duration::from_millis(500));
+    pace.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
+    for _ in 0..100 {
+        pace.tick().await;
+        let second = Node::start(2, chain(1), 0, vec![first.as_peer()]).await;
+        first.handle.set_allowed(vec![second.as_peer()]).await;
+        until("they are connected", SOON, || first.connected() == 1 && second.connected() == 1).await;
+        second.handle.shutdown().await;
+        until("it is gone", SOON, || first.connected() == 0).await;
+    }
+    // Both may have dialled at once; nothing is closed and dialled again and again.
+    let connections = first.handle.counters().connections;
+    assert!(connections <= 200, "{connections} connections");
 }
 
 #[tokio::test]

@@ -9,6 +9,7 @@ pub mod accounts;
 pub mod cases;
 pub mod ceiling;
 pub mod file;
+pub mod goals;
 pub mod join;
 pub mod links;
 pub mod load;

@@ -129,12 +129,12 @@ impl Drop for Network {
 }
 
 impl Network {
-    /// Makes keys, configurations and a genesis; starts nothing.
+    /// Makes keys, configurations and a genesis; starts nothing. It has one epoch, or epochs of `SYNDIC_EPOCH_SECONDS`.
     ///
     /// # Panics
     /// Something can't be made.
     pub fn found(codes: &[&str]) -> Self {
-        Self::found_with(codes, "idle_interval = 1000")
+        Self::found_with(codes, &usual_parameters())
     }
 
     /// The same, with these parameters of the consortium, and a single epoch if they say nothing of epochs.
@@ -369,4 +369,10 @@ pub(crate) fn free_port() -> u16 {
         TcpListener::bind(("127.0.0.1", port)).ok().map(|_| port)
     });
     found.expect("no port is free")
+}
+
+/// The parameters of a consortium whose test chooses none.
+pub(crate) fn usual_parameters() -> String {
+    let seconds: u64 = std::env::var("SYNDIC_EPOCH_SECONDS").map_or(0, |seconds| seconds.parse().unwrap());
+    format!("idle_interval = 1000\nepoch_length = {}", seconds * 1_000)
 }

@@ -5,7 +5,7 @@
 use serde_json::{Value, json};
 use std::path::Path;
 use std::sync::Arc;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 use syndic_consensus::leader_schedule::LeaderSchedule;
 use syndic_tests::hostile::gossip::{self, Control};
 use syndic_tests::hostile::liar::{Answers, Echoes, Liar, Link};
@@ -256,7 +256,7 @@ fn a_member_that_floods_gossip_slows_nobody_down() {
     scene.check_attack("one batch again and again", |runtime| {
         keep_gossiping(runtime, &from, Duration::ZERO, repeat.clone())
     });
-    // Batches that are valid and useless, as many as the quota lets through.
+    // Batches that are valid and useless: 250 transactions a second.
     let (liar, on) = (scene.liar.clone(), topic.clone());
     let make = move |round: u64| {
         let batch = liar.batch(100 + round, useless(liar.chain, round + 1, 25));
@@ -282,6 +282,28 @@ fn a_member_that_floods_gossip_slows_nobody_down() {
         (scene.metric("network_violations_total") > 0).then_some(())
     });
     drop(going_on);
+    scene.check_end();
+}
+
+/// Nothing tells so many valid transactions from a member's large file, and each node checks every signature: payments take as long as
+/// under full load (`docs/threat-model.md`).
+#[test]
+fn a_member_that_sends_all_the_valid_batches_that_it_may_keeps_no_payment_out() {
+    let mut scene = Scene::set();
+    let (liar, topic) = (scene.liar.clone(), gossip::topic(scene.liar.chain));
+    let frame = |round: u64| gossip::publish(&topic, &encode(&liar.batch(round, useless(liar.chain, round, 500))));
+    let frames: Arc<Vec<Vec<u8>>> = Arc::new((1..=200).map(frame).collect());
+    // 25,000 transactions a second, below the 8 MiB that a connection may bring.
+    let next = move |round: u64| frames.get(round as usize).cloned().unwrap_or_default();
+    let flood = keep_gossiping(&scene.runtime, &liar, Duration::from_millis(20), next);
+    let (begun, mut longest) = (Instant::now(), Duration::ZERO);
+    for node in scene.network.nodes[..LIAR].iter().cycle().take_while(|_| begun.elapsed() < Duration::from_secs(5)) {
+        longest = longest.max(scene.payments.pay(node));
+        scene.watch.look();
+    }
+    drop(flood);
+    scene.network.wait("much of it is executed", || (scene.metric("transactions_refused_total") > 5_000).then_some(()));
+    println!("all the valid batches that it may: payments take at most {longest:.0?}");
     scene.check_end();
 }
 

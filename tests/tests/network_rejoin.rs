@@ -4,9 +4,11 @@
 
 use std::process::Command;
 use std::time::Duration;
+use syndic_client::genesis_file;
+use syndic_storage::{BatchStore, ChainStore};
 use syndic_tests::crashes::payer::{Load, Payer};
 use syndic_tests::hostile::payments::Payments;
-use syndic_tests::members::replace_node_key;
+use syndic_tests::members::{epoch, replace_node_key};
 use syndic_tests::processes::{Network, Node, Said, number, programs};
 use syndic_tests::snapshots::newest;
 use syndic_types::codec::encode;
@@ -161,4 +163,41 @@ fn a_chain_that_was_lost_comes_back_from_a_backup_that_was_made_while_the_node_r
     network.check_logs();
     assert!(network.nodes[3].stop().success(), "{}", network.nodes[3].log());
     assert!(run(&network.nodes[3], &["verify"]).done().out.starts_with("verified "));
+}
+
+/// Nodes prune only what is hours old, so the test does it for them while they are stopped.
+#[test]
+fn a_node_whose_next_block_everybody_has_pruned_begins_anew_with_a_snapshot() {
+    let mut network = Network::found_with(
+        &CODES,
+        "idle_interval = 100\nepoch_length = 2000\nleader_timeout = 200\nleader_timeout_short = 50",
+    );
+    network.nodes.iter().for_each(|node| node.configure("snapshot_every = \"2\""));
+    network.nodes[3].configure("keep = \"86400\"");
+    network.start_all();
+    let mut payments = Payments::prepare(&network);
+    network.nodes[3].kill();
+    let left = network.nodes[0].height();
+    let later = epoch(&network.nodes[0]) + 4;
+    network.wait("epochs pass", || network.nodes[..3].iter().all(|node| epoch(node) >= later).then_some(()));
+    let genesis = genesis_file::parse(&std::fs::read_to_string(network.path("genesis.json")).unwrap()).unwrap();
+    for node in &mut network.nodes[..3] {
+        assert!(node.stop().success(), "{}", node.log());
+        let data = node.directory.join("data");
+        let (store, _) = ChainStore::open(&data, &genesis).unwrap();
+        let batches = BatchStore::open(&data, genesis.chain()).unwrap();
+        assert!(store.prune(&batches, 2_000, || true).unwrap().unwrap().height.get() > left + 1);
+        store.close().unwrap();
+    }
+    // Without a quorum no epoch ends: the snapshot is one from before the restart, which has the blocks of its last hour.
+    [0, 1, 3].into_iter().for_each(|node| network.nodes[node].start());
+    network.wait("GH has a snapshot", || {
+        network.nodes[3].log().contains("the chain begins with the snapshot").then_some(())
+    });
+    network.nodes[2].start();
+    network.wait_ready();
+    payments.pay(&network.nodes[3]);
+    payments.check(&network, &network.nodes);
+    assert!(network.nodes[3].first_height() > left, "{}", network.nodes[3].log());
+    network.check_logs();
 }

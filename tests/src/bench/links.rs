@@ -14,8 +14,7 @@ const OTHERS: usize = 3;
 const PER_SECOND: f64 = 1000.0;
 /// The same under load: about half of what four nodes and their relays make final on two cores.
 const PER_SECOND_UNDER_LOAD: f64 = 2500.0;
-/// How late everything is that the slow validator says or hears.
-const DELAY: Duration = Duration::from_millis(300);
+const DELAY: Duration = Duration::from_millis(super::goals::DELAY_MILLISECONDS as u64);
 /// How many payments come before all else.
 const FIRST_PAYMENTS: u32 = 16;
 /// How long nobody has a quorum, in seconds.

@@ -2,7 +2,9 @@
 //! result to standard output. The programs are those beside this one, or in `SYNDIC_BIN`.
 
 use clap::{Parser, ValueEnum};
+use std::process::ExitCode;
 use syndic_tests::bench::cases::{self, Extent};
+use syndic_tests::bench::goals;
 use syndic_tests::bench::report::Report;
 use syndic_tests::bench::{file, join, links, members, sustained};
 
@@ -40,6 +42,9 @@ struct Arguments {
     /// Everything, but little of it: less than two minutes
     #[arg(long)]
     quick: bool,
+    /// Say of each goal whether it is reached, and fail if one is not
+    #[arg(long, conflicts_with = "quick")]
+    check: bool,
     /// Only this; may be given several times
     #[arg(long, value_name = "NAME")]
     only: Vec<Case>,
@@ -91,7 +96,7 @@ impl Arguments {
     }
 }
 
-fn main() {
+fn main() -> ExitCode {
     let arguments = Arguments::parse();
     let extent = arguments.extent();
     let mut report = Report::default();
@@ -121,4 +126,7 @@ fn main() {
     } else {
         println!("{json:#}");
     }
+    let judged = if arguments.check { goals::judge(&json) } else { Vec::new() };
+    judged.iter().for_each(|(line, _)| eprintln!("{line}"));
+    if judged.iter().all(|(_, is_reached)| *is_reached) { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }

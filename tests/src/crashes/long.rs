@@ -59,6 +59,9 @@ impl Watched {
     }
 }
 
+/// How long a node that was killed after the load may take until it is ready.
+const RESTART_MAX: Duration = Duration::from_secs(10);
+
 /// The median in the third quarter of a run, and in the last. Until then caches fill, and in two hours what is remembered
 /// for one: the batches that were ordered.
 fn quarters(numbers: &[u64]) -> (u64, u64) {
@@ -71,7 +74,7 @@ fn quarters(numbers: &[u64]) -> (u64, u64) {
 /// # Panics
 /// Memory grew, open files or write-ahead logs took more than they may, or payments stopped.
 pub fn load(time: Duration, pause: Duration, seed: u64) -> String {
-    let network = Network::running(&CODES);
+    let mut network = Network::running(&CODES);
     let payer = Payer::begin(&network, &Load::of_transfers(seed, pause));
     let (begun, mut before) = (Instant::now(), 0);
     let watched = Watched::over(&network, time, LOOKS, |look, usages| {
@@ -120,6 +123,13 @@ pub fn load(time: Duration, pause: Duration, seed: u64) -> String {
         ];
         faults.extend(bounds.iter().filter(|(holds, _)| !holds).map(|(_, fault)| format!("{}: {fault}", node.code)));
     }
+    network.nodes[0].kill();
+    let killed = Instant::now();
+    network.nodes[0].start();
+    network.wait_ready();
+    let restart = killed.elapsed();
+    writeln!(table, "\nkilled then, a node is ready again after {restart:.1?}").unwrap();
+    faults.extend((restart > RESTART_MAX).then(|| "the restart is slow".to_owned()));
     assert!(faults.is_empty(), "{}\n{table}", faults.join(", "));
     network.check_logs();
     table

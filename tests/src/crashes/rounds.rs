@@ -223,7 +223,7 @@ pub fn all_killed(rounds: u64, seed: u64) -> Summary {
     let (mut crashing, payer) = Crashing::begin(seed, PAUSE, false);
     while crashing.summary.rounds < rounds {
         crashing.load(&payer);
-        crashing.crash(&payer, |crashing| crashing.network.nodes.iter_mut().for_each(Node::kill));
+        crashing.crash(&payer, |crashing| Node::kill_all(&mut crashing.network.nodes));
         crashing.start(&payer);
     }
     crashing.finish(payer)

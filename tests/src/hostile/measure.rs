@@ -138,13 +138,18 @@ impl Work {
     /// them or compile, took a part of the time.
     pub fn slack(&self) -> f64 {
         let processors = std::thread::available_parallelism().map_or(1, usize::from) as f64;
-        self.slack_on(processors)
+        if has_machine_alone() { 1.0 } else { self.slack_on(processors) }
     }
 
     fn slack_on(&self, processors: f64) -> f64 {
         let others = (self.machine - self.each.iter().sum::<f64>()) / (self.seconds.max(f64::EPSILON) * processors);
         1.0 / (1.0 - others.clamp(0.0, 1.0)).max(1.0 / SLACK_MAX)
     }
+}
+
+/// Whether nothing else runs, as in `scripts/soak`: then nothing is allowed for what others take.
+pub(super) fn has_machine_alone() -> bool {
+    std::env::var_os("SYNDIC_QUIET_MACHINE").is_some()
 }
 
 #[cfg(test)]

@@ -7,7 +7,7 @@
 //!   payments are compared with each other only.
 #![allow(clippy::unwrap_used, reason = "a payment that can't be made ends the test")]
 
-use crate::hostile::measure::{Watch, Work};
+use crate::hostile::measure::{Watch, Work, has_machine_alone};
 use crate::processes::{Network, Node, number};
 use serde_json::Value;
 use std::time::{Duration, Instant};
@@ -15,7 +15,7 @@ use syndic_client::submission::{fresh_reference, valid_for};
 use syndic_consensus::leader_schedule::LeaderSchedule;
 use syndic_types::account::AccountId;
 use syndic_types::codec::{Version, encode};
-use syndic_types::genesis::ChainId;
+use syndic_types::genesis::{ChainId, Parameters};
 use syndic_types::instruction::{Instruction, Transfer, TransferAmount};
 use syndic_types::numbers::{Amount, Timestamp, View};
 use syndic_types::signature::SecretKey;
@@ -64,36 +64,45 @@ struct Phases {
     work: Work,
 }
 
-/// Whether nothing else runs, as in `scripts/soak`: then twice the quiet time is all that is allowed.
-fn has_machine_alone() -> bool {
-    std::env::var_os("SYNDIC_QUIET_MACHINE").is_some()
+/// What so many tenths of the payments take at most.
+fn decile(taken: &[Duration], tenths: usize) -> Duration {
+    let mut taken = taken.to_vec();
+    taken.sort_unstable();
+    taken.get(taken.len().saturating_sub(1) * tenths / 10).copied().unwrap_or_default()
 }
 
 fn median(taken: &[Duration]) -> Duration {
-    let mut taken = taken.to_vec();
-    taken.sort_unstable();
-    taken.get(taken.len().saturating_sub(1) / 2).copied().unwrap_or_default()
+    decile(taken, 5)
 }
 
 impl Phases {
     /// Whether payments take at most twice as long as in quiet phases, and what the machine may add.
     fn is_as_quick_as(&self, quiet: &Self) -> bool {
         let floor = if has_machine_alone() { Duration::ZERO } else { FLOOR.mul_f64(self.work.slack()) };
-        let fits = |(now, quiet): (&[Duration], &[Duration])| {
-            now.len().min(quiet.len()) < COMPARED_MIN || median(now) <= 2 * median(quiet) + floor
+        let fits = |(now, quiet): (&[Duration], &[Duration]), tail_floor: Duration| {
+            // Where others want the processors the slowest payments say more of them than of the attack.
+            let has_short_tail = !has_machine_alone() || decile(now, 9) <= 2 * decile(quiet, 9) + tail_floor;
+            now.len().min(quiet.len()) < COMPARED_MIN || median(now) <= 2 * median(quiet) + floor && has_short_tail
         };
+        // A leader that speaks gets its whole time in every fourth turn: it may only be far away.
+        let Parameters { leader_timeout, leader_timeout_short, .. } = Parameters::DEFAULT;
         self.free.len().min(quiet.free.len()) >= COMPARED_MIN
-            && fits((&self.free, &quiet.free))
-            && fits((&self.behind, &quiet.behind))
+            && fits((&self.free, &quiet.free), FLOOR)
+            && fits((&self.behind, &quiet.behind), Duration::from_millis(leader_timeout - leader_timeout_short))
     }
 }
 
 impl std::fmt::Display for Phases {
     fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         let (free, behind, busiest) = (median(&self.free), median(&self.behind), self.work.busiest());
-        write!(formatter, "{free:.1?} of {}", self.free.len())?;
+        write!(formatter, "{free:.1?} (p90 {:.1?}) of {}", decile(&self.free, 9), self.free.len())?;
         if !self.behind.is_empty() {
-            write!(formatter, ", {behind:.0?} of {} behind a turn that came to nothing", self.behind.len())?;
+            write!(
+                formatter,
+                ", {behind:.0?} (p90 {:.0?}) of {} behind a turn that came to nothing",
+                decile(&self.behind, 9),
+                self.behind.len()
+            )?;
         }
         write!(formatter, ", {busiest:.2} of a processor, slack {:.1}", self.work.slack())
     }

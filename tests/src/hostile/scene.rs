@@ -72,8 +72,7 @@ impl Scene {
     /// # Panics
     /// The honest three don't begin.
     pub fn set() -> Self {
-        let seconds: u64 = std::env::var("SYNDIC_EPOCH_SECONDS").map_or(0, |seconds| seconds.parse().unwrap());
-        Self::set_with(&format!("idle_interval = 1000\nepoch_length = {}", seconds * 1_000))
+        Self::set_with(&crate::processes::usual_parameters())
     }
 
     /// The same, with these parameters of the consortium.

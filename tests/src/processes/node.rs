@@ -82,6 +82,15 @@ impl Node {
         process.wait().unwrap();
     }
 
+    /// Kills all before any is waited for: no quorum outlives the first.
+    ///
+    /// # Panics
+    /// One does not run.
+    pub fn kill_all(nodes: &mut [Self]) {
+        nodes.iter_mut().for_each(|node| node.process.as_mut().unwrap().kill().unwrap());
+        nodes.iter_mut().for_each(Self::kill);
+    }
+
     /// Kills it if it was started, whether or not it has ended by itself.
     ///
     /// # Panics
