@@ -107,6 +107,8 @@ fn main() -> ExitCode {
             continue;
         }
         eprintln!("{case:?}");
+        // A disk that still writes what a build or the case before left holds up the votes' own writes.
+        rustix::fs::sync();
         match case {
             Case::Plain => cases::plain(&extent, &mut report),
             Case::Dead => cases::one_dead(&extent, &mut report),
