@@ -105,9 +105,19 @@ impl Recoveries {
             found.push(recovery);
         }
         found.sort_by_key(|recovery| recovery.content.number);
-        let is_replaced =
-            |earlier: &&SignedRecovery| found.iter().any(|later| later.content.replaces(earlier.content.epoch()));
-        Ok(Self(found.iter().filter(|recovery| !is_replaced(recovery)).cloned().collect()))
+        // From the newest down: one that was replaced itself replaces nothing.
+        let mut counting = Self::default();
+        for recovery in found.into_iter().rev() {
+            if !counting.replace(recovery.content.epoch()) {
+                counting.0.insert(0, recovery);
+            }
+        }
+        Ok(counting)
+    }
+
+    /// Whether one of them takes the place of the recovery with which an epoch begins.
+    pub fn replace(&self, epoch: Epoch) -> bool {
+        self.0.iter().any(|later| later.content.replaces(epoch))
     }
 
     /// Compares them with the newest one that the vote journal of a data directory notes. One that is newer is noted
@@ -207,8 +217,8 @@ impl Recoveries {
     pub fn in_force(&self, store: &ChainStore) -> Result<Option<EpochInForce>, LostQuorumError> {
         if let Some(newest) = self.newest() {
             check_chain(store, newest)?;
-            forget_replaced(store, &newest.content)?;
         }
+        self.0.iter().try_for_each(|recovery| forget_replaced(store, &recovery.content))?;
         match store.block(store.head().height)? {
             Some(last) => self.after(store, &last),
             None => Ok(None),
@@ -340,6 +350,10 @@ mod tests {
         assert_eq!(counting(&second), 2);
         second.content.block_epoch = recovery(1, 9).content.epoch();
         assert_eq!(counting(&second), 1);
+        let mut third = recovery(3, 11);
+        third.content.block_epoch = second.content.block_epoch;
+        Recoveries::keep(directory.path(), &third).unwrap();
+        assert_eq!(counting(&recovery(2, 10)), 1, "the second is replaced itself");
     }
 
     #[test]

@@ -128,16 +128,19 @@ impl JournalContent {
         self.records.is_empty()
     }
 
-    /// The highest block above a height that was final here in an epoch before one: this key attested its result, or a quorum
-    /// finalized it.
-    pub fn final_above(&self, height: Height, before: Epoch) -> Option<Height> {
+    /// The highest block that was final here in an epoch before one, and is above a block or of a later epoch than that: this key
+    /// attested its result, or a quorum finalized it.
+    pub fn final_above(&self, (its_epoch, height): (Epoch, Height), before: Epoch) -> Option<Height> {
         let finalized: BTreeSet<Digest> = self.records.iter().filter_map(finalized_block).collect();
         let heights = self.records.iter().filter_map(|record| match record {
             StoredRecord::Attestation(vote) => Some((vote.attestation.epoch, vote.attestation.height)),
             StoredRecord::Block(block) if finalized.contains(&block.digest()) => Some((block.epoch, block.height)),
             _ => None,
         });
-        heights.filter(|(epoch, found)| *epoch < before && *found > height).map(|(_, found)| found).max()
+        heights
+            .filter(|(epoch, found)| *epoch < before && (*epoch > its_epoch || *found > height))
+            .map(|(_, found)| found)
+            .max()
     }
 
     /// What concerns the set's epoch, its signatures checked again.

@@ -176,7 +176,10 @@ fn a_recovery_that_leaves_out_final_blocks_is_replaced_by_one_that_has_them() {
     let mut made_at = |node: usize, count: &str| {
         network.nodes[node].start();
         // What its journal proves final is executed first.
-        let is_still = |status: &Value| number(status, "height") == number(status, "final_height");
+        let is_still = |status: &Value| {
+            status["voting"]["reason"] != "the node is starting"
+                && number(status, "height") == number(status, "final_height")
+        };
         network.wait("it answers", || network.nodes[node].status().filter(is_still));
         let file = signed_at(&network, node, count);
         assert!(network.nodes[node].stop().success());
@@ -194,6 +197,8 @@ fn a_recovery_that_leaves_out_final_blocks_is_replaced_by_one_that_has_them() {
     assert!(network.nodes[behind].stop().success());
 
     network.nodes.iter().for_each(|node| drop(run(node, &["recover", &second]).done()));
+    let refused = run(&network.nodes[behind], &["recover", &first]);
+    assert!(refused.status == 1 && refused.err.contains("follows recovery 2 already"), "{refused:?}");
     network.start_all();
     network.wait_height(network.height() + 2);
     network.check_same_chain();

@@ -118,7 +118,7 @@ async fn make(global: &GlobalArguments, new: &New) -> Result<(), Failure> {
         made: now(),
         height: Height::new(status.height.0),
         block: parse("block", &status.block)?,
-        block_epoch: Epoch::new(client.block(&status.height.to_string()).await?.block.epoch.0),
+        block_epoch: Epoch::new(status.block_epoch.0),
         validators: List::try_from(validators).map_err(|error| Failure::usage(format!("--validator: {error}")))?,
     };
     let recovery = SignedRecovery { content, signatures: Vec::new() };

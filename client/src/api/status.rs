@@ -23,6 +23,8 @@ pub struct Status {
     pub state_root: String,
     /// The time of that block, in milliseconds since 1970.
     pub block_time: Whole,
+    /// The epoch of that block.
+    pub block_epoch: Whole,
     /// The newest final height, which may be a little above the executed one.
     pub final_height: Whole,
     /// The newest attested height.

@@ -58,6 +58,7 @@ pub(super) async fn get_status(State(api): State<Arc<Api>>) -> Json<Status> {
         block: head.block.to_string(),
         state_root: head.state_root.to_string(),
         block_time: Whole(head.timestamp.get()),
+        block_epoch: Whole(head.epoch.get()),
         final_height: Whole(final_height.get()),
         attested_height: Whole(api.newest_attested()),
         epoch: Whole(shared.epoch().terms.epoch().get()),

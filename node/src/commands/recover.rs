@@ -55,7 +55,8 @@ pub fn execute(config: &Config, file: &Path) -> Result<(), RunError> {
 fn is_earlier_and_missing(config: &Config, recovery: &SignedRecovery) -> Result<bool, RunError> {
     let known = Recoveries::read(&config.data, recovery.content.chain).map_err(said)?;
     let is_earlier = known.newest().is_some_and(|newest| recovery.content.number < newest.content.number);
-    Ok(is_earlier && known.of_epoch(recovery.content.epoch()).is_none())
+    let epoch = recovery.content.epoch();
+    Ok(is_earlier && known.of_epoch(epoch).is_none() && !known.replace(epoch))
 }
 
 /// The vote journal, if this node has one and the recovery leaves out nothing of it. A power cut can take blocks from
@@ -69,7 +70,7 @@ fn open_journal(config: &Config, recovery: &SignedRecovery) -> Result<Option<Vot
     if let Some(followed) = journal.followed().map_err(said)? {
         check_number(content, followed)?;
     }
-    match promises.final_above(content.height, content.epoch()) {
+    match promises.final_above((content.block_epoch, content.height), content.epoch()) {
         Some(found) => Err(said(LostQuorumError::LeavesOut {
             number: content.number,
             height: content.height.get(),

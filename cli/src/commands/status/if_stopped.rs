@@ -108,6 +108,7 @@ mod tests {
             block: String::new(),
             state_root: String::new(),
             block_time: Whole(0),
+            block_epoch: Whole(0),
             final_height: Whole(9),
             attested_height: Whole(9),
             epoch: Whole(0),
