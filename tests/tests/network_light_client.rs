@@ -61,7 +61,7 @@ fn a_proof_holds_a_hundred_epochs_after_its_checkpoint_and_forgeries_are_refused
     let refused = "does not hold: a signature of the certificate does not hold";
     let forged = SecretKey::from_seed(&[9; 32]).public();
     check(&with_first_validator(&proof, |seat| seat.vote_key = forged), 1, refused);
-    check(&with_first_validator(&proof, |seat| seat.weight = Weight::new(10_000)), 1, refused);
+    check(&with_first_validator(&proof, |seat| seat.weight = Weight::new(seat.weight.get() + 1)), 1, refused);
     // The signatures of one set under the words of another.
     let mixed = with_last_step(&proof, |step| step.proof.signatures = early.attested.signatures.clone());
     check(&mixed, 1, refused);

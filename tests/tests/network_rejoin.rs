@@ -172,7 +172,7 @@ fn a_node_whose_next_block_everybody_has_pruned_begins_anew_with_a_snapshot() {
         &CODES,
         "idle_interval = 100\nepoch_length = 2000\nleader_timeout = 200\nleader_timeout_short = 50",
     );
-    network.nodes.iter().for_each(|node| node.configure("snapshot_every = \"2\""));
+    network.nodes.iter().for_each(|node| node.configure("snapshot_every = \"1\""));
     network.nodes[3].configure("keep = \"86400\"");
     network.start_all();
     let mut payments = Payments::prepare(&network);
