@@ -54,7 +54,8 @@ impl World {
         let witness = honest[self.random.below(honest.len())];
         let at_end = self.plan.parameters.epoch_length > 0 && self.random.permille(500);
         if at_end && self.random.permille(500) {
-            self.filter = Some(hiding_the_end(self.nodes[witness].disk.terms_of(self.nodes[witness].epoch)));
+            let disk = &self.nodes[witness].disk;
+            self.filter = Some(hiding_the_end(disk.terms_of(disk.epoch())));
         }
         let is_moment = |world: &Self| {
             let disk = &world.nodes[witness].disk;
