@@ -15,6 +15,7 @@ const KILLS: u64 = 10;
 const PAYEES: u64 = 8;
 /// What the payer begins with, in minor units.
 const FUNDS: u64 = 10_000_000_000;
+const JOURNAL: &str = "orders.csv.2026-11.result.csv.journal";
 
 /// A currency, a payer with enough of it, a payee at each of two institutions, and a file of orders.
 struct Filed {
@@ -76,6 +77,11 @@ impl Filed {
         self.network.available(&self.network.nodes[1], &self.payees[0], "CZK")
     }
 
+    /// How long the journal is in which a client notes orders before it sends them, in bytes.
+    fn noted(&self) -> u64 {
+        std::fs::metadata(self.network.path(JOURNAL)).map_or(0, |file| file.len())
+    }
+
     fn wait_paid(&self, least: u64) {
         self.network.wait("some orders are paid", || (self.paid() >= least).then_some(()));
     }
@@ -125,7 +131,7 @@ fn a_node_killed_while_a_file_is_paid_catches_up_and_every_order_is_paid_once() 
     filed.network.check_same_chain();
     assert!(filed.network.nodes[0].log().contains("was killed or crashed"));
     // The same run again, from a machine that knows nothing of the first: nothing is paid.
-    std::fs::remove_file(filed.network.path("orders.csv.2026-11.result.csv.journal")).unwrap();
+    std::fs::remove_file(filed.network.path(JOURNAL)).unwrap();
     let again = end(filed.begin()).done().json();
     assert_eq!((&again["paid"], &again["paid_before"]), (&0.into(), &ORDERS.into()), "{again}");
     // Where the result can't be written, what is paid is told all the same, and never by the status of wrong usage.
@@ -149,14 +155,16 @@ fn a_client_killed_ten_times_and_all_nodes_at_once_go_on_where_they_were() {
     let mut filed = Filed::new(orders);
     for kill in 1..=KILLS {
         // What the client before had handed in may be paid only now: so some are killed before they send anything.
-        let paid = filed.paid();
+        let (paid, noted) = (filed.paid(), filed.noted());
         let mut paying = filed.begin();
         filed.wait_paid(paid + 1);
         let are_nodes_killed = kill == KILLS / 2;
         if are_nodes_killed {
-            filed.network.nodes.iter_mut().for_each(Node::kill);
+            // A client that finds no node before it has sent anything ends at once; one that is sending waits for them.
+            filed.network.wait("the client is sending", || (filed.noted() > noted).then_some(()));
+            Node::kill_all(&mut filed.network.nodes);
         }
-        assert!(paying.try_wait().unwrap().is_none(), "the file was paid before the client was killed {kill} times");
+        assert!(paying.try_wait().unwrap().is_none(), "client {kill} ended before it was killed: {:?}", end(paying));
         paying.kill().unwrap();
         paying.wait().unwrap();
         if are_nodes_killed {
