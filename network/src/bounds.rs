@@ -109,7 +109,7 @@ pub(crate) const STREAM_RATE: Rate = Rate { count: 2, bytes: 0, burst_seconds: 1
 
 /// The first wait after a failed dial; doubles up to the longest.
 pub(crate) const DIAL_WAIT_FIRST: Duration = Duration::from_millis(500);
-/// The longest wait between two dials: fewer than ten a minute, whatever happens.
+/// The longest wait between two dials: fewer than ten a minute, unless the node is cut off from half of all.
 pub(crate) const DIAL_WAIT_MAX: Duration = Duration::from_secs(15);
 /// How much later than the other the node with the greater key dials first, so that mostly one of two dials.
 pub(crate) const DIAL_YIELD: Duration = Duration::from_millis(400);

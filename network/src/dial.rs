@@ -1,6 +1,7 @@
 //! When to dial whom, and which connection to keep where both sides dialled.
 //!
-//! - one attempt at a time for each peer, with a jittered wait that doubles between attempts, however they end
+//! - one attempt at a time for each peer, with a jittered wait that doubles between attempts
+//! - but not while the node is cut off from half of all, and nobody answers: the chain may stand still for it
 //! - both sides choose the same connection to keep, without a word
 
 use crate::bounds::{
@@ -36,6 +37,11 @@ impl Backoff {
         self.wait = self.wait.saturating_mul(2).min(DIAL_WAIT_MAX);
     }
 
+    /// An attempt failed, and the next is as urgent as the first.
+    pub(crate) fn hurry(&mut self, now: Instant) {
+        self.next = now + jittered(DIAL_WAIT_FIRST);
+    }
+
     /// Something ended that had lived for `lived`.
     pub(crate) fn ended(&mut self, now: Instant, lived: Duration) {
         if lived >= GOOD_CONNECTION {
@@ -43,6 +49,12 @@ impl Backoff {
         }
         self.failed(now);
     }
+}
+
+/// Whether a node that is connected with so many of its peers is among half of all nodes at most. However the nodes are parted, that
+/// holds on one side of every cut, so weights need not be known here.
+pub(crate) const fn is_cut_off(connected: usize, peers: usize) -> bool {
+    connected.saturating_mul(2) < peers
 }
 
 /// Three quarters to five quarters of a duration, drawn anew each time: nodes that failed together must not try
@@ -168,6 +180,16 @@ mod tests {
             })
             .count();
         assert!((5..10).contains(&dials), "{dials} dials");
+    }
+
+    #[test]
+    fn one_side_of_every_cut_hurries_and_nobody_for_one_peer_of_several() {
+        for nodes in 2..=100 {
+            for side in 1..nodes {
+                assert!([side, nodes - side].iter().any(|size| is_cut_off(size - 1, nodes - 1)), "{side} of {nodes}");
+            }
+            assert_eq!(is_cut_off(nodes - 2, nodes - 1), nodes == 2);
+        }
     }
 
     #[tokio::test]

@@ -1,6 +1,6 @@
 //! A slot: what the swarm's task keeps of one peer of the list.
 
-use crate::bounds::{BAN_FIRST, BAN_FORGOTTEN, BAN_MAX, BATCHES_PER_PEER_MAX};
+use crate::bounds::{BAN_FIRST, BAN_FORGOTTEN, BAN_MAX, BATCHES_PER_PEER_MAX, DIAL_WAIT_MAX};
 use crate::dial::{Backoff, Connection, kept};
 use crate::peers::PeerRecord;
 use libp2p::swarm::ConnectionId;
@@ -19,6 +19,8 @@ pub(crate) struct Slot {
     pub(crate) connections: Vec<Connection<ConnectionId>>,
     pub(crate) dialling: bool,
     pub(crate) dial: Backoff,
+    /// The last reason that was logged for a failed dial, and when.
+    told: Option<(String, Instant)>,
     pub(crate) outbound: Outbound,
     pub(crate) reopen: Backoff,
     pub(crate) reader: Option<(ConnectionId, AbortHandle)>,
@@ -49,6 +51,7 @@ impl Slot {
             connections: Vec::new(),
             dialling: false,
             dial: Backoff::new(now, is_smaller),
+            told: None,
             outbound: Outbound::None,
             reopen: Backoff::new(now, false),
             reader: None,
@@ -70,6 +73,17 @@ impl Slot {
             && !self.addresses.is_empty()
             && self.dial.is_due(now)
             && !self.standing.is_banned(now)
+    }
+
+    /// Takes the reason for a failed dial, and tells whether it is worth a line: the same one again and again would use up the
+    /// peer's share of the log, and hide that it is back.
+    pub(crate) fn is_news(&mut self, reason: &str, now: Instant) -> bool {
+        let is_told = |(told, at): &(String, Instant)| told == reason && now < *at + DIAL_WAIT_MAX;
+        let is_news = !self.told.as_ref().is_some_and(is_told);
+        if is_news {
+            self.told = Some((reason.to_owned(), now));
+        }
+        is_news
     }
 
     /// Where our stream must be opened now, if it must.

@@ -258,3 +258,17 @@ async fn an_address_in_use_is_named() {
     let error = syndic_network::Network::start(config).await.unwrap_err();
     assert!(matches!(error, NetworkError::Listen { address: named, .. } if named == address), "{error}");
 }
+
+/// Its waits would have doubled to the longest by then, and the peer, which has no address of it, can't call first.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_node_that_is_cut_off_dials_as_often_as_at_first() {
+    let away = Node::start(2, chain(1), 0, Vec::new()).await;
+    let (port, peer) = (away.address().port(), away.as_peer());
+    away.handle.shutdown().await;
+    let alone = Node::start(1, chain(1), 0, vec![peer]).await;
+    until("it has dialled in vain", SOON, || alone.handle.counters().dials_failed >= 6).await;
+    let unlisted = Peer { addresses: Vec::new(), ..alone.as_peer() };
+    let back = Node::start(2, chain(1), port, vec![unlisted]).await;
+    until("they are connected", Duration::from_secs(5), || back.connected() == 1).await;
+    assert_eq!(alone.handle.counters().log_lines_suppressed, 0, "failures have used up the peer's share of the log");
+}

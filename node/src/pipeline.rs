@@ -3,7 +3,7 @@
 //!
 //! ```text
 //! bytes -submit-> waiting -seal-> batch -keep-> held -agree-> final block -execute-> stored, told
-//!                                   ^ gossip (batches of others)              listen, fetch, serve: from and to peers
+//!                                   ^ gossip (batches of others)       listen, greet, fetch, serve: from and to peers
 //! ```
 //!
 //! The stopper runs them: a step that panics ends the node.
@@ -12,6 +12,7 @@ use crate::shared::Shared;
 use crate::steps::agree::{Event, Host};
 use crate::steps::execute::{ExecuteError, Executor, ForChain};
 use crate::steps::fetch::{Fetcher, Wanted};
+use crate::steps::greet;
 use crate::steps::keep::{Keep, Keeper};
 use crate::steps::listen;
 use crate::steps::seal::Sealer;
@@ -22,7 +23,7 @@ use std::sync::Arc;
 use std::sync::mpsc::{Receiver, SyncSender};
 use std::thread::JoinHandle;
 use syndic_consensus::agreement::Output;
-use syndic_network::{InboundBatch, InboundMessage, InboundRequest};
+use syndic_network::{InboundBatch, InboundMessage, InboundRequest, PeerChange};
 use syndic_types::genesis::ChainId;
 use tokio::sync::mpsc;
 
@@ -64,6 +65,11 @@ pub fn listen(
     stopper: &Stopper,
 ) -> std::io::Result<JoinHandle<()>> {
     stopper.thread("listen", move |_| listen::messages(&shared, messages, &agreement, &fetcher))
+}
+
+/// Greet: a peer that connects is told again what it has missed of the agreement.
+pub fn greet(changes: mpsc::Receiver<PeerChange>, agreement: SyncSender<Event>, stopper: &Stopper) {
+    stopper.task("greet", greet::peers(changes, agreement));
 }
 
 /// Agree: the core orders batches; its promises are journaled before they leave, and final blocks go on.

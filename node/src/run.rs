@@ -446,6 +446,7 @@ fn wire(
         pipeline::agree(host, first, event_queue, stopper).map_err(said)?,
         pipeline::execute(executor, block_queue, stopper).map_err(said)?,
     ];
+    pipeline::greet(incoming.changes, events.clone(), stopper);
     pipeline::fetch(fetcher, wanted_queue, stopper);
     pipeline::serve(shared.clone(), open, incoming.requests, stopper);
     tokio::spawn(tell_status(shared.clone()));

@@ -30,6 +30,13 @@ const GOES_ON_WITHIN: Duration = Duration::from_secs(2 * 2 + 4 + 1);
 /// timeouts (`docs/protocol.md`, "The bound").
 const FINAL_WITHOUT_THREE_WITHIN: Duration = Duration::from_secs(4 * 2 + 4 + 1);
 
+/// After an outage of any length a block is final within this. Linux repeats a request for a connection each second, before 6.5 after
+/// two at most; the next attempt comes 0.6 s later than that; and then one leader timeout.
+fn first_final_within() -> Duration {
+    let is_linear = std::path::Path::new("/proc/sys/net/ipv4/tcp_syn_linear_timeouts").exists();
+    Duration::from_millis(if is_linear { 1_000 } else { 2_000 } + 600 + 500)
+}
+
 /// Epochs end all the time. Every validator is needed for a set, so whoever fails keeps its seat and goes on costing the others.
 fn found(nodes: usize) -> Network {
     Network::found_with(&CODES[..nodes], &format!("{PARAMETERS}\nepoch_length = 10000\nvalidators_min = {nodes}"))
@@ -92,10 +99,14 @@ impl Scene {
         longest
     }
 
+    /// Of the foremost node: another may still catch up with it.
+    fn final_height(&self) -> Option<u64> {
+        self.network.nodes.iter().filter_map(|node| number(&node.status()?, "final_height")).max()
+    }
+
     /// Nothing is final for a while: no side has a quorum.
     fn stands_still(&self, time: Duration) {
-        // Of the foremost node: another may still catch up with it.
-        let heights = || self.network.nodes.iter().filter_map(|node| number(&node.status()?, "final_height")).max();
+        let heights = || self.final_height();
         // What was on its way to being final still becomes it.
         let before = self.network.wait("no more blocks become final", || {
             let before = heights();
@@ -168,6 +179,13 @@ fn payments_go_on_soon_after_an_outage_of_the_quorum() {
         scene.network.nodes.iter().all(|node| has_one_peer(node) == Some(true)).then_some(())
     });
     scene.stands_still(Duration::from_secs(seconds));
+    let (watch, height) = (Watch::of(&scene.network.nodes), scene.final_height());
+    let (before, mut work, begun) = (watch.work(), Work::default(), Instant::now());
+    scene.links.mend();
+    let took = scene.network.wait("a block is final", || (scene.final_height() > height).then(|| begun.elapsed()));
+    work.add(&before, &watch.work());
+    println!("{seconds} s without connections: the first block is final after {} ms", took.as_millis());
+    assert!(took < first_final_within().mul_f64(work.slack()), "the first block is final only after {took:?}");
     scene.ends(&format!("{seconds} s without connections"));
 }
 

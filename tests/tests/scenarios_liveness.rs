@@ -211,6 +211,19 @@ fn case_43_after_any_time_without_a_quorum_the_chain_goes_on_within_one_capped_t
     }
 }
 
+/// Hosts fire the resend timer when a peer connects, so its back-off costs nothing.
+#[test]
+fn case_43_after_any_time_without_links_a_block_is_final_within_one_leader_timeout() {
+    for (seed, minutes) in (0..).zip([0, 1, 10, 600].repeat(5)) {
+        let mut world = World::new(Plan { batch_every: 1_000, ..Plan::calm(4) }, Random::new(seed));
+        reaches(&mut world, 5, 30_000, &[0, 1, 2, 3]);
+        world.cut_off(minutes * 60_000 + 2_000 + seed * 200).unwrap();
+        let height = world.highest();
+        (0..4).for_each(|node| world.step(node, Input::Timer(Timer::Resend)));
+        reaches(&mut world, height + 1, PARAMETERS.leader_timeout, &[0, 1, 2, 3]);
+    }
+}
+
 /// Two minutes of nullified views have doubled the timeouts up to the cap: when the present leader is away, the next block
 /// still comes within two of them and one resend.
 #[test]

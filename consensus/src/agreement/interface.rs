@@ -237,7 +237,7 @@ pub enum Timer {
     Judge,
     /// Batches that are held are due to be announced.
     Announce,
-    /// Nothing moved for a while.
+    /// Nothing moved for a while. A host fires it early when a peer connects.
     Resend,
 }
 

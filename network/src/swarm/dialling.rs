@@ -6,6 +6,7 @@ use crate::dial;
 use libp2p::swarm::DialError;
 use libp2p::swarm::dial_opts::{DialOpts, PeerCondition};
 use libp2p::{Multiaddr, PeerId};
+use std::collections::BTreeSet;
 use std::time::Instant;
 use syndic_types::signature::PublicKey;
 
@@ -23,11 +24,8 @@ impl Driver {
             return;
         }
         if addresses.is_empty() {
-            slot.dialling = false;
-            slot.dial.failed(Instant::now());
-            let name = slot.record.name();
-            let addresses = slot.addresses.join(", ");
-            self.note(&name, |left_out| tracing::warn!(peer = %name, addresses, left_out, "no address resolves"));
+            let reason = format!("no address resolves: {}", slot.addresses.join(", "));
+            self.not_connected(peer, &reason, false);
             return;
         }
         self.shared.counters.dials.add(1);
@@ -53,15 +51,31 @@ impl Driver {
 
     pub(super) fn dial_failed(&mut self, peer: PeerId, error: &DialError) {
         self.shared.counters.dials_failed.add(1);
+        self.not_connected(peer, &dial_reason(error), !matches!(error, DialError::Transport(_)));
+    }
+
+    /// An attempt has come to nothing. Where somebody answered, the way is there, and trying more often helps nobody.
+    fn not_connected(&mut self, peer: PeerId, reason: &str, has_answered: bool) {
+        let (now, should_hurry) = (Instant::now(), !has_answered && self.is_cut_off());
         let Some(slot) = self.slots.get_mut(&peer) else { return };
         slot.dialling = false;
-        slot.dial.failed(Instant::now());
-        if !slot.connections.is_empty() {
-            return;
+        if should_hurry {
+            slot.dial.hurry(now);
+        } else {
+            slot.dial.failed(now);
         }
-        let name = slot.record.name();
-        let reason = dial_reason(error);
-        self.note(&name, |left_out| tracing::warn!(peer = %name, reason, left_out, "cannot connect; trying again"));
+        if slot.connections.is_empty() && slot.is_news(reason, now) {
+            let name = slot.record.name();
+            self.note(&name, |left_out| tracing::warn!(peer = %name, reason, left_out, "cannot connect; trying again"));
+        }
+    }
+
+    /// By names: a node may be listed with several keys.
+    fn is_cut_off(&self) -> bool {
+        let all: BTreeSet<_> = self.slots.values().map(|slot| slot.record.name()).collect();
+        let connected = self.slots.values().filter(|slot| !slot.connections.is_empty());
+        let connected: BTreeSet<_> = connected.map(|slot| slot.record.name()).collect();
+        dial::is_cut_off(connected.len(), all.len())
     }
 }
 
