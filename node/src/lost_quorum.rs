@@ -20,13 +20,17 @@ use syndic_types::hash::Digest;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::{Epoch, Height};
 use syndic_types::recovery::{Recovery, SignedRecovery};
-use syndic_types::state::{InstitutionState, StateKey, StateValue};
+use syndic_types::state::InstitutionState;
 
 /// Where they lie in a data directory.
 pub(crate) const RECOVERIES: &str = "recoveries";
 /// Where a recovery that is not here can be had.
 const CURE: &str =
     "get the recovery file from another member, who keeps it with the genesis, and run `syndic-node recover FILE`";
+
+/// What to do where too few have signed one.
+const SIGN_MORE: &str =
+    "; have more of them sign (`syndic recovery sign FILE`), and run `syndic-node recover FILE` again";
 
 /// Why a recovery can't be followed.
 #[derive(Debug, thiserror::Error)]
@@ -38,7 +42,7 @@ pub enum LostQuorumError {
     #[error(transparent)]
     Journal(#[from] JournalError),
     /// It does not hold here.
-    #[error(transparent)]
+    #[error("{0}{advice}", advice = if matches!(.0, RecoveryError::FewSigned { .. }) { SIGN_MORE } else { "" })]
     Recovery(#[from] RecoveryError),
     /// A file of it can't be used.
     #[error("{path}: {reason}")]
@@ -108,7 +112,7 @@ impl Recoveries {
         // From the newest down: one that was replaced itself replaces nothing.
         let mut counting = Self::default();
         for recovery in found.into_iter().rev() {
-            if !counting.replace(recovery.content.epoch()) {
+            if !counting.has_replaced(recovery.content.epoch()) {
                 counting.0.insert(0, recovery);
             }
         }
@@ -116,7 +120,7 @@ impl Recoveries {
     }
 
     /// Whether one of them takes the place of the recovery with which an epoch begins.
-    pub fn replace(&self, epoch: Epoch) -> bool {
+    pub fn has_replaced(&self, epoch: Epoch) -> bool {
         self.0.iter().any(|later| later.content.replaces(epoch))
     }
 
@@ -300,14 +304,6 @@ pub(crate) fn vouched(store: &ChainStore, recovery: &SignedRecovery) -> Result<V
 
 fn institutions(store: &ChainStore) -> Result<Vec<(InstitutionCode, InstitutionState)>, StorageError> {
     Ok(crate::members::list(store)?.into_iter().collect())
-}
-
-/// An entry of the state, if it is an institution.
-pub(crate) fn institution(key: &StateKey, value: &StateValue) -> Option<(InstitutionCode, InstitutionState)> {
-    match (key, value) {
-        (StateKey::Institution(code), StateValue::Institution(state)) => Some((*code, (**state).clone())),
-        _ => None,
-    }
 }
 
 #[cfg(test)]

@@ -24,9 +24,10 @@ const LATE: usize = 2;
 const PAYMENTS: usize = 150;
 /// What lies may cost beside the time that it takes without them: one or two waits for an answer that does not come.
 const ALLOWED: Duration = Duration::from_secs(10);
+const LATER_BLOCKS: &str = "blocks of another range";
 
 /// A network in which the late node asks the liar first, with a chain of some length that the liar's node helped to make
-/// before it began to lie.
+/// before it began to lie. The late node did not: else its vote journal would give it every block.
 fn scene(epochs: u64, found: impl Fn() -> Network) -> (Network, Payments) {
     let mut network = loop {
         let network = found();
@@ -36,9 +37,12 @@ fn scene(epochs: u64, found: impl Fn() -> Network) -> (Network, Payments) {
     };
     network.start_all();
     let mut payments = Payments::prepare(&network);
+    assert!(network.nodes[LATE].stop().success());
     for place in 0..PAYMENTS {
         payments.pay(&network.nodes[place % 2]);
     }
+    network.nodes[LATE].start();
+    network.wait_ready();
     network.wait("it has had its epochs", || (number(&network.nodes[0].status()?, "epoch")? >= epochs).then_some(()));
     network.wait_height(network.height());
     assert!(network.nodes[LIAR].stop().success());
@@ -66,7 +70,8 @@ fn catch_up(network: &mut Network, liar: impl FnOnce(&Network) -> Option<Link>) 
     }
     network.nodes[..LATE].iter().for_each(|honest| honest.freeze(true));
     network.nodes[LATE].start();
-    network.wait("its API is up", || network.nodes[LATE].status());
+    let known = network.wait("its API is up", || number(&network.nodes[LATE].status()?, "final_height"));
+    assert!(known < goal / 2, "it has {known} of {goal} blocks by itself");
     let link = liar(network);
     network.nodes[..LATE].iter().for_each(|honest| honest.freeze(false));
     let start = Instant::now();
@@ -118,13 +123,26 @@ fn wrong_answers(network: &Network, final_blocks: Response) -> Vec<(&'static str
         ("nothing", answer(empty)),
         ("to another question", answer(Response::Block(None))),
         ("blocks with another's finalization", answer(of(first, finality.clone()))),
-        ("blocks of another range", answer(of(rest, finality.clone()))),
+        (LATER_BLOCKS, answer(of(rest, finality.clone()))),
         ("blocks in the wrong order", answer(of(&backwards, finality.clone()))),
         ("an altered block", answer(of(&altered, finality))),
         ("a finalization of another view", answer(of(&blocks, Some(Finality::Finalization(promoted))))),
         ("garbage", Answers::With(Arc::new(|_| vec![0xee; 1000]))),
         ("more than an answer may have", Answers::With(Arc::new(|_| vec![1; 9 << 20]))),
     ]
+}
+
+/// No final blocks, and for the block that is asked for the same with another time.
+fn wrong_block(final_blocks: &Response) -> Answers {
+    let Response::FinalBlocks { blocks, .. } = final_blocks.clone() else { panic!("it is another answer") };
+    Answers::With(Arc::new(move |question| {
+        let Request::Block(digest) = question else {
+            return encode(&Response::FinalBlocks { blocks: List::new(), finality: None });
+        };
+        let mut altered = blocks.iter().find(|block| block.digest() == digest).unwrap_or(&blocks[0]).clone();
+        altered.timestamp = altered.timestamp.saturating_add(1);
+        encode(&Response::Block(Some(altered)))
+    }))
 }
 
 /// The true blocks, and false batches where they are asked for.
@@ -238,8 +256,11 @@ fn a_node_catches_up_in_its_time_whatever_a_liar_answers() {
         assert!(asked < 200, "{what}: asked {asked} times");
     };
     for (what, answers) in about_blocks {
-        check(what, answers, |question| matches!(question, Request::FinalBlocks { .. }), ALLOWED);
+        // These are final, only not the next ones: a node that waits for them to become so loses five seconds.
+        let allowed = if what == LATER_BLOCKS { Duration::from_secs(4) } else { ALLOWED };
+        check(what, answers, |question| matches!(question, Request::FinalBlocks { .. }), allowed);
     }
+    check("another block", wrong_block(&final_blocks), |question| matches!(question, Request::Block(_)), ALLOWED);
     let mut unsigned = batches.clone();
     unsigned.iter_mut().for_each(|batch| batch.signature = Signature::Ed25519([1; 64]));
     let mut others = batches;

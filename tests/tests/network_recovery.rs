@@ -119,7 +119,18 @@ fn operators_bring_back_a_consortium_that_lost_its_quorum_for_good() {
     }
     let behind = &network.nodes[LOST[0]];
     std::fs::remove_dir_all(behind.directory.join("data/chain")).unwrap();
+    // With a copy that too few have signed it is told so, and goes on when it has the other.
+    std::fs::write(&file, &few).unwrap();
+    let warned = run(behind, &["recover", &file]).done().err;
+    assert!(warned.contains("run this again with a file that enough have signed"), "{warned}");
     network.nodes.iter_mut().for_each(Node::start);
+    let behind = &network.nodes[LOST[0]];
+    network.wait("it says what it lacks", || behind.log().contains("have more of them sign").then_some(()));
+    // It waits below the block, or has ended there.
+    network.nodes[LOST[0]].end();
+    std::fs::write(&file, &enough).unwrap();
+    run(&network.nodes[LOST[0]], &["recover", &file]).done();
+    network.nodes[LOST[0]].start();
     network.wait_ready();
     network.check_same_chain();
     network.check_logs();

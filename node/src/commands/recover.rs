@@ -56,7 +56,7 @@ fn is_earlier_and_missing(config: &Config, recovery: &SignedRecovery) -> Result<
     let known = Recoveries::read(&config.data, recovery.content.chain).map_err(said)?;
     let is_earlier = known.newest().is_some_and(|newest| recovery.content.number < newest.content.number);
     let epoch = recovery.content.epoch();
-    Ok(is_earlier && known.of_epoch(epoch).is_none() && !known.replace(epoch))
+    Ok(is_earlier && known.of_epoch(epoch).is_none() && !known.has_replaced(epoch))
 }
 
 /// The vote journal, if this node has one and the recovery leaves out nothing of it. A power cut can take blocks from

@@ -365,6 +365,8 @@ impl Fetcher {
         let lacking =
             usize::try_from(recovery.content.height.since(own)).ok().filter(|count| *count <= ANSWER_BLOCKS_MAX)?;
         let warn = |error: &LostQuorumError| {
+            // A disk that fails is reported by the steps that write to it.
+            let LostQuorumError::Recovery(error) = error else { return };
             self.unvouched.call_once(|| {
                 tracing::warn!(
                     "after block {own} this node needs the operators' word, but by its state {error}; if it gets no further, \
@@ -416,8 +418,8 @@ impl Fetcher {
         let Some((last, finality)) = blocks.last().map(|block| block.height).zip(finality) else {
             return Some(0);
         };
-        // No honest peer gives what was not asked for.
-        if last <= after {
+        // No honest peer gives what was not asked for. Blocks from further on would be waited for in vain.
+        if last <= after || blocks.first()?.height.since(after) > 1 {
             return None;
         }
         if is_of_next(&blocks) {

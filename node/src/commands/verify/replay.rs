@@ -2,7 +2,6 @@
 
 use super::{Progress, Stored, said};
 use crate::epochs::{self, EpochInForce};
-use crate::lost_quorum;
 use crate::protocol;
 use crate::run::RunError;
 use std::collections::{BTreeMap, HashSet};
@@ -187,8 +186,11 @@ impl Replay {
 
     /// After a block from which the operators let the consortium go on: who validates then.
     fn recover(&self, recovery: &SignedRecovery, last: &Block) -> Result<EpochInForce, RunError> {
-        let entries = self.state.entries.iter();
-        let institutions: Vec<_> = entries.filter_map(|(key, value)| lost_quorum::institution(key, value)).collect();
+        let institution = |entry: (&StateKey, &StateValue)| match entry {
+            (StateKey::Institution(code), StateValue::Institution(state)) => Some((*code, (**state).clone())),
+            _ => None,
+        };
+        let institutions: Vec<_> = self.state.entries.iter().filter_map(institution).collect();
         let state = (&self.state.parameters()?, institutions.as_slice());
         let terms = recovery::terms(recovery, &self.epoch.terms, last, state).map_err(said)?;
         EpochInForce::of(terms).map_err(said)
