@@ -130,6 +130,7 @@ impl Drop for Network {
 
 impl Network {
     /// Makes keys, configurations and a genesis; starts nothing. It has one epoch, or epochs of `SYNDIC_EPOCH_SECONDS`.
+    /// Stakes are equal, or as in `SYNDIC_STAKES`, such as `AB=2,CD=3`.
     ///
     /// # Panics
     /// Something can't be made.
@@ -374,5 +375,6 @@ pub(crate) fn free_port() -> u16 {
 /// The parameters of a consortium whose test chooses none.
 pub(crate) fn usual_parameters() -> String {
     let seconds: u64 = std::env::var("SYNDIC_EPOCH_SECONDS").map_or(0, |seconds| seconds.parse().unwrap());
-    format!("idle_interval = 1000\nepoch_length = {}", seconds * 1_000)
+    let stakes = std::env::var("SYNDIC_STAKES").unwrap_or_default().replace(',', "\n");
+    format!("idle_interval = 1000\nepoch_length = {}\n[stakes]\n{stakes}", seconds * 1_000)
 }

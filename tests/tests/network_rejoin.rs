@@ -16,6 +16,7 @@ use syndic_types::instruction::{Instruction, REMITTANCE_BYTES_MAX};
 use syndic_types::transaction::{INSTRUCTIONS_MAX, Transaction};
 
 const CODES: [&str; 4] = ["AB", "CD", "EF", "GH"];
+const SHORT_EPOCHS: &str = "idle_interval = 1000\nepoch_length = 4000\nleader_timeout = 200\nleader_timeout_short = 50";
 /// So far the others must be ahead, so that a snapshot is worth it.
 const BLOCKS: u64 = 500;
 
@@ -32,10 +33,7 @@ fn replace_node_keys(network: &Network) -> Vec<(&str, String)> {
 
 #[test]
 fn a_node_that_was_away_for_long_begins_anew_with_a_snapshot() {
-    let mut network = Network::found_with(
-        &CODES,
-        "idle_interval = 1000\nepoch_length = 4000\nleader_timeout = 200\nleader_timeout_short = 50",
-    );
+    let mut network = Network::found_with(&CODES, SHORT_EPOCHS);
     for node in &network.nodes {
         node.configure("snapshot_every = \"8\"");
         node.configure("table_every = \"16\"");
@@ -102,10 +100,7 @@ fn pay_much(payments: &mut Payments, node: &Node) {
 /// It leaves while all is quiet, so only what it executes on its way shows it how full the blocks are that it missed.
 #[test]
 fn a_node_that_missed_full_blocks_finds_by_itself_that_a_snapshot_is_cheaper() {
-    let mut network = Network::found_with(
-        &CODES,
-        "idle_interval = 1000\nepoch_length = 4000\nleader_timeout = 200\nleader_timeout_short = 50",
-    );
+    let mut network = Network::found_with(&CODES, SHORT_EPOCHS);
     network.nodes.iter().for_each(|node| node.configure("snapshot_every = \"4\""));
     network.nodes[3].configure("keep = \"86400\"");
     network.start_all();

@@ -11,6 +11,7 @@ use super::disks::{self, Disk};
 use super::journals::Journals;
 use super::payer::{Load, Payer};
 use super::rounds::CODES;
+use crate::members::decide;
 use crate::processes::{Network, Node, text};
 use serde_json::Value;
 use std::process::{Child, Command, Stdio};
@@ -170,6 +171,9 @@ impl FailingNetwork<'_> {
         }
         let failing = begin(fault, &network.nodes[PLACE], self.disk.as_ref());
         check_stopped_voting(network, &network.nodes[PLACE]);
+        // The others decide without it, and it comes back to other terms.
+        let stakes = CODES.map(|code| format!("--stake={code}=2"));
+        decide(network, &stakes.each_ref().map(String::as_str), &["CD", "GH"]);
         paid(network, PAID_MIN);
         check_serves(&network.nodes[PLACE]);
         check_blames_nobody(&network.nodes[PLACE]);
