@@ -11,7 +11,7 @@ use syndic_tests::simulation::byzantine::Kind;
 use syndic_tests::simulation::members::{self, PARAMETERS};
 use syndic_tests::simulation::plan::Plan;
 use syndic_tests::simulation::random::Random;
-use syndic_tests::simulation::run::{reaches, run_world, runs};
+use syndic_tests::simulation::run::{reaches, run, run_world, runs};
 use syndic_tests::simulation::stage::{Stage, genesis};
 use syndic_tests::simulation::world::{World, first_terms};
 use syndic_types::block::Block;
@@ -66,6 +66,13 @@ fn who_begins_anew_comes_to_a_recovery_whose_block_no_certificate_proves() {
         })
     };
     assert!((0..20).any(is_unproven), "no run had such a block");
+}
+
+/// A member with 11 of 28 went out in the last blocks before a recovery, which no certificate proves. Without its signature a node
+/// below them never had enough.
+#[test]
+fn who_went_out_in_the_last_blocks_signs_the_recovery_for_those_who_are_behind() {
+    run(11_661_019_497_888_604_177).unwrap();
 }
 
 /// Who gave its seat to another one has signed for the old set, and signs for the new one.

@@ -17,6 +17,7 @@ use syndic_consensus::recovery::{self, RecoveryError, Vouched};
 use syndic_types::codec::{List, Version};
 use syndic_types::epoch::EpochTerms;
 use syndic_types::genesis::Candidate;
+use syndic_types::hash::Digest;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::Epoch;
 use syndic_types::recovery::{Recovery, SignedRecovery};
@@ -117,10 +118,14 @@ impl World {
     fn recovery_by(&self, witness: usize) -> Option<(SignedRecovery, EpochTerms)> {
         let disk = &self.nodes[witness].disk;
         let (last, block) = (disk.last_executed(), disk.last_executed_digest());
-        let members = self.ledger.state(&block).institutions();
-        let mut listed: Vec<InstitutionCode> =
-            members.filter(|(_, state)| state.status == InstitutionStatus::Active).map(|(code, _)| code).collect();
-        let signers = listed.clone();
+        let taking_part = |block: &Digest| -> Vec<InstitutionCode> {
+            let members = self.ledger.state(block).institutions();
+            members.filter(|(_, state)| state.status == InstitutionStatus::Active).map(|(code, _)| code).collect()
+        };
+        let mut listed = taking_part(&block);
+        // As `docs/operations.md` asks, also who went out in blocks that no certificate proves: a node below them still counts it.
+        let proven = disk.chain.iter().rposition(|found| found.finalization.is_some()).unwrap_or(0);
+        let signers: BTreeSet<_> = disk.chain[proven..].iter().flat_map(|found| taking_part(&found.digest)).collect();
         loop {
             let validators: Vec<_> = listed.iter().map(|code| (*code, self.candidate(*code, witness))).collect();
             let content = Recovery {
