@@ -70,7 +70,10 @@ fn catch_up(network: &mut Network, liar: impl FnOnce(&Network) -> Option<Link>) 
     }
     network.nodes[..LATE].iter().for_each(|honest| honest.freeze(true));
     network.nodes[LATE].start();
-    let known = network.wait("its API is up", || number(&network.nodes[LATE].status()?, "final_height"));
+    let known = network.wait("it has read its journal", || {
+        let status = network.nodes[LATE].status()?;
+        number(&status, "final_height").filter(|_| status["voting"]["reason"] != "the node is starting")
+    });
     assert!(known < goal / 2, "it has {known} of {goal} blocks by itself");
     let link = liar(network);
     network.nodes[..LATE].iter().for_each(|honest| honest.freeze(false));

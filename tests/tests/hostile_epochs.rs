@@ -60,8 +60,8 @@ fn a_validator_that_lies_through_the_end_of_an_epoch_bends_no_election_and_is_ba
     let lying = keep_saying(&runtime, &all, PAUSE, move |link, round| {
         [lies(&teller, &schedule, link, round), false_results(&teller, link, round)].concat()
     });
-    decide(&network, &["--stake", "AB=2", "--reason", "it grew"], &["CD", "EF", "GH"]);
     let paid = payer.answered();
+    decide(&network, &["--stake", "AB=2", "--reason", "it grew"], &["CD", "EF", "GH"]);
     wait_for_validators(&network, &network.nodes[..LIAR], &CODES[..LIAR]);
     assert!(payer.answered() > paid, "no order was paid while JK lied");
     drop(lying);

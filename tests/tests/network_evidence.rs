@@ -101,11 +101,17 @@ fn who_contradicts_itself_is_barred_explained_and_comes_back_for_good_when_the_o
     // Its operator has found out who had the key, and the others believe it. They still know the two votes, and so does whoever
     // has read the ledger.
     network.nodes[OFFENDER].start();
+    // Until then it has no seat though it is there: so far it lacked one for being away, too.
+    let back = network.wait("JK follows again", || {
+        (network.nodes[OFFENDER].status()?["is_synced"] == true).then(|| epoch(&network.nodes[0]))
+    });
+    network.wait("a whole epoch passes", || (epoch(&network.nodes[0]) >= back + 2).then_some(()));
+    assert_eq!(vote_key_of(&network.nodes[0], "JK"), None, "who is barred was elected");
     decide(&network, &["--reinstate", "JK", "--reason", "the thief is caught"], &["CD", "EF", "GH"]);
     let again = encode(&accuse(&liar, votes));
     let (status, answer) =
         network.nodes[0].post("/v1/transactions?wait=20000", "application/octet-stream", &again).unwrap();
-    assert!(!answer.contains("\"applied\""), "the same evidence bars again: {status} {answer}");
+    assert!(answer.contains("no_offence"), "the same evidence is not refused as settled: {status} {answer}");
     wait_for_validators(&network, &network.nodes, &CODES);
     network.wait("JK votes", || network.nodes[OFFENDER].is_ready().then_some(()));
     let said = shown(&network);

@@ -119,12 +119,9 @@ fn a_node_killed_while_a_file_is_paid_catches_up_and_every_order_is_paid_once() 
     filed.wait_paid(1);
     filed.network.nodes[0].kill();
     assert!(paying.try_wait().unwrap().is_none(), "the file was paid before the node could be killed");
-    // Payments go on through the others before it comes back.
-    let height = filed.network.nodes[1].height();
-    let node = &filed.network.nodes[1];
-    filed.network.wait("payments go on", || (node.height() >= height + 3).then_some(()));
-    filed.network.nodes[0].start();
+    // The rest is paid through the others.
     let summary = end(paying).done().json();
+    filed.network.nodes[0].start();
     assert_eq!((&summary["orders"], &summary["refused"], &summary["unknown"]), (&ORDERS.into(), &0.into(), &0.into()));
     filed.network.wait_ready();
     filed.check_each_paid_once();

@@ -165,10 +165,11 @@ fn halves_that_cannot_hear_each_other_stand_still_and_go_on_together() {
     scene.ends("2 and 2");
 }
 
-/// The bound is the same however long it lasts; `scripts/soak` makes it ten minutes.
+/// The bound is the same however long it lasts: here until waits have backed off, and peers that met at the start are greeted again
+/// (`node/src/steps/greet.rs`). `scripts/soak` makes it ten minutes.
 #[test]
 fn payments_go_on_soon_after_an_outage_of_the_quorum() {
-    let seconds = std::env::var("SYNDIC_OUTAGE_SECONDS").map_or(0, |seconds| seconds.parse().unwrap());
+    let seconds = std::env::var("SYNDIC_OUTAGE_SECONDS").map_or(20, |seconds| seconds.parse().unwrap());
     let scene = Scene::of(4, Condition::default());
     scene.links.part(|node| node % 2);
     // Also where what waits for the others has filled the sockets: a connection that is kept is tried once in two minutes at last.

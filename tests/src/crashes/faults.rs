@@ -11,7 +11,7 @@ use super::disks::{self, Disk};
 use super::journals::Journals;
 use super::payer::{Load, Payer};
 use super::rounds::CODES;
-use crate::members::decide;
+use crate::members::{decide, epoch};
 use crate::processes::{Network, Node, text};
 use serde_json::Value;
 use std::process::{Child, Command, Stdio};
@@ -174,6 +174,8 @@ impl FailingNetwork<'_> {
         // The others decide without it, and it comes back to other terms.
         let stakes = CODES.map(|code| format!("--stake={code}=2"));
         decide(network, &stakes.each_ref().map(String::as_str), &["CD", "GH"]);
+        let decided = epoch(&network.nodes[0]);
+        network.wait("the next epoch begins", || (epoch(&network.nodes[0]) > decided).then_some(()));
         paid(network, PAID_MIN);
         check_serves(&network.nodes[PLACE]);
         check_blames_nobody(&network.nodes[PLACE]);
