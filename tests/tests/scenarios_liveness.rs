@@ -8,7 +8,7 @@ use syndic_tests::simulation::byzantine::Kind;
 use syndic_tests::simulation::members::{self, BEGIN, PARAMETERS};
 use syndic_tests::simulation::plan::Plan;
 use syndic_tests::simulation::random::Random;
-use syndic_tests::simulation::run::{reaches, runs};
+use syndic_tests::simulation::run::{reaches, run_world, runs};
 use syndic_tests::simulation::stage::{Stage, genesis};
 use syndic_tests::simulation::world::World;
 use syndic_types::block::Proposal;
@@ -465,4 +465,16 @@ fn nothing_is_nullified_after_a_lone_payment() {
         let nullified: Vec<_> = recent.iter().filter(|view| view.end == ViewEnd::Nullified).collect();
         assert!(recent.len() > 5 && nullified.is_empty(), "{nullified:?}");
     }
+}
+
+/// Seed 14891129535367824342: a liar and a disk that forgets are two of four. Only that excuses a chain that stands still.
+#[test]
+fn a_chain_may_stand_still_where_a_disk_forgets_the_only_notarization_and_another_lies() {
+    let mut random = Random::new(14_891_129_535_367_824_342);
+    let plan = Plan::draw(&mut random);
+    let mut world = World::new(plan.clone(), random);
+    run_world(&mut world, &plan).unwrap();
+    assert!(world.is_held_up_by_forgetting());
+    world.nodes[plan.liars[0].0].liar = None;
+    assert!(!world.is_held_up_by_forgetting(), "three sound validators are a quorum");
 }

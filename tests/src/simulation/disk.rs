@@ -17,7 +17,7 @@ use syndic_types::hash::Digest;
 use syndic_types::numbers::{Epoch, View};
 use syndic_types::recovery::SignedRecovery;
 use syndic_types::verified::Verified;
-use syndic_types::vote::Start;
+use syndic_types::vote::{Start, Subject};
 
 /// How many blocks a power failure takes from the ledger at most: the journal keeps what belongs to them.
 const BLOCKS_LOST_MAX: usize = 6;
@@ -147,6 +147,17 @@ impl Disk {
             Record::Certificate(certificate) => Some(&**certificate),
             _ => None,
         })
+    }
+
+    /// The newest view in which it has voted to finalize.
+    pub fn last_finalize_vote(&self) -> Option<(Epoch, View)> {
+        let views = self.journal.iter().filter_map(|record| match record {
+            Record::Promise(Promise::Vote(vote)) if matches!(vote.subject, Subject::Finalize(_)) => {
+                Some((vote.epoch, vote.view))
+            }
+            _ => None,
+        });
+        views.max()
     }
 
     /// The blocks in the journal, newest first, with their digests.

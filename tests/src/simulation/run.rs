@@ -50,6 +50,9 @@ pub fn run_world(world: &mut World, plan: &Plan) -> Result<(), String> {
     let goal = world.highest() + 1;
     world.run_until(stopped + MOVES_WITHIN, |world| world.lowest() >= goal).map_err(|what| at(world, what))?;
     if world.lowest() < goal {
+        if world.is_held_up_by_forgetting() {
+            return Ok(());
+        }
         return Err(at(world, format!("no new final block on every honest node {MOVES_WITHIN} ms after the faults")));
     }
     let goal = plan.blocks.max(goal + 10);

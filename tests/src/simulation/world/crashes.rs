@@ -2,6 +2,8 @@
 
 use super::{Event, World};
 use crate::simulation::disk::Disk;
+use crate::simulation::members;
+use crate::simulation::node::Node;
 use crate::simulation::plan::Imaged;
 use crate::simulation::totals::Fault;
 use std::collections::BTreeSet;
@@ -29,6 +31,21 @@ impl World {
         if host.disk.forgets {
             self.totals.count(Fault::LostCertificates);
         }
+    }
+
+    /// Whether a disk has forgotten the only notarization of a view, after its node voted to finalize it. That node may not nullify
+    /// the view; where it has a third together with the liars, nothing is promised but that nobody contradicts itself.
+    pub fn is_held_up_by_forgetting(&self) -> bool {
+        let Some(forgetful) = self.nodes.iter().position(|node| node.disk.forgets) else { return false };
+        let Some((epoch, view)) = self.nodes[forgetful].disk.last_finalize_vote() else { return false };
+        let mut honest = self.nodes.iter().filter(|node| node.liar.is_none());
+        let is_still_there = |node: &Node| {
+            node.core.as_ref().is_some_and(|core| (node.epoch as u64, core.view()) <= (epoch.get(), view))
+        };
+        let set = &self.sets[&epoch.get()];
+        let is_sound = |node: &usize| *node != forgetful && self.nodes[*node].liar.is_none();
+        let sound = (0..self.nodes.len()).filter(is_sound).filter_map(|node| set.index_of(members::code(node)));
+        honest.all(is_still_there) && !set.weight_of(sound).is_quorum_of(set.total())
     }
 
     pub(super) fn plan_crash(&mut self) {
