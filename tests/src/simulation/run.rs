@@ -12,6 +12,10 @@ const MOVES_WITHIN: u64 = 20_000;
 /// And the height that the schedule aims at within this many.
 const DONE_WITHIN: u64 = 240_000;
 
+/// Who lost its disk executes everything up to the recovery anew, and here fetches the batches block by block, from peers drawn by
+/// lot: so many milliseconds a block come first. Seed 1804754467385435810 took 20.2 s for 215 blocks.
+const REPLAY_PER_BLOCK: u64 = 150;
+
 /// Runs the schedule of a seed.
 ///
 /// # Errors
@@ -46,7 +50,8 @@ pub fn run_world(world: &mut World, plan: &Plan) -> Result<(), String> {
     if let Some(length) = plan.outage {
         world.cut_off(length).map_err(|what| at(world, what))?;
     }
-    let stopped = world.now.max(plan.faults_until);
+    let recovered = world.nodes[0].disk.recovery.as_ref().map_or(0, |recovery| recovery.content.height.get());
+    let stopped = world.now.max(plan.faults_until) + recovered * REPLAY_PER_BLOCK;
     let goal = world.highest() + 1;
     world.run_until(stopped + MOVES_WITHIN, |world| world.lowest() >= goal).map_err(|what| at(world, what))?;
     if world.lowest() < goal {
