@@ -61,6 +61,8 @@ impl BatchStore {
             }
         }
         let through = LookedThrough { before: until, height: reached };
-        self.remove_between(from.before, through, |digest| !listed.contains(digest)).map(Some)
+        // Blocks that are not in this chain may have listed what is older: one that was set aside for it shares the batches.
+        let known_from = chain.origin()?.map_or(Timestamp::ZERO, |origin| origin.timestamp.saturating_add(1));
+        self.remove_between(known_from.clamp(from.before, until), through, |digest| !listed.contains(digest)).map(Some)
     }
 }

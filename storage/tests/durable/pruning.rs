@@ -66,6 +66,25 @@ fn a_pruned_chain_begins_at_the_end_of_an_epoch_and_goes_on() {
     assert_eq!(store.head().height.get(), 8);
 }
 
+/// As where a snapshot replaced a chain, which is kept with its batches.
+#[test]
+fn no_batch_is_called_abandoned_that_a_block_before_the_first_may_have_listed() {
+    let directory = tempfile::tempdir().unwrap();
+    let genesis = genesis(10);
+    let (store, _) = open(directory.path(), &genesis);
+    let batches = BatchStore::open(directory.path(), genesis.chain()).unwrap();
+    for number in 1..=8 {
+        store.commit(&block_at(&store, &genesis, &[], CREATED.saturating_add(number * HOUR)).commit()).unwrap();
+    }
+    end_epoch(&store, &genesis, 3);
+    store.prune(&batches, 2 * HOUR, || true).unwrap();
+    let made =
+        [HOUR, 3 * HOUR, 3 * HOUR + 1].map(|after| batch(&genesis, vec![], CREATED.saturating_add(after), after));
+    batches.put_all(&made.each_ref()).unwrap();
+    while batches.remove_abandoned(&store).unwrap().is_some() {}
+    assert_eq!(made.map(|batch| batches.contains(&batch.digest).unwrap()), [true, true, false]);
+}
+
 /// As where an archive is to keep less from now on: deleted all at once, its histories would take more memory than there is.
 #[test]
 fn long_histories_go_little_by_little() {
