@@ -30,7 +30,7 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 use syndic_network::{Network, NetworkHandle};
-use syndic_storage::{ChainStore, StorageError, part_path};
+use syndic_storage::{BLOCK_PARTS_MAX, ChainStore, StorageError, part_path};
 use syndic_types::codec;
 use syndic_types::epoch::EpochTerms;
 use syndic_types::message::{ASKED_PARTS_MAX, Request, Response};
@@ -71,8 +71,8 @@ const TURN_PER_BYTE: Duration = Duration::from_micros(1);
 const FIRST_PEER_PAUSE: Duration = Duration::from_millis(20);
 /// How long peers that have not answered are waited for while others say that they have no snapshot.
 const OTHERS_PATIENCE: Duration = Duration::from_secs(5);
-/// More parts with ids, or with blocks, no honest snapshot has: nothing attests their number.
-const UNATTESTED_PARTS_MAX: u32 = 1024;
+/// More parts with ids no honest snapshot has: nothing attests their number.
+const ID_PARTS_MAX: u32 = 1024;
 
 fn said(error: impl std::fmt::Display) -> RunError {
     RunError::Said(error.to_string())
@@ -247,7 +247,7 @@ impl Joining<'_> {
                     continue;
                 }
             };
-            if offered.id_parts.max(offered.block_parts) > UNATTESTED_PARTS_MAX {
+            if offered.id_parts > ID_PARTS_MAX || offered.block_parts > BLOCK_PARTS_MAX {
                 self.shun(&peer, "its snapshot has more parts than there can be");
                 continue;
             }
@@ -310,9 +310,11 @@ impl Joining<'_> {
         if std::fs::read_to_string(&note).is_ok_and(|noted| noted == name) {
             return Ok(());
         }
-        let first = SUBTREES as u32;
-        for number in first..first.saturating_add(2 * UNATTESTED_PARTS_MAX) {
-            let _ = std::fs::remove_file(part_path(directory, number));
+        // The names of parts are in the order of their numbers.
+        let first = part_path(directory, SUBTREES as u32);
+        let files = std::fs::read_dir(directory).into_iter().flatten().flatten().map(|file| file.path());
+        for path in files.filter(|path| *path >= first) {
+            let _ = std::fs::remove_file(path);
         }
         std::fs::write(&note, name).map_err(|error| said(format!("{}: {error}", note.display())))
     }
@@ -478,7 +480,9 @@ fn is_worth_it(height: Height, replaced_from: Option<Height>) -> bool {
 fn load(directory: &Path, number: u32) -> Result<SnapshotPart, StorageError> {
     let path: PathBuf = part_path(directory, number);
     let damaged = |cause: String| StorageError::Damaged { path: path.clone(), cause, cure: "start the node again" };
-    let bytes = std::fs::read(&path).map_err(|error| damaged(error.to_string()))?;
+    // What this machine's disk does is no fault of who sent the part.
+    let bytes =
+        std::fs::read(&path).map_err(|error| StorageError::Disk { path: path.clone(), cause: error.to_string() })?;
     codec::decode(&bytes, PART_BYTES_MAX).map_err(|error| damaged(error.to_string()))
 }
 

@@ -43,7 +43,7 @@ pub use error::StorageError;
 pub use inspection::InspectedBlock;
 pub use options::{LOGS_BYTES_MAX, OPEN_FILES_MAX};
 pub use pruning::Pruned;
-pub use snapshot_files::{Origin, SnapshotFiles, part_path};
+pub use snapshot_files::{BLOCK_PARTS_MAX, Origin, SnapshotFiles, part_path};
 pub use state_tree::{Entry, StateTree, TreeUpdate};
 pub use state_view::{StatePrefix, StateSnapshot, StateView};
 pub use tables::{DiskUsage, TableUsage};

@@ -35,6 +35,8 @@ const ENTRIES_BETWEEN_LOOKS: usize = 1 << 16;
 const PART_CONTENT_BYTES_MAX: usize = PART_BYTES_MAX - 16;
 /// Blocks of a part: the fullest headers together are well below what a part can have.
 const PART_BLOCKS: usize = PART_BLOCKS_MAX / 4;
+/// The most parts with blocks that a snapshot has: each block is a millisecond later than the one before, at least.
+pub const BLOCK_PARTS_MAX: u32 = BATCH_WINDOW_MILLISECONDS.div_ceil(PART_BLOCKS as u64) as u32;
 
 /// The file that is written last: a checksum, and a [`Manifest`].
 const MANIFEST: &str = "manifest";

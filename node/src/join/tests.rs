@@ -145,7 +145,7 @@ async fn who_joins_does_not_wait_for_ever_where_all_who_are_there_have_false_sna
 #[tokio::test]
 async fn who_gives_false_ids_is_not_asked_again_and_the_next_peer_is_and_nothing_of_them_stays() {
     // One too many shows when all parts are there; more than there is room for show on the way.
-    for (id_parts, given_up) in [(1, 0), (UNATTESTED_PARTS_MAX, 2)] {
+    for (id_parts, given_up) in [(1, 0), (ID_PARTS_MAX, 2)] {
         let (directory, snapshot) = (tempfile::tempdir().unwrap(), snapshot(1, id_parts));
         let (network, _events) = network(&[4, 5], &snapshot).await;
         let config = config(directory.path());
@@ -215,6 +215,29 @@ async fn that_a_subtree_is_too_large_for_its_part_is_believed_of_the_source_alon
     assert!(joining.shunned.lock().unwrap().is_empty());
 }
 
+/// One client that pays as fast as it is answered makes a hundred blocks a second.
+#[tokio::test]
+async fn a_snapshot_may_have_all_the_blocks_that_an_hour_can_have() {
+    for (block_parts, is_taken) in [(BLOCK_PARTS_MAX, true), (BLOCK_PARTS_MAX + 1, false)] {
+        let snapshot = Snapshot { block_parts, ..snapshot(1, 0) };
+        let (network, _events) = network(&[4, 5], &snapshot).await;
+        let config = config(Path::new(""));
+        assert_eq!(joining(&config, &snapshot.present, network).newest().await.is_some(), is_taken);
+    }
+}
+
+#[tokio::test]
+async fn no_peer_is_blamed_for_a_part_that_this_machine_cannot_read() {
+    let (directory, snapshot) = (tempfile::tempdir().unwrap(), snapshot(1, 0));
+    let (network, _events) = network(&[], &snapshot).await;
+    let config = config(directory.path());
+    let joining = joining(&config, &snapshot.present, network);
+    let parts = config.data.join("joining/parts");
+    std::fs::create_dir_all(part_path(&parts, 0)).unwrap();
+    let error = joining.adopt(&key(4).public(), snapshot.clone(), &parts).await.unwrap_err();
+    assert!(error.to_string().contains(".part") && joining.shunned.lock().unwrap().is_empty(), "{error}");
+}
+
 #[test]
 fn what_there_is_of_another_snapshot_makes_room() {
     let all = tempfile::tempdir().unwrap();
@@ -225,6 +248,14 @@ fn what_there_is_of_another_snapshot_makes_room() {
     }
     Joining::begin_with(&key(4).public(), &new).unwrap();
     assert!(!old.exists() && part_path(&new, 0).exists());
+    // The state serves the next source too; ids and blocks only the same one.
+    let last = SUBTREES as u32 + ID_PARTS_MAX + BLOCK_PARTS_MAX - 1;
+    let parts = [SUBTREES as u32 - 1, SUBTREES as u32, last].map(|number| part_path(&new, number));
+    parts.iter().for_each(|path| std::fs::write(path, "").unwrap());
+    for (source, are_left) in [(4, [true, true, true]), (5, [true, false, false])] {
+        Joining::begin_with(&key(source).public(), &new).unwrap();
+        assert_eq!(parts.each_ref().map(|path| path.exists()), are_left);
+    }
 }
 
 #[test]
