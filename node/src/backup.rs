@@ -176,6 +176,17 @@ impl Request {
         Ok(placed)
     }
 
+    /// A node refuses before it deletes its copy: what was taken before this holds is whole.
+    ///
+    /// # Errors
+    /// The node has refused.
+    pub(crate) fn check_standing(&self) -> Result<(), RunError> {
+        if !request(&self.data).exists() {
+            return Err(said("the node can't copy its chain now: its log says why"));
+        }
+        Ok(())
+    }
+
     /// Waits until the node has made the copy.
     ///
     /// # Errors
@@ -183,9 +194,7 @@ impl Request {
     pub(crate) fn wait(&self) -> Result<(), RunError> {
         let (begun, mut is_said) = (Instant::now(), false);
         while !copy(&self.data).exists() {
-            if !request(&self.data).exists() {
-                return Err(said("the node can't copy its chain now: its log says why"));
-            }
+            self.check_standing()?;
             if !ChainStore::is_in_use(&self.data) {
                 return Err(said("the node ended before its chain was copied: say the same again"));
             }
@@ -247,7 +256,7 @@ mod tests {
         assert!(!request(&data).exists() && !copy(&data).exists());
         // What can't be made is refused, and nobody waits in vain.
         std::fs::write(unfinished(&data), "").unwrap();
-        let _third = Request::place(&data).unwrap();
-        assert!(!is_there_after_a_look() && !request(&data).exists());
+        let third = Request::place(&data).unwrap();
+        assert!(third.check_standing().is_ok() && !is_there_after_a_look() && third.check_standing().is_err());
     }
 }

@@ -37,6 +37,7 @@ pub fn execute(config: &Config, directory: &Path) -> Result<(), RunError> {
     let copy = backup::copy(data);
     let manifest = Manifest::read(&copy)?;
     let is_on_same_disk = take(&copy, directory)?;
+    request.check_standing()?;
     // Without them nobody can follow a chain that went on after a lost quorum.
     if data.join(RECOVERIES).exists() {
         copying::copy(data, directory, &[RECOVERIES])?;

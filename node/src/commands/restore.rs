@@ -11,6 +11,9 @@ use std::path::Path;
 use syndic_storage::{BatchStore, ChainStore, Head, StorageError, VoteJournal};
 use syndic_types::genesis::ChainId;
 
+/// Progress is said after so many entries of a store.
+const ENTRIES_BETWEEN_LINES: u64 = 1_000_000;
+
 fn said(error: impl std::fmt::Display) -> RunError {
     RunError::Said(error.to_string())
 }
@@ -66,9 +69,9 @@ pub fn execute(config: &Config, directory: &Path) -> Result<(), RunError> {
     Ok(())
 }
 
-/// Opens what was copied, which reads the whole state, and compares it with what the backup says of itself.
+/// Reads all that was copied, and compares it with what the backup says of itself.
 fn check(copied: &Path, backup: &Path, chain: ChainId, manifest: &Manifest) -> Result<(), RunError> {
-    eprintln!("checking the state after block {}", manifest.height);
+    eprintln!("checking the state after block {}, and reading all blocks and batches", manifest.height);
     let unusable = |cause: String| {
         said(format!(
             "{}: the backup can't be used: {cause}; use another one, or start the node without: it fetches the chain from its peers",
@@ -84,14 +87,27 @@ fn check(copied: &Path, backup: &Path, chain: ChainId, manifest: &Manifest) -> R
     }
 }
 
-/// The last block of a copied chain, if both stores open.
+/// The last block of a copied chain, if both stores are whole.
 fn open(copied: &Path, chain: ChainId) -> Result<Head, StorageError> {
-    let unfounded = || {
-        let cause = "its chain was never founded".to_owned();
-        Err(StorageError::Damaged { path: copied.to_owned(), cause, cure: "use another backup" })
+    let damaged = |cause: &str| StorageError::Damaged {
+        path: copied.to_owned(),
+        cause: cause.to_owned(),
+        cure: "use another backup",
     };
-    let (store, _) = ChainStore::open_or_found(copied, chain, unfounded)?;
-    BatchStore::open(copied, chain)?;
+    let (store, _) = ChainStore::open_or_found(copied, chain, || Err(damaged("its chain was never founded")))?;
+    let (batches, is_new) = BatchStore::open_or_begin(copied, chain)?;
+    if is_new {
+        return Err(damaged("its batches are missing"));
+    }
+    let tell = |what: &'static str| {
+        move |entries: u64| {
+            if entries > 0 && entries.is_multiple_of(ENTRIES_BETWEEN_LINES) {
+                eprintln!("read {entries} entries of the {what}");
+            }
+        }
+    };
+    store.inspect_tables(tell("chain"))?;
+    batches.inspect_tables(tell("batches"))?;
     Ok(store.head())
 }
 
@@ -175,6 +191,22 @@ mod tests {
         std::fs::remove_file(&manifest).unwrap();
         check_refused(&config, &backup, "it is no backup, or one that was interrupted");
         std::fs::write(&manifest, &text).unwrap();
+        let files = STORES.iter().flat_map(|store| std::fs::read_dir(backup.join(store)).unwrap());
+        let tables =
+            files.map(|file| file.unwrap().path()).filter(|path| path.extension().is_some_and(|end| end == "sst"));
+        let tables: Vec<_> = tables.collect();
+        assert!(!tables.is_empty());
+        for table in tables {
+            let mut bytes = std::fs::read(&table).unwrap();
+            bytes[2] ^= 1;
+            std::fs::write(&table, &bytes).unwrap();
+            check_refused(&config, &backup, "the backup can't be used");
+            bytes[2] ^= 1;
+            std::fs::write(&table, &bytes).unwrap();
+        }
+        std::fs::remove_dir_all(backup.join("batches")).unwrap();
+        std::fs::create_dir(backup.join("batches")).unwrap();
+        check_refused(&config, &backup, "its batches are missing");
         std::fs::remove_file(backup.join("chain/CURRENT")).unwrap();
         check_refused(&config, &backup, "the backup can't be used");
         std::fs::remove_dir_all(backup.join("batches")).unwrap();
