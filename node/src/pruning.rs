@@ -1,13 +1,28 @@
 //! What a node does not have to keep goes, now and then: blocks, receipts and batches older than `keep`.
 
+use crate::config::Config;
 use crate::shared::Shared;
 use crate::stopper::Stopper;
 use std::sync::Arc;
 use std::time::Duration;
+use syndic_types::genesis::Parameters;
 use tokio::time::MissedTickBehavior;
 
 /// How often: a chain begins at the end of an epoch, an hour as a rule.
 const LOOK_EVERY: Duration = Duration::from_secs(10 * 60);
+
+/// Why `keep` does not do what is meant by it, if so.
+pub(crate) fn warning(config: &Config, parameters: &Parameters) -> Option<&'static str> {
+    if config.keep == 0 {
+        None
+    } else if parameters.epoch_length == 0 {
+        Some("`keep` has no effect: only epochs that are over are forgotten, and this chain has no `epoch_length`")
+    } else if config.snapshot_every > config.keep {
+        Some("`snapshot_every` is above `keep`: at times this node has no snapshot for those who join")
+    } else {
+        None
+    }
+}
 
 /// Forgets until the node ends. `keep` is in seconds; zero keeps everything.
 pub(crate) async fn prune(shared: Arc<Shared>, stopper: Stopper, keep: u64) {

@@ -454,6 +454,7 @@ fn wire(
     tokio::spawn(disk_watch::watch(shared.clone(), stopper.clone()));
     tokio::spawn(abandoned::remove(shared.clone(), stopper.clone()));
     tokio::spawn(backup::watch(shared.clone()));
+    pruning::warning(config, &identity.terms.parameters).inspect(|warning| tracing::warn!("{warning}"));
     tokio::spawn(pruning::prune(shared.clone(), stopper.clone(), config.keep));
     tokio::spawn(rejoin::watch(shared.clone(), stopper.clone(), config.clone(), identity.terms));
     Ok(Running { shared, events, threads })

@@ -159,7 +159,9 @@ impl Snapshots {
     /// The disk fails.
     pub fn newest(&self, shared: &Shared) -> Result<Option<Snapshot>, StorageError> {
         let taken: Vec<_> = lock(&self.taken).iter().rev().cloned().collect();
-        for files in taken {
+        // Who began with an older one could not get the blocks that follow it here.
+        let first = shared.store.origin()?.map_or(Height::ZERO, |origin| origin.height);
+        for files in taken.into_iter().filter(|files| files.head.height >= first) {
             let known = lock(&self.proven).clone().filter(|known| known.block.height == files.head.height);
             if known.is_some() {
                 return Ok(known);

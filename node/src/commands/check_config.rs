@@ -1,6 +1,7 @@
 //! `syndic-node check-config`: says what is in force, where it comes from, and what is wrong.
 
 use crate::config::{Config, KEYS};
+use crate::pruning;
 use crate::run::{self, Identity, RunError};
 
 /// Prints every key, its default and its meaning.
@@ -47,7 +48,7 @@ fn warnings(config: &Config, identity: &Identity) -> Vec<String> {
         Some(_) if *code == own => Some(format!("`peers` names {code}, which is this node's own institution")),
         Some(_) => None,
     });
-    useless.chain(unnamed).collect()
+    useless.chain(unnamed).chain(pruning::warning(config, &genesis.parameters).map(str::to_owned)).collect()
 }
 
 #[cfg(test)]
@@ -112,9 +113,17 @@ pub(crate) mod tests {
         assert!(refused("institution", "ZZ").contains("ZZ is not in the genesis"));
         assert!(refused("node_key", "../CD/node.key").contains("another node key for AB"));
         assert!(refused("genesis", "node.toml").contains("genesis file"));
-        let config = load(&[("peers", "AB=x:1,ZZ=x:2,CD=x:3,EF=x:4")]);
+        let config = load(&[("peers", "AB=x:1,ZZ=x:2,CD=x:3,EF=x:4"), ("keep", "10800"), ("snapshot_every", "10801")]);
+        let without_epochs = Parameters { epoch_length: 0, ..Parameters::DEFAULT };
+        assert!(pruning::warning(&config, &without_epochs).unwrap().contains("no effect"));
+        assert_eq!(pruning::warning(&load(&[("keep", "10800")]), &Parameters::DEFAULT), None);
         let said = warnings(&config, &Identity::read(&config).unwrap());
-        let begins = ["`peers` names AB, which is this", "`peers` names ZZ, which is not in", "GH runs a node, but"];
+        let begins = [
+            "`peers` names AB, which is this",
+            "`peers` names ZZ, which is not in",
+            "GH runs a node, but",
+            "`snapshot_every` is above",
+        ];
         assert_eq!(said.len(), begins.len(), "{said:?}");
         assert!(said.iter().zip(begins).all(|(said, begin)| said.starts_with(begin)), "{said:?}");
     }
