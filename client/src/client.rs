@@ -6,6 +6,7 @@
 
 mod consortium;
 mod following;
+mod lists;
 mod set_aside;
 
 pub use following::FollowError;
@@ -14,8 +15,8 @@ use crate::api::number::Whole;
 use crate::api::problem::{Problem, ProblemKind};
 use crate::api::routes::{self, escape, path};
 use crate::api::{
-    account::{Account, AccountPage, AccountsQuery, Balances, HistoryPage},
-    asset::{Asset, AssetList},
+    account::{Account, AccountPage, AccountsQuery, HistoryPage},
+    asset::Asset,
     audit::Audit,
     block::{BlockDetail, BlockPage},
     order::{OrdersAnswer, OrdersRequest},
@@ -278,28 +279,12 @@ impl Client {
         self.get(&path(routes::ACCOUNT, account)).await
     }
 
-    /// What an account holds.
-    ///
-    /// # Errors
-    /// No answer, or no such account.
-    pub async fn balances(&self, account: &str) -> Result<Balances, ClientError> {
-        self.get(&path(routes::ACCOUNT_BALANCES, account)).await
-    }
-
     /// A page of what touched an account, newest first.
     ///
     /// # Errors
     /// No answer, or no such account.
     pub async fn history(&self, account: &str, query: &BeforeQuery) -> Result<HistoryPage, ClientError> {
         self.get(&with_before(&path(routes::ACCOUNT_HISTORY, account), query)).await
-    }
-
-    /// All assets.
-    ///
-    /// # Errors
-    /// No answer.
-    pub async fn assets(&self) -> Result<AssetList, ClientError> {
-        self.get(routes::ASSETS).await
     }
 
     /// One asset.

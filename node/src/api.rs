@@ -14,6 +14,7 @@ mod bodies;
 mod failure;
 mod first;
 mod guard;
+mod listing;
 mod request;
 
 mod content;
@@ -70,6 +71,8 @@ use turns::Turns;
 
 /// Long reads (pages of history and blocks) that run at a time: they compete with execution for the disk.
 const LONG_READS_MAX: usize = 8;
+/// Single transactions that are verified at a time, also of those who hung up; a further one waits.
+const SINGLES_MAX: usize = 16;
 /// Audits that run at a time; a further one is told to try later.
 const AUDITS_MAX: usize = 1;
 /// Event streams at a time; a further one is told to try later.
@@ -91,6 +94,7 @@ struct Api {
     /// For lists that go through all objects of a kind.
     scans: Turns,
     batches: Arc<Semaphore>,
+    singles: Arc<Semaphore>,
     waits: places::Places,
     validities: outcome::Validities,
     executed: executed::ExecutedBlocks,
@@ -117,6 +121,7 @@ impl Api {
             downloads: Turns::new(1),
             scans: Turns::new(processors_shared()),
             batches: Arc::new(Semaphore::new(processors_shared())),
+            singles: Arc::new(Semaphore::new(SINGLES_MAX)),
             waits: places::Places::default(),
             validities: outcome::Validities::default(),
             executed: executed::ExecutedBlocks::default(),

@@ -1,6 +1,6 @@
 //! Who waits for the outcome of a transaction.
 
-use std::collections::HashMap;
+use std::collections::{BTreeMap, HashMap};
 use std::sync::{Arc, Mutex};
 use syndic_types::transaction::TransactionId;
 use tokio::sync::oneshot;
@@ -14,7 +14,8 @@ pub struct Waiters(Mutex<Table>);
 
 #[derive(Default)]
 struct Table {
-    by_transaction: HashMap<TransactionId, Vec<(u64, oneshot::Sender<()>)>>,
+    /// By their numbers: all may wait for the same transaction, and the executor waits while one of them leaves.
+    by_transaction: HashMap<TransactionId, BTreeMap<u64, oneshot::Sender<()>>>,
     count: usize,
     next: u64,
 }
@@ -39,10 +40,8 @@ impl Drop for Waiter {
     fn drop(&mut self) {
         let Ok(mut table) = self.waiters.0.lock() else { return };
         let Some(waiting) = table.by_transaction.get_mut(&self.transaction) else { return };
-        let before = waiting.len();
-        waiting.retain(|(number, _)| *number != self.number);
-        let (gone, is_empty) = (before - waiting.len(), waiting.is_empty());
-        table.count -= gone;
+        let (was_there, is_empty) = (waiting.remove(&self.number).is_some(), waiting.is_empty());
+        table.count -= usize::from(was_there);
         if is_empty {
             table.by_transaction.remove(&self.transaction);
         }
@@ -61,7 +60,7 @@ impl Waiters {
         let number = table.next;
         table.next += 1;
         table.count += 1;
-        table.by_transaction.entry(transaction).or_default().push((number, sender));
+        table.by_transaction.entry(transaction).or_default().insert(number, sender);
         Some(Waiter { waiters: Arc::clone(self), transaction, number, woken })
     }
 
@@ -71,7 +70,7 @@ impl Waiters {
             for transaction in transactions {
                 let woken = table.by_transaction.remove(transaction).unwrap_or_default();
                 table.count -= woken.len();
-                for (_, sender) in woken {
+                for sender in woken.into_values() {
                     // Who no longer waits does not miss it.
                     let _ = sender.send(());
                 }
@@ -111,8 +110,10 @@ mod tests {
     #[test]
     fn the_number_of_the_waiting_is_bounded_also_for_one_transaction() {
         let waiters = Arc::new(Waiters::default());
-        let waiting: Vec<Waiter> = (0..WAITERS_MAX).map_while(|_| waiters.register(id(1))).collect();
+        let mut waiting: Vec<Waiter> = (0..WAITERS_MAX).map_while(|_| waiters.register(id(1))).collect();
         assert!(waiting.len() == WAITERS_MAX && waiters.register(id(2)).is_none());
+        waiting.truncate(WAITERS_MAX / 2);
+        assert_eq!(waiters.len(), WAITERS_MAX / 2);
         waiters.wake([id(1)].iter());
         assert_eq!(waiters.len(), 0);
         drop(waiting);

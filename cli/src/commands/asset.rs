@@ -6,7 +6,7 @@ use crate::context::{AssetBook, GlobalArguments, amount_text};
 use crate::failure::Failure;
 use crate::showing::{table, text};
 use clap::{Subcommand, ValueEnum};
-use syndic_client::api::asset::{self, AssetList};
+use syndic_client::api::asset;
 use syndic_types::asset::{AssetKind, DECIMALS_MAX, Power, Powers};
 use syndic_types::instruction::Instruction;
 use syndic_types::numbers::Amount;
@@ -108,8 +108,8 @@ pub(crate) async fn run(global: &GlobalArguments, command: &Asset) -> Result<(),
             return Ok(());
         }
         Asset::List => {
-            let AssetList { assets } = client.assets().await?;
-            global.answer(&AssetList { assets: assets.clone() }, || rows(&assets));
+            let list = client.assets().await?;
+            global.answer(&list, || rows(&list.assets));
             return Ok(());
         }
         Asset::Create { signing, .. } => (create(command)?, signing),

@@ -77,7 +77,8 @@ mod tests {
 
     #[test]
     fn an_asset_that_is_not_held_is_not_nothing_and_a_frozen_account_says_so() {
-        let mut balances = Balances { account: "AB11-1".to_owned(), height: Whole(7), balances: Vec::new() };
+        let mut balances =
+            Balances { account: "AB11-1".to_owned(), height: Whole(7), balances: Vec::new(), next: None };
         assert_eq!(describe(&balances, None, None), "AB11-1 holds nothing at height 7");
         assert_eq!(describe(&balances, Some("DEM"), None), "AB11-1 holds no DEM at height 7");
         let (asset, whole) = ("DEM".to_owned(), Whole(150));

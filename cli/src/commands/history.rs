@@ -45,7 +45,10 @@ pub(crate) async fn run(global: &GlobalArguments, history: &History) -> Result<(
             ]);
         }
         let more = page.next.as_ref().map(|next| format!("\nmore with --before {next}"));
-        format!("{}{}", text(&rows), more.unwrap_or_default())
+        let missing = page.missing_through.map(|height| {
+            format!("\nthis node has no history up to block {height}: for that, ask one that keeps everything")
+        });
+        format!("{}{}", text(&rows), more.or(missing).unwrap_or_default())
     });
     Ok(())
 }

@@ -105,6 +105,10 @@ pub struct Balances {
     pub height: Whole,
     /// Its holdings, in ascending order of the assets' codes.
     pub balances: Vec<Balance>,
+    /// Give it as `after` to read on; missing at the end.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub next: Option<String>,
 }
 
 /// A holding.
@@ -135,6 +139,11 @@ pub struct HistoryPage {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub next: Option<String>,
+    /// On the last page of a node that keeps less, or began with a snapshot: what touched the account in blocks up to this one
+    /// may be missing.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub missing_through: Option<Whole>,
 }
 
 /// A transaction that touched an account.

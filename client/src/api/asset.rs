@@ -39,9 +39,13 @@ pub struct Asset {
     pub can_freeze: bool,
 }
 
-/// All assets, in ascending order of their codes.
+/// Assets, in ascending order of their codes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct AssetList {
     /// The assets.
     pub assets: Vec<Asset>,
+    /// Give it as `after` to read on; missing at the end.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub next: Option<String>,
 }

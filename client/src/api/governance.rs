@@ -246,6 +246,10 @@ pub struct Proposal {
 pub struct ProposalList {
     /// The proposals.
     pub proposals: Vec<Proposal>,
+    /// Give it as `before` to read on; missing at the end.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub next: Option<String>,
 }
 
 /// A proposal that is not made yet.

@@ -35,3 +35,15 @@ pub struct BeforeQuery {
     #[param(nullable = false)]
     pub limit: Option<u32>,
 }
+
+/// A page of what belongs to assets. It has 1000 entries at most, in ascending order; pages follow each other in the order in which the
+/// node stores the codes.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
+pub struct AfterQuery {
+    /// Where to read on: the `next` of the page before.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(nullable = false)]
+    pub after: Option<String>,
+}

@@ -126,11 +126,15 @@ pub struct Voucher {
     pub paid: Whole,
 }
 
-/// All kinds of vouchers, in ascending order of their codes.
+/// Kinds of vouchers, in ascending order of their codes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct VoucherList {
     /// The vouchers.
     pub vouchers: Vec<Voucher>,
+    /// Give it as `after` to read on; missing at the end.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub next: Option<String>,
 }
 
 /// Where a voucher stands that was shown.

@@ -2,7 +2,7 @@
 
 use super::{Client, ClientError, json, with_query};
 use crate::api::election::{ElectionQuery, TrialElection};
-use crate::api::governance::{Proposal, ProposalList, TrialAnswer, TrialRequest};
+use crate::api::governance::{Proposal, TrialAnswer, TrialRequest};
 use crate::api::institution::InstitutionList;
 use crate::api::routes::{self, path};
 use crate::api::validator::ValidatorList;
@@ -16,14 +16,6 @@ impl Client {
     /// No answer.
     pub async fn institutions(&self) -> Result<InstitutionList, ClientError> {
         self.get(routes::INSTITUTIONS).await
-    }
-
-    /// All proposals to change the consortium, newest first.
-    ///
-    /// # Errors
-    /// No answer.
-    pub async fn proposals(&self) -> Result<ProposalList, ClientError> {
-        self.get(routes::PROPOSALS).await
     }
 
     /// What a proposal would do, before it is made.

@@ -6,7 +6,7 @@ use crate::api::gift::Gift;
 use crate::api::offer::{Offer, OfferList, id_text};
 use crate::api::request::{PaymentRequest, RequestList};
 use crate::api::routes::{self, path};
-use crate::api::voucher::{ShownVoucher, Voucher, VoucherList};
+use crate::api::voucher::{ShownVoucher, Voucher};
 use syndic_types::asset::AssetCode;
 use syndic_types::instruction::PaymentId;
 use syndic_types::signature::PublicKey;
@@ -67,14 +67,6 @@ impl Client {
     /// No answer, or no such request.
     pub async fn request(&self, request: &PaymentId) -> Result<PaymentRequest, ClientError> {
         self.get(&path(routes::REQUEST, &id_text(request))).await
-    }
-
-    /// All kinds of vouchers.
-    ///
-    /// # Errors
-    /// No answer.
-    pub async fn vouchers(&self) -> Result<VoucherList, ClientError> {
-        self.get(routes::VOUCHERS).await
     }
 
     /// One kind of voucher.

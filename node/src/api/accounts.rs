@@ -6,18 +6,18 @@ use super::content::BatchReader;
 use super::description::Problems;
 use super::executed::ExecutedBlock;
 use super::failure::{Failure, parsed};
+use super::listing;
 use super::outcome::{postings_of, state_of};
 use super::request::{Arguments, Segment, page_limit};
 use axum::Json;
 use axum::extract::State;
-use std::collections::BTreeMap;
 use std::sync::Arc;
 use syndic_client::api::account::{
     Account, AccountPage, AccountStatus, AccountsQuery, Balance, Balances, FreezeGrade, HistoryEntry, HistoryPage,
 };
 use syndic_client::api::instruction::weighted_keys;
 use syndic_client::api::number::Whole;
-use syndic_client::api::page::BeforeQuery;
+use syndic_client::api::page::{AfterQuery, BeforeQuery};
 use syndic_client::api::routes;
 use syndic_client::api::transaction::Posting;
 use syndic_storage::StatePrefix;
@@ -26,7 +26,7 @@ use syndic_types::asset::AssetCode;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::Height;
 use syndic_types::receipt::Place;
-use syndic_types::state::{self, AccountState, HoldingState, StateKey, StateValue};
+use syndic_types::state::{self, AccountState, StateKey, StateValue};
 
 /// After about so many bytes a page of history ends: one transaction may have thousands of postings.
 const PAGE_SIZE_MAX: usize = 4 * 1024 * 1024;
@@ -80,31 +80,33 @@ pub(super) async fn get_account(
     get,
     path = routes::ACCOUNT_BALANCES,
     tag = "accounts",
-    params(("account" = String, Path, description = "The account.")),
-    responses((status = 200, description = "Its holdings, all of one height.", body = Balances), Problems)
+    params(("account" = String, Path, description = "The account."), AfterQuery),
+    responses((status = 200, description = "Its holdings, a thousand at most, all of one height.", body = Balances), Problems)
 )]
 pub(super) async fn get_balances(
     State(api): State<Arc<Api>>,
     Segment(account): Segment,
+    Arguments(query): Arguments<AfterQuery>,
 ) -> Result<Json<Balances>, Failure> {
     let account: AccountId = parsed("account", &account)?;
-    api.account_state(account)?;
-    let snapshot = api.shared.store.snapshot()?;
-    let mut holdings: BTreeMap<AssetCode, HoldingState> = BTreeMap::new();
-    for entry in snapshot.scan(StatePrefix::HoldingsOf(account), None)? {
-        if let (StateKey::Holding(_, asset), StateValue::Holding(holding)) = entry? {
-            holdings.insert(asset, holding);
-        }
-    }
-    let balance = |(asset, holding): (AssetCode, HoldingState)| Balance {
-        asset: asset.to_string(),
-        decimals: api.decimals_of(asset).unwrap_or_default(),
-        available: Whole(holding.available.get()),
-        held: Whole(holding.held.get()),
-        frozen: holding.frozen.map(FreezeGrade::from),
+    let read = move |api: &Api| {
+        api.account_state(account)?;
+        let (snapshot, key) = (api.shared.store.snapshot()?, |asset| StateKey::Holding(account, asset));
+        let (holdings, next) = listing::by_asset(&snapshot, StatePrefix::HoldingsOf(account), key, &query)?;
+        let balance = |(asset, value): (AssetCode, StateValue)| {
+            let StateValue::Holding(holding) = value else { return None };
+            Some(Balance {
+                asset: asset.to_string(),
+                decimals: api.decimals_of(asset).unwrap_or_default(),
+                available: Whole(holding.available.get()),
+                held: Whole(holding.held.get()),
+                frozen: holding.frozen.map(FreezeGrade::from),
+            })
+        };
+        let balances = holdings.into_iter().filter_map(balance).collect();
+        Ok(Balances { account: account.to_string(), height: Whole(snapshot.head().height.get()), balances, next })
     };
-    let balances = holdings.into_iter().map(balance).collect();
-    Ok(Json(Balances { account: account.to_string(), height: Whole(snapshot.head().height.get()), balances }))
+    api.long_read(read).await.map(Json)
 }
 
 /// What touched an account, newest first.
@@ -206,11 +208,13 @@ impl Api {
             entries.push(entry);
             let next = following.next();
             if size >= size_max && (next.is_some() || has_more) {
-                return Ok(HistoryPage { account: name, entries, next: Some(place_text((*height, *position), next)) });
+                let next = Some(place_text((*height, *position), next));
+                return Ok(HistoryPage { account: name, entries, next, missing_through: None });
             }
         }
         let next = if has_more { places.last().map(|(height, _)| height.to_string()) } else { None };
-        Ok(HistoryPage { account: name, entries, next })
+        let missing_through = if has_more { None } else { store.origin()?.map(|origin| Whole(origin.height.get())) };
+        Ok(HistoryPage { account: name, entries, next, missing_through })
     }
 
     fn history_entry(

@@ -3,35 +3,41 @@
 use super::Api;
 use super::description::Problems;
 use super::failure::{Failure, parsed};
-use super::request::Segment;
+use super::listing;
+use super::request::{Arguments, Segment};
 use axum::Json;
 use axum::extract::State;
 use std::sync::Arc;
 use syndic_client::api::asset::{Asset, AssetKind, AssetList};
 use syndic_client::api::number::Whole;
+use syndic_client::api::page::AfterQuery;
 use syndic_client::api::routes;
 use syndic_storage::StatePrefix;
 use syndic_types::asset::{AssetCode, Power};
 use syndic_types::state::{AssetState, StateKey, StateValue};
 
-/// Lists all assets.
+/// Lists the assets.
 #[utoipa::path(
     get,
     path = routes::ASSETS,
     tag = "assets",
-    responses((status = 200, description = "All assets.", body = AssetList), Problems)
+    params(AfterQuery),
+    responses((status = 200, description = "Assets, a thousand at most.", body = AssetList), Problems)
 )]
-pub(super) async fn list_assets(State(api): State<Arc<Api>>) -> Result<Json<AssetList>, Failure> {
-    let read = |api: &Api| {
-        let snapshot = api.shared.store.snapshot()?;
+pub(super) async fn list_assets(
+    State(api): State<Arc<Api>>,
+    Arguments(query): Arguments<AfterQuery>,
+) -> Result<Json<AssetList>, Failure> {
+    let read = move |api: &Api| {
+        let (found, next) =
+            listing::by_asset(&api.shared.store.snapshot()?, StatePrefix::Assets, StateKey::Asset, &query)?;
         let mut assets = Vec::new();
-        for entry in snapshot.scan(StatePrefix::Assets, None)? {
-            if let (StateKey::Asset(code), StateValue::Asset(state)) = entry? {
+        for entry in found {
+            if let (code, StateValue::Asset(state)) = entry {
                 assets.push(asset(code, &state));
             }
         }
-        assets.sort_by(|left, right| left.asset.cmp(&right.asset));
-        Ok(AssetList { assets })
+        Ok(AssetList { assets, next })
     };
     api.long_read(read).await.map(Json)
 }

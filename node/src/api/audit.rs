@@ -79,7 +79,15 @@ impl Gathered {
 }
 
 impl Api {
-    fn audit(&self, with_history: bool, is_gone: &CancellationToken) -> Result<Audit, Failure> {
+    /// Fails once nobody waits for an audit any more.
+    pub(super) fn check_wanted(&self, is_gone: &CancellationToken) -> Result<(), Failure> {
+        if is_gone.is_cancelled() || *self.shared.stopping.borrow() {
+            return Err(Failure::new(ProblemKind::NotReady, "the audit was given up: the node ends"));
+        }
+        Ok(())
+    }
+
+    pub(super) fn audit(&self, with_history: bool, is_gone: &CancellationToken) -> Result<Audit, Failure> {
         let genesis = with_history.then(|| self.shared.whole_genesis()).transpose().map_err(Failure::failed)?;
         let snapshot = self.shared.store.snapshot()?;
         let (height, state_root) = (snapshot.head().height, snapshot.head().state_root);
@@ -87,10 +95,12 @@ impl Api {
         let history = genesis.as_ref().map(|genesis| HistoryReading::new(self, &snapshot, genesis, is_gone));
         let mut history = history.transpose()?;
         // The first entry that can't be read ends the scan.
-        let entries = snapshot.scan(StatePrefix::All, None)?.map_while(|entry| gathered.take(entry));
+        let entries = snapshot.scan(StatePrefix::All, None)?.take_while(|_| self.check_wanted(is_gone).is_ok());
+        let entries = entries.map_while(|entry| gathered.take(entry));
         let report = syndic_ledger::audit(entries.inspect(|(key, value)| {
             history.iter_mut().for_each(|history| history.compare(key, value));
         }));
+        self.check_wanted(is_gone)?;
         if let Some(error) = gathered.fault {
             return Err(error.into());
         }

@@ -68,9 +68,7 @@ impl<'a> HistoryReading<'a> {
         }
         let mut parent: Option<Block> = None;
         for height in 0..=snapshot.head().height.get() {
-            if is_gone.is_cancelled() || *api.shared.stopping.borrow() {
-                return Err(Failure::new(ProblemKind::NotReady, "the audit was given up: the node ends"));
-            }
+            api.check_wanted(is_gone)?;
             let height = Height::new(height);
             match api.shared.store.block(height)? {
                 Some(block) => {

@@ -14,7 +14,7 @@ use syndic_client::api::block::BlockQuery;
 use syndic_client::api::election::ElectionQuery;
 use syndic_client::api::event::EventsQuery;
 use syndic_client::api::order::{OrderQuery, OrdersRequest};
-use syndic_client::api::page::{BeforeQuery, WaitQuery};
+use syndic_client::api::page::{AfterQuery, BeforeQuery, WaitQuery};
 use syndic_client::api::proof::{BalanceProofQuery, ReceiptProofQuery, StepsQuery};
 use syndic_client::api::record::RecordQuery;
 use syndic_client::api::request::RequestsQuery;
@@ -66,6 +66,7 @@ pub fn queries(target: &str) -> usize {
     let Ok(target) = target.parse::<Uri>() else { return 0 };
     let is_one = [
         is_query::<AccountsQuery>,
+        is_query::<AfterQuery>,
         is_query::<AuditQuery>,
         is_query::<BalanceProofQuery>,
         is_query::<BeforeQuery>,

@@ -37,7 +37,7 @@ const TURN: Duration = Duration::from_millis(2);
 /// Events: blocks and transactions, as they are executed.
 ///
 /// The stream begins after the cursor in `Last-Event-ID` or `after`, or now, and goes on until either side closes
-/// it. Each message's `data` is an event as JSON.
+/// it. Each message's `data` is an event as JSON. A cursor from before this node's first block is answered with 404.
 #[utoipa::path(
     get,
     path = routes::EVENTS,
@@ -59,6 +59,10 @@ pub(super) async fn stream_events(
         None => (api.shared.store.head().height.get().saturating_add(1), 0),
     };
     let account: Option<AccountId> = query.account.as_deref().map(|account| parsed("account", account)).transpose()?;
+    // A stream that ends can't say why, and its client would come back for ever.
+    if api.shared.store.origin()?.is_some_and(|origin| next.0 <= origin.height.get()) {
+        api.long_read(move |api| api.executed_block(Height::new(next.0))).await?;
+    }
     let permit = Arc::clone(&api.event_streams)
         .try_acquire_owned()
         .map_err(|_| Failure::new(ProblemKind::TryLater, "too many event streams are open"))?;

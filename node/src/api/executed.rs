@@ -110,16 +110,20 @@ impl Api {
     }
 }
 
+/// Whatever is there is read: histories and the index of transactions lead to the block with which a pruned chain begins, and to those
+/// that are yet to be deleted.
 fn read(store: &ChainStore, height: Height) -> Result<ExecutedBlock, Failure> {
-    if let Some(origin) = store.origin()?.filter(|origin| height <= origin.height) {
-        let first = origin.height.saturating_add(1);
-        return Err(Failure::not_found(format!("this node's chain begins later: it has the blocks from {first} on")));
-    }
-    let block = store.block(height)?.ok_or_else(|| not_whole(height))?;
-    // The genesis has no receipts, whether or not a list of none is stored.
-    let receipts = match store.receipts(height)? {
-        None if height == Height::ZERO => Vec::new(),
-        receipts => receipts.ok_or_else(|| not_whole(height))?,
+    let (block, receipts) = match (store.block(height)?, store.receipts(height)?) {
+        (Some(block), Some(receipts)) if height > Height::ZERO => (block, receipts),
+        (block, _) => {
+            if let Some(origin) = store.origin()?.filter(|origin| height <= origin.height) {
+                let first = origin.height.saturating_add(1);
+                let detail = format!("this node's chain begins later: it has the blocks from {first} on");
+                return Err(Failure::not_found(detail).with_hint("ask a node that keeps everything"));
+            }
+            // The genesis has no receipts, whether or not a list of none is stored.
+            (block.filter(|_| height == Height::ZERO).ok_or_else(|| not_whole(height))?, Vec::new())
+        }
     };
     Ok(ExecutedBlock { digest: block.digest(), block, receipts })
 }

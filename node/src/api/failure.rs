@@ -91,8 +91,14 @@ impl From<SubmitError> for Failure {
             SubmitError::DryRun { refusal, message } => {
                 let hint = match &refusal.reason {
                     RefusalReason::OrderRepeated(_) => "nothing was queued: the order is paid, do not pay it again",
-                    // A block of an earlier time may still come, with an earlier sending in it.
-                    RefusalReason::TimePassed { .. } => {
+                    // By this node's clock: a block of an earlier time may still come, with an earlier sending in it.
+                    RefusalReason::TimePassed { .. }
+                    | RefusalReason::AuctionOver(_)
+                    | RefusalReason::CodeOver(_)
+                    | RefusalReason::GiftOver(_)
+                    | RefusalReason::OfferOver(_)
+                    | RefusalReason::ProposalOver(_)
+                    | RefusalReason::RequestOver(_) => {
                         "nothing was queued; if it was sent before, ask for its outcome until that is known"
                     }
                     reason if may_pass(reason) => {

@@ -4,12 +4,14 @@ use super::Api;
 use super::description::Problems;
 use super::elections::Trial;
 use super::failure::{Failure, parsed};
-use super::request::JsonBody;
+use super::first::First;
+use super::request::{Arguments, JsonBody, page_limit};
 use crate::clock;
 use crate::members::MemberList;
 use crate::shared::Shared;
 use axum::Json;
 use axum::extract::{Path, State};
+use std::cmp::Reverse;
 use std::sync::Arc;
 use syndic_client::api::election::TrialElection;
 use syndic_client::api::governance::{
@@ -17,6 +19,7 @@ use syndic_client::api::governance::{
 };
 use syndic_client::api::instruction::change_meaning;
 use syndic_client::api::number::Whole;
+use syndic_client::api::page::BeforeQuery;
 use syndic_client::api::routes;
 use syndic_client::genesis_file::ParametersEntry;
 use syndic_storage::StatePrefix;
@@ -26,27 +29,36 @@ use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::{Epoch, Weight};
 use syndic_types::state::{InstitutionState, InstitutionStatus, ProposalOutcome, ProposalState, StateKey, StateValue};
 
-/// Lists all proposals.
+/// Lists the proposals.
 #[utoipa::path(
     get,
     path = routes::PROPOSALS,
     tag = "institutions",
-    responses((status = 200, description = "All proposals, newest first.", body = ProposalList), Problems)
+    params(BeforeQuery),
+    responses((status = 200, description = "A page of proposals, newest first.", body = ProposalList), Problems)
 )]
-pub(super) async fn list_proposals(State(api): State<Arc<Api>>) -> Result<Json<ProposalList>, Failure> {
-    let read = |api: &Api| {
-        let snapshot = api.shared.store.snapshot()?;
-        let mut found = Vec::new();
-        for entry in snapshot.scan(StatePrefix::Proposals, None)? {
-            if let (StateKey::Proposal(number), StateValue::Proposal(state)) = entry? {
-                found.push((number, state));
+pub(super) async fn list_proposals(
+    State(api): State<Arc<Api>>,
+    Arguments(query): Arguments<BeforeQuery>,
+) -> Result<Json<ProposalList>, Failure> {
+    let before = query.before.as_deref().map(|number| parsed("before", number).map(ProposalNumber)).transpose()?;
+    let limit = page_limit(query.limit);
+    let read = move |api: &Api| {
+        // One more, to know whether this is the last page.
+        let mut found = First::new(limit + 1, |(number, _): &(ProposalNumber, _)| Reverse(*number));
+        for entry in api.shared.store.snapshot()?.scan(StatePrefix::Proposals, None)? {
+            if let (StateKey::Proposal(number), StateValue::Proposal(state)) = entry?
+                && before.is_none_or(|before| number < before)
+            {
+                found.add((number, state));
             }
         }
-        found.sort_by_key(|(number, _)| std::cmp::Reverse(*number));
-        let proposals = found.iter().map(|(number, state)| describe(&api.shared, *number, state)).collect();
-        Ok(ProposalList { proposals })
+        let found = found.into_vec();
+        let next = found.get(limit - 1).filter(|_| found.len() > limit).map(|(number, _)| number.0.to_string());
+        let proposals = found.iter().take(limit).map(|(number, state)| describe(&api.shared, *number, state)).collect();
+        Ok(ProposalList { proposals, next })
     };
-    api.long_read(read).await.map(Json)
+    api.scan(read).await.map(Json)
 }
 
 /// Shows one proposal.

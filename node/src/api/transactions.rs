@@ -69,7 +69,8 @@ pub(super) async fn submit_transaction(
     let (id, content) = (signed.content.id(), signed.content.clone());
     let asked = (id, Some(content.valid_until));
     api.validities.note(id, content.valid_until);
-    let mut status = match api.shared.submitter.submit_all(vec![Ok(signed)], None).await.pop() {
+    let place = Arc::clone(&api.singles).acquire_owned().await.ok();
+    let mut status = match api.shared.submitter.submit_all(vec![Ok(signed)], place).await.pop() {
         Some(Ok(_)) => api.await_outcome(asked, wait_of(query.wait)).await?,
         Some(Err(error)) => api.known_already(asked, error, wait_of(query.wait)).await?,
         None => return Err(Failure::failed("the transaction got lost: send it again")),

@@ -3,11 +3,14 @@
 use super::Api;
 use super::description::Problems;
 use super::failure::{Failure, parsed};
+use super::listing;
+use super::request::Arguments;
 use crate::clock;
 use axum::Json;
 use axum::extract::{Path, State};
 use std::sync::Arc;
 use syndic_client::api::number::Whole;
+use syndic_client::api::page::AfterQuery;
 use syndic_client::api::routes;
 use syndic_client::api::voucher::{ShownStatus, ShownVoucher, Voucher, VoucherList, VoucherTerms};
 use syndic_storage::StatePrefix;
@@ -15,24 +18,28 @@ use syndic_types::asset::AssetCode;
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::voucher::{Shown, ShownCode, VoucherTermsState};
 
-/// Lists all kinds of vouchers.
+/// Lists the kinds of vouchers.
 #[utoipa::path(
     get,
     path = routes::VOUCHERS,
     tag = "vouchers",
-    responses((status = 200, description = "All kinds of vouchers.", body = VoucherList), Problems)
+    params(AfterQuery),
+    responses((status = 200, description = "Kinds of vouchers, a thousand at most.", body = VoucherList), Problems)
 )]
-pub(super) async fn list_vouchers(State(api): State<Arc<Api>>) -> Result<Json<VoucherList>, Failure> {
-    let read = |api: &Api| {
+pub(super) async fn list_vouchers(
+    State(api): State<Arc<Api>>,
+    Arguments(query): Arguments<AfterQuery>,
+) -> Result<Json<VoucherList>, Failure> {
+    let read = move |api: &Api| {
         let snapshot = api.shared.store.snapshot()?;
+        let (found, next) = listing::by_asset(&snapshot, StatePrefix::Vouchers, StateKey::VoucherTerms, &query)?;
         let mut vouchers = Vec::new();
-        for entry in snapshot.scan(StatePrefix::Vouchers, None)? {
-            if let (StateKey::VoucherTerms(asset), StateValue::VoucherTerms(state)) = entry? {
+        for entry in found {
+            if let (asset, StateValue::VoucherTerms(state)) = entry {
                 vouchers.push(describe(api, asset, &state)?);
             }
         }
-        vouchers.sort_by(|left, right| left.asset.cmp(&right.asset));
-        Ok(VoucherList { vouchers })
+        Ok(VoucherList { vouchers, next })
     };
     api.scan(read).await.map(Json)
 }

@@ -1,5 +1,5 @@
 // A merchant's desk: campaigns and how they go, new ones, and sheets of codes to print. Each code is a gift of one voucher.
-import { ask, assetMint, giftCreate, hex, keyOf, voucherCreate, voucherTerms } from './syndic.js';
+import { ask, askAll, assetMint, giftCreate, hex, keyOf, voucherCreate, voucherTerms } from './syndic.js';
 import { act, amountText, find, keyIn, legOf, make, onSubmit, openAccount, say, show, timeText, translate, unitsOf } from './page.js';
 import { picture } from './qr.js';
 
@@ -36,7 +36,7 @@ function bar(part, whole) {
 }
 
 async function draw() {
-  const { vouchers } = await ask('/v1/vouchers');
+  const vouchers = await askAll('/v1/vouchers', 'vouchers');
   own.vouchers = vouchers.filter(({ terms }) => terms.fund === own.account);
   const cards = own.vouchers.map(async ({ asset, name, terms, supply, redeemed, paid, decimals }) => {
     const currency = { asset: terms.currency, decimals: (await ask(`/v1/assets/${terms.currency}`)).decimals };

@@ -200,4 +200,15 @@ export async function ask(path, options) {
   return body;
 }
 
+/** Asks for a list that comes in pages; gives the entries of all. */
+export async function askAll(path, name) {
+  const entries = [];
+  for (let query = ''; ;) {
+    const page = await ask(path + query);
+    entries.push(...page[name]);
+    if (!page.next) return entries;
+    query = `?after=${page.next}`;
+  }
+}
+
 export { bytesOf, hex };

@@ -1,6 +1,6 @@
 // What the key in this browser controls: what is there, giving it by a link, paying, swapping and asking for it, and showing a
 // voucher to a cashier. What others sell is in market.js.
-import { ask, giftCreate, hex, keyOf, offerCreate, requestCreate, requestPay, transfer, voucherShow } from './syndic.js';
+import { ask, askAll, giftCreate, hex, keyOf, offerCreate, requestCreate, requestPay, transfer, voucherShow } from './syndic.js';
 import { act, amountText, attempt, fill, find, legOf, make, offerFile, onClick, onSubmit, openAccount, say, show, timeText, translate, unitsOf } from './page.js';
 import { drawMarket } from './market.js';
 import { picture } from './qr.js';
@@ -58,7 +58,7 @@ function holdingRow(balance) {
 }
 
 async function refresh() {
-  const { balances } = await ask(`/v1/accounts/${own.account}/balances`);
+  const balances = await askAll(`/v1/accounts/${own.account}/balances`, 'balances');
   const held = JSON.stringify(balances);
   if (held === own.held) return;
   own.held = held;

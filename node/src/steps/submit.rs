@@ -146,7 +146,6 @@ pub(crate) const fn may_pass(reason: &RefusalReason) -> bool {
         | RefusalReason::ApprovalsMalformed
         | RefusalReason::TooManyPostings
         | RefusalReason::InvariantViolated(_)
-        | RefusalReason::NoInstitution(_)
         | RefusalReason::NoPower(_)
         | RefusalReason::TimePassed { .. }
         | RefusalReason::AccountClosed(_)
@@ -173,13 +172,11 @@ pub(crate) const fn may_pass(reason: &RefusalReason) -> bool {
         | RefusalReason::SpendTooLittle { .. }
         | RefusalReason::OfferMalformed
         | RefusalReason::AuctionMalformed
-        | RefusalReason::AuctionOver(_)
         | RefusalReason::BidTooLow { .. }
         | RefusalReason::OfferTaken { .. }
         | RefusalReason::OfferOver(_)
         | RefusalReason::OfferForAnother(_)
         | RefusalReason::OtherBids { .. }
-        | RefusalReason::NoSealedBid(_)
         | RefusalReason::AuctionFull
         | RefusalReason::OneAtATime(_)
         | RefusalReason::RequestPaid { .. }
@@ -234,6 +231,9 @@ pub(crate) const fn may_pass(reason: &RefusalReason) -> bool {
         | RefusalReason::PassedEnough { .. }
         | RefusalReason::NoRequest(_)
         | RefusalReason::RevealMalformed
+        | RefusalReason::NoInstitution(_)
+        | RefusalReason::AuctionOver(_)
+        | RefusalReason::NoSealedBid(_)
         | RefusalReason::StateFull => true,
     }
 }
@@ -317,8 +317,14 @@ fn queue(taken: Vec<Taken<'_>>) {
     }
 }
 
-/// A transaction that was refused for a reason that may pass, with its place among those handed in.
-type Refused = (usize, Verified<IdentifiedTransaction>);
+/// Transactions that were refused for a reason that may pass.
+#[derive(Default)]
+struct Refused {
+    /// With their places among those handed in.
+    transactions: Vec<(usize, Verified<IdentifiedTransaction>)>,
+    /// The blocks up to this one were executed when the first of them was judged.
+    after: Height,
+}
 
 impl Submitter {
     /// A way in, and the queue it fills.
@@ -360,16 +366,16 @@ impl Submitter {
         if self.view.board.is_resting() {
             return (0..count).map(|_| Err(SubmitError::Resting)).collect();
         }
-        let this = self.clone();
+        let (this, target) = (self.clone(), self.view.newest_final());
         // Verification is work for a processor, not for the threads that wait on sockets.
         let work = tokio::task::spawn_blocking(move || {
             let judged = this.take_all(decoded);
             drop(place);
             judged
         });
-        let lost = || ((0..count).map(|_| Err(SubmitError::Unreadable)).collect(), Vec::new());
+        let lost = || ((0..count).map(|_| Err(SubmitError::Unreadable)).collect(), Refused::default());
         let (mut verdicts, refused) = work.await.unwrap_or_else(|_| lost());
-        self.judge_again(&mut verdicts, refused).await;
+        self.judge_again(&mut verdicts, refused, target).await;
         if self.may_lack_blocks() {
             for error in
                 verdicts.iter_mut().filter_map(|verdict| verdict.as_mut().err()).filter(|error| error.may_pass())
@@ -384,10 +390,10 @@ impl Submitter {
         verdicts
     }
 
-    fn take_all(&self, decoded: Vec<Result<SignedTransaction, DecodeError>>) -> (Vec<Verdict>, Vec<Refused>) {
+    fn take_all(&self, decoded: Vec<Result<SignedTransaction, DecodeError>>) -> (Vec<Verdict>, Refused) {
         let malformed: Vec<Option<DecodeError>> = decoded.iter().map(|result| result.as_ref().err().cloned()).collect();
         let mut verified = verify_all(decoded.into_iter().flatten().collect(), self.chain).into_iter();
-        let (mut refused, mut taken) = (Vec::new(), Vec::new());
+        let (mut refused, mut taken, after) = (Vec::new(), Vec::new(), self.view.store.head().height);
         let judge = |(place, malformed)| match malformed {
             Some(error) => Err(SubmitError::Malformed(TransactionError::Decode(error))),
             None => {
@@ -402,24 +408,29 @@ impl Submitter {
         };
         let verdicts = malformed.into_iter().enumerate().map(judge).collect();
         queue(taken);
-        (verdicts, refused)
+        (verdicts, Refused { transactions: refused, after })
     }
 
-    /// Judges again what was refused, after each block that is executed, as long as there is work under way.
-    async fn judge_again(&self, verdicts: &mut [Verdict], mut refused: Vec<Refused>) {
-        if refused.is_empty() || !self.view.has_work() {
+    /// Judges again what was refused, after each block that is executed, as long as there is work under way. The target was final
+    /// when they came.
+    async fn judge_again(&self, verdicts: &mut [Verdict], refused: Refused, target: Height) {
+        let Refused { transactions: mut refused, mut after } = refused;
+        // In this order: a block is stored before its work is over.
+        let may_change = |after: Height| self.view.has_work() || self.view.store.head().height > after;
+        if refused.is_empty() || !may_change(after) {
             return;
         }
         let many = u32::try_from(refused.len()).unwrap_or(u32::MAX);
         // Too many are not judged again, and hear all the same if this node is behind.
         let permit = self.judged_again.try_acquire_many(many).ok();
-        let target = self.view.newest_final();
         let deadline = Instant::now() + JUDGED_FOR;
         let mut executed = self.view.executed.clone();
-        while permit.is_some() && !refused.is_empty() && self.view.has_work() {
-            if !matches!(tokio::time::timeout_at(deadline, executed.changed()).await, Ok(Ok(()))) {
+        while permit.is_some() && may_change(after) && Instant::now() < deadline {
+            let next_block = executed.wait_for(|height| *height > after.get());
+            if !matches!(tokio::time::timeout_at(deadline, next_block).await, Ok(Ok(_))) {
                 break;
             }
+            after = self.view.store.head().height;
             let this = self.clone();
             let work = tokio::task::spawn_blocking(move || {
                 let mut taken = Vec::new();
@@ -437,9 +448,12 @@ impl Submitter {
                     *known = verdict;
                 }
             }
+            if refused.is_empty() {
+                return;
+            }
             tokio::time::sleep(JUDGE_AGAIN).await;
         }
-        let behind = target.since(self.view.store.head().height);
+        let behind = target.since(after);
         for (place, _) in refused.iter().filter(|_| behind > 0) {
             if let Some(known) = verdicts.get_mut(*place)
                 && let Err(error) = known

@@ -585,6 +585,8 @@ async fn events_come_once_in_order_from_any_cursor_and_end_when_the_node_stops()
 
 mod audits;
 mod itself;
+mod lists;
 mod outcomes;
+mod pruned;
 mod refusals;
 mod trials;

@@ -5,6 +5,7 @@ use super::*;
 use crate::board::PeerReport;
 use crate::node_key::NodeKeys;
 use crate::steps::seal::Sealer;
+use crate::steps::submit::SubmitError;
 use futures::FutureExt;
 use std::time::{Duration, Instant};
 use syndic_client::api::auction::{Auction as ShownAuction, AuctionStatus};
@@ -62,6 +63,37 @@ async fn a_refusal_waits_for_the_blocks_that_may_lift_it_and_for_nothing_else() 
     assert_eq!(submitted.await.unwrap().unwrap().status(), StatusCode::ACCEPTED);
 }
 
+#[tokio::test]
+async fn nothing_is_refused_by_a_state_that_a_block_has_changed_since() {
+    let mut world = World::new().await;
+    world.submit::<TransactionStatus>(&world.pay_back(500)).await;
+    let (submitter, places) = (world.shared.submitter.clone(), Arc::new(Semaphore::new(1)));
+    let place = Arc::clone(&places).try_acquire_owned().ok();
+    let mut submitted = std::pin::pin!(submitter.submit_all(vec![Ok(world.pay(1400, None))], place));
+    world.shared.board.waiting_to_execute.store(1, Ordering::Relaxed);
+    assert!(futures::poll!(&mut submitted).is_pending());
+    // It was judged; then the money comes, and nothing else is under way.
+    drop(places.acquire().await);
+    world.step();
+    world.shared.board.waiting_to_execute.store(0, Ordering::Relaxed);
+    assert!(matches!(submitted.await[..], [Ok(_)]));
+}
+
+#[tokio::test]
+async fn a_refusal_comes_however_fast_blocks_follow_each_other() {
+    let mut world = World::new().await;
+    world.shared.board.waiting_to_execute.store(1, Ordering::Relaxed);
+    let (submitter, payment) = (world.shared.submitter.clone(), world.pay(1400, None));
+    let submitted = tokio::spawn(async move { submitter.submit_all(vec![Ok(payment)], None).await });
+    let deadline = Instant::now() + Duration::from_secs(20);
+    while !submitted.is_finished() {
+        assert!(Instant::now() < deadline, "it is judged again for ever");
+        world.step();
+        tokio::time::sleep(Duration::from_millis(1)).await;
+    }
+    assert!(matches!(submitted.await.unwrap()[..], [Err(SubmitError::DryRun { .. })]));
+}
+
 /// One payment that its payer is short of held up every further request of many, for half a second each.
 #[tokio::test]
 async fn what_is_judged_again_keeps_no_other_request_waiting() {
@@ -98,6 +130,24 @@ fn who_hangs_up_keeps_the_place_until_its_transactions_are_verified() {
         assert_eq!(places.available_permits(), 0);
         drop(go_on);
         assert!(places.acquire().await.is_ok() && world.waiting.try_recv().is_ok());
+    });
+}
+
+#[test]
+fn who_hangs_up_again_and_again_leaves_only_so_many_single_transactions_to_be_verified() {
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().max_blocking_threads(1).build().unwrap();
+    runtime.block_on(async {
+        let world = World::new().await;
+        let (go_on, told) = std::sync::mpsc::channel::<()>();
+        tokio::task::spawn_blocking(move || told.recv());
+        for _ in 0..2 * SINGLES_MAX {
+            assert!(world.submit::<TransactionStatus>(&world.pay(1, None)).now_or_never().is_none());
+            tokio::task::yield_now().await;
+        }
+        drop(go_on);
+        // It comes after all that was left.
+        tokio::task::spawn_blocking(|| ()).await.unwrap();
+        assert_eq!(world.waiting.len(), SINGLES_MAX);
     });
 }
 
@@ -149,6 +199,18 @@ async fn what_no_block_can_lift_is_refused_at_once_and_is_not_to_be_sent_again()
     let (status, refused): (_, Problem) = world.submit(&world.pay(0, None)).await;
     assert_eq!((status, refused.code), (422, ProblemKind::RefusedDryRun));
     assert!(refused.hint.unwrap().contains("correct it"));
+}
+
+/// Who paid just before the end, lost the answer, and repeats it at another node just after, must not pay anew.
+#[test]
+fn what_is_over_by_this_clock_may_have_been_sent_in_time() {
+    use syndic_types::receipt::{Refusal, RefusalReason::*};
+    let over = [AuctionOver, CodeOver, GiftOver, OfferOver, RequestOver].map(|reason| reason(Timestamp::ZERO));
+    for reason in over.into_iter().chain([ProposalOver(ProposalNumber(1))]) {
+        let error = SubmitError::DryRun { refusal: Refusal { instruction: 0, reason }, message: String::new() };
+        let hint = Failure::from(error).0.hint.unwrap();
+        assert!(hint.contains("ask for its outcome") && !hint.contains("anew"), "{hint}");
+    }
 }
 
 /// One of the two accounts has something to sell, and a leader may date its block back by an hour.

@@ -1,0 +1,77 @@
+//! Lists that a node gives in pages, read to their ends.
+
+use super::{Client, ClientError, with_query};
+use crate::api::account::Balances;
+use crate::api::asset::AssetList;
+use crate::api::governance::ProposalList;
+use crate::api::routes::{self, path};
+use crate::api::voucher::VoucherList;
+use serde::de::DeserializeOwned;
+
+/// More than any state fills.
+const PAGES_MAX: usize = 100_000;
+
+impl Client {
+    /// What an account holds. Beyond a thousand holdings, some may be of a later height than the answer says.
+    ///
+    /// # Errors
+    /// No answer, or no such account.
+    pub async fn balances(&self, account: &str) -> Result<Balances, ClientError> {
+        let route = path(routes::ACCOUNT_BALANCES, account);
+        let mut all =
+            self.all_pages(&route, "after", |page: &mut Balances| (&mut page.balances, &mut page.next)).await?;
+        all.balances.sort_by(|left, right| left.asset.cmp(&right.asset));
+        Ok(all)
+    }
+
+    /// All assets.
+    ///
+    /// # Errors
+    /// No answer.
+    pub async fn assets(&self) -> Result<AssetList, ClientError> {
+        let route = routes::ASSETS;
+        let mut all = self.all_pages(route, "after", |page: &mut AssetList| (&mut page.assets, &mut page.next)).await?;
+        all.assets.sort_by(|left, right| left.asset.cmp(&right.asset));
+        Ok(all)
+    }
+
+    /// All kinds of vouchers.
+    ///
+    /// # Errors
+    /// No answer.
+    pub async fn vouchers(&self) -> Result<VoucherList, ClientError> {
+        let route = routes::VOUCHERS;
+        let mut all =
+            self.all_pages(route, "after", |page: &mut VoucherList| (&mut page.vouchers, &mut page.next)).await?;
+        all.vouchers.sort_by(|left, right| left.asset.cmp(&right.asset));
+        Ok(all)
+    }
+
+    /// All proposals to change the consortium, newest first.
+    ///
+    /// # Errors
+    /// No answer.
+    pub async fn proposals(&self) -> Result<ProposalList, ClientError> {
+        self.all_pages(routes::PROPOSALS, "before", |page: &mut ProposalList| (&mut page.proposals, &mut page.next))
+            .await
+    }
+
+    /// The first page with the entries of all others; `parts` are a page's entries, and the cursor that leads to the next.
+    async fn all_pages<P: DeserializeOwned, T>(
+        &self,
+        route: &str,
+        cursor: &str,
+        parts: fn(&mut P) -> (&mut Vec<T>, &mut Option<String>),
+    ) -> Result<P, ClientError> {
+        let mut all: P = self.get(route).await?;
+        for _ in 0..PAGES_MAX {
+            let (entries, next) = parts(&mut all);
+            let Some(from) = next.take() else { return Ok(all) };
+            let mut page: P = self.get(&with_query(route, &[(cursor, Some(&from))])).await?;
+            let (more, further) = parts(&mut page);
+            entries.append(more);
+            *next = further.take();
+        }
+        Err(self.unreadable("its list has no end"))
+    }
+}
