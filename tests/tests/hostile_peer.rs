@@ -5,7 +5,7 @@
 use serde_json::{Value, json};
 use std::path::Path;
 use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use syndic_consensus::leader_schedule::LeaderSchedule;
 use syndic_tests::hostile::gossip::{self, Control};
 use syndic_tests::hostile::liar::{Answers, Echoes, Liar, Link};
@@ -285,25 +285,30 @@ fn a_member_that_floods_gossip_slows_nobody_down() {
     scene.check_end();
 }
 
-/// Nothing tells so many valid transactions from a member's large file, and each node checks every signature: payments take as long as
-/// under full load (`docs/threat-model.md`).
+/// Nothing tells so many valid transactions from a member's large file, and each node checks every signature: once the processors are
+/// full, payments take as long as under any full load (decision 0044).
 #[test]
 fn a_member_that_sends_all_the_valid_batches_that_it_may_keeps_no_payment_out() {
     let mut scene = Scene::set();
     let (liar, topic) = (scene.liar.clone(), gossip::topic(scene.liar.chain));
-    let frame = |round: u64| gossip::publish(&topic, &encode(&liar.batch(round, useless(liar.chain, round, 500))));
-    let frames: Arc<Vec<Vec<u8>>> = Arc::new((1..=200).map(frame).collect());
-    // 25,000 transactions a second, below the 8 MiB that a connection may bring.
-    let next = move |round: u64| frames.get(round as usize).cloned().unwrap_or_default();
-    let flood = keep_gossiping(&scene.runtime, &liar, Duration::from_millis(20), next);
-    let (begun, mut longest) = (Instant::now(), Duration::ZERO);
-    for node in scene.network.nodes[..LIAR].iter().cycle().take_while(|_| begun.elapsed() < Duration::from_secs(5)) {
-        longest = longest.max(scene.payments.pay(node));
-        scene.watch.look();
-    }
+    let mut rounds = 1u64..;
+    // New batches of 500 for five seconds, signed before the first is sent.
+    let mut flood = |runtime: &Runtime, a_second: u32| {
+        let frame = |round| gossip::publish(&topic, &encode(&liar.batch(round, useless(liar.chain, round, 500))));
+        let frames: Arc<Vec<Vec<u8>>> = Arc::new(rounds.by_ref().take(a_second as usize / 100).map(frame).collect());
+        let next = move |round: u64| frames.get(round as usize).cloned().unwrap_or_default();
+        keep_gossiping(runtime, &liar, Duration::from_secs(500) / a_second, next)
+    };
+    scene.check_attack("5,000 useless transactions a second", |runtime| flood(runtime, 5_000));
+    let refused = scene.metric("transactions_refused_total");
+    assert!(refused > 5_000, "the useless batches were never executed");
+    // Below the 8 MiB that a connection may bring.
+    let flood = flood(&scene.runtime, 25_000);
+    let taken = scene.payments.pay_for(Duration::from_secs(5), &scene.network.nodes[..LIAR], &mut scene.watch);
     drop(flood);
-    scene.network.wait("much of it is executed", || (scene.metric("transactions_refused_total") > 5_000).then_some(()));
-    println!("all the valid batches that it may: payments take at most {longest:.0?}");
+    let is_executed = || (scene.metric("transactions_refused_total") > refused + 5_000).then_some(());
+    scene.network.wait("much of it is executed", is_executed);
+    println!("all the valid batches that it may: payments take {taken}");
     scene.check_end();
 }
 

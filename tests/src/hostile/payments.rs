@@ -224,6 +224,16 @@ impl Payments {
         phases.work.add(&before, &watch.work());
     }
 
+    /// Pays for some time, and says how long payments took then, and before anything happened.
+    ///
+    /// # Panics
+    /// One was not applied.
+    pub fn pay_for(&mut self, time: Duration, nodes: &[Node], watch: &mut Watch) -> String {
+        let mut now = Phases::default();
+        self.phase(nodes, watch, time, &mut now);
+        format!("{now}; before {}", self.calm)
+    }
+
     /// Notes how long payments take before anything happens.
     ///
     /// # Panics
