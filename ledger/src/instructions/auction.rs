@@ -81,6 +81,8 @@ impl<S: StateRead> Execution<'_, '_, S> {
         }
         bidder.may_act()?;
         self.holding(by, currency)?.may_pay()?;
+        // Else who can't have the lot could outbid everybody, and hold the sale up until it goes home.
+        self.holding(by, state.auction.lot.asset)?.may_receive()?;
         self.free_best(&state)?;
         let holding = self.holding(by, currency)?;
         self.set_aside(holding, amount)?;
@@ -106,6 +108,7 @@ impl<S: StateRead> Execution<'_, '_, S> {
         state.sealed = List::try_from(bids).map_err(|_| RefusalReason::AuctionFull)?;
         bidder.may_act()?;
         let holding = self.holding(by, state.auction.least.asset)?.may_pay()?;
+        self.holding(by, state.auction.lot.asset)?.may_receive()?;
         if is_first {
             self.set_aside(holding, deposit)?;
         }

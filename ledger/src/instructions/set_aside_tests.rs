@@ -407,6 +407,18 @@ fn no_institution_takes_all_places_of_a_sealed_auction() {
 }
 
 #[test]
+fn who_may_not_have_the_lot_does_not_bid() {
+    check(
+        "mint 50 PTS B | freeze B CZK all | auction A 4CZK for 10PTS until 20000 | bid B 50 | freeze B CZK new | bid B 50 | at +20000 settle | show A PTS",
+        "applied | applied | applied | refused 0 holding_frozen | applied | applied | applied | 50",
+    );
+    check(
+        "mint 50 PTS B | freeze B CZK all | auction A 4CZK sealed for 10PTS first until 20000 reveal until 40000 | seal B 30",
+        "applied | applied | applied | refused 0 holding_frozen",
+    );
+}
+
+#[test]
 fn who_is_frozen_loses_no_deposit_and_what_waits_goes_home_in_the_end() {
     check(
         "mint 4 PTS A | auction A 4PTS sealed for 10CZK first until 20000 reveal until 40000 | seal B 30 | freeze B new | at +40000 settle | show B CZK | show A PTS",

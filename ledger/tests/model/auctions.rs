@@ -114,6 +114,7 @@ impl Model {
         }
         self.acts(by)?;
         self.pays_from(by, currency)?;
+        self.receives_in(by, auction.terms.lot.asset)?;
         if let Some((before, amount)) = auction.best {
             self.give(before, currency, amount)?;
         }
@@ -131,6 +132,7 @@ impl Model {
         let AuctionKind::Sealed { deposit, .. } = auction.terms.kind else { unreachable!("it is sealed") };
         self.acts(by)?;
         self.pays_from(by, auction.terms.least.asset)?;
+        self.receives_in(by, auction.terms.lot.asset)?;
         match auction.sealed.iter().position(|bid| bid.by == by) {
             Some(place) => drop(auction.sealed.remove(place)),
             None => self.promise(now, by, auction.terms.least.asset, deposit.get())?,
