@@ -6,19 +6,22 @@
 
 use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
+use syndic_types::codec::encoded_length;
 use syndic_types::hash::Digest;
 use syndic_types::state::StateValue;
 
-/// Entries of one generation, in all shards. An entry takes about 500 bytes, so two full generations take about
-/// 16 MB: institutions, parameters, accounts with many keys.
-const GENERATION_ENTRIES_MAX: usize = 16 * 1024;
+/// What one generation takes, in all shards, in bytes: institutions, parameters, accounts with many keys.
+const GENERATION_BYTES_MAX: usize = 8 * 1024 * 1024;
+/// What an entry takes beside twice its encoding. Most are short; an auction with all its sealed bids has some ten thousand bytes.
+const ENTRY_BYTES: usize = 300;
 /// Readers rarely meet at one of so many locks.
 const SHARDS: usize = 16;
-const SHARD_ENTRIES_MAX: usize = GENERATION_ENTRIES_MAX / SHARDS;
+const SHARD_BYTES_MAX: usize = GENERATION_BYTES_MAX / SHARDS;
 
 #[derive(Default)]
 struct Shard {
     young: HashMap<Digest, StateValue>,
+    young_bytes: usize,
     old: HashMap<Digest, StateValue>,
 }
 
@@ -56,9 +59,11 @@ impl StateCache {
 
 impl Shard {
     fn keep(&mut self, digest: Digest, value: StateValue) {
-        if self.young.len() >= SHARD_ENTRIES_MAX {
-            self.old = std::mem::take(&mut self.young);
+        if self.young_bytes >= SHARD_BYTES_MAX {
+            (self.old, self.young_bytes) = (std::mem::take(&mut self.young), 0);
         }
+        let bytes = encoded_length(&value).saturating_mul(2).saturating_add(ENTRY_BYTES);
+        self.young_bytes = self.young_bytes.saturating_add(bytes);
         self.young.insert(digest, value);
     }
 }
@@ -67,6 +72,18 @@ impl Shard {
 mod tests {
     use super::*;
     use syndic_types::hash::{Context, hash};
+
+    const GENERATION_ENTRIES_MAX: usize = GENERATION_BYTES_MAX / ENTRY_BYTES;
+
+    #[test]
+    fn of_long_values_fewer_are_kept() {
+        let institutions = vec!["AB".parse().unwrap(); syndic_types::institution::INSTITUTIONS_MAX].try_into().unwrap();
+        let version = syndic_types::codec::Version;
+        let value = StateValue::Roster(syndic_types::state::RosterState { version, institutions, proposals: 0 });
+        let mut shard = Shard::default();
+        (0..10_000usize).for_each(|number| shard.keep(hash(Context::StateValue, &number.to_be_bytes()), value.clone()));
+        assert!((shard.old.len() - 1) * 2 * encoded_length(&value) <= SHARD_BYTES_MAX, "{}", shard.old.len());
+    }
 
     #[test]
     fn what_is_used_stays_and_the_rest_goes() {
