@@ -22,8 +22,9 @@ use syndic_types::numbers::Timestamp;
 use syndic_types::signature::SecretKey;
 use syndic_types::transaction::VALIDITY_MILLISECONDS_MAX;
 
-/// How a reference of this program can be told from any other bytes: its time is within a day of now.
-const REFERENCE_AGE_MILLISECONDS_MAX: u64 = 24 * 60 * 60 * 1000;
+/// How a reference of this program can be told from any other bytes: its time is within the last year. An old one is
+/// executed no more, and a node says what became of it.
+const REFERENCE_AGE_MILLISECONDS_MAX: u64 = 366 * 24 * 60 * 60 * 1000;
 
 /// Options of every command that signs.
 #[derive(Debug, Clone, Args)]
@@ -35,6 +36,10 @@ pub(crate) struct SigningArguments {
     /// The reference that an earlier attempt printed: repeats exactly that transaction, and never a second one
     #[arg(long, value_name = "HEX")]
     pub(crate) reference: Option<String>,
+
+    /// Whether this command made the reference, so that nobody has its transaction yet.
+    #[arg(skip)]
+    pub(crate) is_new: bool,
 
     /// Seconds to wait for the outcome
     #[arg(long, value_name = "SECONDS", default_value_t = 30)]
@@ -127,12 +132,17 @@ pub(crate) async fn act_signed(
     let signed = client.build_and_sign(instructions.clone(), &signers, reference, valid_until_of(&reference)).await?;
     let mut written = hex::encode(reference);
     let order = instructions.iter().find_map(ordered);
-    // An order is paid once anyway, whoever repeats it.
-    if signing.reference.is_none() && order.is_none() && !global.json {
-        output::note(format_args!("note:  this is new; to repeat it without acting twice, add --reference {written}"));
+    // An order is paid once anyway, whoever repeats it, and an account claims a gift once.
+    let is_once = order.is_some() || matches!(instructions[..], [Instruction::GiftClaim { .. }]);
+    if signing.reference.is_none() && !is_once {
+        note_new(&written);
     }
-    let id = signed.content.id();
-    let (status, is_repeated) = match client.submit(&signed, Duration::from_secs(signing.timeout)).await {
+    let (id, patience) = (signed.content.id(), Duration::from_secs(signing.timeout));
+    let submitted = match signing.is_repeat() {
+        true => client.submit_again(&signed, patience).await,
+        false => client.submit(&signed, patience).await,
+    };
+    let (status, is_repeated) = match submitted {
         Ok(status) => (status, false),
         Err(error) => match paid_before(client, order, &error).await {
             Some((transfer, before)) => {
@@ -140,7 +150,7 @@ pub(crate) async fn act_signed(
                 written = before.status.content.as_ref().map(|content| content.reference.clone()).unwrap_or_default();
                 (before.status, true)
             }
-            None => return Err(explain(error, client.node(), &id.to_string(), &written, order.is_some())),
+            None => return Err(explain(error, client.node(), &id.to_string(), &written, is_once)),
         },
     };
     let milliseconds = u64::try_from(started.elapsed().as_millis()).unwrap_or(u64::MAX);
@@ -218,11 +228,11 @@ fn sentence(meanings: &[String], status: &TransactionStatus, milliseconds: u64) 
     )
 }
 
-fn explain(error: SubmitError, node: &str, id: &str, reference: &str, is_order: bool) -> Failure {
+fn explain(error: SubmitError, node: &str, id: &str, reference: &str, is_once: bool) -> Failure {
     match error {
         error @ SubmitError::Unknown { .. } => {
-            let repeating = if is_order {
-                "repeat the command, which pays the order once".to_owned()
+            let repeating = if is_once {
+                "repeat the command, which does nothing twice".to_owned()
             } else {
                 format!("repeat the command with --reference {reference}, which is safe")
             };
@@ -233,7 +243,17 @@ fn explain(error: SubmitError, node: &str, id: &str, reference: &str, is_order: 
     }
 }
 
+/// Said before anything is sent, also to programs: one that is killed while it waits has nothing else to repeat by.
+fn note_new(reference: &str) {
+    output::note(format_args!("note:  this is new; to repeat it without acting twice, add --reference {reference}"));
+}
+
 impl SigningArguments {
+    /// Whether an earlier command may have sent the same transaction.
+    pub(crate) const fn is_repeat(&self) -> bool {
+        self.reference.is_some() && !self.is_new
+    }
+
     /// The time in the reference that was given: a repeated command counts from it, so that it says the same.
     pub(crate) fn base_time(&self) -> Option<Timestamp> {
         self.reference.as_deref().and_then(parse_hex::<16>).map(|reference| valid_until_of(&reference))
@@ -254,15 +274,12 @@ impl SigningArguments {
 }
 
 /// The options with the reference of this act, said now if it is new; for what follows from it.
-pub(crate) fn with_reference(
-    global: &GlobalArguments,
-    signing: &SigningArguments,
-) -> Result<SigningArguments, Failure> {
+pub(crate) fn with_reference(signing: &SigningArguments) -> Result<SigningArguments, Failure> {
     let written = hex::encode(reference(signing)?);
-    if signing.reference.is_none() && !global.json {
-        output::note(format_args!("note:  this is new; to repeat it without acting twice, add --reference {written}"));
+    if signing.reference.is_none() {
+        note_new(&written);
     }
-    Ok(SigningArguments { reference: Some(written), ..signing.clone() })
+    Ok(SigningArguments { reference: Some(written), is_new: !signing.is_repeat(), ..signing.clone() })
 }
 
 /// The reference that was given, or a fresh one.
@@ -295,7 +312,7 @@ mod tests {
     use syndic_types::numbers::Amount;
 
     fn signing(reference: Option<String>) -> SigningArguments {
-        SigningArguments { key: Vec::new(), reference, timeout: 1, valid_for: 300 }
+        SigningArguments { key: Vec::new(), reference, is_new: false, timeout: 1, valid_for: 300 }
     }
 
     #[test]
@@ -303,6 +320,10 @@ mod tests {
         let first = reference(&signing(None)).unwrap();
         let again = reference(&signing(Some(hex::encode(first)))).unwrap();
         assert_eq!((first, valid_until_of(&first)), (again, valid_until_of(&again)));
+        let of_last_month = fresh_reference(now().saturating_sub(30 * 24 * 60 * 60 * 1000));
+        assert_eq!(reference(&signing(Some(hex::encode(of_last_month)))).unwrap(), of_last_month);
+        let made = with_reference(&signing(None)).unwrap();
+        assert!(!made.is_repeat() && with_reference(&signing(made.reference)).unwrap().is_repeat());
     }
 
     #[test]

@@ -140,8 +140,12 @@ impl Client {
 
     /// The address of the node that is asked next.
     pub fn node(&self) -> &str {
-        let place = self.current.load(Ordering::Relaxed).checked_rem(self.nodes.len()).unwrap_or_default();
-        self.nodes.get(place).map_or("", String::as_str)
+        self.node_at(self.current.load(Ordering::Relaxed))
+    }
+
+    /// The nodes in turn, for ever.
+    fn node_at(&self, turn: usize) -> &str {
+        self.nodes.get(turn.checked_rem(self.nodes.len()).unwrap_or_default()).map_or("", String::as_str)
     }
 
     /// The addresses of all nodes.
@@ -390,22 +394,22 @@ impl Client {
             Body::Nothing => None,
             Body::Json(bytes) | Body::Bytes(bytes) => Some(bytes),
         };
-        let mut tries = self.nodes.len();
+        // Each request goes round by itself: many that fail at once would lead each other back to the node that failed.
+        let (mut turn, mut tries) = (self.current.load(Ordering::Relaxed), self.nodes.len());
         loop {
             let (method, sent) = match &body {
                 None => ("GET", Body::Nothing),
                 Some(bytes) => ("POST", Body::Json(bytes.clone())),
             };
             tries = tries.saturating_sub(1);
-            match self.ask(self.node(), method, url, sent, wait).await {
-                Err(ClientError::Unreachable { .. } | ClientError::Interrupted { .. }) if tries > 0 => {
-                    self.use_next_node();
-                }
-                Err(ClientError::Problem(problem)) if tries > 0 && problem.code == ProblemKind::NotReady => {
-                    self.use_next_node();
-                }
+            match self.ask(self.node_at(turn), method, url, sent, wait).await {
+                Err(ClientError::Unreachable { .. } | ClientError::Interrupted { .. }) if tries > 0 => {}
+                Err(ClientError::Problem(problem)) if tries > 0 && problem.code == ProblemKind::NotReady => {}
                 result => return result,
             }
+            let next = turn.wrapping_add(1);
+            let _ = self.current.compare_exchange(turn, next, Ordering::Relaxed, Ordering::Relaxed);
+            turn = next;
         }
     }
 
@@ -450,7 +454,9 @@ impl Client {
         if let Some(last) = last {
             request = request.header("last-event-id", last);
         }
-        let response = request.send().await.map_err(|error| not_answered(node, &error))?;
+        // For the head alone: the body has no end.
+        let sent = tokio::time::timeout(ANSWER_TIMEOUT, request.send()).await.map_err(|_| timed_out(node))?;
+        let response = sent.map_err(|error| not_answered(node, &error))?;
         if response.status().is_success() {
             return Ok(response);
         }
@@ -464,6 +470,10 @@ impl Client {
     fn unreadable(&self, reason: &str) -> ClientError {
         ClientError::Answer { url: self.node().to_owned(), reason: reason.to_owned() }
     }
+}
+
+pub(crate) fn timed_out(node: &str) -> ClientError {
+    ClientError::Interrupted { url: node.to_owned(), reason: "timed out".to_owned() }
 }
 
 fn answer_bytes_max(url: &str) -> usize {

@@ -6,7 +6,7 @@
 use crate::api::problem::{Problem, ProblemKind};
 use crate::api::refusal::ORDER_REPEATED;
 use crate::api::transaction::{TransactionState, TransactionStatus};
-use crate::client::{Client, ClientError};
+use crate::client::{Client, ClientError, timed_out};
 use crate::signer::{SignError, Signer, sign};
 use std::collections::BTreeSet;
 use std::time::{Duration, Instant, SystemTime};
@@ -167,26 +167,52 @@ impl Client {
         signed: &SignedTransaction,
         patience: Duration,
     ) -> Result<TransactionStatus, SubmitError> {
+        self.hand_in(signed, patience, false).await
+    }
+
+    /// The same for a transaction that may have been handed in before, at any node: that one node does not take it now, or that none
+    /// can be reached, is no outcome.
+    ///
+    /// # Errors
+    /// Refused, expired, or not known.
+    pub async fn submit_again(
+        &self,
+        signed: &SignedTransaction,
+        patience: Duration,
+    ) -> Result<TransactionStatus, SubmitError> {
+        self.hand_in(signed, patience, true).await
+    }
+
+    async fn hand_in(
+        &self,
+        signed: &SignedTransaction,
+        patience: Duration,
+        mut may_be_queued: bool,
+    ) -> Result<TransactionStatus, SubmitError> {
         let id = signed.content.id();
         let deadline = Instant::now().checked_add(patience);
         let left = || deadline.map_or(patience, |deadline| deadline.saturating_duration_since(Instant::now()));
         let mut pause = PAUSE_MIN;
-        let mut may_be_queued = false;
         loop {
             let wait = left().min(WAIT_MAX);
             let sending = tokio::time::timeout(wait.saturating_add(ANSWER_GRACE), self.send(signed, wait)).await;
-            let error = match sending.unwrap_or_else(|_| Err(self.timed_out())) {
+            let error = match sending.unwrap_or_else(|_| Err(timed_out(self.node()))) {
                 Ok(status) => {
                     may_be_queued = true;
-                    match outcome(id, status) {
-                        Some(outcome) => return outcome,
-                        None => "it is queued, but not yet in a block".to_owned(),
+                    if let Some(outcome) = outcome(id, status) {
+                        return outcome;
                     }
+                    // This one may be cut off from the others.
+                    self.use_next_node();
+                    "it is queued, but not yet in a block".to_owned()
                 }
                 Err(ClientError::Problem(problem)) => {
                     may_be_queued |= problem.code == ProblemKind::Failed;
+                    if problem.code == ProblemKind::TryLater && pause == PAUSE_MAX {
+                        self.use_next_node();
+                    }
                     let detail = problem.detail.clone();
-                    match self.judge(&signed.content, *problem, may_be_queued).await {
+                    match self.judge(&signed.content, *problem, may_be_queued, left().min(WAIT_MAX)).await {
                         Some(outcome) => return outcome,
                         None => detail,
                     }
@@ -208,16 +234,13 @@ impl Client {
         }
     }
 
-    fn timed_out(&self) -> ClientError {
-        ClientError::Interrupted { url: self.node().to_owned(), reason: "timed out".to_owned() }
-    }
-
     /// What a problem says about the outcome; none if it says nothing.
     async fn judge(
         &self,
         content: &Transaction,
         problem: Problem,
         may_be_queued: bool,
+        wait: Duration,
     ) -> Option<Result<TransactionStatus, SubmitError>> {
         let (id, valid_until) = (content.id(), Some(content.valid_until));
         match problem.code {
@@ -238,7 +261,7 @@ impl Client {
             // An earlier sending may be on its way into a block, through a node of another clock or version, and
             // be the very reason of this refusal.
             _ if may_be_queued => {
-                let status = self.transaction(id, valid_until, WAIT_MAX).await.ok()?;
+                let status = self.transaction(id, valid_until, wait).await.ok()?;
                 outcome(id, status)
             }
             ProblemKind::Malformed

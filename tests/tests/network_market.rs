@@ -62,7 +62,13 @@ fn a_price_falls_until_somebody_buys_and_a_sealed_bid_pays_what_the_second_was()
     let id = auction(&market, &sealed);
     let salts: Vec<String> = [(fund, "fund", "30"), (shop, "shop", "12.50")]
         .iter()
-        .map(|(by, name, amount)| text(&bid(&market, &["seal", &id, amount], by, name).done().json(), "salt"))
+        .map(|(by, name, amount)| {
+            let first = bid(&market, &["seal", &id, amount], by, name).done().json();
+            // Repeated with its reference, it seals nothing else.
+            let again = bid(&market, &["seal", &id, amount, "--reference", &text(&first, "reference")], by, name);
+            assert_eq!(again.done().json()["transaction"], first["transaction"]);
+            text(&first, "salt")
+        })
         .collect();
     // Nobody sees more than the deposits.
     assert_eq!((has(fund, "EUR"), has(shop, "EUR")), (5_300, 3_800));

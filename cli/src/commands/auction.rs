@@ -128,7 +128,7 @@ pub(crate) struct Seal {
     /// Who bids
     #[arg(long, value_name = "ACCOUNT")]
     by: String,
-    /// The salt that an earlier attempt printed, to repeat it; a new one otherwise
+    /// A secret salt of 64 hexadecimal digits; otherwise it follows from the key and the reference
     #[arg(long, value_name = "HEX")]
     salt: Option<String>,
     #[command(flatten)]
@@ -220,15 +220,9 @@ fn salt_of(text: &str) -> Result<[u8; 32], Failure> {
 
 async fn seal(global: &GlobalArguments, client: &Client, book: &AssetBook, bid: &Seal) -> Result<(), Failure> {
     let (id, amount) = bid_in(client, book, &bid.auction, &bid.amount).await?;
-    let salt = match &bid.salt {
-        Some(salt) => salt_of(salt)?,
-        None => {
-            let mut salt = [0; 32];
-            let fault = |error| Failure::usage(format!("the system gives no random bytes: {error}"));
-            getrandom::fill(&mut salt).map_err(fault)?;
-            salt
-        }
-    };
+    let (signing, keys) = (&with_reference(&bid.signing)?, key_file::load_all(&bid.signing.key)?);
+    // The same one when the command is repeated: a later seal takes the place of an earlier one.
+    let salt = bid.salt.as_deref().map_or_else(|| Ok(signing.secret(&keys)), salt_of)?;
     let (by, written) = (parse("--by", &bid.by)?, hex::encode(salt));
     // Said before it is sent: should the answer be lost, the salt is not.
     if !global.json {
@@ -239,7 +233,6 @@ async fn seal(global: &GlobalArguments, client: &Client, book: &AssetBook, bid: 
         ));
     }
     let instruction = Instruction::AuctionSeal { auction: id, by, seal: types::sealed(&id, &by, amount, &salt) };
-    let (signing, keys) = (&bid.signing, key_file::load_all(&bid.signing.key)?);
     let signed = Signed { signing, keys, secret: Some(Secret::Salt(&written)) };
     act_signed(global, client, &signed, book, vec![instruction]).await.map(drop)
 }
@@ -248,7 +241,7 @@ async fn make(global: &GlobalArguments, client: &Client, book: &AssetBook, creat
     let least = leg("--least", &create.least, book)?;
     // What the kind needs is there: the command line was refused otherwise.
     let amount = |text: &Option<String>| book.amount(text.as_deref().unwrap_or_default(), least.asset.as_str());
-    let signing = with_reference(global, &create.signing)?;
+    let signing = with_reference(&create.signing)?;
     let until = signing.begun().saturating_add(create.lasts);
     let kind = match create.kind {
         Kind::English => AuctionKind::English { step: amount(&create.step)?, extension: create.extension },

@@ -118,7 +118,7 @@ fn key_of(link: &str) -> Result<PublicKey, Failure> {
 
 async fn make(global: &GlobalArguments, client: &Client, create: &Create) -> Result<(), Failure> {
     let book = AssetBook::load(client).await?;
-    let signing = with_reference(global, &create.signing)?;
+    let signing = with_reference(&create.signing)?;
     let keys = key_file::load_all(&signing.key)?;
     let seed = signing.secret(&keys);
     let secret = SecretKey::from_seed(&seed);
@@ -162,7 +162,8 @@ async fn claim(global: &GlobalArguments, client: &Client, claim: &Claim) -> Resu
     };
     let account = to.account();
     let instruction = Instruction::GiftClaim { gift: secret.public(), to };
-    let signing = SigningArguments { key: Vec::new(), reference: None, timeout: claim.timeout, valid_for: 300 };
+    let signing =
+        SigningArguments { key: Vec::new(), reference: None, is_new: false, timeout: claim.timeout, valid_for: 300 };
     let signed = Signed { signing: &signing, keys: vec![secret], secret: None };
     act_signed(global, client, &signed, &book, vec![instruction]).await?;
     if claim.open_for.is_some() && !global.json {

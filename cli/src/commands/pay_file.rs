@@ -134,6 +134,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &PayFile) -> Result<(
         run: &run,
         signers: &accounts.signers(&orders, &keys),
         journal: &Mutex::new(Journal::open(&journal, &chain.to_string(), run.as_str())?),
+        noted: &noted,
         progress: &progress,
         patience: Duration::from_secs(command.timeout),
         in_flight: usize::try_from(command.in_flight).unwrap_or(usize::MAX),
@@ -328,6 +329,16 @@ impl PayFile {
     async fn judge(&self, payments: &Payments<'_>, orders: &[Order]) -> Result<Judged, Failure> {
         let all: Vec<(usize, &Order)> = orders.iter().enumerate().collect();
         let mut outcomes = payments.find(&all).await?;
+        // Rows may have moved to other ids since: then those that look new are the ones that were paid.
+        let uncompared = outcomes.values().filter(|outcome| matches!(outcome, Outcome::Unknown { .. })).count();
+        if uncompared > 0 && !self.accept_changes {
+            let error = format!(
+                "{uncompared} orders were paid before, and no node says whether as the file says; nothing was paid now"
+            );
+            return Err(Failure::new(Exit::Unreachable, error).hint(
+                "name a node that keeps everything with --node; or --accept-changes leaves these as they are, and pays the rest",
+            ));
+        }
         let comparison = payments.noted.compare(orders);
         for (id, payer) in comparison.gone.iter().take(FAULTS_SHOWN) {
             output::note(format_args!("note:  order {id} of {payer} was sent earlier and is no longer in the file"));

@@ -138,7 +138,7 @@ fn id_of(text: &str) -> Result<PaymentId, Failure> {
 }
 
 async fn make(global: &GlobalArguments, client: &Client, book: &AssetBook, create: &Create) -> Result<(), Failure> {
-    let signing = with_reference(global, &create.signing)?;
+    let signing = with_reference(&create.signing)?;
     let request = types::PaymentRequest {
         to: parse("--to", &create.to)?,
         asset: parse("asset", &create.asset)?,

@@ -1,6 +1,6 @@
 //! `syndic transfer`: pay one account.
 
-use crate::acting::{SigningArguments, act, parse};
+use crate::acting::{SigningArguments, act, parse, with_reference};
 use crate::context::{AssetBook, GlobalArguments, amount_text};
 use crate::failure::Failure;
 use clap::Args;
@@ -51,6 +51,9 @@ pub(crate) struct Transfer {
 pub(crate) async fn run(global: &GlobalArguments, transfer: &Transfer) -> Result<(), Failure> {
     let client = global.client()?;
     let book = AssetBook::load(&client).await?;
+    // The time for refunds follows from the reference. An order is paid once whatever that is.
+    let needs_reference = transfer.refundable_days.is_some() && transfer.order.is_none();
+    let signing = if needs_reference { with_reference(&transfer.signing)? } else { transfer.signing.clone() };
     let instruction = Instruction::Transfer(instruction::Transfer {
         from: parse("--from", &transfer.from)?,
         to: parse("--to", &transfer.to)?,
@@ -62,19 +65,17 @@ pub(crate) async fn run(global: &GlobalArguments, transfer: &Transfer) -> Result
         },
         end_to_end_id: transfer.end_to_end_id.as_ref().map(|id| parse("--end-to-end-id", id)).transpose()?,
         remittance: transfer.remittance.as_ref().map(|text| parse("--remittance", text)).transpose()?,
-        refundable_until: refundable_until(transfer),
+        refundable_until: transfer.refundable_days.map(|days| refundable_until(days, &signing)),
     });
-    act(global, &client, &transfer.signing, &book, vec![instruction]).await
+    act(global, &client, &signing, &book, vec![instruction]).await
 }
 
 /// Rounded up to a whole hour from the reference's own time, so that a repeated command says the same.
-fn refundable_until(transfer: &Transfer) -> Option<Timestamp> {
-    let days = transfer.refundable_days?;
+fn refundable_until(days: u64, signing: &SigningArguments) -> Timestamp {
     let hour = 60 * 60 * 1000;
-    let base =
-        transfer.signing.base_time().unwrap_or_else(|| valid_for(Duration::from_secs(transfer.signing.valid_for)));
+    let base = signing.base_time().unwrap_or_else(|| valid_for(Duration::from_secs(signing.valid_for)));
     let until = base.saturating_add(days.saturating_mul(24 * hour)).get();
-    Some(Timestamp::new(until.div_ceil(hour).saturating_mul(hour)))
+    Timestamp::new(until.div_ceil(hour).saturating_mul(hour))
 }
 
 fn amount(transfer: &Transfer, book: &AssetBook) -> Result<TransferAmount, Failure> {

@@ -264,7 +264,7 @@ async fn make(global: &GlobalArguments, client: &Client, book: &AssetBook, creat
     let accounts = create.redeemers.iter().map(|account| parse::<AccountId>("--redeemers", account));
     let mut redeemers = accounts.collect::<Result<Vec<_>, _>>()?;
     redeemers.sort();
-    let signing = with_reference(global, &create.signing)?;
+    let signing = with_reference(&create.signing)?;
     // The block's clock may be a little behind this one.
     let (starts, from) = match create.starts {
         Some(starts) => (starts, starts),
@@ -308,7 +308,7 @@ async fn at_once(global: &GlobalArguments, client: &Client, book: &AssetBook, re
     let spend = book.amount(&redeem.spend, &terms.currency)?;
     // What is worth nothing by itself has a balance.
     let amount = if terms.worth.is_some() { Amount::new(1) } else { spend };
-    let signing = with_reference(global, &redeem.signing)?;
+    let signing = with_reference(&redeem.signing)?;
     let mut keys = key_file::load_all(&signing.key)?;
     // The code follows from the reference, so that a repeated command is the same transaction.
     let key = SecretKey::from_seed(&signing.secret(&keys));
@@ -324,14 +324,18 @@ async fn at_once(global: &GlobalArguments, client: &Client, book: &AssetBook, re
 }
 
 async fn present(global: &GlobalArguments, client: &Client, book: &AssetBook, show: &Show) -> Result<(), Failure> {
-    let signing = with_reference(global, &show.signing)?;
+    let signing = with_reference(&show.signing)?;
     let keys = key_file::load_all(&signing.key)?;
     let seed = signing.secret(&keys);
     let (from, asset) = (parse("--from", &show.from)?, parse("the voucher", &show.asset)?);
-    let amount = match &show.amount {
-        Some(amount) => book.amount(amount, &show.asset)?,
-        None if client.voucher(&asset).await?.terms.worth.is_some() => Amount::new(1),
-        None => {
+    let public = SecretKey::from_seed(&seed).public();
+    // What an earlier attempt has shown is no longer free.
+    let earlier = if signing.is_repeat() { client.shown(&public).await.ok() } else { None };
+    let amount = match (&show.amount, earlier) {
+        (Some(amount), _) => book.amount(amount, &show.asset)?,
+        (None, Some(earlier)) => Amount::new(earlier.amount.0),
+        (None, None) if client.voucher(&asset).await?.terms.worth.is_some() => Amount::new(1),
+        (None, None) => {
             let balances = client.balances(&show.from).await?.balances;
             let own = balances.iter().find(|balance| balance.asset == show.asset);
             Amount::new(own.map_or(1, |balance| balance.available.0))
@@ -341,7 +345,7 @@ async fn present(global: &GlobalArguments, client: &Client, book: &AssetBook, sh
         from,
         asset,
         amount,
-        code: SecretKey::from_seed(&seed).public(),
+        code: public,
         until: signing.begun().saturating_add(show.lasts),
     };
     let code = hex::encode(seed);

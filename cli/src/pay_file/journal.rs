@@ -2,18 +2,22 @@
 //!
 //! - a line is on disk before its transaction leaves;
 //! - a line that a crash cut off is left out; any other damage stops the command;
+//! - several commands may write to it at once, one after the other;
 //! - it belongs to one chain and one run. It tells which row each transaction was to pay, since the one that paid need
 //!   not be the last one; that nothing is paid twice is the ledger's doing.
 
 use super::orders::Order;
 use crate::failure::{Exit, Failure};
+use rustix::fs::{FlockOperation, flock};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::{File, OpenOptions};
 use std::io::Write;
 use std::path::{Path, PathBuf};
+use syndic_types::numbers::Timestamp;
 
 const FORMAT: &str = "syndic pay-file journal 1";
+const ANOTHER_JOURNAL: &str = "with --result a new name starts another journal: what was paid is still not paid again";
 
 #[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -30,6 +34,9 @@ struct Line {
     payer: String,
     row: String,
     transaction: String,
+    /// Until when it may be executed, in milliseconds since 1970; a later line with 0 says that it was refused.
+    #[serde(default)]
+    until: u64,
 }
 
 /// A transaction that was sent for an order, or was about to be.
@@ -38,6 +45,8 @@ pub(crate) struct Sending {
     pub(crate) transaction: String,
     /// The digest of the row at that time.
     pub(crate) row: String,
+    /// Until when it may be executed.
+    until: Timestamp,
 }
 
 /// How the orders of a file compare with what was sent before.
@@ -65,7 +74,7 @@ pub(crate) struct Journal {
 impl Noted {
     /// Reads the journal of a chain and run, if there is one. Nothing is written.
     pub(crate) fn load(path: &Path, chain: &str, run: &str) -> Result<Self, Failure> {
-        Self::read(path, whole_lines(&text_of(path)?), &Head::new(chain, run))
+        Self::read(path, &whole_lines(path)?, &Head::new(chain, run))
     }
 
     /// How many orders the text of a journal notes.
@@ -78,8 +87,7 @@ impl Noted {
         let mut noted = Self::default();
         let Some(first) = lines.next() else { return Ok(noted) };
         let damaged = |line: usize| {
-            Failure::usage(format!("journal {} line {line} is damaged", path.display()))
-                .hint("with --result a new name starts another journal: what was paid is still not paid again")
+            Failure::usage(format!("journal {} line {line} is damaged", path.display())).hint(ANOTHER_JOURNAL)
         };
         let head: Head = serde_json::from_str(first).map_err(|_| damaged(1))?;
         if head != *expected {
@@ -96,8 +104,12 @@ impl Noted {
         }
         for (place, text) in lines.enumerate() {
             let line: Line = serde_json::from_str(text).map_err(|_| damaged(place.saturating_add(2)))?;
-            let sending = Sending { transaction: line.transaction, row: line.row };
-            noted.0.entry((line.order, line.payer)).or_default().push(sending);
+            let sending = Sending { transaction: line.transaction, row: line.row, until: Timestamp::new(line.until) };
+            let sent = noted.0.entry((line.order, line.payer)).or_default();
+            match sent.iter_mut().rev().find(|known| known.transaction == sending.transaction) {
+                Some(known) => *known = sending,
+                None => sent.push(sending),
+            }
         }
         Ok(noted)
     }
@@ -105,6 +117,11 @@ impl Noted {
     /// What was sent for an order.
     pub(crate) fn sent(&self, order: &Order) -> &[Sending] {
         self.0.get(&(order.id.to_string(), order.payer.to_string())).map(Vec::as_slice).unwrap_or_default()
+    }
+
+    /// Until when something that was sent for an order may be executed.
+    pub(crate) fn open_until(&self, order: &Order) -> Timestamp {
+        self.sent(order).iter().map(|sending| sending.until).max().unwrap_or(Timestamp::ZERO)
     }
 
     /// Whether a transaction was to pay the order as it is now; none if it is not noted.
@@ -157,21 +174,23 @@ impl Journal {
     /// Opens the journal, or begins one.
     pub(crate) fn open(path: &Path, chain: &str, run: &str) -> Result<Self, Failure> {
         let fault = |error: std::io::Error| Failure::usage(format!("journal {}: {error}", path.display()));
-        let text = text_of(path)?;
-        let whole = whole_lines(&text);
-        let head = Head::new(chain, run);
-        Noted::read(path, whole, &head)?;
         let file = OpenOptions::new().create(true).append(true).open(path).map_err(fault)?;
+        // What another command adds between reading and cutting would be lost. Closing the file unlocks it too.
+        flock(&file, FlockOperation::LockExclusive).map_err(|error| fault(error.into()))?;
+        let (whole, head) = (whole_lines(path)?, Head::new(chain, run));
+        Noted::read(path, &whole, &head)?;
         file.set_len(u64::try_from(whole.len()).unwrap_or_default()).map_err(fault)?;
         let mut journal = Self { path: path.to_owned(), file };
         if whole.is_empty() {
             journal.write(&[serde_json::to_string(&head).unwrap_or_default()])?;
         }
+        flock(&journal.file, FlockOperation::Unlock).map_err(|error| fault(error.into()))?;
         Ok(journal)
     }
 
-    /// Notes that transactions are about to be sent; they may leave once this returns.
-    pub(crate) fn note(&mut self, sendings: &[(&Order, String)]) -> Result<(), Failure> {
+    /// Notes that transactions are about to be sent, which are valid until some time; they may leave once this returns. With
+    /// [`Timestamp::ZERO`]: that they were refused.
+    pub(crate) fn note(&mut self, sendings: &[(&Order, String)], until: Timestamp) -> Result<(), Failure> {
         let lines: Vec<String> = sendings
             .iter()
             .map(|(order, transaction)| {
@@ -180,6 +199,7 @@ impl Journal {
                     payer: order.payer.to_string(),
                     row: order.digest().to_string(),
                     transaction: transaction.clone(),
+                    until: until.get(),
                 };
                 serde_json::to_string(&line).unwrap_or_default()
             })
@@ -190,9 +210,11 @@ impl Journal {
     fn write(&mut self, lines: &[String]) -> Result<(), Failure> {
         let mut text = lines.join("\n");
         text.push('\n');
-        let written = self.file.write_all(text.as_bytes()).and_then(|()| self.file.sync_data());
+        let locked = flock(&self.file, FlockOperation::LockExclusive).map_err(std::io::Error::from);
+        let written = locked.and_then(|()| self.file.write_all(text.as_bytes()));
+        let _ = flock(&self.file, FlockOperation::Unlock);
         // Orders may be paid already, which the status for wrong usage denies.
-        written.map_err(|error| {
+        written.and_then(|()| self.file.sync_data()).map_err(|error| {
             Failure::new(Exit::Unknown, format!("journal {}: {error}", self.path.display()))
                 .hint("nothing more was sent; mend this and give the same command again, which pays nothing twice")
         })
@@ -205,17 +227,16 @@ impl Head {
     }
 }
 
-fn text_of(path: &Path) -> Result<String, Failure> {
-    match std::fs::read_to_string(path) {
-        Ok(text) => Ok(text),
-        Err(error) if error.kind() == std::io::ErrorKind::NotFound => Ok(String::new()),
-        Err(error) => Err(Failure::usage(format!("journal {}: {error}", path.display()))),
-    }
-}
-
-/// A crash may have cut the last line off; what it was to announce was then never sent.
-fn whole_lines(text: &str) -> &str {
-    text.rfind('\n').map_or("", |end| text.get(..end.saturating_add(1)).unwrap_or_default())
+/// A crash may have cut the last line off, also within a character; what it was to announce was then never sent.
+fn whole_lines(path: &Path) -> Result<String, Failure> {
+    let fault = |error: &dyn std::fmt::Display| Failure::usage(format!("journal {}: {error}", path.display()));
+    let mut bytes = match std::fs::read(path) {
+        Ok(bytes) => bytes,
+        Err(error) if error.kind() == std::io::ErrorKind::NotFound => Vec::new(),
+        Err(error) => return Err(fault(&error)),
+    };
+    bytes.truncate(bytes.iter().rposition(|byte| *byte == b'\n').map_or(0, |end| end.saturating_add(1)));
+    String::from_utf8(bytes).map_err(|error| fault(&error).hint(ANOTHER_JOURNAL))
 }
 
 #[cfg(test)]
@@ -249,19 +270,37 @@ mod tests {
         let path = path("restart");
         let (first, second) = (order(2, "1", 1, 100), order(3, "2", 1, 100));
         let mut journal = Journal::open(&path, "c", "r").unwrap();
-        journal.note(&[(&first, "t1".to_owned()), (&first, "t2".to_owned())]).unwrap();
+        journal.note(&[(&first, "t1".to_owned()), (&first, "t2".to_owned())], Timestamp::MAX).unwrap();
         drop(journal);
-        let mut text = std::fs::read_to_string(&path).unwrap();
-        text.push_str("{\"order\":\"2\",\"pay");
+        let mut text = std::fs::read(&path).unwrap();
+        text.extend(b"{\"order\":\"\xe4\xb8");
         std::fs::write(&path, &text).unwrap();
         let sent = |order: &Order| -> Vec<String> {
             let noted = Noted::load(&path, "c", "r").unwrap();
             noted.sent(order).iter().map(|sending| sending.transaction.clone()).collect()
         };
         assert_eq!((sent(&first), sent(&second)), (vec!["t1".to_owned(), "t2".to_owned()], vec![]));
-        assert_eq!(std::fs::read_to_string(&path).unwrap(), text, "looking changed it");
-        Journal::open(&path, "c", "r").unwrap().note(&[(&second, "t3".to_owned())]).unwrap();
+        assert_eq!(std::fs::read(&path).unwrap(), text, "looking changed it");
+        Journal::open(&path, "c", "r").unwrap().note(&[(&second, "t3".to_owned())], Timestamp::MAX).unwrap();
         assert_eq!(sent(&second), ["t3"]);
+        std::fs::remove_file(&path).unwrap();
+    }
+
+    #[test]
+    fn commands_that_run_at_once_lose_none_of_each_others_lines() {
+        let (path, first) = (path("at-once"), order(2, "1", 1, 100));
+        std::thread::scope(|scope| {
+            for command in 0..4 {
+                let (path, first) = (&path, &first);
+                scope.spawn(move || {
+                    for number in 0..50 {
+                        let sent = [(first, format!("{command} {number}"))];
+                        Journal::open(path, "c", "r").unwrap().note(&sent, Timestamp::MAX).unwrap();
+                    }
+                });
+            }
+        });
+        assert_eq!(Noted::load(&path, "c", "r").unwrap().sent(&first).len(), 200);
         std::fs::remove_file(&path).unwrap();
     }
 
@@ -281,7 +320,7 @@ mod tests {
     fn a_journal_that_takes_no_more_does_not_say_that_nothing_was_paid() {
         let file = OpenOptions::new().append(true).open("/dev/full").unwrap();
         let mut journal = Journal { path: PathBuf::from("full"), file };
-        let failure = journal.note(&[(&order(2, "1", 1, 100), "t1".to_owned())]).unwrap_err();
+        let failure = journal.note(&[(&order(2, "1", 1, 100), "t1".to_owned())], Timestamp::MAX).unwrap_err();
         assert_eq!(failure.exit, Exit::Unknown, "{failure:?}");
     }
 
@@ -291,7 +330,7 @@ mod tests {
         let orders = [order(2, "1", 1, 100), order(3, "2", 1, 100), order(4, "3", 1, 100), order(5, "4", 1, 100)];
         let mut journal = Journal::open(&path, "c", "r").unwrap();
         let sendings: Vec<_> = orders.iter().map(|order| (order, "t".to_owned())).collect();
-        journal.note(&sendings).unwrap();
+        journal.note(&sendings, Timestamp::MAX).unwrap();
         let noted = Noted::load(&path, "c", "r").unwrap();
         // A row on top, an amount and a payer changed, one row gone.
         let edited = [order(2, "0", 1, 5), order(3, "1", 1, 100), order(4, "2", 1, 101), order(5, "3", 2, 100)];
@@ -309,7 +348,7 @@ mod tests {
         let path = path("zeros");
         let orders = [order(2, "0017", 1, 100), order(3, "0018", 1, 100)];
         let sendings: Vec<_> = orders.iter().map(|order| (order, "t".to_owned())).collect();
-        Journal::open(&path, "c", "r").unwrap().note(&sendings).unwrap();
+        Journal::open(&path, "c", "r").unwrap().note(&sendings, Timestamp::MAX).unwrap();
         let saved = [order(2, "17", 1, 100), order(3, "18", 1, 100), order(4, "19", 1, 100)];
         let comparison = Noted::load(&path, "c", "r").unwrap().compare(&saved);
         let sent = |id: &str| Some(format!("order {id} of {}", orders[0].payer));
@@ -323,14 +362,18 @@ mod tests {
         let path = path("each");
         let (first, edited) = (order(2, "1", 1, 100), order(2, "1", 1, 300));
         let mut journal = Journal::open(&path, "c", "r").unwrap();
-        journal.note(&[(&first, "t1".to_owned())]).unwrap();
-        journal.note(&[(&edited, "t2".to_owned())]).unwrap();
+        journal.note(&[(&first, "t1".to_owned())], Timestamp::MAX).unwrap();
+        journal.note(&[(&edited, "t2".to_owned())], Timestamp::MAX).unwrap();
         let noted = Noted::load(&path, "c", "r").unwrap();
         assert_eq!(noted.compare(std::slice::from_ref(&edited)), Comparison::default());
         for (transaction, expected) in [("t1", Some(false)), ("t2", Some(true)), ("t3", None)] {
             assert_eq!(noted.is_unchanged(&edited, transaction), expected, "{transaction}");
         }
         assert_eq!(noted.is_unchanged(&first, "t1"), Some(true));
+        for (order, refused, open_until) in [(&first, "t1", Timestamp::MAX), (&edited, "t2", Timestamp::ZERO)] {
+            journal.note(&[(order, refused.to_owned())], Timestamp::ZERO).unwrap();
+            assert_eq!(Noted::load(&path, "c", "r").unwrap().open_until(&first), open_until);
+        }
         std::fs::remove_file(&path).unwrap();
     }
 }

@@ -48,36 +48,51 @@ impl Payments<'_> {
             }
             let paid = chunk.iter().zip(answer.orders).filter(|(_, state)| state.is_paid);
             let judge = async |((place, order), state): (&(usize, &Order), OrderState)| {
-                self.judge(order, state).await.map(|outcome| (*place, outcome))
+                (*place, self.judge(order, state).await)
             };
             let mut judged = futures::stream::iter(paid).map(judge).buffer_unordered(QUESTIONS_AT_ONCE);
             while let Some(outcome) = judged.next().await {
-                found.extend([outcome?]);
+                found.extend([outcome]);
             }
         }
         Ok(found)
     }
 
-    async fn judge(&self, order: &Order, state: OrderState) -> Result<Outcome, Failure> {
+    async fn judge(&self, order: &Order, state: OrderState) -> Outcome {
         let (transaction, height) = (state.transaction.unwrap_or_default(), state.height.map(|height| height.0));
         let is_unchanged = self.noted.is_unchanged(order, &transaction);
         if is_unchanged == Some(true) {
-            return Ok(Outcome::PaidBefore { transaction, height });
+            return Outcome::PaidBefore { transaction, height };
         }
-        let id = transaction.parse().map_err(|_| Failure::new(Exit::Unreachable, "the node names no transaction"))?;
-        let status = self.client.transaction(id, None, Duration::ZERO).await?;
-        let payment = Payment::of(&status, state.instruction.unwrap_or_default());
-        let payment = payment
-            .ok_or_else(|| Failure::new(Exit::Unreachable, format!("the node does not say what {transaction} paid")))?;
+        let Some(payment) = self.payment(&transaction, state.instruction.unwrap_or_default()).await else {
+            let detail = format!("it was paid by {transaction}, but no node says whether as the file says");
+            return Outcome::Unknown { transaction: None, detail };
+        };
         let wanted = Payment { payee: order.payee, asset: order.asset, amount: order.amount };
         let detail = if payment != wanted {
             format!("the file says {}, but {} was paid", wanted.text(self.assets), payment.text(self.assets))
         } else if is_unchanged == Some(false) {
             "it was paid with another text or end-to-end id than the file says".to_owned()
         } else {
-            return Ok(Outcome::PaidBefore { transaction, height });
+            return Outcome::PaidBefore { transaction, height };
         };
-        Ok(Outcome::PaidOtherwise { transaction, height, payment, detail })
+        Outcome::PaidOtherwise { transaction, height, payment, detail }
+    }
+
+    /// What an instruction of a transaction paid, by the first node that says it: one that keeps less has only the order.
+    async fn payment(&self, transaction: &str, instruction: u8) -> Option<Payment> {
+        let present = self.client.node();
+        let others = self.client.nodes().iter().map(String::as_str).filter(|node| *node != present);
+        for node in std::iter::once(present).chain(others) {
+            let Ok(answer) = self.client.transactions_of(node, vec![transaction.to_owned()], Duration::ZERO).await
+            else {
+                continue;
+            };
+            if let Some(payment) = answer.transactions.first().and_then(|status| Payment::of(status, instruction)) {
+                return Some(payment);
+            }
+        }
+        None
     }
 
     /// Asks once more for orders whose outcome is not known, and for what was paid where another transaction did it.
@@ -106,8 +121,10 @@ impl Payments<'_> {
                     Some(before) => own(before, found),
                     None => found,
                 };
+                if !matches!(outcome, Outcome::Unknown { .. }) {
+                    open.remove(&place);
+                }
                 outcomes.insert(place, outcome);
-                open.remove(&place);
             }
             // This one does not answer, or is behind.
             self.client.use_next_node();
@@ -127,6 +144,9 @@ fn own(before: &Outcome, found: Outcome) -> Outcome {
             if *sent == transaction =>
         {
             Outcome::Paid { transaction, height }
+        }
+        (Outcome::Unknown { transaction, .. }, Outcome::Unknown { detail, .. }) => {
+            Outcome::Unknown { transaction: transaction.clone(), detail }
         }
         (_, found) => found,
     }

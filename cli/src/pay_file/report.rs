@@ -116,7 +116,7 @@ impl Summary {
             count => format!("{count} paid otherwise, "),
         };
         let head = if self.is_dry_run {
-            let decided = [self.paid_before, self.paid_otherwise, self.refused].into_iter().sum();
+            let decided = [self.paid_before, self.paid_otherwise, self.refused, self.unknown].into_iter().sum();
             format!(
                 "run {}: {} orders; {} paid before, {otherwise}{} would be paid; nothing was sent",
                 self.run,

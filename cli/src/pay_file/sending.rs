@@ -2,15 +2,17 @@
 //!
 //! - what was sent is sent again unchanged, to the next node if need be, until it is final;
 //! - within one command an order is signed anew only when its transaction has provably expired;
+//! - no order is called refused while something that an earlier command sent for it may be executed;
 //! - the ledger refuses an order that was paid, by whatever transaction: this is an outcome, not an error. Whether it was
 //!   paid as the file says, [`super::paid`] finds out.
 
-use super::journal::Journal;
+use super::journal::{Journal, Noted};
 use super::orders::Order;
 use crate::failure::Failure;
 use crate::ordering::Payment;
 use crate::progress::Progress;
 use futures::StreamExt;
+use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::sync::Mutex;
 use std::time::{Duration, Instant};
@@ -19,11 +21,13 @@ use syndic_client::api::refusal::ORDER_REPEATED;
 use syndic_client::api::transaction::{Refusal, TransactionState, TransactionStatus};
 use syndic_client::client::{Client, ClientError};
 use syndic_client::signer::{Signer, sign};
-use syndic_client::submission::{VALIDITY_DEFAULT, build, fresh_reference, valid_for};
+use syndic_client::submission::{VALIDITY_DEFAULT, build, fresh_reference, now, valid_for};
+use syndic_client::time_text::utc;
 use syndic_types::account::AccountId;
 use syndic_types::codec::{self, Text};
 use syndic_types::genesis::ChainId;
 use syndic_types::instruction::RUN_LABEL_BYTES_MAX;
+use syndic_types::numbers::Timestamp;
 use syndic_types::signature::{PublicKey, SecretKey};
 
 /// How many orders go in one request.
@@ -36,6 +40,8 @@ const RESEND_AFTER: Duration = Duration::from_secs(10);
 const PAUSE_MIN: Duration = Duration::from_millis(100);
 /// The longest pause after a failed request.
 const PAUSE_MAX: Duration = Duration::from_secs(3);
+/// A block may be dated back, and this machine's clock be ahead: a transaction counts as open for so many milliseconds longer.
+const LATE_MAX: u64 = 60_000;
 
 /// What became of an order.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -59,6 +65,8 @@ pub(crate) struct Sender<'a> {
     pub(crate) run: &'a Text<RUN_LABEL_BYTES_MAX>,
     pub(crate) signers: &'a BTreeMap<AccountId, Vec<SecretKey>>,
     pub(crate) journal: &'a Mutex<Journal>,
+    /// What earlier commands sent.
+    pub(crate) noted: &'a Noted,
     pub(crate) progress: &'a Progress,
     /// How long may pass without any outcome.
     pub(crate) patience: Duration,
@@ -84,10 +92,10 @@ struct Item<'a> {
 impl Sender<'_> {
     /// Sends the orders at the given places; gives the outcome of each by its place.
     pub(crate) async fn send(&self, orders: &[(usize, &Order)]) -> Result<BTreeMap<usize, Outcome>, Failure> {
-        let workers = self.in_flight.div_ceil(CHUNK_ORDERS).max(1);
         let chunks = orders.chunks(CHUNK_ORDERS).enumerate();
-        let send = |(number, chunk)| self.send_chunk(number, chunk);
-        let mut answers = futures::stream::iter(chunks).map(send).buffer_unordered(workers);
+        let any_progress = Cell::new(Instant::now());
+        let send = |(number, chunk)| self.send_chunk(number, chunk, &any_progress);
+        let mut answers = futures::stream::iter(chunks).map(send).buffer_unordered(self.workers());
         let mut outcomes = BTreeMap::new();
         while let Some(chunk) = answers.next().await {
             outcomes.extend(chunk?);
@@ -95,7 +103,13 @@ impl Sender<'_> {
         Ok(outcomes)
     }
 
-    async fn send_chunk(&self, number: usize, orders: &[(usize, &Order)]) -> Result<Vec<(usize, Outcome)>, Failure> {
+    /// `any_progress` is when an order of any chunk last had its outcome.
+    async fn send_chunk(
+        &self,
+        number: usize,
+        orders: &[(usize, &Order)],
+        any_progress: &Cell<Instant>,
+    ) -> Result<Vec<(usize, Outcome)>, Failure> {
         let mut items: Vec<Item<'_>> = orders
             .iter()
             .map(|(place, order)| Item {
@@ -112,7 +126,10 @@ impl Sender<'_> {
         let mut pause = PAUSE_MIN;
         let mut last_progress = Instant::now();
         let mut last_trouble = String::from("no outcome in time");
-        loop {
+        if number >= self.workers() && any_progress.get().elapsed() > self.patience {
+            give_up(&mut items, "not sent: the orders before it had no outcome in time");
+        }
+        while undecided(&items) > 0 {
             let before = undecided(&items);
             let result = match self.sign_missing(&mut items) {
                 Ok(()) => self.exchange(self.node_at(node), &mut items).await,
@@ -120,18 +137,20 @@ impl Sender<'_> {
             };
             let decided = before.saturating_sub(undecided(&items));
             self.progress.advance(u64::try_from(decided).unwrap_or_default());
-            if undecided(&items) == 0 {
-                break;
-            }
             if decided > 0 {
                 (pause, last_progress) = (PAUSE_MIN, Instant::now());
+                any_progress.set(last_progress);
+            }
+            if undecided(&items) == 0 {
+                break;
             }
             if last_progress.elapsed() > self.patience {
                 give_up(&mut items, &last_trouble);
                 break;
             }
             if let Err(trouble) = result {
-                if trouble.is_nodes {
+                // One that says "try later" for long may be cut off from the others.
+                if trouble.is_nodes || pause == PAUSE_MAX {
                     node = node.wrapping_add(1);
                     items.iter_mut().for_each(|item| item.accepted = None);
                 }
@@ -142,7 +161,35 @@ impl Sender<'_> {
                 node = node.wrapping_add(1);
             }
         }
+        self.close_refused(&mut items)?;
         Ok(items.into_iter().filter_map(|item| Some((item.place, item.outcome?))).collect())
+    }
+
+    fn workers(&self) -> usize {
+        self.in_flight.div_ceil(CHUNK_ORDERS).max(1)
+    }
+
+    /// Notes what was refused, so that the next command does not wait for it. What an earlier one sent may still pay the order.
+    fn close_refused(&self, items: &mut [Item<'_>]) -> Result<(), Failure> {
+        let mut refused = Vec::new();
+        for item in items {
+            let Some(Outcome::Refused { detail, .. }) = &item.outcome else { continue };
+            refused.extend(item.id().map(|id| (item.order, id)));
+            let until = self.noted.open_until(item.order).saturating_add(LATE_MAX);
+            if now() < until {
+                let detail =
+                    format!("{detail}; but what an earlier command sent may still pay it, until {}", utc(until));
+                item.outcome = Some(Outcome::Unknown { transaction: None, detail });
+            }
+        }
+        self.note(&refused, Timestamp::ZERO)
+    }
+
+    fn note(&self, sendings: &[(&Order, String)], until: Timestamp) -> Result<(), Failure> {
+        if sendings.is_empty() {
+            return Ok(());
+        }
+        self.journal.lock().map_err(|_| Failure::usage("the journal failed before"))?.note(sendings, until)
     }
 
     fn node_at(&self, number: usize) -> &str {
@@ -152,12 +199,11 @@ impl Sender<'_> {
 
     /// Signs what is to be sent, and notes it in the journal before it leaves.
     fn sign_missing(&self, items: &mut [Item<'_>]) -> Result<(), Failure> {
-        let mut noted = Vec::new();
+        let (mut noted, valid_until) = (Vec::new(), valid_for(VALIDITY_DEFAULT));
         for item in items.iter_mut().filter(|item| item.outcome.is_none() && item.signed.is_none()) {
             let keys = self.signers.get(&item.order.payer).map(Vec::as_slice).unwrap_or_default();
             let signers: Vec<&dyn Signer> = keys.iter().map(|key| key as &dyn Signer).collect();
             let public: Vec<PublicKey> = keys.iter().map(SecretKey::public).collect();
-            let valid_until = valid_for(VALIDITY_DEFAULT);
             let instructions = vec![item.order.instruction(self.run)];
             let content = build(self.chain, instructions, &public, fresh_reference(valid_until), valid_until)
                 .map_err(|error| Failure::usage(format!("order {}: {error}", item.order.id)))?;
@@ -168,11 +214,7 @@ impl Sender<'_> {
             item.accepted = None;
             noted.push((item.order, id));
         }
-        if noted.is_empty() {
-            return Ok(());
-        }
-        let mut journal = self.journal.lock().map_err(|_| Failure::usage("the journal failed before"))?;
-        journal.note(&noted)
+        self.note(&noted, valid_until)
     }
 
     /// Hands in what the node does not have, and asks for what it has.

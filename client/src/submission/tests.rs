@@ -170,6 +170,32 @@ async fn while_one_node_is_not_ready_the_next_one_is_read() {
 }
 
 #[tokio::test]
+async fn reads_that_fail_together_all_go_on_to_the_next_node() {
+    let (serves, _) = scripted(vec![status(TransactionState::Applied); 8]).await;
+    let client = Client::of_nodes(&["http://127.0.0.1:1".to_owned(), serves.clone()]).unwrap();
+    let id = transaction().content.id();
+    let reads = [(); 8].map(|()| client.transaction(id, None, Duration::ZERO));
+    let [a, b, c, d, e, f, g, h] = reads;
+    tokio::try_join!(a, b, c, d, e, f, g, h).unwrap();
+    assert_eq!(client.node(), serves);
+}
+
+#[tokio::test]
+async fn a_node_that_takes_a_payment_and_gets_it_into_no_block_is_left() {
+    let (cut_off, _) = scripted(vec![status(TransactionState::Unknown); 100]).await;
+    let (serves, _) = scripted(vec![status(TransactionState::Applied)]).await;
+    Client::of_nodes(&[cut_off, serves]).unwrap().submit(&transaction(), Duration::from_secs(5)).await.unwrap();
+}
+
+#[tokio::test]
+async fn what_was_sent_before_is_not_refused_by_a_dry_run_or_called_unsent() {
+    let (url, _) = scripted(vec![problem(ProblemKind::RefusedDryRun), status(TransactionState::Applied)]).await;
+    Client::new(&url).unwrap().submit_again(&transaction(), Duration::from_secs(5)).await.unwrap();
+    let result = Client::new("http://127.0.0.1:1").unwrap().submit_again(&transaction(), Duration::ZERO).await;
+    assert!(matches!(result, Err(SubmitError::Unknown { .. })), "{result:?}");
+}
+
+#[tokio::test]
 async fn a_node_that_is_not_believed_gets_no_more_memory_than_a_proof_may_have() {
     let (url, _) = scripted(vec![(200, " ".repeat(PROOF_FILE_BYTES_MAX + 1))]).await;
     let error = Client::new(&url).unwrap().status().await.unwrap_err().to_string();

@@ -2,7 +2,6 @@
 
 use super::*;
 use crate::context::AssetBook;
-use crate::pay_file::journal::Noted;
 use crate::pay_file::paid::Payments;
 use std::collections::VecDeque;
 use std::path::PathBuf;
@@ -134,10 +133,6 @@ impl Toy {
             let orders = request.orders.into_iter().map(|query| self.order_state(query)).collect();
             return serde_json::to_string(&OrdersAnswer { height: Whole(7), orders }).unwrap();
         }
-        if body.is_empty() {
-            let id = path.rsplit('/').next().unwrap().split('?').next().unwrap();
-            return serde_json::to_string(&self.statuses[id]).unwrap();
-        }
         if path.ends_with("/batch") {
             let mut items = Vec::new();
             let mut rest = body;
@@ -228,6 +223,7 @@ async fn send(name: &str, script: &[Fate], orders: &[Order], paid: &[(&str, &str
         run: &"run".parse().unwrap(),
         signers: &signers,
         journal: &journal,
+        noted: &Noted::default(),
         progress: &Progress::start(0, "orders"),
         patience: Duration::from_secs(3),
         in_flight: 400,
@@ -320,7 +316,7 @@ async fn a_row_that_was_edited_is_never_said_to_be_paid_when_its_old_content_was
     // All were sent with 1.00; two rows say 3.00 now, of which the journal knows one, and knows it as sent so too.
     let orders = [order(0, 100), order(1, 300), order(2, 300), order(3, 100)];
     let noted = [(&order(0, 100), before.clone()), (&order(1, 100), edited), (&orders[1], "later".to_owned())];
-    journal.lock().unwrap().note(&noted).unwrap();
+    journal.lock().unwrap().note(&noted, Timestamp::ZERO).unwrap();
     let (noted, assets) = (Noted::load(&path, "chain", "run").unwrap(), AssetBook::default());
     let payments = Payments { client: &client, run: &"run".parse().unwrap(), noted: &noted, assets: &assets };
     let all: Vec<(usize, &Order)> = orders.iter().enumerate().collect();
@@ -355,4 +351,60 @@ async fn an_order_that_another_machine_paid_meanwhile_is_not_reported_as_refused
     let mut outcomes = BTreeMap::from([refused(0), refused(1)]);
     payments.settle(&[order(0, 100), order(1, 100)], &mut outcomes).await;
     assert_eq!(count(&outcomes), (0, 1, 1, 0), "{outcomes:?}");
+}
+
+/// One more command with the journal at a path.
+async fn send_to(node: &str, path: &std::path::Path, orders: &[Order], patience: Duration) -> BTreeMap<usize, Outcome> {
+    let sender = Sender {
+        client: &Client::new(node).unwrap(),
+        chain: ChainId(Digest::ZERO),
+        run: &"run".parse().unwrap(),
+        signers: &BTreeMap::from([(orders[0].payer, vec![SecretKey::from_seed(&[1; 32])])]),
+        noted: &Noted::load(path, "chain", "run").unwrap(),
+        journal: &Mutex::new(Journal::open(path, "chain", "run").unwrap()),
+        progress: &Progress::start(0, "orders"),
+        patience,
+        in_flight: CHUNK_ORDERS,
+    };
+    sender.send(&orders.iter().enumerate().collect::<Vec<_>>()).await.unwrap()
+}
+
+#[tokio::test]
+async fn no_order_is_called_refused_while_what_a_killed_command_sent_may_pay_it() {
+    let (node, (path, journal)) = (serve(Arc::default()).await, journal("killed"));
+    let orders = [order(0, 666), order(1, 666), order(2, 666)];
+    let sent = |place: usize, until| journal.lock().unwrap().note(&[(&orders[place], "earlier".to_owned())], until);
+    sent(0, valid_for(VALIDITY_DEFAULT)).and(sent(1, now().saturating_sub(LATE_MAX))).unwrap();
+    // What the first of these has seen refused is not open to the second.
+    for _ in 0..2 {
+        let outcomes = send_to(&node, &path, &orders, Duration::from_secs(20)).await;
+        assert!(matches!(&outcomes[&0], Outcome::Unknown { detail, .. } if detail.starts_with("not enough; but")));
+        assert_eq!(count(&outcomes), (0, 0, 2, 1), "{outcomes:?}");
+    }
+    std::fs::remove_file(&path).unwrap();
+}
+
+#[tokio::test]
+async fn once_patience_is_over_the_rest_of_a_file_is_not_waited_for_chunk_by_chunk() {
+    let (orders, (path, _)): (Vec<Order>, _) =
+        ((0..5 * CHUNK_ORDERS).map(|id| order(id, 1)).collect(), journal("rest"));
+    let outcomes = send_to("http://127.0.0.1:1", &path, &orders, Duration::from_millis(200)).await;
+    assert_eq!(count(&outcomes), (0, 0, 0, orders.len()));
+    let noted = Noted::load(&path, "chain", "run").unwrap();
+    assert_eq!(orders.iter().filter(|order| !noted.sent(order).is_empty()).count(), CHUNK_ORDERS);
+    std::fs::remove_file(&path).unwrap();
+}
+
+#[tokio::test]
+async fn a_payment_that_a_node_has_forgotten_is_asked_of_the_others_and_holds_up_no_other_order() {
+    let [mut pruned, mut whole] = [Toy::default(), Toy::default()];
+    [&mut pruned, &mut whole].into_iter().for_each(|toy| toy.pay("0", &"a".repeat(64), 100));
+    pruned.statuses.clear();
+    let nodes = [serve(Arc::new(Mutex::new(pruned))).await, serve(Arc::new(Mutex::new(whole))).await];
+    let (orders, noted, assets) = ([order(0, 100), order(1, 100)], Noted::default(), AssetBook::default());
+    for (asked, expected) in [(1, (0, 0, 0, 1)), (2, (0, 1, 0, 0))] {
+        let client = Client::of_nodes(&nodes[..asked]).unwrap();
+        let payments = Payments { client: &client, run: &"run".parse().unwrap(), noted: &noted, assets: &assets };
+        assert_eq!(count(&payments.find(&orders.iter().enumerate().collect::<Vec<_>>()).await.unwrap()), expected);
+    }
 }
