@@ -138,6 +138,43 @@ fn a_browser_that_keeps_nothing_or_can_not_sign_says_so_and_loses_nobodys_gift()
 }
 
 #[test]
+fn who_saw_no_outcome_and_pays_again_pays_once_and_is_told_so() {
+    let (network, alice) = with_points();
+    let bob = network.open("CD", 7, &network.new_key("bob.key"));
+    let (browser, wallet) = (Browser::start("en-US"), format!("{}/wallet", network.nodes[0].url()));
+    let pay = || {
+        browser.act_when("#holdings button", None);
+        browser.act_when("#amount", Some("7"));
+        browser.act("#to", Some(&bob));
+        browser.act("#pay", None);
+    };
+    let has = || network.available(&network.nodes[0], &bob, "PTS");
+    browser.open(&wallet);
+    browser.act_when("#account", Some(&alice));
+    browser.act("#keyfile", Some(&network.argument("alice.key")));
+    browser.act("#enter", None);
+    // The payment arrives and its answer does not; the telephone wakes up after seven minutes.
+    browser.run(
+        "const [real, now] = [window.fetch, Date.now];
+         window.fetch = async (path, options) => {
+           const answer = await real(path, options);
+           if (options.method !== 'POST') return answer;
+           Date.now = () => now() + 7 * 60 * 1000;
+           throw new TypeError('Failed to fetch');
+         };",
+    );
+    pay();
+    browser.wait_text("It is not known yet whether this went through.");
+    browser.open("about:blank");
+    browser.open(&wallet);
+    pay();
+    browser.wait_text("What you sent before has gone through after all");
+    assert_eq!(has(), 7);
+    browser.act("#pay", None);
+    network.wait("what is wanted in addition is paid", || (has() == 14).then_some(()));
+}
+
+#[test]
 fn of_two_hundred_who_claim_at_a_time_through_four_nodes_exactly_as_many_win_as_there_are_shares() {
     let (network, alice) = with_points();
     let link = give(&network, &alice, &["--shares", "20", "--random"]);

@@ -1,5 +1,5 @@
 // The explorer: what this node knows of the chain, for people. The address behind # says what is shown, so that it can be sent on.
-import { ask } from './syndic.js';
+import { ask, askAll } from './syndic.js';
 import { amountText, find, language, make, say, timeText } from './page.js';
 
 const WORDS = {
@@ -7,7 +7,7 @@ const WORDS = {
     title: 'Explorer', go: 'Find', search: 'Height, transaction, account or asset', blocks: 'Blocks', accounts: 'Accounts', assets: 'Assets', vouchers: 'Vouchers', market: 'Market', validators: 'Validators', wallet: 'Wallet',
     block: 'Block', transaction: 'Transaction', account: 'Account', asset: 'Asset', height: 'Height', time: 'Time', leader: 'Led by', transactions: 'Transactions', digest: 'Digest', parent: 'Block below', root: 'State root', epoch: 'Epoch',
     attested: 'Attested by', state: 'What became of it', what: 'What it asked for', moved: 'What moved', change: 'Change', after: 'Then there was', signers: 'Signed by', proof: 'Download the proof', why: 'Refused', applied: 'applied', refused: 'refused', expired: 'expired', unknown: 'not known yet',
-    label: 'Name', status: 'Status', opened: 'Opened', keys: 'Keys', holds: 'What it has', free: 'Free', held: 'Set aside', history: 'What touched it', older: 'Older', issuer: 'Issuer', kind: 'Kind', supply: 'There is', most: 'At most', code: 'Code', issue: 'Issue',
+    label: 'Name', status: 'Status', opened: 'Opened', keys: 'Keys', holds: 'What it has', free: 'Free', held: 'Set aside', history: 'What touched it', older: 'Older', missing: 'This node has no history up to block', issuer: 'Issuer', kind: 'Kind', supply: 'There is', most: 'At most', code: 'Code', issue: 'Issue',
     institution: 'Institution', weight: 'Weight', led: 'Turns', missed: 'Missed', redeemed: 'Redeemed', paid: 'Merchants were paid', until: 'Until', worth: 'Worth', gives: 'Gives', wants: 'For', lot: 'Lot', price: 'Price', from: 'From', none: 'There is nothing yet.',
     lost: 'Nothing here has this name. Heights are numbers, transactions have 64 letters and digits, accounts look like YZ17-87144583, assets like CZK.', behind: 'The node does not answer. Is it running?',
   },
@@ -15,7 +15,7 @@ const WORDS = {
     title: '浏览器', go: '查找', search: '高度、交易、账户或资产', blocks: '区块', accounts: '账户', assets: '资产', vouchers: '优惠券', market: '市场', validators: '验证人', wallet: '钱包',
     block: '区块', transaction: '交易', account: '账户', asset: '资产', height: '高度', time: '时间', leader: '出块人', transactions: '交易', digest: '摘要', parent: '上一区块', root: '状态根', epoch: '纪元',
     attested: '证明人', state: '结果', what: '请求内容', moved: '资金变动', change: '变动', after: '变动后', signers: '签名', proof: '下载证明', why: '拒绝原因', applied: '已执行', refused: '被拒绝', expired: '已过期', unknown: '尚不清楚',
-    label: '名称', status: '状态', opened: '开户时间', keys: '密钥', holds: '持有资产', free: '可用', held: '预留', history: '相关交易', older: '更早', issuer: '发行人', kind: '类型', supply: '总量', most: '上限', code: '代码', issue: '发行',
+    label: '名称', status: '状态', opened: '开户时间', keys: '密钥', holds: '持有资产', free: '可用', held: '预留', history: '相关交易', older: '更早', missing: '此节点没有截至以下区块的历史记录：', issuer: '发行人', kind: '类型', supply: '总量', most: '上限', code: '代码', issue: '发行',
     institution: '机构', weight: '权重', led: '轮次', missed: '缺席', redeemed: '已兑换', paid: '已付商户', until: '截止', worth: '价值', gives: '提供', wants: '换取', lot: '拍品', price: '价格', from: '来自', none: '暂无内容。',
     lost: '没有找到。高度为数字，交易为64个字符，账户如 YZ17-87144583，资产如 CZK。', behind: '节点没有响应。它在运行吗？',
   },
@@ -101,18 +101,18 @@ const PLACES = {
   async account(name) {
     const [id, before] = name.split('@');
     const account = await ask(`/v1/accounts/${id}`);
-    const { balances } = await ask(`/v1/accounts/${id}/balances`);
-    const { entries, next } = await ask(`/v1/accounts/${id}/history?limit=25${before ? `&before=${before}` : ''}`);
+    const balances = await askAll(`/v1/accounts/${id}/balances`, 'balances');
+    const { entries, next, missing_through: missing } = await ask(`/v1/accounts/${id}/history?limit=25${before ? `&before=${before}` : ''}`);
     const holds = balances.map((balance) => [link(`asset/${balance.asset}`), amountText(balance.available, balance), amountText(balance.held, balance), proof(`/v1/proofs/balance?account=${id}&asset=${balance.asset}`, `${id}-${balance.asset}`)]);
     return [
       `${words.account} ${id}`,
       facts([[words.label, account.label], [words.institution, account.institution], [words.status, [account.status, account.freeze_reason].filter(Boolean).join(': ')], [words.opened, timeText(account.opened)], [words.keys, account.keys.map(({ key }) => make('div', {}, digest(key)))]]),
       section(words.holds, table([words.asset, words.free, words.held, words.proof], holds)),
-      section(words.history, table([words.time, words.what, words.state], entries.map((entry) => [timeText(entry.time), link(`transaction/${entry.transaction}`, entry.meaning.join('; ') || entry.transaction.slice(0, 8)), words[entry.state]])), next && link(`account/${id}@${next}`, words.older)),
+      section(words.history, table([words.time, words.what, words.state], entries.map((entry) => [timeText(entry.time), link(`transaction/${entry.transaction}`, entry.meaning.join('; ') || entry.transaction.slice(0, 8)), words[entry.state]])), next && link(`account/${id}@${next}`, words.older), missing && make('p', {}, `${words.missing} ${missing}`)),
     ];
   },
   async assets() {
-    const list = (await ask('/v1/assets')).assets;
+    const list = await askAll('/v1/assets', 'assets');
     return [words.assets, table([words.asset, words.label, words.kind, words.issuer, words.supply], list.map((asset) => [link(`asset/${asset.asset}`), asset.name, asset.kind, asset.issuer, amountText(asset.supply, asset)]))];
   },
   async asset(code) {
@@ -122,7 +122,7 @@ const PLACES = {
     return [`${words.asset} ${code}`, facts([[words.label, asset.name], [words.kind, asset.kind], [words.issuer, asset.issuer], [words.supply, amountText(asset.supply, asset)], [words.most, asset.supply_max && amountText(asset.supply_max, asset)], ...(terms || [])])];
   },
   async vouchers() {
-    const { vouchers } = await ask('/v1/vouchers');
+    const vouchers = await askAll('/v1/vouchers', 'vouchers');
     const rows = vouchers.map(async (voucher) => [link(`asset/${voucher.asset}`), voucher.name, amountText(voucher.supply, voucher), voucher.redeemed, await money(voucher.paid, voucher.terms.currency), timeText(voucher.terms.until)]);
     return [words.vouchers, table([words.asset, words.label, words.supply, words.redeemed, words.paid, words.until], await Promise.all(rows))];
   },

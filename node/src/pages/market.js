@@ -1,6 +1,6 @@
 // What others offer and sell: an exchange is taken, a bid made, and what was sealed is revealed by this page when it is time.
 import { ask, auctionBid, auctionReveal, auctionSeal, bytesOf, hex, offerTake } from './syndic.js';
-import { act, amountText, button, fill, keep, kept, language, make, say, show, timeText, unitsOf } from './page.js';
+import { act, actAside, amountText, button, fill, keep, kept, language, make, say, show, timeText, told, unitsOf } from './page.js';
 
 const words = {
   en: {
@@ -73,10 +73,10 @@ async function reveal({ auction, status }, own) {
   again.set(auction, Date.now() + REST);
   for (const { amount, salt } of bids) {
     try {
-      await act(auctionReveal({ auction, by: own.account, amount, salt: bytesOf(salt) }), [own.key]);
+      await actAside(auctionReveal({ auction, by: own.account, amount, salt: bytesOf(salt) }), [own.key]);
       return localStorage.removeItem(SEALED + auction);
     } catch (error) {
-      say(error.message);
+      say(told(error));
     }
   }
 }

@@ -138,36 +138,90 @@ export function offerFile(key) {
 
 /** Longer than any transaction is valid, in milliseconds. */
 const PATIENCE = 6 * 60 * 1000;
+/** A node may have forgotten what is older, in milliseconds: after that nobody waits for it. */
+const FORGOTTEN = 3 * 60 * 60 * 1000;
+const SENT = `syndic.sent${PLACE}`;
+
+/** What was sent, as long as its outcome is not known; in this variable where the browser keeps nothing. */
+let sent = '';
+function noteSent(text) {
+  remember(SENT, text);
+  sent = kept(SENT) === text ? '' : text;
+}
 
 /**
- * Signs one instruction or several and waits until they are final; an error has the ledger's own words. While nobody says what became of
- * them, the same bytes go again: the ledger takes them once.
+ * Hands in the same bytes until somebody says what became of them: the ledger takes them once. Gives their status, or the node's refusal,
+ * which is no outcome once an earlier sending may be on its way. `note` has what was sent for as long as a node may have it.
  */
-export async function act(wanted, keys) {
-  const { chain } = await ask('/v1/status');
-  const signed = await sign(chain, Array.isArray(wanted[0]) ? wanted : [wanted], keys);
-  const options = { method: 'POST', headers: { 'Content-Type': 'application/octet-stream' }, body: signed.bytes };
-  const begun = Date.now();
+async function outcomeOf(sending, mayBeQueued, note) {
+  const options = { method: 'POST', headers: { 'Content-Type': 'application/octet-stream' }, body: bytesOf(sending.bytes) };
   for (;;) {
-    const status = await ask('/v1/transactions?wait=20000', options).catch((error) => {
-      const code = error.problem?.status ?? 503;
-      if ((code < 500 && code !== 429) || Date.now() > begun + PATIENCE) throw error;
-      return { state: 'unknown' };
-    });
-    if (status.state === 'applied') return status;
-    if (status.state !== 'unknown') throw new Error(status.refusal?.message ?? status.state);
+    note(JSON.stringify(sending));
+    let status = await ask('/v1/transactions?wait=20000', options).catch((error) => ({ state: 'unknown', error }));
+    const [code, isLate] = [status.error?.problem?.status ?? 500, Date.now() > sending.begun + PATIENCE];
+    const isBusy = code === 429 || code === 503;
+    mayBeQueued ||= code >= 500 && !isBusy;
+    if (code === 410 || (!mayBeQueued && (!isBusy || isLate))) status = { ...status, state: 'refused' };
+    if (status.state !== 'unknown' || !mayBeQueued) note('');
+    if (status.state !== 'unknown' || isLate) return status;
     await new Promise((done) => setTimeout(done, 1000));
   }
 }
+
+/** Finds out what became of an earlier act, also of one before the page was loaded: whoever saw no outcome is about to repeat it. */
+async function finishEarlier(chain) {
+  const earlier = JSON.parse(sent || kept(SENT) || 'null');
+  if (earlier?.chain !== chain) return;
+  const { state } = await outcomeOf(earlier, true, noteSent);
+  if (state === 'applied') throw new Error('earlier');
+  if (state !== 'unknown') return;
+  if (Date.now() < earlier.begun + FORGOTTEN) throw new Error('unknown');
+  noteSent('');
+  throw new Error('forgotten');
+}
+
+async function send(chain, wanted, keys, note) {
+  const { bytes } = await sign(chain, Array.isArray(wanted[0]) ? wanted : [wanted], keys);
+  const status = await outcomeOf({ chain, begun: Date.now(), bytes: hex(bytes) }, false, note);
+  if (status.state === 'applied') return status;
+  if (status.state === 'unknown') throw new Error('unknown');
+  throw status.error ?? new Error(status.refusal?.message ?? status.state);
+}
+
+let acting = Promise.resolve();
+
+/**
+ * Signs one instruction or several and waits until they are final; an error has the ledger's own words. Nothing new is signed while the
+ * outcome of an earlier act is not known.
+ */
+export function act(wanted, keys, beforeSending) {
+  const done = acting.then(async () => {
+    const { chain } = await ask('/v1/status');
+    await finishEarlier(chain);
+    beforeSending?.();
+    return send(chain, wanted, keys, noteSent);
+  });
+  acting = done.catch(() => {});
+  return done;
+}
+
+/** The same for what the page does by itself, and the ledger only once: it waits for no act of a person's, and settles none. */
+export const actAside = async (wanted, keys) => send((await ask('/v1/status')).chain, wanted, keys, () => {});
 
 const FAULTS = {
   en: {
     browser: 'This browser can\'t sign. Use a newer one; and unless the node runs on this machine, the address has to begin with https.',
     storage: 'This browser keeps nothing for this page, and what is needed later would be lost. Leave the private window, or free some space.',
+    unknown: 'It is not known yet whether this went through. Press again later: that finds it out, and does nothing twice.',
+    earlier: 'What you sent before has gone through after all, so nothing new was sent. Press again only if you want this in addition.',
+    forgotten: 'Nobody says any more whether what you sent before went through, so nothing new was sent. Look at your account before you press again.',
   },
   zh: {
     browser: '此浏览器无法签名。请使用较新的浏览器；除非节点在本机运行，否则地址必须以 https 开头。',
     storage: '此浏览器不为本页面保存任何内容，以后需要的内容会丢失。请退出隐私模式，或释放一些空间。',
+    unknown: '尚不清楚此操作是否已完成。请稍后再按一次：这会查明结果，不会重复执行。',
+    earlier: '您之前发送的操作已经完成，因此没有发送新的操作。只有确实需要再做一次时，才请再按。',
+    forgotten: '已无法查明您之前发送的操作是否完成，因此没有发送新的操作。再按之前，请先查看您的账户。',
   },
 }[language];
 

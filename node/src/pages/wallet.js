@@ -105,8 +105,8 @@ async function watch(code) {
 async function give(amount) {
   const key = await keyOf(crypto.getRandomValues(new Uint8Array(32)));
   // Shown before it is sent: should the answer be lost, the link is not.
-  hand(words.link, `${location.origin}/gift#${hex(key.seed)}`);
-  await act(giftCreate({ from: own.account, asset: own.chosen.asset, amount, key, until: Date.now() + GIVEN_FOR }), [own.key]);
+  const showLink = () => hand(words.link, `${location.origin}/gift#${hex(key.seed)}`);
+  await act(giftCreate({ from: own.account, asset: own.chosen.asset, amount, key, until: Date.now() + GIVEN_FOR }), [own.key], showLink);
   say(words.ready);
 }
 
