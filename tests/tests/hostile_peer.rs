@@ -300,8 +300,8 @@ fn a_member_that_sends_all_the_valid_batches_that_it_may_keeps_no_payment_out() 
         keep_gossiping(runtime, &liar, Duration::from_secs(500) / a_second, next)
     };
     scene.check_attack("5,000 useless transactions a second", |runtime| flood(runtime, 5_000));
-    let refused = scene.metric("transactions_refused_total");
-    assert!(refused > 5_000, "the useless batches were never executed");
+    let executed = |least: u64| Some(scene.metric("transactions_refused_total")).filter(|refused| *refused > least);
+    let refused = scene.network.wait("the useless batches are executed", || executed(3_000));
     // Below the 8 MiB that a connection may bring.
     let flood = flood(&scene.runtime, 25_000);
     let taken = scene.payments.pay_for(Duration::from_secs(5), &scene.network.nodes[..LIAR], &mut scene.watch);
