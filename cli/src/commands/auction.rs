@@ -14,7 +14,7 @@ use syndic_client::api::offer::parse_id;
 use syndic_client::client::Client;
 use syndic_client::time_text::{self, duration};
 use syndic_types::auction::{self as types, AuctionKind};
-use syndic_types::hash::parse_hex;
+use syndic_types::hash::{self, parse_hex};
 use syndic_types::instruction::{Instruction, PaymentId};
 use syndic_types::numbers::{Amount, Timestamp};
 
@@ -222,7 +222,9 @@ async fn seal(global: &GlobalArguments, client: &Client, book: &AssetBook, bid: 
     let (id, amount) = bid_in(client, book, &bid.auction, &bid.amount).await?;
     let (signing, keys) = (&with_reference(&bid.signing)?, key_file::load_all(&bid.signing.key)?);
     // The same one when the command is repeated: a later seal takes the place of an earlier one.
-    let salt = bid.salt.as_deref().map_or_else(|| Ok(signing.secret(&keys)), salt_of)?;
+    // Hashed, since it is revealed: a gift that was made with the same reference has that secret for its link.
+    let derived = || Ok(*hash::hash(hash::Context::Document, &signing.secret(&keys)).as_bytes());
+    let salt = bid.salt.as_deref().map_or_else(derived, salt_of)?;
     let (by, written) = (parse("--by", &bid.by)?, hex::encode(salt));
     // Said before it is sent: should the answer be lost, the salt is not.
     if !global.json {
