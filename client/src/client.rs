@@ -143,8 +143,8 @@ impl Client {
         self.node_at(self.current.load(Ordering::Relaxed))
     }
 
-    /// The nodes in turn, for ever.
-    fn node_at(&self, turn: usize) -> &str {
+    /// The address of the node whose turn has this number: after the last one comes the first again.
+    pub fn node_at(&self, turn: usize) -> &str {
         self.nodes.get(turn.checked_rem(self.nodes.len()).unwrap_or_default()).map_or("", String::as_str)
     }
 

@@ -132,7 +132,7 @@ impl Sender<'_> {
         while undecided(&items) > 0 {
             let before = undecided(&items);
             let result = match self.sign_missing(&mut items) {
-                Ok(()) => self.exchange(self.node_at(node), &mut items).await,
+                Ok(()) => self.exchange(self.client.node_at(node), &mut items).await,
                 Err(failure) => return Err(failure),
             };
             let decided = before.saturating_sub(undecided(&items));
@@ -190,11 +190,6 @@ impl Sender<'_> {
             return Ok(());
         }
         self.journal.lock().map_err(|_| Failure::usage("the journal failed before"))?.note(sendings, until)
-    }
-
-    fn node_at(&self, number: usize) -> &str {
-        let nodes = self.client.nodes();
-        nodes.get(number.checked_rem(nodes.len()).unwrap_or_default()).map_or("", String::as_str)
     }
 
     /// Signs what is to be sent, and notes it in the journal before it leaves.
