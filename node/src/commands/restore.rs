@@ -204,9 +204,12 @@ mod tests {
             bytes[2] ^= 1;
             std::fs::write(&table, &bytes).unwrap();
         }
-        std::fs::remove_dir_all(backup.join("batches")).unwrap();
-        std::fs::create_dir(backup.join("batches")).unwrap();
+        let (batches, aside) = (backup.join("batches"), directory.path().join("aside"));
+        std::fs::rename(&batches, &aside).unwrap();
+        std::fs::create_dir(&batches).unwrap();
         check_refused(&config, &backup, "its batches are missing");
+        std::fs::remove_dir(&batches).unwrap();
+        std::fs::rename(&aside, &batches).unwrap();
         std::fs::remove_file(backup.join("chain/CURRENT")).unwrap();
         check_refused(&config, &backup, "the backup can't be used");
         std::fs::remove_dir_all(backup.join("batches")).unwrap();
