@@ -13,7 +13,7 @@ use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::genesis::Genesis;
 use syndic_types::instruction::{Instruction, PaymentId};
-use syndic_types::numbers::{Amount, Height};
+use syndic_types::numbers::{Amount, Height, Timestamp};
 use syndic_types::receipt::{Change, Outcome, Place, Posting, Receipt};
 use syndic_types::state::{StateKey, StateValue};
 
@@ -83,10 +83,13 @@ fn place_text(place: &Place) -> String {
     }
 }
 
-/// What the receipts of a chain give, so far. Only what was touched is kept; all else is as in the genesis.
+/// What the receipts of a chain give, so far. Only what was touched is kept; all else is as in the genesis. It holds no more than
+/// the genesis and the largest state since: what the state forgets, it forgets too.
 #[derive(Debug)]
 pub struct HistoryAudit<'a> {
     genesis: &'a Genesis,
+    /// What the accounts of the genesis hold of each asset.
+    supplies: BTreeMap<AssetCode, i128>,
     touched: BTreeMap<(Place, AssetCode), i128>,
     postings: u64,
     instructions: Instructions,
@@ -94,8 +97,19 @@ pub struct HistoryAudit<'a> {
 
 impl<'a> HistoryAudit<'a> {
     /// Begins at the genesis.
-    pub const fn new(genesis: &'a Genesis) -> Self {
-        Self { genesis, touched: BTreeMap::new(), postings: 0, instructions: Instructions::new() }
+    pub fn new(genesis: &'a Genesis) -> Self {
+        let mut supplies: BTreeMap<AssetCode, i128> = BTreeMap::new();
+        for (asset, amount) in genesis.accounts.iter().flat_map(|founding| &founding.holdings) {
+            let supply = supplies.entry(*asset).or_default();
+            *supply = supply.saturating_add(i128::from(amount.get()));
+        }
+        let instructions = Instructions::new(genesis.parameters.order_retention);
+        Self { genesis, supplies, touched: BTreeMap::new(), postings: 0, instructions }
+    }
+
+    /// The next block begins, at this time.
+    pub fn begin_block(&mut self, now: Timestamp) {
+        self.instructions.forget(now);
     }
 
     /// How many postings were replayed.
@@ -116,7 +130,11 @@ impl<'a> HistoryAudit<'a> {
             // What is debited from the issue is added to the supply.
             let signed = if place == Place::Issue { change.saturating_neg() } else { change };
             let replayed = self.at(place, asset).saturating_add(signed);
-            self.touched.insert((place, asset), replayed);
+            if replayed == 0 && self.at_genesis(place, asset) == 0 {
+                self.touched.remove(&(place, asset));
+            } else {
+                self.touched.insert((place, asset), replayed);
+            }
             self.postings = self.postings.saturating_add(1);
             if replayed != i128::from(after.get()) {
                 violations.push(HistoryViolation::Discontinuous { height, position, place, asset, after, replayed });
@@ -156,10 +174,7 @@ impl<'a> HistoryAudit<'a> {
                 let founding = found.ok().and_then(|place| self.genesis.accounts.get(place));
                 founding.map_or(0, |founding| of_account(&founding.holdings))
             }
-            Place::Issue => {
-                let all = self.genesis.accounts.iter().map(|founding| of_account(&founding.holdings));
-                all.fold(0, i128::saturating_add)
-            }
+            Place::Issue => self.supplies.get(&asset).copied().unwrap_or_default(),
         }
     }
 
@@ -197,6 +212,7 @@ impl<'a> HistoryAudit<'a> {
             Place::Account(account) => Some(HistoryViolation::HoldingDiffers { account, asset, held: 0, replayed }),
             Place::Issue => None,
         })
+        .chain(self.instructions.missing())
         .collect()
     }
 }

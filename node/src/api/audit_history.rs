@@ -56,16 +56,7 @@ impl<'a> HistoryReading<'a> {
             totals: HistoryTotals::default(),
             findings: Vec::new(),
         };
-        if let Some(origin) = api.shared.store.origin()? {
-            return Err(Failure::new(
-                ProblemKind::NotReady,
-                format!(
-                    "this node's chain begins after block {}, and it has no history before that: ask a node that keeps \
-                     everything, or audit the state only",
-                    origin.height
-                ),
-            ));
-        }
+        check_whole(api)?;
         let mut parent: Option<Block> = None;
         for height in 0..=snapshot.head().height.get() {
             api.check_wanted(is_gone)?;
@@ -81,6 +72,8 @@ impl<'a> HistoryReading<'a> {
                 }
             }
         }
+        // What the node has begun to prune meanwhile is no finding.
+        check_whole(api)?;
         Ok(reading)
     }
 
@@ -95,6 +88,7 @@ impl<'a> HistoryReading<'a> {
         if parent.is_some_and(|parent| parent.digest() != block.parent || parent.timestamp > block.timestamp) {
             self.find(format!("block {height} does not follow the block before it"));
         }
+        self.replay.begin_block(block.timestamp);
         let receipts = match store.receipts(height)? {
             None if height == Height::ZERO => Vec::new(),
             None => {
@@ -104,9 +98,12 @@ impl<'a> HistoryReading<'a> {
             Some(receipts) => receipts,
         };
         let leaves: Vec<Digest> = receipts.iter().map(Receipt::leaf).collect();
-        let recorded = store.roots(height)?.map(|(_, receipts)| receipts);
-        if recorded.is_some_and(|recorded| recorded != receipts_root(&leaves)) {
-            self.find(format!("the receipts of block {height} do not give the root that was recorded"));
+        match store.roots(height)? {
+            None => self.find(format!("the roots of block {height} are missing")),
+            Some((_, recorded)) if recorded != receipts_root(&leaves) => {
+                self.find(format!("the receipts of block {height} do not give the root that was recorded"));
+            }
+            Some(_) => {}
         }
         for (position, receipt) in (0u32..).zip(&receipts) {
             let violations = self.replay.take(height, position, receipt);
@@ -189,4 +186,19 @@ impl<'a> HistoryReading<'a> {
         findings.extend(replay.finish().iter().map(ToString::to_string));
         (totals, findings)
     }
+}
+
+/// Fails unless the node has its chain from the genesis on.
+fn check_whole(api: &Api) -> Result<(), Failure> {
+    if let Some(origin) = api.shared.store.origin()? {
+        return Err(Failure::new(
+            ProblemKind::NotReady,
+            format!(
+                "this node's chain begins after block {}, and it has no history before that: ask a node that keeps \
+                     everything, or audit the state only",
+                origin.height
+            ),
+        ));
+    }
+    Ok(())
 }

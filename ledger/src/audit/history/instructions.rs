@@ -1,10 +1,11 @@
 //! What the instructions that were applied say of requests and vouchers: how they were made, and how often each was
-//! paid or redeemed. The state may have forgotten them, and says nothing else.
+//! paid or redeemed. Requests and shown codes are forgotten here when the ledger no longer knows them; until then the state has them.
 
 use super::HistoryViolation;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use syndic_types::asset::AssetCode;
 use syndic_types::instruction::{Instruction, PaymentId};
+use syndic_types::numbers::Timestamp;
 use syndic_types::request::{PaymentRequest, RequestState};
 use syndic_types::voucher::{ShownCode, VoucherTerms, VoucherTermsState};
 
@@ -19,17 +20,44 @@ pub(super) struct Instructions {
     kinds: BTreeMap<AssetCode, (VoucherTerms, u64)>,
     /// What each code showed last.
     codes: BTreeMap<ShownCode, AssetCode>,
+    /// When each request and code is forgotten.
+    ends: BTreeSet<(Timestamp, Remembered)>,
+    /// For how long after their time is over they are remembered, in milliseconds.
+    retention: u64,
+    now: Timestamp,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Remembered {
+    Request(PaymentId),
+    Code(ShownCode),
 }
 
 impl Instructions {
-    pub(super) const fn new() -> Self {
-        Self { are_incomplete: false, requests: BTreeMap::new(), kinds: BTreeMap::new(), codes: BTreeMap::new() }
+    pub(super) fn new(retention: u64) -> Self {
+        let (requests, kinds, codes, ends, now) = Default::default();
+        Self { are_incomplete: false, requests, kinds, codes, ends, retention, now }
+    }
+
+    /// Forgets what no transaction can name from now on.
+    pub(super) fn forget(&mut self, now: Timestamp) {
+        self.now = now;
+        while let Some((end, what)) = self.ends.first().copied()
+            && end <= now
+        {
+            self.ends.pop_first();
+            match what {
+                Remembered::Request(id) => drop(self.requests.remove(&id)),
+                Remembered::Code(code) => drop(self.codes.remove(&code)),
+            }
+        }
     }
 
     /// Replays the next one that was applied.
     pub(super) fn take(&mut self, id: PaymentId, instruction: &Instruction) {
         if let Instruction::RequestCreate(request) = instruction {
             self.requests.insert(id, (PaymentRequest::clone(request), 0, false));
+            self.ends.insert((request.until.saturating_add(self.retention), Remembered::Request(id)));
         } else if let Instruction::RequestPay { request, .. } = instruction {
             if let Some((_, paid, _)) = self.requests.get_mut(request) {
                 *paid = paid.saturating_add(1);
@@ -40,8 +68,9 @@ impl Instructions {
             }
         } else if let Instruction::VoucherTerms { asset, terms } = instruction {
             self.kinds.insert(*asset, (VoucherTerms::clone(terms), 0));
-        } else if let Instruction::VoucherShow { asset, code, .. } = instruction {
+        } else if let Instruction::VoucherShow { asset, code, until, .. } = instruction {
             self.codes.insert(*code, *asset);
+            self.ends.insert((until.saturating_add(self.retention), Remembered::Code(*code)));
         } else if let Instruction::VoucherAccept { code, .. } = instruction {
             self.change_redeemed(code, |redeemed| redeemed.saturating_add(1));
         } else if let Instruction::VoucherReverse { code } = instruction {
@@ -56,17 +85,31 @@ impl Instructions {
         }
     }
 
-    pub(super) fn compare_request(&self, id: PaymentId, state: &RequestState) -> Option<HistoryViolation> {
+    pub(super) fn compare_request(&mut self, id: PaymentId, state: &RequestState) -> Option<HistoryViolation> {
         let is_it = |(request, paid, is_cancelled): &(PaymentRequest, u32, bool)| {
             (request, *paid, *is_cancelled) == (&state.request, state.paid, state.is_cancelled)
         };
-        let is_right = self.are_incomplete || self.requests.get(&id).is_some_and(is_it);
+        // The state clears it away a while after it is forgotten.
+        let is_forgotten = state.request.until.saturating_add(self.retention) <= self.now;
+        let is_right = self.requests.remove(&id).map_or(is_forgotten, |request| is_it(&request)) || self.are_incomplete;
         (!is_right).then_some(HistoryViolation::RequestDiffers(id))
     }
 
-    pub(super) fn compare_terms(&self, asset: AssetCode, state: &VoucherTermsState) -> Option<HistoryViolation> {
+    pub(super) fn compare_terms(&mut self, asset: AssetCode, state: &VoucherTermsState) -> Option<HistoryViolation> {
         let is_it = |(terms, redeemed): &(VoucherTerms, u64)| (terms, *redeemed) == (&state.terms, state.redeemed);
-        let is_right = self.are_incomplete || self.kinds.get(&asset).is_some_and(is_it);
+        let is_right = self.kinds.remove(&asset).as_ref().is_some_and(is_it) || self.are_incomplete;
         (!is_right).then_some(HistoryViolation::VouchersDiffer(asset))
+    }
+
+    /// What the state must have, and was not compared with anything of it.
+    pub(super) fn missing(self) -> impl Iterator<Item = HistoryViolation> {
+        let requests = self.requests.into_keys().map(HistoryViolation::RequestDiffers);
+        requests.chain(self.kinds.into_keys().map(HistoryViolation::VouchersDiffer))
+    }
+
+    /// How many requests and codes are remembered.
+    #[cfg(test)]
+    pub(super) fn remembered(&self) -> usize {
+        self.requests.len() + self.codes.len()
     }
 }

@@ -14,21 +14,31 @@ fn audited_after(
     change: impl FnOnce(&mut Vec<Receipt>, &mut BTreeMap<StateKey, StateValue>),
 ) -> Vec<String> {
     let (mut receipts, mut state) = program::history_of(program);
-    let transactions = program::transactions_of(program);
     change(&mut receipts, &mut state);
     let genesis = program::genesis();
-    let mut audit = HistoryAudit::new(&genesis);
-    let mut found = Vec::new();
-    for (height, receipt) in (1..).zip(&receipts) {
-        found.extend(audit.take(Height::new(height), 0, receipt));
-        if matches!(receipt.outcome, Outcome::Applied { .. }) {
-            let transaction = transactions.iter().find(|transaction| transaction.id() == receipt.transaction);
-            audit.take_instructions(receipt, transaction.map(|transaction| &*transaction.instructions));
-        }
-    }
+    let (mut audit, mut found) = replayed(&genesis, program, &receipts);
     found.extend(state.iter().filter_map(|(key, value)| audit.compare(key, value)));
     found.extend(audit.finish());
     found.iter().map(ToString::to_string).collect()
+}
+
+fn replayed<'a>(
+    genesis: &'a Genesis,
+    program: &str,
+    receipts: &[Receipt],
+) -> (HistoryAudit<'a>, Vec<HistoryViolation>) {
+    let transactions = program::transactions_of(program);
+    let (mut audit, mut found) = (HistoryAudit::new(genesis), Vec::new());
+    for (height, receipt) in (1..).zip(receipts) {
+        let transaction = transactions.iter().find(|transaction| transaction.id() == receipt.transaction);
+        // A step is valid for a minute.
+        transaction.inspect(|transaction| audit.begin_block(transaction.valid_until.saturating_sub(60_000)));
+        found.extend(audit.take(Height::new(height), 0, receipt));
+        if matches!(receipt.outcome, Outcome::Applied { .. }) {
+            audit.take_instructions(receipt, transaction.map(|transaction| &*transaction.instructions));
+        }
+    }
+    (audit, found)
 }
 
 fn holding(name: u64) -> StateKey {
@@ -99,10 +109,33 @@ fn requests_and_vouchers_that_no_transaction_explains_are_found() {
         }
     };
     differs(reopened, "the request by instruction 0");
+    let lost = |is_it: fn(&StateKey) -> bool| audited_after(program, |_, state| state.retain(|key, _| !is_it(key)));
+    assert!(matches!(&lost(|key| matches!(key, StateKey::Request(_)))[..], [one] if one.contains("the request by")));
+    assert!(matches!(&lost(|key| matches!(key, StateKey::VoucherTerms(_)))[..], [one] if one.contains("terms of TEA")));
     // Where a transaction is gone, only the postings are compared.
     let found = audited_after(program, |receipts, state| {
         receipts[0].transaction = syndic_types::transaction::TransactionId(syndic_types::hash::Digest::ZERO);
         state.values_mut().for_each(redeemed);
     });
     assert_eq!(found, Vec::<String>::new());
+}
+
+#[test]
+fn what_the_state_forgets_the_audit_forgets_too() {
+    let made = "create TEA BK 0 voucher ; terms TEA 5 from C at B until 9000000 ; mint 10 TEA A ; mint 7 PTS A | present A TEA code1 until 50000 | accept code1 B 80 | ask A 5CZK of anybody times 2 until 50000 | pay A B 7 PTS | pay B C 7 PTS";
+    let genesis = program::genesis();
+    let kept = |rest: &str| {
+        let program = format!("{made} | {rest}");
+        let (receipts, _) = program::history_of(&program);
+        assert!(receipts.iter().all(|receipt| matches!(receipt.outcome, Outcome::Applied { .. })), "{receipts:?}");
+        assert_eq!(audited_after(&program, |_, _| {}), Vec::<String>::new(), "{rest}");
+        let (audit, _) = replayed(&genesis, &program, &receipts);
+        let points = audit.touched.keys().filter(|(_, asset)| asset.to_string() == "PTS").count();
+        (audit.instructions.remembered(), points)
+    };
+    // Of the points the supply and C's holding; request and code for a minute after their time.
+    assert_eq!(kept("at +109999 require A active"), (2, 2));
+    assert_eq!(kept("at +110000 require A active"), (0, 2));
+    assert_eq!(kept("at +110000 present A TEA code1 until 150000 | accept code1 B 80 sale 2"), (1, 2));
+    assert_eq!(kept("at +7200000 require A active"), (0, 2));
 }
