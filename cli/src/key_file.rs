@@ -1,11 +1,11 @@
 //! Key files: one secret key each, encrypted with a passphrase (age, scrypt), or, for test networks, not.
 //!
-//! - a file is written once, readable by its owner only, and never over another;
+//! - a file is written once, readable by its owner only, and never over another; it is on the disk before its public half is told;
 //! - an unprotected one says so in itself, and the command says so when it uses it.
 
 use crate::failure::Failure;
 use crate::output;
-use age::secrecy::SecretString;
+use age::secrecy::{ExposeSecret, SecretString};
 use std::fmt;
 use std::fs;
 use std::io::Write;
@@ -55,7 +55,7 @@ pub(crate) enum KeyFileError {
     Public(#[from] syndic_types::signature::KeyTextError),
     #[error("the secret part is damaged")]
     Damaged,
-    #[error("the passphrase does not open it")]
+    #[error("the passphrase does not open it: it is another one, or the file is damaged")]
     Passphrase,
     #[error("it asks for more work than any key file of this program: it is damaged, or made by another")]
     Work,
@@ -105,7 +105,8 @@ impl KeyFile {
             None => secret,
             Some(identity) => age::decrypt(identity, &secret).map_err(|error| match error {
                 age::DecryptError::ExcessiveWork { .. } => KeyFileError::Work,
-                _ => KeyFileError::Passphrase,
+                age::DecryptError::DecryptionFailed | age::DecryptError::NoMatchingKeys => KeyFileError::Passphrase,
+                _ => KeyFileError::Damaged,
             })?,
         };
         let seed = parse_hex::<32>(&hex::encode(bytes)).ok_or(KeyFileError::Damaged)?;
@@ -121,7 +122,12 @@ impl KeyFile {
             return Err(fault(&format_args!("{length} bytes, a key file has at most {FILE_BYTES_MAX}")));
         }
         let text = fs::read_to_string(path).map_err(|error| fault(&error))?;
-        Self::parse(&text).map_err(|error| fault(&error).hint("syndic keys new --out FILE makes one"))
+        let hint = if text.starts_with(HEADER) || HEADER.starts_with(&text) {
+            "it is damaged: bring it back from where a copy was kept, a new key controls nothing"
+        } else {
+            "syndic keys new --out FILE makes one"
+        };
+        Self::parse(&text).map_err(|error| fault(&error).hint(hint))
     }
 
     fn write(&self, path: &Path) -> Result<(), Failure> {
@@ -135,7 +141,13 @@ impl KeyFile {
             }
         };
         let mut file = fs::OpenOptions::new().write(true).create_new(true).mode(0o600).open(path).map_err(fault)?;
-        file.write_all(self.to_string().as_bytes()).and_then(|()| file.sync_all()).map_err(fault)
+        let directory = path.parent().filter(|directory| !directory.as_os_str().is_empty()).unwrap_or(Path::new("."));
+        let written = file.write_all(self.to_string().as_bytes()).and_then(|()| file.sync_all());
+        written.and_then(|()| fs::File::open(directory)?.sync_all()).map_err(|error| {
+            // Nobody was told its public half, and it would be in the way of the next attempt.
+            let _ = fs::remove_file(path);
+            fault(error)
+        })
     }
 }
 
@@ -211,18 +223,18 @@ fn passphrase(path: &Path) -> Result<SecretString, Failure> {
 }
 
 fn new_passphrase(path: &Path) -> Result<SecretString, Failure> {
-    use age::secrecy::ExposeSecret;
-    if let Some(passphrase) = passphrase_from_file() {
-        return passphrase;
-    }
-    let first = prompt(&format!("New passphrase for {}: ", path.display()))?;
-    let second = prompt("The same again: ")?;
-    if first.expose_secret() != second.expose_secret() {
-        return Err(Failure::usage("the two passphrases differ; no file was written"));
-    }
-    if first.expose_secret().is_empty() {
+    let passphrase = passphrase_from_file().unwrap_or_else(|| prompt_twice(path))?;
+    if passphrase.expose_secret().is_empty() {
         return Err(Failure::usage("the passphrase is empty; no file was written")
             .hint("--unprotected makes a key file without one, for test networks"));
+    }
+    Ok(passphrase)
+}
+
+fn prompt_twice(path: &Path) -> Result<SecretString, Failure> {
+    let first = prompt(&format!("New passphrase for {}: ", path.display()))?;
+    if first.expose_secret() != prompt("The same again: ")?.expose_secret() {
+        return Err(Failure::usage("the two passphrases differ; no file was written"));
     }
     Ok(first)
 }
@@ -258,6 +270,8 @@ mod tests {
         assert!(matches!(open("wrong", WORK_FACTOR_MAX), Err(KeyFileError::Passphrase)));
         assert!(matches!(open("correct horse", 3), Err(KeyFileError::Work)));
         assert!(file.open(None).is_err());
+        let cut = KeyFile::parse(&sealed[..sealed.len() - 9]).unwrap();
+        assert!(matches!(cut.open(Some(&identity_of(secret("correct horse"), 4))), Err(KeyFileError::Damaged)));
     }
 
     #[test]
@@ -294,6 +308,11 @@ mod tests {
         assert_eq!(fs::metadata(&path).unwrap().permissions().mode() & 0o777, 0o600);
         assert!(create(&path, Protection::None).unwrap_err().hint.unwrap().contains("never overwritten"));
         assert_eq!(load(&path, &mut 0).unwrap().public(), KeyFile::read(&path).unwrap().public);
+        let text = fs::read_to_string(&path).unwrap();
+        for (content, hint) in [("", "bring it back"), (&text[..40], "bring it back"), ("a letter", "keys new")] {
+            fs::write(&path, content).unwrap();
+            assert!(KeyFile::read(&path).unwrap_err().hint.unwrap().contains(hint), "{content}");
+        }
         fs::remove_dir_all(&directory).unwrap();
     }
 }

@@ -94,7 +94,10 @@ fn read_pair(text: &str) -> Result<(String, String), String> {
 }
 
 fn load(place: &Place) -> Result<Config, RunError> {
-    Config::load(&place.config, std::env::vars(), &place.set).map_err(|error| RunError::Said(error.to_string()))
+    // Other programs' variables need not be UTF-8.
+    let text = |text: std::ffi::OsString| text.to_string_lossy().into_owned();
+    let environment = std::env::vars_os().map(|(name, value)| (text(name), text(value)));
+    Config::load(&place.config, environment, &place.set).map_err(|error| RunError::Said(error.to_string()))
 }
 
 /// The same for a command that writes into the stores.

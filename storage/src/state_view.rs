@@ -126,8 +126,6 @@ pub enum StatePrefix {
     Holdings,
     /// The holdings of one account.
     HoldingsOf(AccountId),
-    /// Proposals to change the consortium.
-    Proposals,
     /// Gifts.
     Gifts,
     /// Offers.
@@ -147,7 +145,6 @@ const INSTITUTION: u8 = 2;
 const ACCOUNT: u8 = 3;
 const ASSET: u8 = 4;
 const HOLDING: u8 = 5;
-const PROPOSAL: u8 = 14;
 const GIFT: u8 = 15;
 const OFFER: u8 = 17;
 const VOUCHER: u8 = 18;
@@ -163,7 +160,6 @@ impl StatePrefix {
             Self::Accounts => vec![ACCOUNT],
             Self::Assets => vec![ASSET],
             Self::Holdings => vec![HOLDING],
-            Self::Proposals => vec![PROPOSAL],
             Self::Gifts => vec![GIFT],
             Self::Offers => vec![OFFER],
             Self::Shown => vec![SHOWN],

@@ -19,8 +19,11 @@ use syndic_client::genesis_file::{
     KeysEntry, ParametersEntry,
 };
 use syndic_client::submission::now;
-use syndic_types::genesis::{Genesis as TypesGenesis, Parameters};
+use syndic_types::asset::DECIMALS_MAX;
+use syndic_types::genesis::{Candidate, Genesis as TypesGenesis, Parameters};
+use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::Amount;
+use syndic_types::reveal::REVEAL_LINKS_MAX;
 
 /// Make, look at and check genesis files.
 #[derive(Debug, Subcommand)]
@@ -130,12 +133,18 @@ pub(crate) fn run(global: &GlobalArguments, command: &Genesis) -> Result<(), Fai
                 error: format!("{}: {}", description.display(), failure.error),
                 ..failure
             })?;
+            let validators = check_founding(&genesis, description)?;
             let open = fs::OpenOptions::new().write(true).create_new(true).open(out);
             let written = open.and_then(|mut file| file.write_all(genesis_file::to_text(&genesis).as_bytes()));
             written.map_err(|error| file_fault(out, &error))?;
-            report(global, &genesis, out)
+            report(global, &genesis, validators, out);
+            Ok(())
         }
-        Genesis::Check { file } => report(global, &read_genesis(file)?, file),
+        Genesis::Check { file } => {
+            let genesis = read_genesis(file)?;
+            report(global, &genesis, check_founding(&genesis, file)?, file);
+            Ok(())
+        }
         Genesis::Show { file } => {
             let genesis = read_genesis(file)?;
             global.answer(&GenesisFile::from(&genesis), || describe(&genesis));
@@ -144,9 +153,25 @@ pub(crate) fn run(global: &GlobalArguments, command: &Genesis) -> Result<(), Fai
     }
 }
 
-fn report(global: &GlobalArguments, genesis: &TypesGenesis, file: &Path) -> Result<(), Failure> {
-    let validators = syndic_client::proof_file::validators(genesis)
-        .map_err(|error| Failure::usage(format!("{}: {error}", file.display())))?;
+/// Refuses a genesis with which nobody should found a chain; gives how many validators it elects.
+fn check_founding(genesis: &TypesGenesis, file: &Path) -> Result<usize, Failure> {
+    let fault = |reason: String| Failure::usage(format!("{}: {reason}", file.display()));
+    if let Some(asset) = genesis.assets.iter().find(|asset| asset.decimals > DECIMALS_MAX) {
+        return Err(fault(format!("{} has {} decimals, an asset at most {DECIMALS_MAX}", asset.asset, asset.decimals)));
+    }
+    genesis.institutions.iter().try_for_each(|member| check_reveal(member.code, member.candidate)).map_err(fault)?;
+    syndic_client::proof_file::validators(genesis).map_err(|error| fault(error.to_string()))
+}
+
+/// Refuses a reveal chain with which a validator could not lead, or not start.
+pub(crate) fn check_reveal(code: InstitutionCode, candidate: Option<Candidate>) -> Result<(), String> {
+    match candidate.map(|candidate| candidate.reveal.links) {
+        None | Some(1..=REVEAL_LINKS_MAX) => Ok(()),
+        Some(links) => Err(format!("reveal_links of {code} is {links}, it must be 1 to {REVEAL_LINKS_MAX}")),
+    }
+}
+
+fn report(global: &GlobalArguments, genesis: &TypesGenesis, validators: usize, file: &Path) {
     let report = Report {
         chain: genesis.chain().to_string(),
         name: genesis.name.as_str(),
@@ -164,7 +189,6 @@ fn report(global: &GlobalArguments, genesis: &TypesGenesis, file: &Path) -> Resu
             report.chain
         )
     });
-    Ok(())
 }
 
 fn file_fault(path: &Path, error: &std::io::Error) -> Failure {
@@ -410,12 +434,16 @@ mod tests {
         let check = |from: &str, to: &str, expected: &str| {
             let text = description();
             assert!(text.contains(from), "{from}");
-            let error = make(&text.replacen(from, to, 1), Vec::new()).unwrap_err().error;
+            let made = make(&text.replacen(from, to, 1), Vec::new());
+            let error = made.and_then(|genesis| check_founding(&genesis, Path::new("a.toml"))).unwrap_err().error;
             assert!(error.contains(expected), "{error}");
         };
         check("leader_timeout", "leader_patience", "leader_patience");
         check("stake = 100", "steak = 100", "steak");
         check("reveal_links = 64\n", "", "syndic-node init");
+        check("reveal_links = 64", "reveal_links = 0", "reveal_links of DD is 0");
+        check("reveal_links = 64", "reveal_links = 4000000000", "it must be 1 to");
+        check("decimals = 2", "decimals = 13", "CZK has 13 decimals");
         check("12.50", "12.505", "never rounded");
         check("CZK = \"12.50\"", "EUR = \"12.50\"", "no asset EUR");
         check("leader_timeout = 500", "leader_timeout = 1", "leader_timeout is 1");

@@ -1,5 +1,6 @@
 //! `syndic proposal`: change the consortium together.
 
+use super::genesis::check_reveal;
 use crate::acting::{SigningArguments, act, act_for_id, parse};
 use crate::context::{AssetBook, GlobalArguments};
 use crate::failure::Failure;
@@ -9,7 +10,7 @@ use clap::{Args, Subcommand};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use syndic_client::api::governance::{Proposal, ProposalStatus, TrialRequest};
-use syndic_client::client::Client;
+use syndic_client::client::{Client, ClientError};
 use syndic_client::genesis_file::InstitutionEntry;
 use syndic_client::time_text;
 use syndic_types::account::{KeySet, WeightedKey};
@@ -195,17 +196,26 @@ async fn propose(global: &GlobalArguments, client: &Client, new: &New) -> Result
     let reason = parse("--reason", &new.reason)?;
     let instruction = Instruction::Propose { by, changes, reason };
     let id = act_for_id(global, client, &new.signing, &AssetBook::default(), vec![instruction]).await?;
-    let made = client.proposals().await?.proposals.into_iter().find(|proposal| proposal.transaction == id);
-    if let Some(proposal) = made.filter(|_| !global.json) {
-        output::note(format_args!("note:  it is proposal {}: {}", proposal.number, status_text(&proposal)));
-        if proposal.status == ProposalStatus::Open {
-            let number = proposal.number;
-            let judged = client.proposal(number.0).await?;
-            judged.warnings.iter().for_each(|warning| output::note(format_args!("warning: {warning}")));
-            output::note(format_args!(
-                "hint:  the others look at it with `syndic proposal show {number}`, and vote with `syndic proposal vote {number}`"
-            ));
-        }
+    // It is made, whatever can be read of it now.
+    if !global.json
+        && let Err(error) = tell_number(client, &id).await
+    {
+        output::note(format_args!("note:  its number could not be read ({error}): `syndic proposal list` shows it"));
+    }
+    Ok(())
+}
+
+/// Says which proposal a transaction made, and what the others do with it.
+async fn tell_number(client: &Client, transaction: &str) -> Result<(), ClientError> {
+    let Some(proposal) = client.proposal_of(transaction).await? else { return Ok(()) };
+    output::note(format_args!("note:  it is proposal {}: {}", proposal.number, status_text(&proposal)));
+    if proposal.status == ProposalStatus::Open {
+        let number = proposal.number;
+        let warnings = client.proposal(number.0).await.map(|judged| judged.warnings).unwrap_or_default();
+        warnings.iter().for_each(|warning| output::note(format_args!("warning: {warning}")));
+        output::note(format_args!(
+            "hint:  the others look at it with `syndic proposal show {number}`, and vote with `syndic proposal vote {number}`"
+        ));
     }
     Ok(())
 }
@@ -240,6 +250,11 @@ async fn changes(client: &Client, new: &New) -> Result<Vec<Change>, Failure> {
         stakes.insert(code, Weight::new(parse("--stake", stake)?));
     }
     let mut changes = Vec::new();
+    let code = |option, text: &String| parse::<InstitutionCode>(option, text);
+    // First: who is removed may have taken a newcomer's key for its own, to keep it out.
+    for text in &new.remove {
+        changes.push(Change::Remove { institution: code("--remove", text)? });
+    }
     for file in &new.admit {
         let mut admission = read_institution(file)?;
         if let Some(stake) = stakes.remove(&admission.institution) {
@@ -247,15 +262,11 @@ async fn changes(client: &Client, new: &New) -> Result<Vec<Change>, Failure> {
         }
         changes.push(Change::Admit(Box::new(admission)));
     }
-    let code = |option, text: &String| parse::<InstitutionCode>(option, text);
     for text in &new.suspend {
         changes.push(Change::Suspend { institution: code("--suspend", text)? });
     }
     for text in &new.reinstate {
         changes.push(Change::Reinstate { institution: code("--reinstate", text)? });
-    }
-    for text in &new.remove {
-        changes.push(Change::Remove { institution: code("--remove", text)? });
     }
     changes.extend(stakes.into_iter().map(|(institution, stake)| Change::SetStake { institution, stake }));
     for text in &new.node_key {
@@ -276,7 +287,9 @@ fn read_institution(file: &std::path::Path) -> Result<syndic_types::governance::
     let entry: InstitutionEntry = serde_json::from_slice(&bytes).map_err(|error| {
         fault(error.to_string()).hint("the file is the institution.json that `syndic-node init` made")
     })?;
-    entry.admission().map_err(|error| fault(error.to_string()))
+    let admission = entry.admission().map_err(|error| fault(error.to_string()))?;
+    check_reveal(admission.institution, admission.candidate).map_err(fault)?;
+    Ok(admission)
 }
 
 fn operator_keys(new: &New) -> Result<Vec<Change>, Failure> {

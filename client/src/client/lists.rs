@@ -3,7 +3,7 @@
 use super::{Client, ClientError, with_query};
 use crate::api::account::Balances;
 use crate::api::asset::AssetList;
-use crate::api::governance::ProposalList;
+use crate::api::governance::{Proposal, ProposalList};
 use crate::api::routes::{self, path};
 use crate::api::voucher::VoucherList;
 use serde::de::DeserializeOwned;
@@ -54,6 +54,23 @@ impl Client {
     pub async fn proposals(&self) -> Result<ProposalList, ClientError> {
         self.all_pages(routes::PROPOSALS, "before", |page: &mut ProposalList| (&mut page.proposals, &mut page.next))
             .await
+    }
+
+    /// The proposal that a transaction made, looked for from the newest on.
+    ///
+    /// # Errors
+    /// No answer.
+    pub async fn proposal_of(&self, transaction: &str) -> Result<Option<Proposal>, ClientError> {
+        let mut before: Option<String> = None;
+        for _ in 0..PAGES_MAX {
+            let page: ProposalList = self.get(&with_query(routes::PROPOSALS, &[("before", before.as_deref())])).await?;
+            let found = page.proposals.into_iter().find(|proposal| proposal.transaction == transaction);
+            before = page.next;
+            if found.is_some() || before.is_none() {
+                return Ok(found);
+            }
+        }
+        Err(self.unreadable("its list has no end"))
     }
 
     /// The first page with the entries of all others; `parts` are a page's entries, and the cursor that leads to the next.

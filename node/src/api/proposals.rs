@@ -4,14 +4,12 @@ use super::Api;
 use super::description::Problems;
 use super::elections::Trial;
 use super::failure::{Failure, parsed};
-use super::first::First;
 use super::request::{Arguments, JsonBody, page_limit};
 use crate::clock;
 use crate::members::MemberList;
 use crate::shared::Shared;
 use axum::Json;
 use axum::extract::{Path, State};
-use std::cmp::Reverse;
 use std::sync::Arc;
 use syndic_client::api::election::TrialElection;
 use syndic_client::api::governance::{
@@ -22,14 +20,18 @@ use syndic_client::api::number::Whole;
 use syndic_client::api::page::BeforeQuery;
 use syndic_client::api::routes;
 use syndic_client::genesis_file::ParametersEntry;
-use syndic_storage::StatePrefix;
 use syndic_types::genesis::Parameters;
 use syndic_types::governance::{self, CHANGES_MAX, ProposalNumber};
 use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::{Epoch, Weight};
 use syndic_types::state::{InstitutionState, InstitutionStatus, ProposalOutcome, ProposalState, StateKey, StateValue};
 
+/// So many numbers are looked at for a page: old proposals are forgotten, and a member can make millions.
+const NUMBERS_PER_PAGE_MAX: usize = 10_000;
+
 /// Lists the proposals.
+///
+/// Where many were forgotten a page can be short, or empty, and not the last.
 #[utoipa::path(
     get,
     path = routes::PROPOSALS,
@@ -44,21 +46,35 @@ pub(super) async fn list_proposals(
     let before = query.before.as_deref().map(|number| parsed("before", number).map(ProposalNumber)).transpose()?;
     let limit = page_limit(query.limit);
     let read = move |api: &Api| {
-        // One more, to know whether this is the last page.
-        let mut found = First::new(limit + 1, |(number, _): &(ProposalNumber, _)| Reverse(*number));
-        for entry in api.shared.store.snapshot()?.scan(StatePrefix::Proposals, None)? {
-            if let (StateKey::Proposal(number), StateValue::Proposal(state)) = entry?
-                && before.is_none_or(|before| number < before)
-            {
-                found.add((number, state));
-            }
-        }
-        let found = found.into_vec();
-        let next = found.get(limit - 1).filter(|_| found.len() > limit).map(|(number, _)| number.0.to_string());
-        let proposals = found.iter().take(limit).map(|(number, state)| describe(&api.shared, *number, state)).collect();
-        Ok(ProposalList { proposals, next })
+        let snapshot = api.shared.store.snapshot()?;
+        let Some(StateValue::Roster(roster)) = snapshot.get(&StateKey::Roster)? else {
+            return Err(Failure::failed("the state has no roster"));
+        };
+        let newest = before.map_or(u64::MAX, |before| before.0.saturating_sub(1)).min(roster.proposals);
+        let (proposals, next) = walk_down(newest, limit, |number| {
+            let Some(StateValue::Proposal(state)) = snapshot.get(&StateKey::Proposal(number))? else { return Ok(None) };
+            Ok(Some(describe(&api.shared, number, &state)))
+        })?;
+        Ok(ProposalList { proposals, next: next.map(|before| before.to_string()) })
     };
     api.scan(read).await.map(Json)
+}
+
+/// What there is from a number downwards, up to a limit; and the last number that was looked at, unless none is left.
+fn walk_down<T>(
+    newest: u64,
+    limit: usize,
+    mut read: impl FnMut(ProposalNumber) -> Result<Option<T>, Failure>,
+) -> Result<(Vec<T>, Option<u64>), Failure> {
+    let (mut found, mut last) = (Vec::new(), None);
+    for number in (1..=newest).rev().take(NUMBERS_PER_PAGE_MAX) {
+        found.extend(read(ProposalNumber(number))?);
+        last = Some(number);
+        if found.len() == limit {
+            break;
+        }
+    }
+    Ok((found, last.filter(|last| *last > 1)))
 }
 
 /// Shows one proposal.
@@ -344,4 +360,26 @@ fn unready(trial: &Trial, (wanted, from): (u32, Epoch)) -> Option<String> {
             set.total()
         )
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_page_costs_what_it_holds_and_leads_over_what_was_forgotten() {
+        let page = |newest: u64| {
+            let mut reads = 0;
+            let read = |number: ProposalNumber| {
+                reads += 1;
+                Ok((number.0 > 15_000 || number.0 == 7).then_some(number.0))
+            };
+            let (found, next) = walk_down(newest, 2, read).ok().unwrap();
+            (found, next, reads)
+        };
+        assert_eq!(page(1_000_000), (vec![1_000_000, 999_999], Some(999_999), 2));
+        assert_eq!(page(15_001), (vec![15_001], Some(5_002), NUMBERS_PER_PAGE_MAX));
+        assert_eq!(page(5_001), (vec![7], None, 5_001));
+        assert_eq!(page(0), (Vec::new(), None, 0));
+    }
 }

@@ -1,5 +1,6 @@
 //! `syndic-node init`: makes the keys and the configuration of a new node, and the file for the founders.
 
+use crate::config::{Config, ConfigError};
 use crate::run::RunError;
 use crate::{entropy, node_key};
 use std::path::{Path, PathBuf};
@@ -57,39 +58,47 @@ fn said(error: impl std::fmt::Display) -> RunError {
     RunError::Said(error.to_string())
 }
 
-/// Makes the files, none of which may exist.
+/// Makes the files, none of which may exist. Whatever can be refused is refused before the first of them is made.
 ///
 /// # Errors
-/// A file exists already, or can't be written.
+/// An option is of no use, a file exists already, or can't be written.
 pub fn execute(init: &Init) -> Result<(), RunError> {
-    std::fs::create_dir_all(&init.dir).map_err(|error| said(format!("{}: {error}", init.dir.display())))?;
-    let configuration = init.dir.join("node.toml");
-    if configuration.exists() {
-        return Err(said(format!("{} exists: this directory has a node already", configuration.display())));
+    let [configuration, key_file, founding, genesis, data] =
+        ["node.toml", "node.key", "institution.json", "genesis.json", "data"].map(|name| init.dir.join(name));
+    if let Some(there) = [&configuration, &key_file, &founding].into_iter().find(|path| path.exists()) {
+        return Err(said(format!("{} exists: this directory has a node already", there.display())));
     }
+    if VoteJournal::is_expected(&data) {
+        let cure = "bring its node.toml and node.key back, or name another --dir";
+        return Err(said(format!("{} has a node's vote journal: {cure}", data.display())));
+    }
+    let text = configuration_text(init);
+    Config::parse(&configuration, &text)
+        .map_err(|error| said(format!("nothing was made: {}", option_fault(&error))))?;
     let joined = init.join.as_deref().map(read_genesis).transpose()?;
+    let has_genesis = genesis.exists();
+    if let Some((_, chain)) = &joined
+        && has_genesis
+        && read_genesis(&genesis)?.1 != *chain
+    {
+        return Err(said(format!("{} is of another chain: move it away, or name another --dir", genesis.display())));
+    }
     let node_key = SecretKey::from_seed(&entropy::bytes().map_err(said)?);
-    node_key::write(&init.dir.join("node.key"), &node_key).map_err(said)?;
-    let candidate = if init.observer { None } else { Some(make_vote_key(&init.dir.join("data"), init.reveal_links)?) };
-    let entry = InstitutionEntry {
-        code: init.institution.to_string(),
-        name: init.name.clone().unwrap_or_else(|| init.institution.to_string()),
-        operator: KeysEntry {
-            threshold: init.operator_threshold,
-            keys: init.operator_keys.iter().map(|key| WeightedKey { key: key.to_string(), weight: 1 }).collect(),
-        },
-        node_key: Some(node_key.public().to_string()),
-        candidate,
-        stake: 1u64.into(),
-        approvals: if init.observer { Vec::new() } else { vec![init.institution.to_string()] },
-    };
-    let founding = init.dir.join("institution.json");
-    let text = serde_json::to_string_pretty(&entry).map_err(said)?;
-    write_new(&founding, &format!("{text}\n"))?;
-    write_new(&configuration, &configuration_text(init))?;
+    let mut entry = entry_of(init, node_key.public());
+    entry.admission().map_err(|error| said(format!("nothing was made: {error}")))?;
+
+    std::fs::create_dir_all(&init.dir).map_err(|error| said(format!("{}: {error}", init.dir.display())))?;
+    node_key::write(&key_file, &node_key).map_err(said)?;
+    if !init.observer {
+        entry.candidate = Some(make_vote_key(&data, init.reveal_links)?);
+    }
+    write_new(&founding, &format!("{}\n", serde_json::to_string_pretty(&entry).map_err(said)?))?;
+    write_new(&configuration, &text)?;
     println!("made {} and the keys of a node of {}", configuration.display(), init.institution);
     if let Some((text, chain)) = joined {
-        write_new(&init.dir.join("genesis.json"), &text)?;
+        if !has_genesis {
+            write_new(&genesis, &text)?;
+        }
         tell_how_to_join(&entry, &founding, &configuration, &chain);
         return Ok(());
     }
@@ -99,6 +108,30 @@ pub fn execute(init: &Init) -> Result<(), RunError> {
     );
     println!("put the genesis file beside node.toml and start: syndic-node run --config {}", configuration.display());
     Ok(())
+}
+
+/// What is wrong with a configuration, in the words of the option that it was made of.
+fn option_fault(error: &ConfigError) -> String {
+    match error {
+        ConfigError::BadValue { key, value, reason, .. } => format!("--{key} {value:?}: {reason}"),
+        other => other.to_string(),
+    }
+}
+
+/// What the others are told of the institution, but for its vote key.
+fn entry_of(init: &Init, node_key: PublicKey) -> InstitutionEntry {
+    InstitutionEntry {
+        code: init.institution.to_string(),
+        name: init.name.clone().unwrap_or_else(|| init.institution.to_string()),
+        operator: KeysEntry {
+            threshold: init.operator_threshold,
+            keys: init.operator_keys.iter().map(|key| WeightedKey { key: key.to_string(), weight: 1 }).collect(),
+        },
+        node_key: Some(node_key.to_string()),
+        candidate: None,
+        stake: 1u64.into(),
+        approvals: if init.observer { Vec::new() } else { vec![init.institution.to_string()] },
+    }
 }
 
 /// The text of a genesis file, and the chain that it founds.

@@ -66,4 +66,7 @@ async fn proposals_come_in_pages_newest_first() {
     assert_eq!((numbers(&last), last.next), (vec!["2".to_owned(), "1".to_owned()], None));
     let all = world.client().await.proposals().await.unwrap();
     assert!(numbers(&all).into_iter().eq((1..=102).rev().map(|number: u32| number.to_string())));
+    let (client, oldest) = (world.client().await, all.proposals.last().unwrap());
+    assert_eq!(client.proposal_of(&oldest.transaction).await.unwrap().as_ref(), Some(oldest));
+    assert_eq!(client.proposal_of("another").await.unwrap(), None);
 }
