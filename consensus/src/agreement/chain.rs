@@ -48,6 +48,8 @@ pub(super) struct Chain {
     ends: Timestamp,
     last_final: Block,
     last_final_digest: Digest,
+    /// The time of the block before that one, if this core saw it.
+    before_final: Option<Timestamp>,
     blocks: BTreeMap<Digest, Block>,
     has_new_blocks: bool,
     /// Blocks that are lacking, with the view of the certificate that asks for them.
@@ -75,6 +77,7 @@ impl Chain {
             ends,
             last_final,
             last_final_digest,
+            before_final: None,
             blocks,
             has_new_blocks: false,
             wanted,
@@ -118,6 +121,12 @@ impl Chain {
 
     pub(super) fn block(&self, digest: &Digest) -> Option<&Block> {
         if *digest == self.last_final_digest { Some(&self.last_final) } else { self.blocks.get(digest) }
+    }
+
+    /// The time of a block's parent, if that is known.
+    pub(super) fn time_before(&self, digest: &Digest) -> Option<Timestamp> {
+        let parent = self.blocks.get(digest).and_then(|block| self.block(&block.parent));
+        if *digest == self.last_final_digest { self.before_final } else { parent.map(|parent| parent.timestamp) }
     }
 
     /// Stores a block; false if it was there, or is of a view that is over for good.
@@ -206,7 +215,7 @@ impl Chain {
             }
         }
         self.last_final_digest = digest;
-        self.last_final = block;
+        self.before_final = Some(std::mem::replace(&mut self.last_final, block).timestamp);
         Some(&self.last_final)
     }
 

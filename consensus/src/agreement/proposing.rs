@@ -160,10 +160,9 @@ impl Agreement {
         let below = self.chain.block(&branch.parent);
         // Several institutions, or one with much, had something to order in the block below.
         let is_busy = below.is_some_and(|below| below.batches.len() > 1);
-        let left_much = || {
-            let before = below.and_then(|below| self.chain.block(&below.parent));
-            before.is_some_and(|before| is_slow(branch.timestamp, before.timestamp))
-        };
+        // Or they had gathered while a turn was slow or came to nothing, which is no sign of load.
+        let left_much =
+            || self.chain.time_before(&branch.parent).is_some_and(|before| is_slow(branch.timestamp, before));
         let is_small = |digest| self.pool.held(digest).is_some_and(|batch| batch.bytes <= SMALL_BATCH_BYTES);
         let backlog = self.chain.last_final().height.since(self.attestations.newest_height());
         // Within the shortest time that any validator gives a leader.
