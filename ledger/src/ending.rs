@@ -5,6 +5,7 @@
 //!   block, and changes no outcome: it only frees space;
 //! - a thing that was noted again for a later hour stays until then.
 
+use crate::long_entries;
 use crate::state::{Overlay, StateRead, Unreadable};
 use syndic_types::auction::AuctionState;
 use syndic_types::codec::Version;
@@ -18,7 +19,8 @@ use syndic_types::state::{EndingItemState, EndingKey, EndingState, StateKey, Sta
 use syndic_types::voucher::{Shown, ShownCode, ShownState};
 
 /// The most things and empty hours that the lane clears in a block. It has to exceed, on average, the order keys
-/// and refundable payments that a block adds; a lag costs space, never correctness.
+/// and refundable payments that a block adds; a lag costs space, never correctness. A long one counts once more for each
+/// kibibyte, since it is read.
 pub(crate) const ENDINGS_PER_BLOCK_MAX: u32 = 10_000;
 
 const HOUR_MILLISECONDS: u64 = 60 * 60 * 1000;
@@ -170,6 +172,7 @@ fn clear_hour<S: StateRead>(
                 (StateKey::VoucherHolder(account, asset), until.filter(|_| is_there))
             }
         };
+        *budget = budget.saturating_sub(overlay.get(key)?.map_or(0, long_entries::kibibytes));
         if until.is_some_and(|until| is_over(until, now)) {
             overlay.set(key, None)?;
         }

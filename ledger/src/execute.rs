@@ -9,6 +9,7 @@ use crate::ending;
 use crate::growth::Growth;
 use crate::instructions::{Execution, Stop};
 use crate::invariants::{self, TransactionChange};
+use crate::long_entries::LongEntries;
 use crate::moment::Moment;
 use crate::replay::{self, Replay};
 use crate::state::{Overlay, StateRead, Unreadable};
@@ -105,6 +106,9 @@ pub enum SkipReason {
         "the institution has too many transactions that are not yet expired, or added too much to the state within an hour: try again in a minute"
     )]
     IdTableFull,
+    /// The institution's batches named as many long auctions, gifts and proposals as one block takes. Only a block finds that.
+    #[error("the block had no room for what the transaction names: send the same one again")]
+    BlockFull,
 }
 
 /// Executes a block that became final on the state that its parent left, by a version of the protocol, which the terms of the
@@ -144,6 +148,7 @@ pub fn execute(
         overlay,
         replay,
         growth: Growth::at(block.timestamp, &chain, share),
+        long_entries: LongEntries::default(),
         block,
         moment: Moment::of(block, protocol, randomness),
         receipts: Vec::new(),
@@ -231,6 +236,7 @@ struct BlockRun<'a, S> {
     overlay: Overlay<'a, S>,
     replay: Replay,
     growth: Growth,
+    long_entries: LongEntries,
     block: &'a Block,
     moment: Moment,
     receipts: Vec<Receipt>,
@@ -251,15 +257,22 @@ impl<S: StateRead> BlockRun<'_, S> {
             }
             let (chain, now) = (self.block.chain, self.block.timestamp);
             let reason = self.replay.skip_reason(self.overlay.host(), chain, now, id, &signed.content)?;
-            let reserve = if governs(&signed.content) { GOVERNANCE_RESERVE } else { 0 };
-            let is_full =
-                || self.replay.is_used_up(content.author, reserve) || self.growth.is_used_up(content.author, reserve);
-            match reason.or_else(|| is_full().then_some(SkipReason::IdTableFull)) {
+            match reason.or_else(|| self.lack_of_room(content.author, &signed.content)) {
                 Some(reason) => self.skipped.push(Skipped { batch, place, id: *id, reason }),
                 None => self.transaction(batch, place, content.author, *id, &signed.content)?,
             }
         }
         Ok(())
+    }
+
+    /// Why an institution has no room for a transaction now, if it has none.
+    fn lack_of_room(&self, author: InstitutionCode, content: &Transaction) -> Option<SkipReason> {
+        let governs = governs(content);
+        let reserve = if governs { GOVERNANCE_RESERVE } else { 0 };
+        if self.replay.is_used_up(author, reserve) || self.growth.is_used_up(author, reserve) {
+            return Some(SkipReason::IdTableFull);
+        }
+        self.long_entries.must_wait(author, content, governs).then_some(SkipReason::BlockFull)
     }
 
     fn transaction(
@@ -271,6 +284,7 @@ impl<S: StateRead> BlockRun<'_, S> {
         content: &Transaction,
     ) -> Result<(), Unreadable> {
         let valid_until = content.valid_until;
+        self.long_entries.count(&mut self.overlay, author, content)?;
         let ran = run_transaction(&mut self.overlay, self.moment, id, content)?;
         self.replay.consume(author, &id, valid_until);
         if !content.instructions.iter().all(settles) {

@@ -16,6 +16,7 @@ mod growth;
 mod holding;
 mod instructions;
 mod invariants;
+mod long_entries;
 mod moment;
 mod passing;
 mod replay;

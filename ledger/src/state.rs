@@ -220,7 +220,8 @@ impl<'a, S: StateRead> Overlay<'a, S> {
         self.state
     }
 
-    fn get(&mut self, key: StateKey) -> Result<Option<&StateValue>, Unreadable> {
+    /// The value of a key, of whatever kind.
+    pub(crate) fn get(&mut self, key: StateKey) -> Result<Option<&StateValue>, Unreadable> {
         let slot = self.slot(key)?;
         Ok(self.entry(slot).value.as_ref())
     }

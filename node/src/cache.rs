@@ -7,7 +7,7 @@ use syndic_types::hash::Digest;
 use syndic_types::numbers::Timestamp;
 
 /// What the cache may hold; older batches are read from the store again.
-const CACHE_BYTES_MAX: usize = 64 * 1024 * 1024;
+const CACHE_BYTES_MAX: u64 = 64 * 1024 * 1024;
 
 /// Places of batches that went which are left standing.
 const PLACES_SPARE: usize = 1024;
@@ -20,14 +20,15 @@ pub struct BatchCache(Mutex<Content>);
 struct Content {
     batches: HashMap<Digest, Arc<CheckedBatch>>,
     order: VecDeque<Digest>,
-    bytes: usize,
+    /// What they count for: short instructions are far longer once they are decoded.
+    bytes: u64,
 }
 
 impl BatchCache {
     /// Puts a batch in; the oldest ones go if there is no room.
     pub fn insert(&self, batch: Arc<CheckedBatch>) {
         let Ok(mut content) = self.0.lock() else { return };
-        let (digest, bytes) = (batch.digest, batch.bytes);
+        let (digest, bytes) = (batch.digest, batch.counted_bytes());
         if content.batches.insert(digest, batch).is_none() {
             content.bytes += bytes;
             content.order.push_back(digest);
@@ -38,7 +39,7 @@ impl BatchCache {
         {
             let Some(oldest) = content.order.pop_front() else { break };
             if let Some(gone) = content.batches.remove(&oldest) {
-                content.bytes -= gone.bytes;
+                content.bytes -= gone.counted_bytes();
             }
         }
     }
@@ -59,7 +60,7 @@ impl BatchCache {
         if let Ok(mut content) = self.0.lock()
             && let Some(gone) = content.batches.remove(digest)
         {
-            content.bytes -= gone.bytes;
+            content.bytes -= gone.counted_bytes();
             // One that stays keeps the places of all that came after it and went.
             if content.order.len() > 2 * content.batches.len() + PLACES_SPARE {
                 let Content { batches, order, .. } = &mut *content;

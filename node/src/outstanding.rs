@@ -11,7 +11,7 @@ use syndic_types::hash::Digest;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::{Epoch, Timestamp};
 
-/// The bytes that one institution may have outstanding: seconds of full load, two of the largest blocks.
+/// The bytes that one institution may have outstanding, as blocks count them: seconds of full load, two of the largest blocks.
 const BYTES_MAX: u64 = 8 * 1024 * 1024;
 /// From here on this node takes no more transactions for its own batches, so that others take those it has sealed.
 const OWN_BYTES_MAX: u64 = 7 * 1024 * 1024;
@@ -76,7 +76,7 @@ impl Outstanding {
     pub fn keep(&self, batch: &CheckedBatch) {
         let mut table = self.table();
         let BatchContent { author, created, epoch, .. } = batch.batch.content;
-        let bytes = batch.bytes as u64;
+        let bytes = batch.counted_bytes();
         if table.batches.insert(batch.digest, Entry { author, bytes, created, epoch }).is_none() {
             table.by_time.insert((created, batch.digest));
             let sum = table.bytes.entry(author).or_default();

@@ -33,7 +33,7 @@ pub struct BatchInfo {
     pub created: Timestamp,
     /// The epoch it names.
     pub epoch: Epoch,
-    /// The size of its encoding, in bytes.
+    /// What it counts for in a block, in bytes: see [`syndic_types::batch::CheckedBatch::counted_bytes`].
     pub bytes: u64,
 }
 
@@ -94,7 +94,7 @@ impl BatchStore {
             let content = &checked.batch.content;
             let (created, author, epoch) = (content.created, content.author, content.epoch);
             let body = codec::encode(&checked.batch);
-            let bytes = body.len() as u64;
+            let bytes = checked.counted_bytes();
             let key = (created, checked.digest);
             writes.put::<BatchBodies>(&self.database, &key, &body)?;
             writes.put::<BatchTimes>(&self.database, &key, &(author, epoch, bytes))?;

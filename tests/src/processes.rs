@@ -15,6 +15,8 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::sync::atomic::{AtomicU16, Ordering};
 use std::time::{Duration, Instant};
+use syndic_types::hash::parse_hex;
+use syndic_types::signature::SecretKey;
 
 /// How long anything that a healthy network does at once may take on a busy machine.
 pub const PATIENCE: Duration = Duration::from_secs(60);
@@ -326,6 +328,15 @@ impl Network {
     /// Makes a key file; gives the public key.
     pub fn new_key(&self, name: &str) -> String {
         new_key(&self.path(name))
+    }
+
+    /// The secret half of an institution's operator key.
+    ///
+    /// # Panics
+    /// It has none here.
+    pub fn operator_key(&self, code: &str) -> SecretKey {
+        let file = std::fs::read_to_string(self.path(&format!("{code}.key"))).unwrap();
+        SecretKey::from_seed(&file.lines().find_map(|line| line.strip_prefix("secret: ")).and_then(parse_hex).unwrap())
     }
 
     /// Opens an account of an institution for a public key; gives it with its check digits.

@@ -9,7 +9,7 @@ use std::time::Duration;
 use syndic_consensus::leader_schedule::LeaderSchedule;
 use syndic_tests::hostile::gossip::{self, Control};
 use syndic_tests::hostile::liar::{Answers, Echoes, Liar, Link};
-use syndic_tests::hostile::lies::{digest, false_result, false_results, keep_saying, lies};
+use syndic_tests::hostile::lies::{digest, false_result, false_results, keep_gossiping, keep_saying, lies};
 use syndic_tests::hostile::measure::metric;
 use syndic_tests::hostile::scene::{Attack, LIAR, Scene, peer_of};
 use syndic_tests::processes::{Node, text, until};
@@ -181,32 +181,6 @@ fn a_member_that_lies_about_results_and_starts_changes_nothing_and_its_forgeries
     check_forgeries(&scene, links.iter().zip(forged_results(&scene.liar, &links[0])));
     scene.check_payments("after forged results");
     scene.check_end();
-}
-
-/// Writes the same frames again and again on a gossip stream of each link, for as long as they stand.
-fn keep_gossiping(
-    runtime: &Runtime,
-    liar: &Liar,
-    pause: Duration,
-    make: impl Fn(u64) -> Vec<u8> + Clone + Send + Sync + 'static,
-) -> Attack {
-    let liar = liar.clone();
-    let writing = runtime.spawn(async move {
-        use futures::AsyncWriteExt;
-        // Anew for each attack: a node reads only the first few streams that a connection opens for gossip.
-        let links = futures::future::join_all((0..LIAR).map(|place| liar.connect(place))).await;
-        let writing = links.iter().map(async |link| {
-            let Some(mut stream) = link.open_gossip().await else { return };
-            for round in 0u64.. {
-                if stream.write_all(&make(round)).await.is_err() || stream.flush().await.is_err() {
-                    return;
-                }
-                tokio::time::sleep(pause).await;
-            }
-        });
-        futures::future::join_all(writing).await;
-    });
-    Attack::of([writing])
 }
 
 /// Transactions that are well signed and that the ledger refuses.

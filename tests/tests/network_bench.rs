@@ -39,6 +39,7 @@ fn a_quick_measurement_has_every_figure() {
     assert_eq!((rows("accounts").len(), rows("nodes").len()), (2, 1));
     rows("accounts").iter().chain(rows("nodes")).for_each(check_rate);
     positive(&said, "accounts_ratio");
+    positive(rows("singles").last().unwrap(), "final_p50_ms");
     positive(rows("sustained").last().unwrap(), "peak_rss_mb");
     positive(said.get("file").unwrap(), "orders_per_second");
     let links = said.get("links").unwrap();

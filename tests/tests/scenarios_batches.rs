@@ -55,6 +55,28 @@ fn a_leader_pauses_after_a_block_of_several_batches() {
     assert!(has_proposed(&leads_next(true, 2, 100_000, 80)), "it pauses though the last block took long");
 }
 
+/// A member that lets its turn pass while it sends a few batches must not make the payment after the next one wait too.
+#[test]
+fn what_gathered_in_a_slow_turn_is_no_reason_to_pause_also_once_it_is_final() {
+    let proposes_at_once = |took: u64| {
+        let leader = Stage::voting(0).leader(3);
+        let (mut stage, mut parent) = (Stage::voting(leader.0), genesis());
+        for (view, after) in [(1, 1), (2, took)] {
+            stage.wait(after);
+            let batches = [0xa0, 0xb0].map(|number| Digest::from_bytes([number + view; 32]));
+            parent = Block { batches: List::try_from(batches.to_vec()).unwrap(), ..stage.block(view.into(), &parent) };
+            stage.step(Input::Certificate(stage.certificate(view.into(), Subject::Finalize(parent.digest()))));
+            stage.step(Input::Block(parent.clone()));
+        }
+        stage.step(Input::BatchHeld(stage.batch(0, Stage::other(), stage.now)));
+        for from in stage.set.indices().filter(|index| *index != leader).collect::<Vec<_>>() {
+            stage.step(Input::Announced { epoch: Epoch::ZERO, from, batches: vec![Stage::other()] });
+        }
+        stage.promised.iter().any(|promise| matches!(promise, Promise::Proposal(_)))
+    };
+    assert_eq!([199, 200].map(proposes_at_once), [false, true]);
+}
+
 #[test]
 fn a_leader_pauses_for_longer_while_final_blocks_wait_to_be_executed() {
     let has_proposed = |stage: &Stage| stage.promised.iter().any(|promise| matches!(promise, Promise::Proposal(_)));
@@ -122,6 +144,34 @@ fn after_a_slow_turn_a_small_block_comes_first_and_then_all_others() {
     assert_eq!(listed(200, 3, &[]).map(|all| all.len()), Some(8), "the next leader waits, or leaves some");
     assert_eq!(listed(1, 3, &[]), None, "it does not pause after a turn that took no time");
     assert_eq!(listed(200, 2, &[1, 2]).map(|all| all.len()), Some(6), "a full block is followed by a small one");
+}
+
+/// A batch counts by what its instructions ask for, which can be more than a block takes.
+#[test]
+fn a_batch_that_counts_for_more_than_a_block_has_one_to_itself() {
+    let [heavy, light] = [1, 2].map(|number| Digest::from_bytes([number; 32]));
+    let holding = |own: u16| {
+        let mut stage = Stage::voting(own);
+        let bytes = PARAMETERS.block_bytes_max + 1;
+        stage.step(Input::BatchHeld(BatchInfo { bytes, ..stage.batch(0, heavy, stage.now.saturating_sub(1)) }));
+        stage.step(Input::BatchHeld(stage.batch(0, light, stage.now)));
+        stage
+    };
+    let leader = Stage::voting(0).leader(1);
+    let mut stage = holding(leader.0);
+    let others: Vec<_> = stage.set.indices().filter(|index| *index != leader).collect();
+    for from in &others {
+        stage.step(Input::Announced { epoch: Epoch::ZERO, from: *from, batches: vec![heavy, light] });
+    }
+    let is_alone = |promise: &Promise| matches!(promise, Promise::Proposal(it) if *it.block.batches == [heavy]);
+    assert!(stage.promised.iter().any(is_alone), "{:?}", stage.promised);
+    let is_notarized = |batches: Vec<Digest>| {
+        let mut stage = holding(others[0].0);
+        let block = Block { batches: List::try_from(batches).unwrap(), ..stage.block(1, &genesis()) };
+        stage.step(Input::Proposal(stage.proposal(block.clone())));
+        stage.votes(1).contains(&Subject::Notarize(block.digest()))
+    };
+    assert_eq!([vec![heavy], vec![heavy, light]].map(is_notarized), [true, false]);
 }
 
 /// The first batch after a while is announced at once, those that follow it closely together.

@@ -8,7 +8,9 @@ use crate::codec::{self, Decode, DecodeError, Encode, List, TooMany, Version};
 use crate::genesis::ChainId;
 use crate::hash::{self, Context, Digest};
 use crate::institution::InstitutionCode;
+use crate::instruction::Instruction;
 use crate::numbers::{Epoch, Timestamp};
+use crate::offer::LEGS_MAX;
 use crate::signature::{self, Claim, PublicKey, SecretKey, Signature};
 use crate::transaction::{
     self, IdentifiedTransaction, SignedTransaction, TRANSACTION_BYTES_MAX, TransactionError, TransactionId,
@@ -19,6 +21,8 @@ use crate::verified::Verified;
 pub const BATCH_TRANSACTIONS_MAX: usize = 2048;
 /// The largest encoded signed batch, in bytes; a batch of one largest transaction always fits.
 pub const BATCH_BYTES_MAX: usize = 256 * 1024;
+/// What a step of an instruction counts for at least, in bytes: less than a signed transfer has.
+pub const STEP_BYTES: usize = 128;
 /// How long after its creation a batch may be ordered, in milliseconds: `created <= t < created + this`.
 pub const BATCH_WINDOW_MILLISECONDS: u64 = 60 * 60 * 1000;
 
@@ -63,6 +67,31 @@ pub struct CheckedBatch {
     pub batch: Batch,
     /// The size of its encoding, in bytes.
     pub bytes: usize,
+}
+
+impl CheckedBatch {
+    /// What it counts for in a block, in bytes: its encoding, or [`STEP_BYTES`] for each step of its instructions if that is more.
+    /// A few bytes can ask for a step, and a node has what each step touches in memory until the block is stored.
+    pub fn counted_bytes(&self) -> u64 {
+        let instructions = self.batch.content.transactions.iter().flat_map(|signed| &signed.content.instructions);
+        // A batch has fewer steps than eight times its bytes.
+        let steps = instructions.map(steps).fold(0, usize::saturating_add);
+        self.bytes.max(steps.saturating_mul(STEP_BYTES)) as u64
+    }
+}
+
+/// The steps of an instruction, each of which touches about as much of the state as a transfer.
+fn steps(instruction: &Instruction) -> usize {
+    if let Instruction::Split { parts, .. } = instruction {
+        parts.len().max(1)
+    } else if matches!(
+        instruction,
+        Instruction::OfferCreate(_) | Instruction::OfferTake { .. } | Instruction::OfferReturn { .. }
+    ) {
+        LEGS_MAX
+    } else {
+        1
+    }
 }
 
 /// Why a batch is invalid.

@@ -56,7 +56,7 @@ pub struct BatchInfo {
     pub created: Timestamp,
     /// The epoch that it names.
     pub epoch: Epoch,
-    /// The size of its encoding, in bytes.
+    /// What it counts for in a block, in bytes: see [`syndic_types::batch::CheckedBatch::counted_bytes`].
     pub bytes: u64,
 }
 

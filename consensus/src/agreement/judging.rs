@@ -127,7 +127,8 @@ impl Agreement {
                 Some(info) => bytes = bytes.saturating_add(info.bytes),
             }
         }
-        match (bytes > parameters.block_bytes_max, lacking.is_empty()) {
+        // A batch can count for more than a block takes; then it has one to itself.
+        match (bytes > parameters.block_bytes_max && block.batches.len() > 1, lacking.is_empty()) {
             (true, _) => Verdict::Invalid,
             (false, false) => Verdict::Lacking(lacking),
             (false, true) => Verdict::Valid,

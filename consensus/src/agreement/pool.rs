@@ -209,8 +209,8 @@ impl BatchPool {
                 break;
             }
             let with_it = bytes.saturating_add(info.bytes);
-            // What does not fit waits for the next block; others' smaller ones may fit.
-            if with_it <= room.bytes {
+            // What does not fit waits for the next block; others' smaller ones may fit. The first always does.
+            if with_it <= room.bytes || chosen.is_empty() {
                 bytes = with_it;
                 chosen.push(info.digest);
                 waiting.push_back(of_author);

@@ -122,10 +122,10 @@ impl From<SubmitError> for Failure {
             .with_hint("ask for its outcome, or send the same transaction again, until that is known"),
             SubmitError::Skipped(SkipReason::TooFarAhead) => Self::new(ProblemKind::TooFarAhead, detail),
             SubmitError::Skipped(SkipReason::Duplicate) => Self::new(ProblemKind::Duplicate, detail),
-            SubmitError::Skipped(SkipReason::IdTableFull) | SubmitError::QueueFull | SubmitError::Backlog => {
-                Self::new(ProblemKind::TryLater, detail)
-                    .with_hint("nothing was queued; send the same transaction again later")
-            }
+            SubmitError::Skipped(SkipReason::IdTableFull | SkipReason::BlockFull)
+            | SubmitError::QueueFull
+            | SubmitError::Backlog => Self::new(ProblemKind::TryLater, detail)
+                .with_hint("nothing was queued; send the same transaction again later"),
             SubmitError::Unreadable
             | SubmitError::Resting
             | SubmitError::Inactive

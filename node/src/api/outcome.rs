@@ -194,7 +194,7 @@ impl Api {
         })
     }
 
-    /// What became of transactions: waits until all are known, or as long as is asked, or until the node stops, or until
+    /// What became of transactions: waits until all are known or passed over, or as long as is asked, or until the node stops, or until
     /// it has waited longest and others want to wait too.
     pub(super) async fn await_outcomes(
         self: &Arc<Self>,
@@ -222,7 +222,9 @@ impl Api {
             Instant::now() >= deadline || stops || must_go.is_cancelled() || self.shared.board.is_resting()
         };
         for (asked, woken) in asked.iter().zip(&mut woken) {
-            while matches!(self.find(*asked)?, Found::Nothing) {
+            let is_registered = woken.is_some();
+            // Woken, and nothing is found: a block has passed it over, and only who sent it can send it again.
+            while matches!(self.find(*asked)?, Found::Nothing) && woken.is_some() == is_registered {
                 if is_over(*stopping.borrow()) {
                     return Ok(());
                 }

@@ -40,7 +40,8 @@ use utoipa::IntoParams;
 /// Sending the same signed transaction again, to this node or another, is always safe: it is executed at most once,
 /// and a repetition is answered with what became of the first one. Answers 200 when the outcome is known, 202 while it
 /// is not (also after `valid_until`: an earlier sending may still be on its way into a block), and 410 only when it is
-/// certain that the transaction was not executed and never will be.
+/// certain that the transaction was not executed and never will be. After a 202 send it again until its outcome is known: a
+/// block may have had no room for it, and no node repeats it for you.
 #[utoipa::path(
     post,
     path = routes::TRANSACTIONS,

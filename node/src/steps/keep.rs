@@ -93,7 +93,7 @@ impl Keeper {
             author: batch.batch.content.author,
             created: batch.batch.content.created,
             epoch: batch.batch.content.epoch,
-            bytes: batch.bytes as u64,
+            bytes: batch.counted_bytes(),
         };
         self.arriving.end(&batch.digest);
         add(&self.board.tallies.batches_received, u64::from(origin == Origin::Peer));

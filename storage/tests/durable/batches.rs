@@ -3,7 +3,10 @@
 use crate::fixture::*;
 use std::path::Path;
 use syndic_storage::{BatchStore, StorageError};
-use syndic_types::numbers::Timestamp;
+use syndic_types::batch::STEP_BYTES;
+use syndic_types::instruction::{Instruction, PaymentId, Share, SplitPart};
+use syndic_types::numbers::{Amount, Timestamp};
+use syndic_types::transaction::Transaction;
 
 #[test]
 fn a_batch_comes_back_as_it_went_in_also_after_a_kill() {
@@ -27,6 +30,21 @@ fn a_batch_comes_back_as_it_went_in_also_after_a_kill() {
     assert_eq!(store.get(&syndic_types::hash::Digest::ZERO).unwrap(), None);
     let recent = store.recent(CREATED.saturating_add(2)).unwrap();
     assert_eq!(recent.iter().map(|(digest, _)| *digest).collect::<Vec<_>>(), [batches[2].digest, batches[3].digest]);
+}
+
+/// After a restart a node judges blocks as the others do.
+#[test]
+fn a_batch_is_remembered_with_what_its_steps_count_for() {
+    let (directory, genesis) = (tempfile::tempdir().unwrap(), genesis(10));
+    let store = BatchStore::open(directory.path(), genesis.chain()).unwrap();
+    let content = transfer(&genesis, 1, 2, CREATED, 0).content;
+    let parts = vec![SplitPart { to: account(2), share: Share::Exact(Amount::new(1)) }; 64].try_into().unwrap();
+    let split = Instruction::Split { from: account(1), asset: asset(), amount: Amount::new(64), parts };
+    let returned = Instruction::OfferReturn { offer: PaymentId { transaction: content.id(), instruction: 0 } };
+    let instructions = vec![content.instructions[0].clone(), split, returned].try_into().unwrap();
+    let batch = batch(&genesis, vec![Transaction { instructions, ..content }.sign(&[key(1)])], CREATED, 0);
+    store.put_all(&[&batch]).unwrap();
+    assert_eq!(store.info(&batch.digest).unwrap().unwrap().bytes, (1 + 64 + 8) * STEP_BYTES as u64);
 }
 
 /// Of three groups the log is cut at every byte of the last, and bits of the second are flipped.

@@ -33,6 +33,9 @@ pub const FULL: Offer = Offer { per_second: None, in_request: 250, requests: 12,
 /// The same in small requests, as many on their way.
 pub const SMALL: Offer = Offer { in_request: 25, requests: 120, ..FULL };
 
+/// The rates at which single payments are made: up to the one from which nodes seal larger batches.
+const SINGLES_PER_SECOND: [u32; 3] = [100, 300, 900];
+
 /// How much is measured.
 #[derive(Debug, Clone)]
 pub struct Extent {
@@ -350,6 +353,19 @@ pub fn plain(extent: &Extent, report: &mut Report) {
     let stored = meters::stored_bytes(running.nodes()) as f64 / thousands;
     eprintln!("  at rest a node has {:.0} kB for a thousand transfers", stored / 1000.0);
     report.set("stored_bytes_per_thousand", json!(stored.round()));
+}
+
+/// Many who pay one by one, each through a request of their own: how long they wait, and how many blocks that takes.
+pub fn singles(extent: &Extent, report: &mut Report) {
+    let mut running = Running::start(4, ACCOUNTS, Payees::Everybody);
+    let measure = |per_second: u32| {
+        let latencies = running.steady(f64::from(per_second), extent.steady_seconds, Offer { in_request: 1, ..SMALL });
+        let (p50, p99) = (quantile(&latencies, 0.5), quantile(&latencies, 0.99));
+        eprintln!("  final after {p50:.1} ms (p50), {p99:.1} ms (p99)");
+        json!({ "per_second": per_second, "final_p50_ms": rounded(p50, 1), "final_p99_ms": rounded(p99, 1) })
+    };
+    report.set("singles", json!(SINGLES_PER_SECOND.map(measure)));
+    running.founded.network.check_logs();
 }
 
 /// The rate with one of four nodes dead, after the first turn of its that the others missed.

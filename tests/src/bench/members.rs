@@ -10,7 +10,6 @@ use syndic_client::submission::now;
 use syndic_types::asset::{AssetCode, AssetKind, Power, Powers};
 use syndic_types::codec::{List, Text};
 use syndic_types::gift::{Gift, GiftDivision, Receiver};
-use syndic_types::hash::parse_hex;
 use syndic_types::instruction::Instruction;
 use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::signature::SecretKey;
@@ -84,8 +83,7 @@ fn redemptions(running: &mut Running, count: u32) -> Vec<Prepared> {
     let (fund, shop, currency) = (accounts.id(0), accounts.id(1), ASSET.parse().unwrap());
     let asset: AssetCode = "TEA".parse().unwrap();
     let issuer = fund.institution;
-    let file = std::fs::read_to_string(running.founded.network.path(&format!("{issuer}.key"))).unwrap();
-    let seed = file.lines().find_map(|line| line.strip_prefix("secret: ")).and_then(parse_hex::<32>).unwrap();
+    let operator = running.founded.network.operator_key(&issuer.to_string());
     let (name, powers) = ("A cup of tea".parse().unwrap(), Powers { freeze: Power::Never });
     let created = Instruction::AssetCreate {
         asset,
@@ -111,12 +109,12 @@ fn redemptions(running: &mut Running, count: u32) -> Vec<Prepared> {
         budget: None,
     };
     let fixed = Instruction::VoucherTerms { asset, terms: Box::new(terms) };
-    act(running, &[SecretKey::from_seed(&seed), accounts.key(0)], vec![created, fixed]);
+    act(running, &[operator.clone(), accounts.key(0)], vec![created, fixed]);
     let holder = |place: u32| 2 + place % (accounts.count - 2);
     let each = Amount::new(u64::from(count.div_ceil(accounts.count - 2)));
     let minted =
         (2..accounts.count).map(|place| Instruction::AssetMint { asset, to: accounts.id(place), amount: each });
-    act(running, &[SecretKey::from_seed(&seed)], minted.collect());
+    act(running, &[operator], minted.collect());
     let show = |place: u32| {
         let (from, code, until) = (accounts.id(holder(place)), secret(2, place).public(), now().saturating_add(SHOWN));
         let instruction = Instruction::VoucherShow { from, asset, amount: Amount::new(1), code, until };

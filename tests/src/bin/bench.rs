@@ -13,6 +13,8 @@ use syndic_tests::bench::{file, join, links, members, sustained};
 enum Case {
     /// Rate, latency at half of it, lone payments
     Plain,
+    /// Many who pay one by one
+    Singles,
     /// One node killed
     Dead,
     /// Everybody pays one merchant
@@ -111,6 +113,7 @@ fn main() -> ExitCode {
         rustix::fs::sync();
         match case {
             Case::Plain => cases::plain(&extent, &mut report),
+            Case::Singles => cases::singles(&extent, &mut report),
             Case::Dead => cases::one_dead(&extent, &mut report),
             Case::Merchant => cases::merchant(&extent, &mut report),
             Case::Accounts => cases::accounts(&extent, &mut report),

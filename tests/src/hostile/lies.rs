@@ -3,7 +3,7 @@
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a lie that can't be told ends the test")]
 
 use crate::hostile::liar::{Liar, Link, Voice, frame};
-use crate::hostile::scene::Attack;
+use crate::hostile::scene::{Attack, LIAR};
 use std::sync::Arc;
 use std::time::Duration;
 use syndic_consensus::leader_schedule::LeaderSchedule;
@@ -112,4 +112,30 @@ pub fn false_results(liar: &Liar, link: &Link, round: u64) -> Vec<Message> {
         Message::Start(start(round, liar.index).into_inner()),
         Message::StartRecord(StartRecord::sign(&never, liar.index, &liar.set(), &liar.vote_key).into_inner()),
     ]
+}
+
+/// Writes the same frames again and again on a gossip stream of each link, for as long as they stand.
+pub fn keep_gossiping(
+    runtime: &Runtime,
+    liar: &Liar,
+    pause: Duration,
+    make: impl Fn(u64) -> Vec<u8> + Clone + Send + Sync + 'static,
+) -> Attack {
+    let liar = liar.clone();
+    let writing = runtime.spawn(async move {
+        use futures::AsyncWriteExt;
+        // Anew for each attack: a node reads only the first few streams that a connection opens for gossip.
+        let links = futures::future::join_all((0..LIAR).map(|place| liar.connect(place))).await;
+        let writing = links.iter().map(async |link| {
+            let Some(mut stream) = link.open_gossip().await else { return };
+            for round in 0u64.. {
+                if stream.write_all(&make(round)).await.is_err() || stream.flush().await.is_err() {
+                    return;
+                }
+                tokio::time::sleep(pause).await;
+            }
+        });
+        futures::future::join_all(writing).await;
+    });
+    Attack::of([writing])
 }

@@ -20,7 +20,7 @@ use tokio::task::{AbortHandle, JoinHandle};
 pub const CODES: [&str; 4] = ["AB", "CD", "EF", "GH"];
 /// The liar's place.
 pub const LIAR: usize = 3;
-/// What an honest node may take here, whatever a member does: it takes about 60 MiB when it is quiet.
+/// What an honest node may take here, whatever a member does that leaves the state as it is: it takes about 60 MiB when it is quiet.
 const RESIDENT_MAX: u64 = 300 * 1024 * 1024;
 /// What honest nodes may log in one of these tests, each: far below 10 MB an hour.
 const LOG_BYTES_MAX: usize = 100 * 1024;
@@ -62,6 +62,8 @@ pub struct Scene {
     pub runtime: Runtime,
     /// Watches the honest nodes.
     pub watch: Watch,
+    /// What an honest node may take, in bytes.
+    pub resident_max: u64,
     /// That of each institution, about which they decide.
     stake: u64,
 }
@@ -89,7 +91,7 @@ impl Scene {
         let mut watch = Watch::of(network.nodes.iter().take(LIAR));
         payments.note_calm(&network.nodes[..LIAR], &mut watch);
         let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build().unwrap();
-        let scene = Self { network, payments, liar, runtime, watch, stake: 1 };
+        let scene = Self { network, payments, liar, runtime, watch, resident_max: RESIDENT_MAX, stake: 1 };
         if scene.has_epochs() {
             scene.runtime.spawn(scene.liar.clone().follow(Client::new(&scene.honest()[0].url()).unwrap()));
         }
@@ -177,7 +179,7 @@ impl Scene {
     pub fn check_end(&mut self) -> Peak {
         let peak = self.watch.look();
         println!("at most {} MiB, {} handles", peak.resident >> 20, peak.handles);
-        assert!(peak.resident < RESIDENT_MAX, "{} MiB", peak.resident >> 20);
+        assert!(peak.resident < self.resident_max, "{} MiB", peak.resident >> 20);
         self.payments.check(&self.network, self.network.nodes.get(..LIAR).unwrap_or_default());
         let honest = self.honest();
         let height = honest.iter().map(Node::height).min().unwrap_or_default();

@@ -197,7 +197,7 @@ impl ValidBlocksChecker {
             bytes += batch.bytes;
         }
         if block.batches.len() > usize::from(self.parameters.block_batches_max)
-            || bytes > self.parameters.block_bytes_max
+            || (bytes > self.parameters.block_bytes_max && block.batches.len() > 1)
         {
             return Err("it lists too much");
         }

@@ -150,3 +150,19 @@ async fn a_history_is_whole_wherever_its_pages_end() {
         assert_eq!(entries, whole.entries, "{limit} entries of {size_max} bytes");
     }
 }
+
+#[tokio::test]
+async fn who_waits_for_what_a_block_passes_over_is_told_at_once_that_its_outcome_is_not_known() {
+    let world = World::new().await;
+    // Valid for more than an hour ahead: the block passes it over.
+    let payment = world.pay_within(2 * 60 * 60 * 1000);
+    let path = format!("{}?wait=60000", routes::path(routes::TRANSACTION, &payment.content.id().to_string()));
+    let passes_over = async {
+        while world.shared.waiters.len() == 0 {
+            tokio::task::yield_now().await;
+        }
+        world.execute(vec![payment.clone().verify(world.shared.chain).unwrap()], clock::now());
+    };
+    let waits = tokio::time::timeout(Duration::from_secs(20), world.get::<TransactionStatus>(&path));
+    assert_eq!(tokio::join!(waits, passes_over).0.unwrap().state, TransactionState::Unknown);
+}
