@@ -10,6 +10,75 @@ export CARGO_TARGET_DIR="${CARGO_TARGET_DIR:-${XDG_CACHE_HOME:-$HOME/.cache}/syn
 
 syndic_say() { printf '%s\n' "$*" >&2; }
 
+# syndic_data RELATIVE_PATH: prints the path of a file or directory of the data sets that are not in the repository.
+# Returns 1 if it is not there.
+syndic_data() {
+  local base=${SYNDIC_DATA:-$syndic_root/../shared/data}
+  [ -e "$base/$1" ] || return 1
+  printf '%s\n' "$base/$1"
+}
+
+# Runs a command as root, through sudo if necessary.
+syndic_as_root() {
+  if [ "$(id -u)" = 0 ]; then "$@"; else sudo "$@"; fi
+}
+
+# Whether apt-get can be run as root; if not, syndic_apt_obstacle says why. Asks sudo only once, so that a refused
+# password is not asked for again.
+syndic_apt_is_usable() {
+  if [ -z "${syndic_apt_obstacle+set}" ]; then
+    syndic_apt_obstacle=''
+    if ! command -v apt-get > /dev/null; then
+      syndic_apt_obstacle='this system has no apt-get'
+    elif [ "$(id -u)" != 0 ]; then
+      if ! command -v sudo > /dev/null; then
+        syndic_apt_obstacle='you are not root and sudo is not installed'
+      elif ! sudo true; then
+        syndic_apt_obstacle='sudo was refused'
+      fi
+    fi
+  fi
+  [ -z "$syndic_apt_obstacle" ]
+}
+
+# Refreshes the package lists, once. A failure is not fatal: one unreachable source does not affect the others.
+syndic_apt_update() {
+  [ -z "${syndic_apt_updated:-}" ] || return 0
+  syndic_apt_updated=1
+  syndic_as_root apt-get update -qq >&2 || true
+}
+
+# syndic_apt_install REASON PACKAGE...: installs Debian packages, and says which and why. REASON completes the sentence
+# "installing strace with apt-get: ...". If they cannot be installed, it prints the command to run and returns 1.
+syndic_apt_install() {
+  local reason=$1
+  shift
+  [ $# -gt 0 ] || return 0
+  syndic_apt_try_install "$reason" "$@" && return 0
+  syndic_say "error: cannot install $* ($reason): ${syndic_apt_obstacle:-apt-get failed}"
+  syndic_apt_hint "$@"
+  return 1
+}
+
+# The same, but leaves it to the caller to report a failure.
+syndic_apt_try_install() {
+  local reason=$1
+  shift
+  # Said before sudo can ask for a password.
+  ! command -v apt-get > /dev/null || syndic_say "installing $* with apt-get: $reason"
+  syndic_apt_is_usable || return 1
+  syndic_apt_update
+  syndic_as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq -o Acquire::Retries=3 --no-install-recommends "$@" >&2
+}
+
+syndic_apt_hint() {
+  if command -v apt-get > /dev/null; then
+    syndic_say "hint:  run this as root, then try again: apt-get update && apt-get install -y --no-install-recommends $*"
+  else
+    syndic_say "hint:  install your system's equivalent of these Debian packages, then try again: $*"
+  fi
+}
+
 syndic_need_rust() {
   if [ -f "$HOME/.cargo/env" ] && ! command -v cargo >/dev/null; then . "$HOME/.cargo/env"; fi
   if ! command -v cargo >/dev/null; then
