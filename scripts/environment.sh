@@ -2,11 +2,19 @@
 # CARGO_TARGET_DIR and RocksDB's place. Says what it does and why; does nothing twice.
 #
 #   . scripts/environment.sh          also makes a plain `cargo build --release` work in your shell
+#
+# The scripts run with `set -o pipefail`, so nothing here pipes into a command that may exit before the end of its input
+# (`grep -q`, `head`): the writer would die of SIGPIPE and the pipeline would fail.
+#
+# tests/setup/run tests this file. It sets SYNDIC_SYSTEM_ROOT, a directory that is searched for libraries instead of /.
 
 syndic_root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 
 # Build products live outside the checkout, so that a fresh clone reuses them.
 export CARGO_TARGET_DIR="${CARGO_TARGET_DIR:-${XDG_CACHE_HOME:-$HOME/.cache}/syndic/target}"
+
+syndic_rust_minimum=1.89
+unset syndic_apt_obstacle syndic_apt_updated
 
 syndic_say() { printf '%s\n' "$*" >&2; }
 
@@ -71,97 +79,235 @@ syndic_apt_try_install() {
   syndic_as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq -o Acquire::Retries=3 --no-install-recommends "$@" >&2
 }
 
+syndic_apt_command() { printf 'apt-get update && apt-get install -y --no-install-recommends %s\n' "$*"; }
+
 syndic_apt_hint() {
   if command -v apt-get > /dev/null; then
-    syndic_say "hint:  run this as root, then try again: apt-get update && apt-get install -y --no-install-recommends $*"
+    syndic_say "hint:  run this as root, then try again: $(syndic_apt_command "$@")"
   else
     syndic_say "hint:  install your system's equivalent of these Debian packages, then try again: $*"
   fi
 }
 
+# Prints the version of the toolchain that builds the checkout, such as 1.89.0; nothing if cargo does not run.
+syndic_rust_version() {
+  local said
+  said=$(cd "$syndic_root" && cargo --version 2> /dev/null) || return 0
+  if [[ "$said" =~ ^cargo\ ([0-9]+\.[0-9]+\.[0-9]+) ]]; then printf '%s\n' "${BASH_REMATCH[1]}"; fi
+}
+
+syndic_rust_is_recent() { [ -n "$1" ] && sort -C -V <<< "$syndic_rust_minimum"$'\n'"$1"; }
+
 syndic_need_rust() {
-  if [ -f "$HOME/.cargo/env" ] && ! command -v cargo >/dev/null; then . "$HOME/.cargo/env"; fi
-  if ! command -v cargo >/dev/null; then
-    syndic_say "error: there is no Rust toolchain (cargo) on this machine"
-    syndic_say "hint:  curl --proto '=https' --tlsv1.2 -sSf https://sh.rustup.rs | sh     (Rust 1.88 or newer)"
-    return 1
+  local version rustup_environment=${CARGO_HOME:-$HOME/.cargo}/env
+  version=$(syndic_rust_version)
+  # A shell that was open while rustup was installed finds no cargo, or still the distribution's.
+  if ! syndic_rust_is_recent "$version" && [ -f "$rustup_environment" ]; then
+    # shellcheck source=/dev/null
+    . "$rustup_environment"
+    hash -r
+    version=$(syndic_rust_version)
   fi
+  syndic_rust_is_recent "$version" && return 0
+  if [ -n "$version" ]; then
+    syndic_say "error: Rust $version is too old: Syndic needs Rust $syndic_rust_minimum or newer"
+  else
+    syndic_say "error: no working Rust toolchain (cargo) was found: Syndic needs Rust $syndic_rust_minimum or newer"
+  fi
+  if command -v rustup > /dev/null; then
+    syndic_say "hint:  rustup update stable && rustup default stable"
+  else
+    syndic_say "hint:  curl --proto '=https' --tlsv1.2 -sSf https://sh.rustup.rs | sh"
+    command -v curl > /dev/null || syndic_say "hint:  that needs curl; as root: apt-get update && apt-get install -y curl ca-certificates"
+  fi
+  return 1
+}
+
+# Prints the major version of the RocksDB headers in an include directory; nothing if there are none.
+syndic_rocksdb_major() {
+  [ ! -f "$1/rocksdb/version.h" ] || awk '$1 == "#define" && $2 == "ROCKSDB_MAJOR" { print $3 }' "$1/rocksdb/version.h"
 }
 
 # RocksDB's bindings are made for version 7: Debian 12's library fits and links in seconds. Elsewhere the bundled
-# copy is compiled, once per target directory.
+# copy is compiled, once per target directory. A ROCKSDB_LIB_DIR that names another directory is left as it is.
 syndic_find_rocksdb() {
-  local header=/usr/include/rocksdb/version.h library
-  library=$(find /usr/lib /usr/lib64 -maxdepth 2 -name librocksdb.so -print -quit 2>/dev/null || true)
-  if [ -n "$library" ] && [ -f "$header" ] && grep -qE '^#define ROCKSDB_MAJOR 7$' "$header"; then
-    export ROCKSDB_LIB_DIR="${ROCKSDB_LIB_DIR:-$(dirname "$library")}"
-    export ROCKSDB_INCLUDE_DIR="${ROCKSDB_INCLUDE_DIR:-/usr/include}"
+  local usr=${SYNDIC_SYSTEM_ROOT:-}/usr library
+  library=$(find "$usr/lib" "$usr/lib64" -maxdepth 2 -name librocksdb.so -print -quit 2>/dev/null || true)
+  if [ -n "$library" ] && [ "$(syndic_rocksdb_major "$usr/include")" = 7 ] && [ "${ROCKSDB_LIB_DIR:-${library%/*}}" -ef "${library%/*}" ]; then
+    export ROCKSDB_LIB_DIR="${ROCKSDB_LIB_DIR:-${library%/*}}"
+    export ROCKSDB_INCLUDE_DIR="${ROCKSDB_INCLUDE_DIR:-$usr/include}"
     return 0
   fi
   return 1
 }
 
-syndic_install() {
-  local wanted=() runner=()
-  command -v g++ >/dev/null || wanted+=(g++)
+# Catches a wrong ROCKSDB_LIB_DIR now; the linker would report it only at the end of the build.
+syndic_check_own_rocksdb() {
+  local major=''
+  if ! compgen -G "$ROCKSDB_LIB_DIR/librocksdb.*" > /dev/null; then
+    syndic_say "error: ROCKSDB_LIB_DIR is $ROCKSDB_LIB_DIR, but there is no librocksdb in it"
+    syndic_say "hint:  correct it, or run: unset ROCKSDB_LIB_DIR ROCKSDB_INCLUDE_DIR"
+    return 1
+  fi
+  [ -z "${ROCKSDB_INCLUDE_DIR:-}" ] || major=$(syndic_rocksdb_major "$ROCKSDB_INCLUDE_DIR")
+  [ "${major:-7}" = 7 ] || syndic_say "warning: ROCKSDB_INCLUDE_DIR has RocksDB $major, but Syndic needs RocksDB 7: the build may fail"
+}
+
+# Prints the major version of the librocksdb-dev that apt would install; nothing if apt knows of none.
+syndic_offered_rocksdb() {
+  local policy
+  # In other locales "Candidate:" is translated.
+  policy=$(LC_ALL=C apt-cache policy librocksdb-dev 2> /dev/null) || return 0
+  if [[ "$policy" =~ Candidate:\ ([0-9]+:)?([0-9]+)\. ]]; then printf '%s\n' "${BASH_REMATCH[2]}"; fi
+}
+
+# Installs RocksDB 7 if apt offers it, and otherwise announces the bundled one. Another installed version is never replaced.
+syndic_install_rocksdb() {
+  local installed offered='' why
+  installed=$(syndic_rocksdb_major "${SYNDIC_SYSTEM_ROOT:-}/usr/include")
+  if [ "${installed:-7}" != 7 ]; then
+    why="RocksDB $installed is installed, not 7"
+  elif ! command -v apt-get > /dev/null; then
+    why='RocksDB 7 is not installed and this system has no apt-get'
+  else
+    offered=$(syndic_offered_rocksdb)
+    # Empty lists offer nothing, and stale ones may offer a version that is gone.
+    if [ "${offered:-7}" = 7 ] && [ -z "${syndic_apt_updated:-}" ]; then
+      syndic_say "RocksDB 7 is not installed: looking for it with apt-get update"
+      if syndic_apt_is_usable; then syndic_apt_update; fi
+      offered=$(syndic_offered_rocksdb)
+    fi
+    if [ "${offered:-7}" != 7 ]; then
+      why="apt offers RocksDB $offered, not 7"
+    elif ! syndic_apt_is_usable; then
+      why="librocksdb-dev cannot be installed ($syndic_apt_obstacle)"
+    elif [ -z "$offered" ]; then
+      why='apt offers no RocksDB'
+    elif syndic_apt_try_install 'the storage engine; much faster than compiling it' librocksdb-dev && syndic_find_rocksdb; then
+      return 0
+    else
+      why='librocksdb-dev could not be installed'
+    fi
+  fi
+  syndic_say "$why: the bundled RocksDB will be compiled, once (about 20 minutes on 2 cores)"
+  if [ "${offered:-7}" = 7 ] && [ "${installed:-7}" = 7 ] && [ -n "${syndic_apt_obstacle:-}" ] && command -v apt-get > /dev/null; then
+    [ -n "$offered" ] || syndic_say "hint:  the package lists are empty; Debian 12 offers RocksDB 7, which saves that time"
+    syndic_say "hint:  to use the packaged one, press Ctrl-C and run this as root: $(syndic_apt_command librocksdb-dev)"
+  fi
+}
+
+syndic_has_libclang() {
+  local usr=${SYNDIC_SYSTEM_ROOT:-}/usr
+  [ -z "${LIBCLANG_PATH:-}" ] || return 0
   # Stops at the first one found; a pipe or `ls` would fail where one of several places does not exist. libclang-cpp is
   # another library, which comes with the compiler alone.
-  [ -n "$(find /usr/lib /usr/lib64 -maxdepth 4 -name 'libclang[-.]*' ! -name 'libclang-cpp*' -name '*.so*' -print -quit 2>/dev/null)" ] || wanted+=(libclang-dev)
-  syndic_find_rocksdb || {
-    if command -v apt-cache >/dev/null && apt-cache policy librocksdb-dev 2>/dev/null | grep -qE 'Candidate: 7\.'; then
-      wanted+=(librocksdb-dev)
-    fi
-  }
-  if [ "${#wanted[@]}" -gt 0 ]; then
-    if ! command -v apt-get >/dev/null; then
-      syndic_say "error: missing: ${wanted[*]}; install what your system calls these and try again"
-      return 1
-    fi
-    [ "$(id -u)" = 0 ] || runner=(sudo)
-    syndic_say "installing ${wanted[*]} (C++ compiler for RocksDB, libclang for its bindings, RocksDB itself) with apt-get"
-    "${runner[@]}" apt-get update -qq >&2 || true
-    "${runner[@]}" env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${wanted[@]}" >&2 || return 1
+  [ -n "$(find "$usr/lib" "$usr/lib64" -maxdepth 4 -name 'libclang[-.]*' ! -name 'libclang-cpp*' -name '*.so*' -print -quit 2>/dev/null)" ] || return 1
+  # Debian packages the library apart from clang's own headers, without which it cannot parse RocksDB's.
+  ! command -v apt-get > /dev/null || compgen -G "$usr/lib/llvm-*/lib/clang/*/include/stdarg.h" > /dev/null
+}
+
+# Installs the build tools, which are required whichever RocksDB is used.
+syndic_install() {
+  local wanted=() reasons=''
+  if ! command -v cc > /dev/null || { [ -z "${CXX:-}" ] && ! command -v c++ > /dev/null; }; then
+    wanted+=(g++) reasons+=', a C and C++ compiler'
   fi
+  command -v make > /dev/null || wanted+=(make) reasons+=', make for jemalloc'
+  syndic_has_libclang || wanted+=(libclang-dev) reasons+=", libclang for RocksDB's bindings"
+  [ "${#wanted[@]}" -gt 0 ] || return 0
+  syndic_apt_try_install "the build needs ${reasons#, }" "${wanted[@]}" && return 0
+  syndic_say "error: cannot install ${wanted[*]}: ${syndic_apt_obstacle:-apt-get failed}"
+  # One command for the administrator, rather than a second one after the next attempt.
+  if [ -z "${ROCKSDB_LIB_DIR:-}$(syndic_rocksdb_major "${SYNDIC_SYSTEM_ROOT:-}/usr/include")" ] && [ "$(syndic_offered_rocksdb)" = 7 ]; then
+    wanted+=(librocksdb-dev)
+  fi
+  syndic_apt_hint "${wanted[@]}"
+  return 1
 }
 
 # What the tests of failing disks and links need beyond the build: strace makes writes fail, ext4 in a file is a disk of one's own,
 # xfs_io or python3 cuts its power; and ip, for nodes in network namespaces.
 syndic_install_disk_tools() {
-  local wanted=() runner=() search="$PATH:/usr/sbin:/sbin"
+  local wanted=() search="$PATH:/usr/sbin:/sbin"
   PATH=$search command -v strace > /dev/null || wanted+=(strace)
   PATH=$search command -v ip > /dev/null || wanted+=(iproute2)
   PATH=$search command -v mkfs.ext4 > /dev/null || wanted+=(e2fsprogs)
   PATH=$search command -v xfs_io > /dev/null || PATH=$search command -v python3 > /dev/null || wanted+=(xfsprogs)
   [ "${#wanted[@]}" -gt 0 ] || return 0
-  command -v apt-get > /dev/null || { syndic_say "error: missing: ${wanted[*]}"; return 1; }
-  [ "$(id -u)" = 0 ] || runner=(sudo)
-  syndic_say "installing ${wanted[*]} (to make disks and links fail in tests) with apt-get"
-  ${runner[@]+"${runner[@]}"} apt-get update -qq >&2 || true
-  ${runner[@]+"${runner[@]}"} env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${wanted[@]}" >&2
+  syndic_apt_install 'to make disks and links fail in tests' "${wanted[@]}"
 }
 
 # What the tests of the pages need: a real browser and its driver.
 syndic_install_browser() {
   command -v chromedriver > /dev/null && return 0
-  command -v apt-get > /dev/null || { syndic_say "error: missing: chromedriver"; return 1; }
-  local runner=()
-  [ "$(id -u)" = 0 ] || runner=(sudo)
-  syndic_say "installing chromium and chromium-driver (to test the pages in a real browser) with apt-get"
-  ${runner[@]+"${runner[@]}"} apt-get update -qq >&2 || true
-  ${runner[@]+"${runner[@]}"} env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq -o Acquire::Retries=3 --no-install-recommends chromium chromium-driver >&2
+  syndic_apt_install 'to test the pages in a real browser' chromium chromium-driver
 }
 
 syndic_prepare() {
   syndic_need_rust || return 1
-  # A fresh package list is needed to know which RocksDB the distribution has.
-  if ! syndic_find_rocksdb && command -v apt-get >/dev/null && ! apt-cache policy librocksdb-dev 2>/dev/null | grep -q 'Candidate: [0-9]'; then
-    if [ "$(id -u)" = 0 ]; then apt-get update -qq >&2 || true; else sudo apt-get update -qq >&2 || true; fi
-  fi
   syndic_install || return 1
-  if ! syndic_find_rocksdb; then
-    unset ROCKSDB_LIB_DIR ROCKSDB_INCLUDE_DIR
-    syndic_say "this system has no RocksDB 7 library: the bundled one will be compiled, about 15 minutes on 2 cores, once"
+  syndic_find_rocksdb && return 0
+  if [ -n "${ROCKSDB_LIB_DIR:-}" ]; then
+    syndic_check_own_rocksdb
+    return
   fi
+  # The bundled sources must be compiled with their own headers.
+  unset ROCKSDB_LIB_DIR ROCKSDB_INCLUDE_DIR
+  # Once the bundled one is compiled there is no time left to save, and no reason to ask for a password again.
+  compgen -G "$CARGO_TARGET_DIR/release/build/librocksdb-sys-*/out/librocksdb.a" > /dev/null || syndic_install_rocksdb
+}
+
+# syndic_cargo ARGS...: runs cargo in the checkout and shows its progress on standard error. A build that is up to date
+# prints nothing. Standard output and the exit status are cargo's.
+syndic_cargo() (
+  set -o pipefail
+  cd "$syndic_root" || exit 1
+  erase=''
+  if [ -t 2 ] && [ "${TERM:-dumb}" != dumb ]; then
+    # cargo writes to a pipe, so it has to be told to draw its progress bar, and how wide.
+    size=$(stty size <&2 2> /dev/null) || size=''
+    [[ "$size" =~ \ ([1-9][0-9]*)$ ]] && columns=${BASH_REMATCH[1]} || columns=80
+    export CARGO_TERM_PROGRESS_WHEN=${CARGO_TERM_PROGRESS_WHEN:-always} CARGO_TERM_PROGRESS_WIDTH=$columns
+    [ -n "${NO_COLOR:-}" ] || export CARGO_TERM_COLOR=${CARGO_TERM_COLOR:-always}
+    erase=$'\033[K'
+  fi
+  { cargo "$@" 2>&1 >&3 3>&- | syndic_relay_progress "$erase" >&2; } 3>&1
+)
+
+# Copies cargo's messages, and adds the elapsed time after every 30 seconds without one. Drops "Finished" if it is the
+# only message. The argument is the terminal's sequence to erase a line, or empty.
+syndic_relay_progress() {
+  local erase=$1 interval=${SYNDIC_PROGRESS_SECONDS:-30} started=$SECONDS spoke=$SECONDS
+  local finished=$'^(\033\\[[0-9;]*[mK]| )*Finished' text line='' bar='' busy=0 status elapsed
+  while true; do
+    status=0
+    IFS= read -r -t 0.2 text || status=$?
+    line+=$text
+    # The progress bar ends with a carriage return and no newline, so it arrives when `read` times out.
+    if [ -n "$erase" ] && [[ "$line" == *$'\r'* ]]; then
+      bar=${line%$'\r'*} line=${line##*$'\r'}
+      bar=${bar##*$'\r'}
+      printf '%s%s\r' "$erase" "$bar"
+    fi
+    if [ "$status" -gt 128 ]; then
+      [ $((SECONDS - spoke)) -ge "$interval" ] || continue
+      elapsed=$((SECONDS - started))
+      printf '%sstill building: %d min %02d s elapsed\n%s' "${bar:+$erase}" $((elapsed / 60)) $((elapsed % 60)) "${bar:+$bar$'\r'}"
+    elif [ "$status" != 0 ]; then
+      printf '%s%s' "${bar:+$erase}" "$line"
+      return 0
+    elif [[ "$line" =~ $finished ]]; then
+      printf '%s' "${bar:+$erase}"
+      [ "$busy" = 0 ] || printf '%s\n' "$line"
+      # The rest comes from the program that cargo runs, if any.
+      cat
+      return 0
+    else
+      printf '%s%s\n' "${bar:+$erase}" "$line"
+      line='' bar=''
+    fi
+    busy=1 spoke=$SECONDS
+  done
 }
 
 # Builds the two programs and puts their directory into SYNDIC_BIN. If SYNDIC_BIN is set, the programs there are used.
@@ -176,8 +322,7 @@ syndic_build() {
   if [ ! -x "$SYNDIC_BIN/syndic-node" ]; then
     syndic_say "building (about 6 minutes on 2 cores the first time, into $CARGO_TARGET_DIR)"
   fi
-  # What cargo says when it builds or waits for another cargo goes through; that there was nothing to do does not.
-  (set -o pipefail; cd "$syndic_root" && cargo build --release --locked -p syndic-node -p syndic-cli 2>&1 | { grep -v --line-buffered '^ *Finished ' || true; } >&2) || return 1
+  syndic_cargo build --release --locked -p syndic-node -p syndic-cli >&2
 }
 
 if [ "${BASH_SOURCE[0]}" = "$0" ]; then
