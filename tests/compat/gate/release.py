@@ -1,0 +1,45 @@
+"""The recorded files of each release, and the settings that every check receives."""
+
+import json
+from dataclasses import dataclass
+from pathlib import Path
+
+from gate.binaries import Binaries
+from gate.expect import Json
+
+PROJECT = Path(__file__).resolve().parents[3]
+RELEASES = PROJECT / "tests" / "compat" / "releases"
+
+
+@dataclass(frozen=True)
+class Release:
+    """One folder of `releases/`."""
+
+    directory: Path
+
+    @property
+    def version(self) -> str:
+        return self.directory.name
+
+    @property
+    def commit(self) -> str:
+        return (self.directory / "commit").read_text(encoding="utf-8").strip()
+
+    def load(self, name: str) -> Json:
+        return json.loads((self.directory / name).read_text(encoding="utf-8"))
+
+
+def all_releases() -> list[Release]:
+    return [Release(directory) for directory in sorted(RELEASES.iterdir()) if directory.is_dir()]
+
+
+@dataclass(frozen=True)
+class Context:
+    """The inputs of one check against one release."""
+
+    release: Release
+    # The binaries under test. Their working directory is an empty temporary directory that the check owns.
+    binaries: Binaries
+    base_port: int
+    days_ahead: float
+    old_bin: Path | None

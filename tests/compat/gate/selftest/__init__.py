@@ -1,0 +1,1 @@
+"""Unit tests that show that each comparison of the gate can fail."""

@@ -1,0 +1,41 @@
+"""The `surface` check: every released route, field, command, flag, metric and configuration key is still there."""
+
+from contextlib import suppress
+
+from gate import cli_help, commands, config_keys, metrics, openapi
+from gate.expect import GateError, expect_no_faults
+from gate.network import Network
+from gate.release import Context
+
+# Some metrics appear only after the first vote or the first probe of a peer. A removed metric costs this whole wait.
+METRICS_WAIT_SECONDS = 120
+
+
+def check(context: Context) -> str:
+    release, binaries = context.release, context.binaries
+    old_api, old_commands = release.load("openapi.json"), release.load("cli-help.json")
+    old_metrics, old_keys = release.load("metrics.json"), release.load("config-keys.json")
+
+    # Creating a network uses released commands, so a fault in them is reported first.
+    expect_no_faults(commands.faults(old_commands, cli_help.read_released(binaries.attempt, old_commands)))
+
+    network = Network(binaries.workdir, context.base_port)
+    network.create(binaries)
+    node = network.nodes[0]
+    faults = config_keys.faults(binaries, old_keys, node.config)
+
+    def metric_faults() -> list[str]:
+        return metrics.faults(old_metrics, metrics.families(metrics.scrape(node.api)))
+
+    with network.running(binaries):
+        faults += openapi.faults(old_api, node.api.get("/openapi.json"))
+        with suppress(GateError):
+            network.eventually(lambda: expect_no_faults(metric_faults()), METRICS_WAIT_SECONDS)
+        faults += network.eventually(metric_faults)
+    expect_no_faults(faults)
+
+    flags = sum(len(command["flags"]) for command in old_commands.values())
+    return (
+        f"{len(old_api['paths'])} paths, {len(old_commands)} commands, {flags} flags, {len(old_metrics)} metrics, "
+        f"{len(old_keys)} configuration keys"
+    )
