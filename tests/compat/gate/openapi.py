@@ -11,7 +11,7 @@ BOUNDS = ("maximum", "maxLength", "maxItems", "minimum", "minLength", "minItems"
 
 def faults(old_document: Json, new_document: Json) -> list[str]:
     old, new = Description(old_document), Description(new_document)
-    found = [f"removed: {fact}" for fact in sorted(old.offered - new.offered)]
+    found = [f"removed: {fact}" for fact in outermost(old.offered - new.offered)]
     found += [
         f"newly required: {place}"
         for place, parent in sorted(new.required.items())
@@ -29,6 +29,15 @@ def faults(old_document: Json, new_document: Json) -> list[str]:
         if bound < before if keyword.startswith("max") else bound > before:
             found.append(f"tighter bound: {place} {keyword} was {before}, is {bound}")
     return found
+
+
+def outermost(facts: set[str]) -> list[str]:
+    """Leaves out the facts inside another one, so that a removed route is one fault and not one per field."""
+    kept: list[str] = []
+    for fact in sorted(facts):
+        if not any(fact.startswith(outer) and fact[len(outer)] in " .[<" for outer in kept):
+            kept.append(fact)
+    return kept
 
 
 class Description:

@@ -26,7 +26,7 @@ class OpenApiTest(unittest.TestCase):
 
     def test_a_removed_route_fails(self) -> None:
         del self.document["paths"]["/v1/gifts/{gift}"]
-        self.check("removed: GET /v1/gifts/{}")
+        self.assertEqual(openapi.faults(RELEASED, self.document), ["removed: GET /v1/gifts/{}"])
 
     def test_a_removed_query_parameter_fails(self) -> None:
         del self.document["paths"]["/v1/transactions"]["post"]["parameters"]
