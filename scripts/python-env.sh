@@ -2,7 +2,7 @@
 # Provides the project's Python tools. Source it after scripts/environment.sh:
 #
 #   . scripts/environment.sh && . scripts/python-env.sh && syndic_python_env
-#   "$SYNDIC_PYTHON_BIN/ruff" check tests/compat
+#   "$SYNDIC_PYTHON_BIN/ruff" check --no-cache tests/compat
 
 syndic_python_requirements=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)/tests/compat/requirements.txt
 
