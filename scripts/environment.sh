@@ -243,8 +243,19 @@ syndic_install_browser() {
   syndic_apt_install 'to test the pages in a real browser' chromium chromium-driver
 }
 
+# Cargo judges by file times whether a crate is up to date, and would take what another checkout has built into the same
+# target directory for this one's. So after a change of checkout the project's own crates are built again.
+syndic_claim_target_directory() {
+  local owner=$CARGO_TARGET_DIR/syndic-checkout root
+  root=$(cd "$syndic_root" && pwd -P)
+  [ "$(cat "$owner" 2> /dev/null)" != "$root" ] || return 0
+  rm -rf "$CARGO_TARGET_DIR"/{debug,release}/.fingerprint/syndic-*
+  mkdir -p "$CARGO_TARGET_DIR" && printf '%s\n' "$root" > "$owner"
+}
+
 syndic_prepare() {
   syndic_need_rust || return 1
+  syndic_claim_target_directory || return 1
   syndic_install || return 1
   syndic_find_rocksdb && return 0
   if [ -n "${ROCKSDB_LIB_DIR:-}" ]; then
@@ -253,8 +264,10 @@ syndic_prepare() {
   fi
   # The bundled sources must be compiled with their own headers.
   unset ROCKSDB_LIB_DIR ROCKSDB_INCLUDE_DIR
+  # GCC 13 and newer need this flag. .cargo/config.toml sets it, but only if CXXFLAGS is not set.
+  [[ -z "${CXXFLAGS+set}" || "$CXXFLAGS" == *cstdint* ]] || export CXXFLAGS="$CXXFLAGS -include cstdint"
   # Once the bundled one is compiled there is no time left to save, and no reason to ask for a password again.
-  compgen -G "$CARGO_TARGET_DIR/release/build/librocksdb-sys-*/out/librocksdb.a" > /dev/null || syndic_install_rocksdb
+  compgen -G "$CARGO_TARGET_DIR/*/build/librocksdb-sys-*/out/librocksdb.a" > /dev/null || syndic_install_rocksdb
 }
 
 # syndic_cargo ARGS...: runs cargo in the checkout and shows its progress on standard error. A build that is up to date
@@ -322,7 +335,8 @@ syndic_build() {
   if [ ! -x "$SYNDIC_BIN/syndic-node" ]; then
     syndic_say "building (about 6 minutes on 2 cores the first time, into $CARGO_TARGET_DIR)"
   fi
-  syndic_cargo build --release --locked -p syndic-node -p syndic-cli >&2
+  # With the features of the whole workspace, so that scripts/bench and scripts/soak compile nothing again.
+  syndic_cargo build --release --locked --workspace --bin syndic --bin syndic-node >&2
 }
 
 if [ "${BASH_SOURCE[0]}" = "$0" ]; then

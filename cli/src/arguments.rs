@@ -29,6 +29,8 @@ pub(crate) struct CommandLine {
 /// The commands.
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {
+    /// Run a network of real nodes on this machine
+    Testnet(commands::testnet::TestnetCommand),
     /// Make and look at key files
     #[command(subcommand)]
     Keys(commands::keys::Keys),

@@ -27,6 +27,7 @@ pub(crate) mod refund;
 pub(crate) mod request;
 pub(crate) mod split;
 pub(crate) mod status;
+pub(crate) mod testnet;
 pub(crate) mod transfer;
 pub(crate) mod tx;
 pub(crate) mod validators;
@@ -46,6 +47,7 @@ pub(crate) async fn run(line: CommandLine) -> Result<(), Failure> {
 
 async fn run_command(global: &GlobalArguments, command: Command) -> Result<(), Failure> {
     match command {
+        Command::Testnet(command) => testnet::run(global, &command),
         Command::Keys(keys) => keys::run(global, &keys),
         Command::Genesis(genesis) => genesis::run(global, &genesis),
         Command::Status(status) => status::run(global, &status).await,

@@ -11,6 +11,9 @@ use syndic_client::client::Client;
 use syndic_types::genesis::Genesis;
 use syndic_types::numbers::Amount;
 
+/// The node that a command asks unless it is told another.
+pub(crate) const DEFAULT_NODE: &str = "http://127.0.0.1:7100";
+
 /// Options of every command.
 #[derive(Debug, Clone, Args)]
 pub(crate) struct GlobalArguments {
@@ -21,7 +24,7 @@ pub(crate) struct GlobalArguments {
         env = "SYNDIC_NODE",
         value_name = "URL",
         value_delimiter = ',',
-        default_value = "http://127.0.0.1:7100",
+        default_value = DEFAULT_NODE,
         display_order = 100
     )]
     pub(crate) node: Vec<String>,

@@ -18,9 +18,12 @@ mod showing;
 mod pay_file;
 
 pub mod decoders;
+#[doc(hidden)]
+pub mod testnet;
 
 use arguments::CommandLine;
 use clap::Parser;
+use std::pin::Pin;
 use std::process::ExitCode;
 
 /// Does what the command line says.
@@ -36,7 +39,9 @@ pub fn run() -> ExitCode {
             return failure::Failure::usage(format!("the system gives no threads: {error}")).report(is_json);
         }
     };
-    match runtime.block_on(commands::run(line)) {
+    // Boxed as a trait object: otherwise `block_on` compiles the code of all commands several times.
+    let command: Pin<Box<dyn Future<Output = _>>> = Box::pin(commands::run(line));
+    match runtime.block_on(command) {
         Ok(()) => ExitCode::SUCCESS,
         Err(failure) => failure.report(is_json),
     }

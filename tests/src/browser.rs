@@ -4,7 +4,7 @@
 use crate::processes::until;
 use serde_json::{Value, json};
 use std::io::{BufRead, BufReader, Read, Write};
-use std::net::{TcpListener, TcpStream};
+use std::net::TcpStream;
 use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
@@ -32,7 +32,7 @@ impl Browser {
     /// # Panics
     /// Chromium or its driver are missing, or do not start.
     pub fn start(language: &str) -> Self {
-        let port = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port();
+        let port = crate::ports::lease();
         let mut command = Command::new("chromedriver");
         let command = command.arg(format!("--port={port}")).stdout(Stdio::null()).stderr(Stdio::null());
         let driver = command.spawn().expect("chromedriver is missing: `scripts/test` installs it");

@@ -4,9 +4,9 @@
 //! - what it passes on, it passes on unchanged and at once.
 #![allow(clippy::unwrap_used, reason = "what this can't do ends the test that asked for it")]
 
-use crate::simulation::random::Random;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
+use syndic_sim::simulation::random::Random;
 use tokio::io::AsyncReadExt;
 use tokio::net::{TcpListener, TcpStream};
 use tokio::task::JoinHandle;

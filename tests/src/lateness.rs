@@ -4,16 +4,16 @@
 //! - each payment counts in one of the two phases;
 //! - while a thread that does nothing but write a few bytes durably gets that done late, the machine holds up everybody, and
 //!   that time is no payment's;
-//! - where others want the processors more than in the quiet phase, the second is as much longer.
+//! - only a soak run has a quiet phase and judges the times; the suite prints them.
 #![allow(clippy::unwrap_used, reason = "what this can't measure ends the test that asked for it")]
 
 use crate::crashes::payer::Payer;
-use crate::hostile::measure::{Watch, Work};
 use crate::members::epoch;
 use crate::processes::Network;
 use std::io::Write;
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
+use syndic_testkit::{assert_timing, is_quiet_machine};
 
 /// How much longer a payment may take than the slowest one of the quiet phase.
 const LATE_MAX: Duration = Duration::from_secs(1);
@@ -27,10 +27,7 @@ const WRITTEN_WITHIN: Duration = Duration::from_millis(100);
 /// Measures payments, after a quiet phase.
 #[derive(Debug)]
 pub struct Lateness {
-    watch: Watch,
     held_up: HeldUp,
-    /// What the processors had done when the present phase began.
-    before: Work,
     quiet: Phase,
 }
 
@@ -40,28 +37,20 @@ struct Phase {
     slowest: Duration,
     /// The same with what the machine held up.
     slowest_in_all: Duration,
-    /// How many times as long things may take because others want the processors.
-    slack: f64,
-}
-
-impl Phase {
-    /// What a payment may take in a later phase.
-    fn allows(self, later: Self) -> Duration {
-        self.slowest + LATE_MAX.mul_f64((later.slack / self.slack).max(1.0))
-    }
 }
 
 impl Lateness {
-    /// Measures until some epochs have ended in which nothing changes. The nodes that run now have to run until the last check.
+    /// Measures until some epochs have ended in which nothing changes.
     ///
     /// # Panics
     /// Payments or epochs come to a halt.
     pub fn after_quiet(network: &Network, payer: &Payer) -> Self {
-        let watch = Watch::of(&network.nodes);
+        let mut lateness = Self { held_up: HeldUp::watch(), quiet: Phase::default() };
+        if !is_quiet_machine() {
+            return lateness;
+        }
         // The first payments of all may have met nodes that were still starting.
         payer.taken();
-        let before = watch.work();
-        let mut lateness = Self { watch, held_up: HeldUp::watch(), before, quiet: Phase::default() };
         let node = network.nodes.first().unwrap();
         let begun = epoch(node);
         network.wait("some quiet epochs end", || (epoch(node) >= begun + QUIET_EPOCHS).then_some(()));
@@ -74,28 +63,25 @@ impl Lateness {
     /// # Panics
     /// One was.
     #[track_caller]
-    pub fn check(&mut self, what: &str, payer: &Payer) {
+    pub fn check(&self, what: &str, payer: &Payer) {
         let (quiet, now) = (self.quiet, self.phase(payer));
-        let allowed = quiet.allows(now);
+        let allowed = quiet.slowest + LATE_MAX;
         let said = format!(
             "{what}: the slowest payment took {:.0?}, {:.0?} with what the machine held up; {:.0?} when it was quiet, so {allowed:.0?} \
              at most",
             now.slowest, now.slowest_in_all, quiet.slowest
         );
         println!("{said}");
-        assert!(now.slowest <= allowed, "{said}");
+        assert_timing!(now.slowest <= allowed, "{said}");
     }
 
     /// Ends a phase; the next one begins.
-    fn phase(&mut self, payer: &Payer) -> Phase {
+    fn phase(&self, payer: &Payer) -> Phase {
         let taken = payer.taken();
         let held_up = |since: Instant, taken: Duration| self.held_up.between(since, since + taken);
         let slowest = taken.iter().map(|(since, taken)| taken.saturating_sub(held_up(*since, *taken))).max().unwrap();
         let slowest_in_all = taken.iter().map(|(_, taken)| *taken).max().unwrap();
-        let (now, mut work) = (self.watch.work(), Work::default());
-        work.add(&self.before, &now);
-        self.before = now;
-        Phase { slowest, slowest_in_all, slack: work.slack() }
+        Phase { slowest, slowest_in_all }
     }
 }
 
@@ -141,14 +127,6 @@ mod tests {
         let held_up = HeldUp(Arc::new(Mutex::new(vec![(at(1), at(3)), (at(5), at(6))])));
         for (from, to, expected) in [(0, 1, 0), (0, 2, 1), (2, 9, 2), (3, 5, 0)] {
             assert_eq!(held_up.between(at(from), at(to)), Duration::from_secs(expected), "{from} to {to}");
-        }
-    }
-
-    #[test]
-    fn late_is_a_second_more_than_in_the_quiet_phase_and_as_much_longer_as_others_take_more_since() {
-        let phase = |slack| Phase { slowest: Duration::from_millis(300), slack, ..Phase::default() };
-        for (quiet, now, allowed) in [(1.0, 1.0, 1_300), (1.0, 2.0, 2_300), (2.0, 1.0, 1_300)] {
-            assert_eq!(phase(quiet).allows(phase(now)), Duration::from_millis(allowed));
         }
     }
 }

@@ -7,10 +7,10 @@ mod relays;
 pub use namespaces::can_make_namespaces;
 
 use crate::processes::{Network, Node};
-use crate::simulation::random::Random;
 use std::any::Any;
 use std::collections::BTreeMap;
 use std::time::Duration;
+use syndic_sim::simulation::random::Random;
 use tokio::sync::watch;
 
 /// What one direction of a link does.

@@ -9,12 +9,12 @@ mod node;
 
 pub use node::Node;
 
+use crate::ports;
 use serde_json::Value;
-use std::net::TcpListener;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
-use std::sync::atomic::{AtomicU16, Ordering};
 use std::time::{Duration, Instant};
+use syndic_cli::testnet::{Bootstrap, NodePlan, ProgramError, Programs};
 use syndic_types::hash::parse_hex;
 use syndic_types::signature::SecretKey;
 
@@ -22,9 +22,8 @@ use syndic_types::signature::SecretKey;
 pub const PATIENCE: Duration = Duration::from_secs(60);
 /// Between two looks at a condition.
 const LOOK_AGAIN: Duration = Duration::from_millis(50);
-/// Ports below the range from which the system takes those of outgoing connections, so that a node that was stopped
-/// finds its own free again.
-const PORTS: std::ops::Range<u16> = 10_000..30_000;
+/// The length of a validator's reveal chain: enough for any test, and made in an instant.
+const REVEAL_LINKS: u32 = 65_536;
 
 /// The directory of the built programs: `SYNDIC_BIN`, else the one in which this test was built.
 ///
@@ -35,7 +34,7 @@ pub fn programs() -> PathBuf {
     let directory = std::env::var_os("SYNDIC_BIN").map(PathBuf::from).or_else(beside).unwrap();
     for program in ["syndic", "syndic-node"] {
         let path = directory.join(program);
-        assert!(path.exists(), "{} is missing: cargo build --release --workspace", path.display());
+        assert!(path.exists(), "{} is missing: run the tests with scripts/test", path.display());
     }
     directory
 }
@@ -146,37 +145,21 @@ impl Network {
     /// Something can't be made.
     pub fn found_with(codes: &[&str], parameters: &str) -> Self {
         let directory = tempfile::tempdir().unwrap();
-        let at = |name: &str| directory.path().join(name);
-        let ports: Vec<(u16, u16)> = codes.iter().map(|_| (free_port(), free_port())).collect();
-        let address_of = |(code, (listen, _)): (&&str, &(u16, u16))| format!("{code}=127.0.0.1:{listen}");
-        let addresses: Vec<String> = codes.iter().zip(&ports).map(address_of).collect();
-        let mut nodes = Vec::new();
-        for (code, (listen, api)) in codes.iter().zip(&ports) {
-            let public = new_key(&at(&format!("{code}.key")));
-            let others = addresses.iter().filter(|address| !address.starts_with(&format!("{code}=")));
-            let others: Vec<&str> = others.map(String::as_str).collect();
-            let home = at(code);
-            let mut command = Command::new(programs().join("syndic-node"));
-            command.args(["init", "--institution", code, "--operator-key", &public, "--reveal-links", "65536"]);
-            command.arg("--dir").arg(&home).args(["--peers", &others.join(",")]);
-            command.args(["--listen", &format!("127.0.0.1:{listen}"), "--api", &format!("127.0.0.1:{api}")]);
-            Said::of(&mut command).done();
-            let (code, listen, api) = ((*code).to_owned(), *listen, *api);
-            nodes.push(Node { code, directory: home, listen, api, launcher: Vec::new(), process: None });
-        }
+        let plans: Vec<NodePlan> = codes.iter().map(|code| plan(directory.path(), code)).collect();
         // Tests that are not about epochs have one, whatever the clock shows.
-        let epochs = if parameters.contains("epoch_length") { "" } else { "epoch_length = 0\n" };
-        std::fs::write(at("genesis.toml"), format!("name = \"Test\"\n[parameters]\n{epochs}{parameters}\n")).unwrap();
-        let mut command = Command::new(programs().join("syndic"));
-        command.args(["genesis", "new"]).arg(at("genesis.toml")).arg("--out").arg(at("genesis.json"));
-        for node in &nodes {
-            command.arg("--founder").arg(node.directory.join("institution.json"));
-        }
-        Said::of(&mut command).done();
-        for node in &nodes {
-            std::fs::copy(at("genesis.json"), node.directory.join("genesis.json")).unwrap();
-        }
-        Self { directory, nodes }
+        let epochs = if parameters.contains("epoch_length") {
+            ""
+        } else {
+            "epoch_length = 0
+"
+        };
+        let settings = format!(
+            "name = \"Test\"
+[parameters]
+{epochs}{parameters}"
+        );
+        bootstrap(directory.path(), |bootstrap| bootstrap.network(&settings, &plans, &[]));
+        Self { directory, nodes: plans.into_iter().map(Node::from).collect() }
     }
 
     /// Makes the node of an institution that wants to join; starts nothing. Gives its place among the nodes.
@@ -184,23 +167,11 @@ impl Network {
     /// # Panics
     /// Something can't be made.
     pub fn join(&mut self, code: &str) -> usize {
-        let (listen, api, home) = (free_port(), free_port(), self.path(code));
-        let others = self.nodes.iter().map(|node| format!("{}=127.0.0.1:{}", node.code, node.listen));
-        let others = others.collect::<Vec<_>>().join(",");
-        let public = self.new_key(&format!("{code}.key"));
-        let mut command = Command::new(programs().join("syndic-node"));
-        command.args(["init", "--institution", code, "--operator-key", &public, "--join"]);
-        command.arg(self.path("genesis.json")).arg("--dir").arg(&home).args(["--peers", &others]);
-        command.args(["--listen", &format!("127.0.0.1:{listen}"), "--api", &format!("127.0.0.1:{api}")]);
-        Said::of(&mut command).done();
-        self.nodes.push(Node {
-            code: code.to_owned(),
-            directory: home,
-            listen,
-            api,
-            launcher: Vec::new(),
-            process: None,
-        });
+        let plan = plan(self.directory.path(), code);
+        let peers: Vec<String> =
+            self.nodes.iter().map(|node| format!("{}=127.0.0.1:{}", node.code, node.listen)).collect();
+        bootstrap(self.directory.path(), |bootstrap| bootstrap.newcomer(&plan, &peers));
+        self.nodes.push(plan.into());
         self.nodes.len() - 1
     }
 
@@ -326,8 +297,11 @@ impl Network {
     }
 
     /// Makes a key file; gives the public key.
+    ///
+    /// # Panics
+    /// It exists.
     pub fn new_key(&self, name: &str) -> String {
-        new_key(&self.path(name))
+        Programs::in_directory(&programs()).new_key(&self.path(name)).unwrap()
     }
 
     /// The secret half of an institution's operator key.
@@ -365,22 +339,16 @@ impl Network {
     }
 }
 
-fn new_key(path: &Path) -> String {
-    let mut command = Command::new(programs().join("syndic"));
-    Said::of(command.args(["keys", "new", "--unprotected", "--out"]).arg(path)).done().out.trim().to_owned()
+fn plan(directory: &Path, code: &str) -> NodePlan {
+    let (listen, api) = (ports::lease(), ports::lease());
+    NodePlan { code: code.to_owned(), name: code.to_owned(), directory: directory.join(code), listen, api }
 }
 
-/// A port that nobody uses now and that no other test of this process gets.
-pub(crate) fn free_port() -> u16 {
-    static NEXT: AtomicU16 = AtomicU16::new(0);
-    // Processes that run at once start far from each other.
-    let start = std::process::id().wrapping_mul(97) % u32::from(PORTS.end - PORTS.start);
-    let found = (0..PORTS.end - PORTS.start).find_map(|_| {
-        let place = (start + u32::from(NEXT.fetch_add(1, Ordering::Relaxed))) % u32::from(PORTS.end - PORTS.start);
-        let port = PORTS.start + u16::try_from(place).ok()?;
-        TcpListener::bind(("127.0.0.1", port)).ok().map(|_| port)
-    });
-    found.expect("no port is free")
+/// Makes nodes as `syndic testnet` does.
+fn bootstrap(directory: &Path, make: impl FnOnce(Bootstrap<'_>) -> Result<(), ProgramError>) {
+    let programs = &Programs::in_directory(&programs());
+    let made = make(Bootstrap { programs, directory, keys: directory, reveal_links: Some(REVEAL_LINKS) });
+    made.unwrap_or_else(|error| panic!("{error}"));
 }
 
 /// The parameters of a consortium whose test chooses none.

@@ -315,8 +315,9 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "needs data"]
     fn the_check_digits_are_those_of_ibans() {
-        let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/vectors/iban/iban.csv");
+        let path = syndic_testkit::data("vectors/iban/iban.csv");
         let table = std::fs::read_to_string(path).unwrap();
         let mut counted = [0; 2];
         for line in table.lines().skip(1) {

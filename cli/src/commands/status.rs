@@ -1,6 +1,6 @@
 //! `syndic status`: the state of a node on one screen, and why it votes or does not.
 
-mod if_stopped;
+pub(crate) mod if_stopped;
 
 use crate::context::GlobalArguments;
 use crate::failure::{Exit, Failure};

@@ -14,6 +14,7 @@ use std::time::{Duration, Instant};
 use syndic_client::api::page::WaitQuery;
 use syndic_client::api::problem::{PROBLEM_MEDIA_TYPE, Problem, ProblemKind};
 use syndic_client::api::transaction::StatusesRequest;
+use syndic_testkit::assert_timing;
 use syndic_types::numbers::{Height, Weight};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
@@ -250,7 +251,7 @@ async fn connections_that_never_ask_keep_nobody_out() {
     for _ in 0..5 {
         assert_eq!(status_line(address).await, "HTTP/1.1 200 OK");
     }
-    assert!(start.elapsed() < Duration::from_secs(1), "{:?}", start.elapsed());
+    assert_timing!(start.elapsed() < Duration::from_secs(1), "{:?}", start.elapsed());
 }
 
 /// Connections that each sent the same bytes, which the server has seen.
@@ -277,7 +278,7 @@ async fn connections_that_asked_once_or_began_a_body_keep_nobody_out() {
         for _ in 0..5 {
             assert_eq!(status_line(address).await, "HTTP/1.1 200 OK");
         }
-        assert!(start.elapsed() < Duration::from_secs(1), "{:?}", start.elapsed());
+        assert_timing!(start.elapsed() < Duration::from_secs(1), "{:?}", start.elapsed());
         drop(held);
     }
 }
@@ -329,7 +330,8 @@ async fn a_connection_ends_that_is_idle_or_does_not_read_or_does_not_finish_its_
         time_open(address, b"GET /large HTTP/1.1\r\nhost: localhost\r\n\r\n", false),
     );
     for (name, (open, _)) in [("half a head", half), ("idle", idle)] {
-        assert!(open >= DEADLINE / 2 && open < 3 * DEADLINE, "{name}: {open:?}");
+        assert!(open >= DEADLINE / 2, "{name}: {open:?}");
+        assert_timing!(open < 3 * DEADLINE, "{name}: {open:?}");
     }
     assert!(idle.1 > 0, "the whole request was answered");
     assert!(deaf.1 < 64 * 1024 * 1024, "the answer that nobody read was cut off, {} bytes came", deaf.1);

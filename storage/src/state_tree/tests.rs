@@ -5,6 +5,7 @@ use super::*;
 use proptest::prelude::*;
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
+use syndic_testkit::assert_timing;
 use syndic_types::hash::{self, Context};
 
 fn digest(number: u64) -> Digest {
@@ -104,7 +105,7 @@ fn a_key_is_found_soon_however_many_there_are_in_its_bucket() {
         let digest = hash::hash(Context::StateValue, &number.to_be_bytes());
         assert_eq!((tree.get(&key(2 * number)), tree.get(&key(2 * number + 1))), (Some(digest), None));
     }
-    assert!(begun.elapsed() < Duration::from_secs(5), "{:?}", begun.elapsed());
+    assert_timing!(begun.elapsed() < Duration::from_secs(5), "{:?}", begun.elapsed());
 }
 
 #[test]

@@ -82,6 +82,7 @@ fn main() {
         Command::Idle { minutes } => println!("{}", long::idle(Duration::from_secs(60 * minutes))),
         Command::CanFail => {
             let missing = disks::can_mount().and_then(|()| faults::can_make(Fault::Syncs));
+            let missing = missing.and_then(|()| disks::need("setpriv", "util-linux"));
             if let Err(reason) = missing {
                 println!("{reason}");
                 std::process::exit(1);

@@ -8,7 +8,6 @@
 #![allow(clippy::unwrap_used, reason = "what this can't do ends the test that asked for it")]
 
 use crate::processes::{Network, Node, PATIENCE, until};
-use crate::simulation::random::Random;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
@@ -19,6 +18,7 @@ use syndic_client::api::transaction::{TransactionState, TransactionStatus};
 use syndic_client::client::{Client, ClientError};
 use syndic_client::signer::sign;
 use syndic_client::submission::{build, fresh_reference, valid_for};
+use syndic_sim::simulation::random::Random;
 use syndic_types::account::AccountId;
 use syndic_types::codec::{self, Text};
 use syndic_types::genesis::ChainId;

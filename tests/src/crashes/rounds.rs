@@ -10,12 +10,12 @@ use super::journals::Journals;
 use super::payer::{Load, Payer};
 use crate::members::decide;
 use crate::processes::{Network, Node, PATIENCE, Said, programs, until};
-use crate::simulation::random::Random;
 use std::process::Command;
 use std::time::{Duration, Instant};
 use syndic_client::api::block::Block;
 use syndic_client::api::page::BeforeQuery;
 use syndic_client::client::Client;
+use syndic_sim::simulation::random::Random;
 
 /// The institutions.
 pub const CODES: [&str; 4] = ["AB", "CD", "EF", "GH"];

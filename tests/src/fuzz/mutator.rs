@@ -1,6 +1,6 @@
 //! Makes hostile inputs from good ones. One seed gives one sequence of inputs.
 
-use crate::simulation::random::Random;
+use syndic_sim::simulation::random::Random;
 
 /// Lengths and integers that decoders get wrong, as the codec writes them, and what texts get wrong.
 const EXTREMES: &[&[u8]] = &[

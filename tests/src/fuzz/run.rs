@@ -7,9 +7,9 @@
 use super::guard::Note;
 use super::mutator::{Material, next_input};
 use super::targets::Target;
-use crate::simulation::random::Random;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
+use syndic_sim::simulation::random::Random;
 
 /// How many accepted inputs are kept as material beside the corpus.
 const ACCEPTED_MAX: usize = 256;

@@ -2,7 +2,7 @@
 //! far as there is one way to write it.
 
 use super::{api, codec, faulty, files, network, stored, texts};
-use crate::simulation::random::Random;
+use syndic_sim::simulation::random::Random;
 
 /// Reads an input, and says whether it is accepted.
 pub type Reader = Box<dyn Fn(&[u8]) -> bool + Sync>;

@@ -1,12 +1,8 @@
 //! What a node's process takes, as the system says, and what the node says of itself in its metrics.
 #![allow(clippy::unwrap_used, reason = "what this can't read ends the test that asked for it")]
 
-use crate::bench::meters::machine_cpu_seconds;
 use crate::processes::Node;
 use std::time::{Duration, Instant};
-
-/// Where others take nearly all processors, things may take so many times as long; beyond that a machine measures nothing.
-const SLACK_MAX: f64 = 8.0;
 
 /// The id of a node's process.
 ///
@@ -47,15 +43,16 @@ pub fn processor_time(process: u32) -> Duration {
     Duration::from_millis((ticks(11) + ticks(12)) * 10)
 }
 
-/// A figure of a node's metrics, without labels; 0 if it has none of that name.
+/// A figure of a node's metrics, without labels.
 ///
 /// # Panics
-/// It does not answer.
+/// It does not answer, or has no such metric.
 pub fn metric(node: &Node, name: &str) -> u64 {
     let (status, text) = node.get("/metrics").unwrap();
     assert_eq!(status, 200, "{text}");
     let wanted = format!("syndic_{name} ");
-    text.lines().find_map(|line| line.strip_prefix(&wanted)?.parse().ok()).unwrap_or_default()
+    let value = text.lines().find_map(|line| line.strip_prefix(&wanted)?.parse().ok());
+    value.unwrap_or_else(|| panic!("{} has no metric syndic_{name}", node.code))
 }
 
 /// The most memory and handles that some processes had while they were watched.
@@ -104,7 +101,7 @@ impl Watch {
     /// A process has ended.
     pub fn work(&self) -> Work {
         let each = self.processes.iter().map(|process| processor_time(*process).as_secs_f64()).collect();
-        Work { seconds: self.age().as_secs_f64(), each, machine: machine_cpu_seconds() }
+        Work { seconds: self.age().as_secs_f64(), each }
     }
 }
 
@@ -114,15 +111,12 @@ pub struct Work {
     seconds: f64,
     /// For each watched process.
     each: Vec<f64>,
-    /// For anything, all processors together.
-    machine: f64,
 }
 
 impl Work {
     /// Adds the stretch from one look to a later one.
     pub fn add(&mut self, from: &Self, to: &Self) {
         self.seconds += to.seconds - from.seconds;
-        self.machine += to.machine - from.machine;
         self.each.resize(to.each.len(), 0.0);
         for (sum, (from, to)) in self.each.iter_mut().zip(from.each.iter().zip(&to.each)) {
             *sum += to - from;
@@ -132,44 +126,5 @@ impl Work {
     /// How much of one processor the busiest of the watched processes took.
     pub fn busiest(&self) -> f64 {
         self.each.iter().copied().fold(0.0, f64::max) / self.seconds.max(f64::EPSILON)
-    }
-
-    /// How many times as long something may take as where only the watched processes want the processors: others, who attack
-    /// them or compile, took a part of the time.
-    pub fn slack(&self) -> f64 {
-        let processors = std::thread::available_parallelism().map_or(1, usize::from) as f64;
-        if has_machine_alone() { 1.0 } else { self.slack_on(processors) }
-    }
-
-    fn slack_on(&self, processors: f64) -> f64 {
-        let others = (self.machine - self.each.iter().sum::<f64>()) / (self.seconds.max(f64::EPSILON) * processors);
-        1.0 / (1.0 - others.clamp(0.0, 1.0)).max(1.0 / SLACK_MAX)
-    }
-}
-
-/// Whether nothing else runs, as in `scripts/soak`: then nothing is allowed for what others take.
-pub(super) fn has_machine_alone() -> bool {
-    std::env::var_os("SYNDIC_QUIET_MACHINE").is_some()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn what_others_take_of_the_processors_gives_slack() {
-        let look = |seconds, each: [f64; 2], machine| Work { seconds, each: each.to_vec(), machine };
-        let slack = |machine: f64| {
-            let mut work = Work::default();
-            // Two stretches of two seconds, in which the nodes took a second together.
-            work.add(&look(1.0, [5.0, 5.0], 10.0), &look(3.0, [5.25, 5.25], 10.0 + machine / 2.0));
-            work.add(&look(7.0, [6.0, 6.0], 50.0), &look(9.0, [6.5, 6.0], 50.0 + machine / 2.0));
-            assert!((work.busiest() - 0.75 / 4.0).abs() < 1e-9);
-            work.slack_on(2.0)
-        };
-        assert!((slack(1.0) - 1.0).abs() < 1e-9, "nobody else did anything");
-        assert!((slack(5.0) - 2.0).abs() < 1e-9, "others took half of two processors");
-        assert!((slack(100.0) - SLACK_MAX).abs() < 1e-9, "the machine counts more than it has");
-        assert!(slack(0.0) >= 1.0, "clocks are read one after the other");
     }
 }

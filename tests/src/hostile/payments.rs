@@ -2,17 +2,18 @@
 //!
 //! - each is a transaction of its own, with a reference of its own, and must be applied;
 //! - quiet and hostile phases take turns, and the medians of all that was measured in them are compared: whatever else the
-//!   machine does meets both;
+//!   machine does meets both. That is done in a soak run; the suite has one phase of each kind, and compares no times;
 //! - a payment that comes behind a turn of a validator that never leads to a block waits for that turn to end, by design: such
 //!   payments are compared with each other only.
 #![allow(clippy::unwrap_used, reason = "a payment that can't be made ends the test")]
 
-use crate::hostile::measure::{Watch, Work, has_machine_alone};
+use crate::hostile::measure::{Watch, Work};
 use crate::processes::{Network, Node, number};
 use serde_json::Value;
 use std::time::{Duration, Instant};
 use syndic_client::submission::{fresh_reference, valid_for};
 use syndic_consensus::leader_schedule::LeaderSchedule;
+use syndic_testkit::{is_quiet_machine, suite_or_soak};
 use syndic_types::account::AccountId;
 use syndic_types::codec::{Version, encode};
 use syndic_types::genesis::{ChainId, Parameters};
@@ -33,8 +34,7 @@ const ROUNDS_MIN: usize = 2;
 const ROUNDS_MAX: usize = 6;
 /// Fewer payments of a kind say nothing.
 const COMPARED_MIN: usize = 3;
-/// What may be added to twice the quiet median where only the nodes want the processors: where quiet payments take 10 ms, a few more
-/// say nothing. Where others want them, attackers too, it grows with what they take.
+/// What may be added to twice the quiet 90th percentile: where quiet payments take 10 ms, a few more say nothing.
 const FLOOR: Duration = Duration::from_millis(30);
 
 /// A payer, a payee, and a currency.
@@ -76,13 +76,11 @@ fn median(taken: &[Duration]) -> Duration {
 }
 
 impl Phases {
-    /// Whether payments take at most twice as long as in quiet phases, and what the machine may add.
+    /// Whether payments take at most twice as long as in quiet phases.
     fn is_as_quick_as(&self, quiet: &Self) -> bool {
-        let floor = if has_machine_alone() { Duration::ZERO } else { FLOOR.mul_f64(self.work.slack()) };
         let fits = |(now, quiet): (&[Duration], &[Duration]), tail_floor: Duration| {
-            // Where others want the processors the slowest payments say more of them than of the attack.
-            let has_short_tail = !has_machine_alone() || decile(now, 9) <= 2 * decile(quiet, 9) + tail_floor;
-            now.len().min(quiet.len()) < COMPARED_MIN || median(now) <= 2 * median(quiet) + floor && has_short_tail
+            let has_short_tail = decile(now, 9) <= 2 * decile(quiet, 9) + tail_floor;
+            now.len().min(quiet.len()) < COMPARED_MIN || median(now) <= 2 * median(quiet) && has_short_tail
         };
         // A leader that speaks gets its whole time in every fourth turn: it may only be far away.
         let Parameters { leader_timeout, leader_timeout_short, .. } = Parameters::DEFAULT;
@@ -104,7 +102,7 @@ impl std::fmt::Display for Phases {
                 self.behind.len()
             )?;
         }
-        write!(formatter, ", {busiest:.2} of a processor, slack {:.1}", self.work.slack())
+        write!(formatter, ", {busiest:.2} of a processor")
     }
 }
 
@@ -240,7 +238,7 @@ impl Payments {
     /// One was not applied.
     pub fn note_calm(&mut self, nodes: &[Node], watch: &mut Watch) {
         let mut calm = std::mem::take(&mut self.calm);
-        for _ in 0..ROUNDS_MIN {
+        for _ in 0..suite_or_soak(0, ROUNDS_MIN) {
             self.phase(nodes, watch, Duration::ZERO, &mut calm);
         }
         self.calm = calm;
@@ -255,7 +253,7 @@ impl Payments {
         let (calm, mut now) = (self.calm.clone(), Phases::default());
         for _ in 0..ROUNDS_MAX {
             self.phase(nodes, watch, Duration::ZERO, &mut now);
-            if now.is_as_quick_as(&calm) {
+            if !is_quiet_machine() || now.is_as_quick_as(&calm) {
                 println!("{what}: payments take {now}; before {calm}");
                 return;
             }
@@ -282,7 +280,7 @@ impl Payments {
             let attack = begin();
             self.phase(nodes, watch, HOSTILE_MIN, &mut hostile);
             drop(attack);
-            if round >= ROUNDS_MIN && hostile.is_as_quick_as(&quiet) {
+            if !is_quiet_machine() || round >= ROUNDS_MIN && hostile.is_as_quick_as(&quiet) {
                 println!("{what}: payments take {hostile}; when it is quiet {quiet}");
                 return hostile.work.busiest() - quiet.work.busiest();
             }
@@ -324,8 +322,9 @@ mod tests {
             work: Work::default(),
         };
         let quiet = of([20, 20, 30, 900], [270, 270, 1_020]);
-        assert!(of([70, 10, 70, 5_000], [1_020, 570, 270]).is_as_quick_as(&quiet));
-        assert!(!of([71, 10, 71, 72], [270, 270, 270]).is_as_quick_as(&quiet));
+        assert!(of([40, 10, 40, 5_000], [1_020, 540, 270]).is_as_quick_as(&quiet));
+        assert!(!of([41, 10, 41, 42], [270, 270, 270]).is_as_quick_as(&quiet));
+        assert!(!of([20, 20, 91, 91], [270, 270, 270]).is_as_quick_as(&quiet));
         assert!(!of([20, 20, 20, 20], [1_020, 700, 270]).is_as_quick_as(&quiet));
         let alone = Phases { behind: Vec::new(), ..quiet.clone() };
         assert!(alone.is_as_quick_as(&quiet) && !Phases { free: Vec::new(), ..quiet.clone() }.is_as_quick_as(&quiet));

@@ -13,6 +13,7 @@ use serde_json::Value;
 use syndic_client::client::Client;
 use syndic_client::submission::now;
 use syndic_consensus::leader_schedule::LeaderSchedule;
+use syndic_testkit::assert_timing;
 use tokio::runtime::Runtime;
 use tokio::task::{AbortHandle, JoinHandle};
 
@@ -158,7 +159,7 @@ impl Scene {
         let Self { network, payments, runtime, watch, .. } = self;
         let (honest, runtime): (&[Node], &Runtime) = (network.nodes.get(..LIAR).unwrap_or_default(), runtime);
         let taken = payments.check_attack(what, honest, watch, || begin(runtime));
-        assert!(taken <= PROCESSOR_MAX, "{what}: it takes {taken:.2} of a processor at one node");
+        assert_timing!(taken <= PROCESSOR_MAX, "{what}: it takes {taken:.2} of a processor at one node");
     }
 
     /// Payments take no longer than they did before anything happened.

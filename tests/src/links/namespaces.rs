@@ -9,7 +9,6 @@
 use super::{Condition, Links, readdress};
 use crate::crashes::disks::need;
 use crate::processes::{Network, Said};
-use crate::simulation::random::Random;
 use rustix::thread::{LinkNameSpaceType, move_into_link_name_space};
 use std::collections::BTreeMap;
 use std::fs::File;
@@ -18,6 +17,7 @@ use std::net::Ipv4Addr;
 use std::os::fd::AsFd;
 use std::process::{Child, Command, Stdio};
 use std::sync::Arc;
+use syndic_sim::simulation::random::Random;
 use tokio::net::{TcpListener, TcpStream};
 use tokio::runtime::Runtime;
 use tokio::sync::watch;

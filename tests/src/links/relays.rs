@@ -5,9 +5,10 @@
 //! - a lost packet is, to who speaks over TCP, a packet that comes one retransmission later, and all behind it as late.
 
 use super::{Condition, Links, readdress};
-use crate::processes::{Network, free_port};
-use crate::simulation::random::Random;
+use crate::ports;
+use crate::processes::Network;
 use std::time::Duration;
+use syndic_sim::simulation::random::Random;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::tcp::{OwnedReadHalf, OwnedWriteHalf};
 use tokio::net::{TcpListener, TcpStream};
@@ -27,7 +28,7 @@ pub(super) fn connect(network: &Network, links: &Links) -> Runtime {
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build().unwrap();
     for (place, node) in network.nodes.iter().enumerate() {
         for (other, peer) in network.nodes.iter().enumerate().filter(|(other, _)| *other != place) {
-            let port = free_port();
+            let port = ports::lease();
             let listener = runtime.block_on(TcpListener::bind(("127.0.0.1", port))).unwrap();
             let relay = Relay { there: links.watch(place, other), back: links.watch(other, place) };
             runtime.spawn(relay.serve(listener, peer.listen));

@@ -6,6 +6,7 @@ use std::io::{Read, Write};
 use std::net::TcpStream;
 use std::path::PathBuf;
 use std::process::{Child, Command, ExitStatus, Stdio};
+use syndic_cli::testnet::NodePlan;
 
 /// One institution's node.
 #[derive(Debug)]
@@ -21,6 +22,12 @@ pub struct Node {
     /// What stands before its command, such as `env NAME=VALUE`: programs that become what they run.
     pub launcher: Vec<String>,
     pub(super) process: Option<Child>,
+}
+
+impl From<NodePlan> for Node {
+    fn from(NodePlan { code, directory, listen, api, .. }: NodePlan) -> Self {
+        Self { code, directory, listen, api, launcher: Vec::new(), process: None }
+    }
 }
 
 impl Node {

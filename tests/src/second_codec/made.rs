@@ -2,7 +2,7 @@
 
 use super::page::{Definition, Type};
 use super::{Schema, Value};
-use crate::simulation::random::Random;
+use syndic_sim::simulation::random::Random;
 
 /// The longest list of a value that is made, except those of a bound and one more.
 const ELEMENTS_COMMON: usize = 4;

@@ -11,10 +11,12 @@ struct Case {
     valid: bool,
 }
 
-const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/vectors/ed25519/");
+fn vectors(file: &str) -> String {
+    std::fs::read_to_string(syndic_testkit::data(&format!("vectors/{file}"))).unwrap()
+}
 
 fn json(file: &str) -> Value {
-    serde_json::from_str(&std::fs::read_to_string(format!("{FOLDER}{file}")).unwrap()).unwrap()
+    serde_json::from_str(&vectors(&format!("ed25519/{file}"))).unwrap()
 }
 
 fn unhex(text: &str) -> Vec<u8> {
@@ -27,7 +29,7 @@ fn text<'a>(value: &'a Value, key: &str) -> &'a str {
 
 /// The three published sets, with the answer that the ZIP 215 implementations gave (`observed.csv`).
 fn published() -> Vec<Case> {
-    let observed = std::fs::read_to_string(format!("{FOLDER}observed.csv")).unwrap();
+    let observed = include_str!("observed.csv");
     let zip215 = |set: &str, id: &str| {
         let row = observed.lines().find(|line| line.starts_with(&format!("{set},{id},"))).unwrap();
         row.split(',').nth(2).unwrap() == "1"
@@ -76,6 +78,7 @@ fn typed(case: &Case) -> Option<Claim<'_>> {
 }
 
 #[test]
+#[ignore = "needs data"]
 fn every_published_case_gets_the_verdict_of_zip_215_singly_and_in_a_bulk_of_one() {
     let cases = published();
     assert!(cases.len() >= 1077, "{}", cases.len());
@@ -92,6 +95,7 @@ fn every_published_case_gets_the_verdict_of_zip_215_singly_and_in_a_bulk_of_one(
 }
 
 #[test]
+#[ignore = "needs data"]
 fn wycheproof_differs_from_zip_215_in_one_named_case() {
     let mut accepted_although_invalid = Vec::new();
     let cases = published();
@@ -111,6 +115,7 @@ fn wycheproof_differs_from_zip_215_in_one_named_case() {
 }
 
 #[test]
+#[ignore = "needs data"]
 fn a_valid_edge_case_is_valid_in_bulks_of_all_sizes_and_an_invalid_one_is_found() {
     let cases = published();
     let claims: Vec<(Claim<'_>, bool)> = cases.iter().filter_map(|case| Some((typed(case)?, case.valid))).collect();
@@ -146,8 +151,9 @@ fn one_key_can_sign_one_content_in_two_ways() {
 }
 
 #[test]
+#[ignore = "needs data"]
 fn the_authors_own_vectors_sign_and_verify() {
-    let lines = std::fs::read_to_string(format!("{FOLDER}sign.input")).unwrap();
+    let lines = vectors("ed25519/sign.input");
     let mut count = 0;
     for line in lines.lines() {
         let fields: Vec<&str> = line.split(':').collect();
@@ -181,9 +187,9 @@ fn a_key_of_small_order_or_that_is_no_point_can_not_be_registered() {
 }
 
 #[test]
+#[ignore = "needs data"]
 fn blake3_vectors_hold_for_the_mode_we_use() {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/vectors/blake3/test_vectors.json");
-    let vectors: Value = serde_json::from_str(&std::fs::read_to_string(path).unwrap()).unwrap();
+    let vectors: Value = serde_json::from_str(&vectors("blake3/test_vectors.json")).unwrap();
     let context = text(&vectors, "context_string");
     for case in vectors["cases"].as_array().unwrap() {
         let length = usize::try_from(case["input_len"].as_u64().unwrap()).unwrap();

@@ -13,7 +13,7 @@ const SILENT_VIEWS_MIN: usize = 4;
 
 /// What the others have without a node.
 #[derive(Debug, PartialEq, Eq, Serialize)]
-pub(super) struct IfStopped {
+pub(crate) struct IfStopped {
     institution: String,
     /// What the votes of the others weigh that are there.
     weight_left: Whole,
@@ -26,7 +26,7 @@ pub(super) struct IfStopped {
 
 impl IfStopped {
     /// By a node's status and the validators of its epoch.
-    pub(super) fn of(status: &Status, list: &ValidatorList) -> Self {
+    pub(crate) fn of(status: &Status, list: &ValidatorList) -> Self {
         let others = list.validators.iter().filter(|validator| validator.institution != status.institution);
         let (there, away): (Vec<&Validator>, Vec<&Validator>) =
             others.partition(|validator| is_there(status, &validator.institution));
@@ -41,7 +41,7 @@ impl IfStopped {
     }
 
     /// The same for people.
-    pub(super) fn text(&self) -> String {
+    pub(crate) fn text(&self) -> String {
         let Self { institution, weight_left, weight_total, is_quorum, away } = self;
         let end = if *is_quorum { "a quorum: the chain goes on" } else { "NO quorum: the chain stands still" };
         let away = if away.is_empty() { String::new() } else { format!("; away already: {}", away.join(", ")) };

@@ -9,6 +9,7 @@ use crate::steps::submit::SubmitError;
 use futures::FutureExt;
 use std::time::{Duration, Instant};
 use syndic_client::api::auction::{Auction as ShownAuction, AuctionStatus};
+use syndic_testkit::assert_timing;
 use syndic_types::asset::AssetCode;
 use syndic_types::auction::{Auction, AuctionKind, sealed};
 use syndic_types::governance::{Change, ProposalNumber};
@@ -40,7 +41,7 @@ async fn a_refusal_waits_for_the_blocks_that_may_lift_it_and_for_nothing_else() 
     let begun = Instant::now();
     let (status, refused): (_, Problem) = world.submit(&world.pay(1400, None)).await;
     assert_eq!((status, refused.code), (422, ProblemKind::RefusedDryRun));
-    assert!(begun.elapsed() < Duration::from_millis(400), "an idle node took {:?}", begun.elapsed());
+    assert_timing!(begun.elapsed() < Duration::from_millis(400), "an idle node took {:?}", begun.elapsed());
 
     // 5.00 more are on their way to the payer, in a block that is final and not executed yet.
     let (status, _): (_, TransactionStatus) = world.submit(&world.pay_back(500)).await;

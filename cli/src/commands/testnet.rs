@@ -1,0 +1,289 @@
+//! `syndic testnet`: creates and controls a network of real nodes on this machine.
+//!
+//! Progress goes to standard error; the table of nodes and what to type next go to standard output.
+
+use crate::commands::status::if_stopped::IfStopped;
+use crate::context::GlobalArguments;
+use crate::failure::Failure;
+use crate::output;
+use crate::testnet::directory::{DEFAULT_DIRECTORY, Members, Node, Testnet, default_codes};
+use crate::testnet::first_payment::{self, FirstPayment};
+use crate::testnet::membership::Change;
+use crate::testnet::status::{self, Table};
+use crate::testnet::{Programs, failed, file_error, process, shell_word};
+use clap::{Args, Subcommand};
+use rustix::process::Signal;
+use std::collections::BTreeSet;
+use std::io::IsTerminal;
+use std::os::unix::process::CommandExt;
+use std::path::{Path, PathBuf};
+use syndic_types::institution::InstitutionCode;
+
+/// Fewer nodes tolerate no fault.
+const NODES_MIN: usize = 4;
+const NEW_NETWORK: &str = "Options for a new network";
+
+/// Run a network of real nodes on this machine
+#[derive(Debug, Args)]
+#[command(args_override_self = true, after_help = "Exit status: 0 done, 1 failed, 2 wrong usage.")]
+pub(crate) struct TestnetCommand {
+    #[command(subcommand)]
+    action: Action,
+
+    /// The network's directory
+    #[arg(long, global = true, value_name = "DIR", default_value = DEFAULT_DIRECTORY)]
+    dir: PathBuf,
+    /// With `up`: make no demonstration payment
+    #[arg(long, global = true)]
+    no_payment: bool,
+    /// With `logs`: print this many lines and exit
+    #[arg(long, global = true, value_name = "COUNT")]
+    lines: Option<u32>,
+    /// With `reset`: do not ask for confirmation
+    #[arg(long, global = true)]
+    yes: bool,
+
+    /// How many institutions run a node, at least 4 [default: 4]
+    #[arg(long, global = true, value_name = "COUNT", help_heading = NEW_NETWORK)]
+    nodes: Option<usize>,
+    /// Their codes, in the order of the nodes [default: AB,CD,EF,GH,...]
+    #[arg(long, global = true, value_name = "CODES", value_delimiter = ',', help_heading = NEW_NETWORK)]
+    institutions: Vec<InstitutionCode>,
+    /// Further institutions that run no node
+    #[arg(long, global = true, value_name = "CODES", value_delimiter = ',', help_heading = NEW_NETWORK)]
+    accounts_only: Vec<InstitutionCode>,
+    /// Node N listens for peers on PORT+N-1, and serves its API 100 ports above that
+    #[arg(long, global = true, value_name = "PORT", env = "SYNDIC_TESTNET_BASE_PORT", default_value_t = 7000)]
+    #[arg(value_parser = clap::value_parser!(u16).range(1024..=65_000), help_heading = NEW_NETWORK)]
+    base_port: u16,
+    /// The length of an epoch; 0 for a single epoch without elections
+    #[arg(long, global = true, value_name = "SECONDS", env = "SYNDIC_TESTNET_EPOCH", default_value_t = 60)]
+    #[arg(help_heading = NEW_NETWORK)]
+    epoch: u32,
+}
+
+#[derive(Debug, Subcommand)]
+enum Action {
+    /// Create the network if it is new, start all nodes, and make a first payment
+    Up,
+    /// Show the table of nodes
+    Status,
+    /// Stop all nodes cleanly; `up` starts them again
+    Down,
+    /// Start one node
+    Start(NodeNumber),
+    /// Say whether the other nodes keep a quorum, then stop one node cleanly (SIGTERM)
+    Stop(NodeNumber),
+    /// Kill one node (SIGKILL)
+    Kill(NodeNumber),
+    /// Admit a new institution by vote and wait until its node is elected, while payments go on
+    Add {
+        /// Its code [default: the next unused one of AB,CD,EF,GH,...]
+        code: Option<InstitutionCode>,
+    },
+    /// Vote an institution out and stop its node when the epoch ends, while payments go on
+    Remove(NodeNumber),
+    /// Replace a running node's vote key and node key, while payments go on
+    Rotate(NodeNumber),
+    /// Show the end of a node's log and follow it
+    Logs(NodeNumber),
+    /// Stop all nodes and delete the network with its keys and its chain
+    Reset,
+}
+
+#[derive(Debug, Args)]
+struct NodeNumber {
+    /// The node's number in the table of nodes
+    #[arg(id = "N")]
+    number: u16,
+}
+
+pub(crate) fn run(global: &GlobalArguments, command: &TestnetCommand) -> Result<(), Failure> {
+    // All of it runs programs and waits for them.
+    tokio::task::block_in_place(|| {
+        let testnet = Testnet::at(&command.dir)?;
+        match &command.action {
+            Action::Up => up(global, command, &testnet),
+            Action::Status => show_table(global, &testnet),
+            Action::Logs(node) => logs(&testnet, &testnet.node(node.number)?, command.lines),
+            Action::Reset => reset(global, &testnet, command.yes),
+            action => change(global, action, &testnet),
+        }
+    })
+}
+
+/// The actions that change a network that exists.
+fn change(global: &GlobalArguments, action: &Action, testnet: &Testnet) -> Result<(), Failure> {
+    testnet.members()?;
+    let _lock = testnet.lock()?;
+    let mut text = String::new();
+    match action {
+        Action::Down => {
+            process::end(testnet, &testnet.members()?.nodes, Signal::TERM)?;
+            output::note(format_args!("all nodes of {} are stopped", testnet.shown.display()));
+        }
+        Action::Stop(NodeNumber { number }) => {
+            let node = testnet.node(*number)?;
+            text = quorum_without(testnet, &node).unwrap_or_default();
+            process::end(testnet, &[node], Signal::TERM)?;
+            output::note(format_args!("node {number} is stopped"));
+        }
+        Action::Kill(NodeNumber { number }) => {
+            let node = testnet.node(*number)?;
+            process::id(testnet, &node).ok_or_else(|| failed(format!("node {number} is not running")))?;
+            process::end(testnet, &[node], Signal::KILL)?;
+            output::note(format_args!("node {number} is killed"));
+        }
+        Action::Rotate(NodeNumber { number }) => text = Change::begin(testnet)?.rotate(&testnet.node(*number)?)?,
+        Action::Start(NodeNumber { number }) => {
+            let node = testnet.node(*number)?;
+            process::start(testnet, &Programs::find()?, &node)?;
+            status::wait_ready(testnet, &[node])?;
+            return show_table(global, testnet);
+        }
+        Action::Add { code } => {
+            Change::begin(testnet)?.add(code.map(|code| code.to_string()))?;
+            return show_table(global, testnet);
+        }
+        Action::Remove(NodeNumber { number }) => {
+            Change::begin(testnet)?.remove(&testnet.node(*number)?)?;
+            return show_table(global, testnet);
+        }
+        Action::Up | Action::Status | Action::Logs(_) | Action::Reset => {}
+    }
+    if global.json || !text.is_empty() {
+        global.answer_done(&Table::of(testnet)?, || text);
+    }
+    Ok(())
+}
+
+fn show_table(global: &GlobalArguments, testnet: &Testnet) -> Result<(), Failure> {
+    let table = Table::of(testnet)?;
+    global.answer(&table, || table.to_string());
+    Ok(())
+}
+
+/// What `syndic status --if-stopped` says, if the node answers.
+fn quorum_without(testnet: &Testnet, node: &Node) -> Option<String> {
+    process::id(testnet, node)?;
+    status::query(node, async |client| Ok(IfStopped::of(&client.status().await?, &client.validators().await?).text()))
+}
+
+fn up(global: &GlobalArguments, command: &TestnetCommand, testnet: &Testnet) -> Result<(), Failure> {
+    let programs = Programs::find()?;
+    let _lock = testnet.lock()?;
+    let is_new = !testnet.exists();
+    if is_new {
+        let members = new_members(command)?;
+        members.nodes.iter().try_for_each(process::check_ports)?;
+        testnet.create(&programs, &members, command.epoch)?;
+    }
+    let members = testnet.members()?;
+    if let Some(wanted) = command.nodes.filter(|wanted| *wanted != members.nodes.len()) {
+        let (shown, count) = (testnet.shown.display(), members.nodes.len());
+        return Err(failed(format!("the network in {shown} has {count} nodes, not {wanted}"))
+            .hint(format!("name another --dir, or delete this network: {}", testnet.command("reset"))));
+    }
+    members.nodes.iter().try_for_each(|node| process::start(testnet, &programs, node))?;
+    status::wait_ready(testnet, &members.nodes)?;
+    let payment = (!command.no_payment).then(|| first_payment::make(testnet, &programs, &members)).transpose()?;
+    status::wait_in_sync(testnet, &members.nodes)?;
+    if is_new {
+        output::note("the network is up: every node votes");
+    }
+    let table = Table::of(testnet)?;
+    global.answer_done(&table, || {
+        let paid = payment.as_ref().map(|payment| format!("payment: {}\n", payment.description)).unwrap_or_default();
+        format!("{paid}{table}\n{}", next_steps(testnet, &programs, members.first(), payment.as_ref()))
+    });
+    Ok(())
+}
+
+fn new_members(command: &TestnetCommand) -> Result<Members, Failure> {
+    let texts = |codes: &[InstitutionCode]| codes.iter().map(ToString::to_string).collect::<Vec<_>>();
+    let (mut codes, accounts_only) = (texts(&command.institutions), texts(&command.accounts_only));
+    let count = command.nodes.unwrap_or(if codes.is_empty() { NODES_MIN } else { codes.len() });
+    if codes.is_empty() {
+        codes = default_codes().filter(|code| !accounts_only.contains(code)).take(count).collect();
+    }
+    if count < NODES_MIN {
+        return Err(Failure::usage(format!(
+            "a network needs at least {NODES_MIN} nodes to tolerate a fault, not {count}"
+        )));
+    }
+    if codes.len() != count {
+        let error = format!("--nodes is {count}, but there are codes for {} institutions", codes.len());
+        return Err(Failure::usage(error).hint("name one for each node with --institutions"));
+    }
+    let mut seen = BTreeSet::new();
+    if let Some(code) = codes.iter().chain(&accounts_only).find(|code| !seen.insert(*code)) {
+        return Err(Failure::usage(format!("the institution {code} is named twice")));
+    }
+    let nodes = (1..).zip(&codes).map(|(number, code)| Node::new(number, code, command.base_port));
+    Ok(Members { nodes: nodes.collect::<Result<_, _>>()?, accounts_only })
+}
+
+fn next_steps(testnet: &Testnet, programs: &Programs, first: &Node, payment: Option<&FirstPayment>) -> String {
+    let (url, file) = (first.url(), |name: &str| shell_word(&testnet.shown.join(name)));
+    let mut lines = Vec::new();
+    lines.extend(
+        programs.missing_from_path().map(|directory| format!("export PATH={}:\"$PATH\"", shell_word(directory))),
+    );
+    if std::env::var("SYNDIC_NODE").unwrap_or_else(|_| crate::context::DEFAULT_NODE.to_owned()) != url {
+        lines.push(format!("export SYNDIC_NODE={url}"));
+    }
+    lines.push("syndic status".to_owned());
+    if let Some(FirstPayment { alice, bob, .. }) = payment {
+        lines.extend([
+            format!("syndic balance {bob}"),
+            format!("syndic transfer 5 DEM --from {alice} --to {bob} --key {}", file("keys/alice.key")),
+            format!("syndic proof balance {bob} DEM > proof.json"),
+            format!("syndic verify proof.json --genesis {}", file("genesis.json")),
+        ]);
+    }
+    lines.extend(["kill 2", "start 2", "add", "down"].map(|command| testnet.command(command)));
+    format!("What to type next:\n  {}\n\nBlocks, accounts and assets in a browser: {url}/", lines.join("\n  "))
+}
+
+fn logs(testnet: &Testnet, node: &Node, lines: Option<u32>) -> Result<(), Failure> {
+    let mut tail = std::process::Command::new("tail");
+    match lines {
+        Some(lines) => tail.args(["-n", &lines.to_string()]),
+        None => tail.args(["-n", "40", "-F"]),
+    };
+    Err(file_error(Path::new("tail"))(tail.arg(testnet.node_file(node, "node.log")).exec()))
+}
+
+fn reset(global: &GlobalArguments, testnet: &Testnet, is_confirmed: bool) -> Result<(), Failure> {
+    let (shown, is_there) = (testnet.shown.display(), testnet.shown.exists());
+    if !is_there {
+        output::note(format_args!("there is no network in {shown}"));
+    } else if !testnet.is_marked() {
+        return Err(failed(format!("{shown} is not a test network; nothing was deleted")));
+    } else {
+        if !is_confirmed {
+            confirm(testnet)?;
+        }
+        let _lock = testnet.lock()?;
+        if testnet.exists() {
+            process::end(testnet, &testnet.members()?.nodes, Signal::TERM)?;
+        }
+        testnet.delete()?;
+        output::note(format_args!("deleted {shown}"));
+    }
+    if global.json {
+        global.answer_done(&serde_json::json!({ "deleted": is_there }), String::new);
+    }
+    Ok(())
+}
+
+fn confirm(testnet: &Testnet) -> Result<(), Failure> {
+    let (shown, input) = (testnet.shown.display(), std::io::stdin());
+    if !input.is_terminal() {
+        return Err(failed(format!("reset deletes {shown} with all keys and the chain")).hint("confirm with --yes"));
+    }
+    output::note(format_args!("Stop all nodes and delete {shown} with all keys and the chain? [y/N]"));
+    let mut answer = String::new();
+    let is_yes = input.read_line(&mut answer).is_ok() && answer.starts_with(['y', 'Y']);
+    if is_yes { Ok(()) } else { Err(failed("nothing was deleted")) }
+}

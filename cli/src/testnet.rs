@@ -1,0 +1,72 @@
+//! A network of real nodes on this machine, for `syndic testnet` and for the system tests.
+//!
+//! - everything is done with the two programs and the HTTP API, as an operator would do it;
+//! - no process gets a signal unless it runs a node of the network's own directory.
+
+mod bootstrap;
+mod programs;
+
+pub(crate) mod directory;
+pub(crate) mod first_payment;
+pub(crate) mod membership;
+pub(crate) mod process;
+pub(crate) mod status;
+pub(crate) mod traffic;
+
+pub use bootstrap::{Bootstrap, NodePlan};
+pub use programs::{ProgramError, Programs};
+
+use crate::failure::{Exit, Failure};
+use std::fmt::Display;
+use std::path::Path;
+use std::time::{Duration, Instant};
+
+/// The pause between two checks of a condition.
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
+
+/// A failure of the network or the machine: exit status 1.
+pub(crate) fn failed(error: impl Display) -> Failure {
+    Failure::new(Exit::Refused, error)
+}
+
+/// Turns an error of the file system into a failure that names the file.
+pub(crate) fn file_error(path: &Path) -> impl FnOnce(std::io::Error) -> Failure {
+    move |error| failed(format!("{}: {error}", path.display()))
+}
+
+impl From<ProgramError> for Failure {
+    fn from(error: ProgramError) -> Self {
+        failed(error)
+    }
+}
+
+/// Polls until `condition` holds. Returns false after `timeout`.
+fn poll(timeout: Duration, mut condition: impl FnMut() -> Result<bool, Failure>) -> Result<bool, Failure> {
+    let started = Instant::now();
+    while !condition()? {
+        if started.elapsed() >= timeout {
+            return Ok(false);
+        }
+        std::thread::sleep(POLL_INTERVAL);
+    }
+    Ok(true)
+}
+
+/// A path as one word of a shell command.
+pub(crate) fn shell_word(path: &Path) -> String {
+    let text = path.display().to_string();
+    let is_plain = text.chars().all(|letter| letter.is_alphanumeric() || "/._-+:@,".contains(letter));
+    if is_plain { text } else { format!("'{}'", text.replace('\'', r"'\''")) }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_path_in_a_suggested_command_is_one_shell_word() {
+        assert_eq!(shell_word(Path::new("./net-1/keys")), "./net-1/keys");
+        assert_eq!(shell_word(Path::new("my net")), "'my net'");
+        assert_eq!(shell_word(Path::new("it's $HOME")), r"'it'\''s $HOME'");
+    }
+}

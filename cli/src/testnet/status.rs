@@ -1,0 +1,113 @@
+//! What the nodes of a test network report: waiting until they are ready, and the table of nodes.
+
+use super::directory::{Members, Node, Testnet};
+use super::{poll, process};
+use crate::failure::Failure;
+use serde::Serialize;
+use std::fmt;
+use std::time::Duration;
+use syndic_client::api::number::Whole;
+use syndic_client::api::status::{Status, VotingState};
+use syndic_client::client::{Client, ClientError};
+use tokio::runtime::Handle;
+
+/// How long a node may take to answer a query. One that hangs must not hang the command that would stop it.
+const QUERY_TIMEOUT: Duration = Duration::from_secs(5);
+/// How long a node may take to become ready, or to catch up.
+const READY_TIMEOUT: Duration = Duration::from_secs(90);
+
+/// Asks a node. Call it where the runtime's thread may block.
+pub(crate) fn query<T>(node: &Node, ask: impl AsyncFnOnce(&Client) -> Result<T, ClientError>) -> Option<T> {
+    let client = Client::new(&node.url()).ok()?;
+    Handle::current().block_on(async { tokio::time::timeout(QUERY_TIMEOUT, ask(&client)).await.ok()?.ok() })
+}
+
+pub(crate) fn of(node: &Node) -> Option<Status> {
+    query(node, async |client| client.status().await)
+}
+
+/// Whether the node follows the chain, and votes if it is elected.
+pub(crate) fn is_ready(node: &Node) -> bool {
+    of(node).is_some_and(|status| status.is_synced && status.voting.state != VotingState::NotVoting)
+}
+
+pub(crate) fn wait_ready(testnet: &Testnet, nodes: &[Node]) -> Result<(), Failure> {
+    nodes.iter().try_for_each(|node| wait(testnet, node, "is not ready", || is_ready(node)))
+}
+
+/// Waits until every node has executed the newest block that any of them has now.
+pub(crate) fn wait_in_sync(testnet: &Testnet, nodes: &[Node]) -> Result<(), Failure> {
+    let height = |node| of(node).map_or(0, |status| status.height.0);
+    let newest = nodes.iter().map(height).max().unwrap_or_default();
+    let late = format!("has not reached block {newest}");
+    nodes.iter().try_for_each(|node| wait(testnet, node, &late, || height(node) >= newest))
+}
+
+fn wait(testnet: &Testnet, node: &Node, otherwise: &str, condition: impl Fn() -> bool) -> Result<(), Failure> {
+    let is_met = poll(READY_TIMEOUT, || match process::id(testnet, node) {
+        Some(_) => Ok(condition()),
+        None => Err(process::failure_with_log(testnet, node, "exited")),
+    })?;
+    if is_met {
+        return Ok(());
+    }
+    let what = format!("{otherwise} after {} seconds", READY_TIMEOUT.as_secs());
+    Err(process::failure_with_log(testnet, node, &what).hint(format!("syndic status --node {}", node.url())))
+}
+
+/// The state of every node.
+#[derive(Debug, Serialize)]
+pub(crate) struct Table {
+    nodes: Vec<Row>,
+    accounts_only: Vec<String>,
+}
+
+/// A field is null where the node is stopped or does not answer.
+#[derive(Debug, Serialize)]
+struct Row {
+    node: u16,
+    institution: String,
+    api: String,
+    process: Option<i32>,
+    voting: Option<VotingState>,
+    height: Option<Whole>,
+    peers: Option<usize>,
+}
+
+impl Table {
+    pub(crate) fn of(testnet: &Testnet) -> Result<Self, Failure> {
+        let Members { nodes, accounts_only } = testnet.members()?;
+        let row = |node: Node| {
+            let process = process::id(testnet, &node);
+            let status = process.and_then(|_| of(&node));
+            Row {
+                node: node.number,
+                api: node.url(),
+                institution: node.code,
+                process,
+                voting: status.as_ref().map(|status| status.voting.state),
+                height: status.as_ref().map(|status| status.height),
+                peers: status.map(|status| status.peers.iter().filter(|peer| peer.is_connected).count()),
+            }
+        };
+        Ok(Self { nodes: nodes.into_iter().map(row).collect(), accounts_only })
+    }
+}
+
+impl fmt::Display for Table {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let mut line = |[node, institution, role, api, height, peers, process]: [&str; 7]| {
+            let line = format!("{node:<5} {institution:<12} {role:<10} {api:<24} {height:>8} {peers:>6} {process:>8}");
+            writeln!(formatter, "{}", line.trim_end())
+        };
+        line(["node", "institution", "role", "API", "height", "peers", "process"])?;
+        for row in &self.nodes {
+            let role = if row.voting == Some(VotingState::Observer) { "observer" } else { "validator" };
+            let height = row.height.map_or("-".to_owned(), |height| height.to_string());
+            let peers = row.peers.map_or("-".to_owned(), |peers| peers.to_string());
+            let process = row.process.map_or("stopped".to_owned(), |id| id.to_string());
+            line([&row.node.to_string(), &row.institution, role, &row.api, &height, &peers, &process])?;
+        }
+        self.accounts_only.iter().try_for_each(|code| line(["-", code, "accounts", "", "", "", ""]))
+    }
+}

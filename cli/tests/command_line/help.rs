@@ -1,0 +1,198 @@
+//! The help of every command is kept in `tests/snapshots`: a change of the command line shows in review.
+//! `SYNDIC_RECORD=1 scripts/test quick cli` records it.
+#![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that fails here fails rightly")]
+
+use std::path::Path;
+use std::process::Command;
+
+const COMMANDS: &[&str] = &[
+    "",
+    "testnet",
+    "testnet up",
+    "testnet status",
+    "testnet down",
+    "testnet start",
+    "testnet stop",
+    "testnet kill",
+    "testnet add",
+    "testnet remove",
+    "testnet rotate",
+    "testnet logs",
+    "testnet reset",
+    "keys",
+    "keys new",
+    "keys show",
+    "genesis",
+    "genesis new",
+    "genesis show",
+    "genesis check",
+    "status",
+    "watch",
+    "account",
+    "account open",
+    "account show",
+    "account list",
+    "account set-keys",
+    "account freeze",
+    "account unfreeze",
+    "account close",
+    "account label",
+    "asset",
+    "asset create",
+    "asset mint",
+    "asset burn",
+    "asset freeze-holder",
+    "asset show",
+    "asset list",
+    "transfer",
+    "split",
+    "refund",
+    "pay-file",
+    "balance",
+    "history",
+    "tx",
+    "block",
+    "validators",
+    "candidates",
+    "delegate",
+    "institution",
+    "institution list",
+    "institution show",
+    "institution stand",
+    "institution unjail",
+    "institution sponsor",
+    "request",
+    "request create",
+    "request list",
+    "request show",
+    "request pay",
+    "request cancel",
+    "gift",
+    "gift create",
+    "gift show",
+    "gift claim",
+    "gift return",
+    "offer",
+    "offer create",
+    "offer list",
+    "offer show",
+    "offer take",
+    "offer return",
+    "auction",
+    "auction create",
+    "auction list",
+    "auction show",
+    "auction bid",
+    "auction seal",
+    "auction reveal",
+    "auction return",
+    "voucher",
+    "voucher create",
+    "voucher list",
+    "voucher terms",
+    "voucher show",
+    "voucher accept",
+    "voucher redeem",
+    "voucher look",
+    "voucher reverse",
+    "voucher withdraw",
+    "recovery",
+    "recovery new",
+    "recovery sign",
+    "recovery show",
+    "proposal",
+    "proposal new",
+    "proposal vote",
+    "proposal list",
+    "proposal show",
+    "evidence",
+    "evidence show",
+    "evidence check",
+    "proof",
+    "proof balance",
+    "proof receipt",
+    "verify",
+    "checkpoint",
+    "audit",
+    "notarise",
+    "bench",
+    "completions",
+];
+
+fn syndic(arguments: &[&str]) -> std::process::Output {
+    Command::new(env!("CARGO_BIN_EXE_syndic"))
+        .args(arguments)
+        .env_remove("SYNDIC_NODE")
+        .env_remove("SYNDIC_KEY")
+        .env("COLUMNS", "100")
+        .output()
+        .unwrap()
+}
+
+#[test]
+fn the_help_of_every_command_is_the_recorded_one() {
+    let is_recording = std::env::var_os("SYNDIC_RECORD").is_some();
+    for command in COMMANDS {
+        let mut arguments: Vec<&str> = command.split_whitespace().collect();
+        arguments.push("--help");
+        let output = syndic(&arguments);
+        assert!(output.status.success(), "{command}");
+        let help = String::from_utf8(output.stdout).unwrap();
+        let name = if command.is_empty() { "syndic".to_owned() } else { command.replace(' ', "-") };
+        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/snapshots").join(format!("{name}.txt"));
+        if is_recording {
+            std::fs::write(&path, &help).unwrap();
+        }
+        let recorded = std::fs::read_to_string(&path).unwrap_or_default();
+        assert!(help == recorded, "syndic {command} --help differs from {}:\n{help}", path.display());
+    }
+}
+
+#[test]
+fn every_command_in_the_help_has_a_recorded_one() {
+    for parent in COMMANDS {
+        let mut arguments: Vec<&str> = parent.split_whitespace().collect();
+        arguments.push("--help");
+        let help = String::from_utf8(syndic(&arguments).stdout).unwrap();
+        let Some(list) = help.split("Commands:\n").nth(1) else { continue };
+        for line in list.lines().take_while(|line| !line.is_empty()) {
+            let Some(name) =
+                line.split_whitespace().next().filter(|_| line.starts_with("  ") && !line.starts_with("   "))
+            else {
+                continue;
+            };
+            let whole = format!("{parent} {name}").trim().to_owned();
+            assert!(name == "help" || COMMANDS.contains(&whole.as_str()), "{whole} is not recorded");
+        }
+    }
+}
+
+#[test]
+fn wrong_usage_ends_with_status_2_and_a_missing_node_with_3() {
+    let check = |arguments: &[&str], status: i32, expected: &str| {
+        let output = syndic(arguments);
+        assert_eq!(output.status.code(), Some(status), "{arguments:?}");
+        let text = String::from_utf8(output.stderr).unwrap();
+        assert!(text.contains(expected), "{arguments:?}: {text}");
+    };
+    check(&["nonsense"], 2, "unrecognized subcommand");
+    check(&["balance", "YZ00-1"], 2, "check digits");
+    check(&["block", "x"], 2, "no height");
+    check(&["status", "--node", "nowhere"], 2, "no address of a node");
+    check(&["status", "--node", "http://127.0.0.1:1"], 3, "can't be reached");
+    check(&["verify", "/nonexistent", "--genesis", "/nonexistent"], 2, "No such file");
+}
+
+#[test]
+fn with_json_an_error_is_an_object_too() {
+    let output = syndic(&["status", "--json", "--node", "http://127.0.0.1:1"]);
+    let report: serde_json::Value = serde_json::from_slice(&output.stdout).unwrap();
+    assert_eq!(report["exit_status"], 3);
+    assert!(report["error"].as_str().unwrap().contains("can't be reached"));
+    for (arguments, expected) in [(["balance", "--json"], "<ACCOUNT>"), (["--json", "nonsense"], "nonsense")] {
+        let output = syndic(&arguments);
+        let report: serde_json::Value = serde_json::from_slice(&output.stdout).unwrap();
+        assert_eq!((output.status.code(), &report["exit_status"]), (Some(2), &2.into()), "{report}");
+        assert!(report["error"].as_str().unwrap().contains(expected), "{report}");
+    }
+}

@@ -1,0 +1,4 @@
+//! The built program, without a network.
+
+mod help;
+mod output;

@@ -1,0 +1,6 @@
+//! The network layer on real sockets, with all peers in one process.
+
+mod hostile;
+mod mesh;
+mod support;
+mod traffic;

@@ -1,0 +1,33 @@
+# shellcheck shell=bash
+# What scripts/test and scripts/soak share: installing tools, and running tests with cargo-nextest. Source it after
+# scripts/environment.sh, in the root of the checkout.
+
+syndic_tools=${XDG_CACHE_HOME:-$HOME/.cache}/syndic/tools
+
+# syndic_cargo_tool NAME VERSION: puts a cargo subcommand on the PATH. It takes conda-forge's build if micromamba is
+# installed, and otherwise compiles VERSION, which builds with the oldest Rust that Syndic supports.
+syndic_cargo_tool() {
+  local name=$1 version=$2 prefix=$syndic_tools/$1
+  PATH=$PATH:$prefix/bin
+  if command -v "$name" > /dev/null; then return 0; fi
+  if command -v micromamba > /dev/null; then
+    syndic_say "installing $name from conda-forge into $prefix"
+    if micromamba create -y -q -p "$prefix" -c conda-forge "$name>=$version" >&2; then return 0; fi
+    rm -rf "$prefix"
+  fi
+  syndic_say "compiling $name $version into $prefix, once (about 10 minutes on 2 cores)"
+  (unset CARGO_TARGET_DIR && cargo install --locked --root "$prefix" "$name@$version" >&2)
+}
+
+syndic_need_nextest() { syndic_cargo_tool cargo-nextest 0.9.128; }
+
+# syndic_ignored_tests REASON: prints the names of the tests that are marked #[ignore = "REASON"], one a line.
+syndic_ignored_tests() {
+  grep -rhF --include='*.rs' -A 1 "#[ignore = \"$1\"]" -- */src */tests | sed -nE 's/^ *(async )?fn ([a-z0-9_]+)\(.*/\2/p'
+}
+
+# syndic_filterset NAME...: prints the nextest expression that selects the tests with these names.
+syndic_filterset() {
+  local IFS='|'
+  printf 'test(/(^|::)(%s)$/)' "$*"
+}

@@ -1,0 +1,8 @@
+//! Scripted scenarios and exhaustive search on the simulated network.
+
+mod batches;
+mod epochs;
+mod exhaustive;
+mod liveness;
+mod refusals;
+mod safety;

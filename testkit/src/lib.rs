@@ -1,0 +1,38 @@
+//! What the tests of every crate share: where outside data is, and how a soak run differs from the suite.
+
+use std::path::PathBuf;
+
+/// The path of a file of other people's data, such as `vectors/iban/iban.csv`: below `SYNDIC_DATA`, or else below
+/// `../shared/data` beside the checkout. Mark a test that calls this `#[ignore = "needs data"]`.
+///
+/// # Panics
+/// The file is not there.
+#[track_caller]
+pub fn data(file: &str) -> PathBuf {
+    let beside = || concat!(env!("CARGO_MANIFEST_DIR"), "/../../shared/data").into();
+    let path = std::env::var_os("SYNDIC_DATA").filter(|value| !value.is_empty()).map_or_else(beside, PathBuf::from);
+    let path = path.join(file);
+    assert!(path.exists(), "{} is missing: set SYNDIC_DATA (see docs/testing.md)", path.display());
+    path
+}
+
+/// Whether the test has the machine to itself, as in `scripts/soak`, which sets `SYNDIC_QUIET_MACHINE`. Only then does a
+/// measured time say something about the product.
+pub fn is_quiet_machine() -> bool {
+    std::env::var_os("SYNDIC_QUIET_MACHINE").is_some_and(|value| !value.is_empty())
+}
+
+/// How often or how much a test does something: little in the suite, and the full amount in a soak run.
+pub fn suite_or_soak<T>(suite: T, soak: T) -> T {
+    if is_quiet_machine() { soak } else { suite }
+}
+
+/// An assertion on latency, throughput or processor time. It is checked in a soak run only: see [`is_quiet_machine`].
+#[macro_export]
+macro_rules! assert_timing {
+    ($($arguments:tt)+) => {
+        if $crate::is_quiet_machine() {
+            assert!($($arguments)+);
+        }
+    };
+}

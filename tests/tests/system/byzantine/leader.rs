@@ -1,0 +1,61 @@
+//! A validator with 33 of 100 of the stake leads with two faces: no fork, no long halt, and it is barred.
+#![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't reach its network has failed")]
+
+use serde_json::Value;
+use std::sync::Arc;
+use std::time::Duration;
+use syndic_consensus::leader_schedule::LeaderSchedule;
+use syndic_testkit::assert_timing;
+use syndic_tests::hostile::lies::{false_results, keep_saying, lies};
+use syndic_tests::hostile::scene::{LIAR, Scene};
+use syndic_tests::hostile::two_faced::keep_leading;
+use syndic_tests::processes::number;
+use syndic_types::numbers::View;
+
+const PARAMETERS: &str = "idle_interval = 1000\nleader_timeout = 500\nleader_timeout_max = 2000\n\
+                          [stakes]\nAB = 23\nCD = 22\nEF = 22\nGH = 33";
+/// Two capped timeouts: one faulty leader at a time (`docs/protocol.md`, "The bound").
+const FINAL_WITHIN: Duration = Duration::from_secs(2 * 2);
+/// So many of its blocks become final, each of which one honest node had not voted for.
+const SPLITS: usize = 9;
+
+/// How many of the newest final blocks are the liar's.
+fn led_by_liar(scene: &Scene, schedule: &LeaderSchedule) -> usize {
+    let page: Value = serde_json::from_str(&scene.honest()[0].get("/v1/blocks?limit=200").unwrap().1).unwrap();
+    let views = page["blocks"].as_array().unwrap().iter().filter_map(|block| number(block, "view"));
+    views.filter(|view| *view > 0 && schedule.leader(View::new(*view)) == scene.liar.index).count()
+}
+
+#[test]
+fn a_third_less_one_that_splits_the_honest_between_valid_blocks_forks_nothing() {
+    let mut scene = Scene::set_with(PARAMETERS);
+    let (liar, set) = (scene.liar.clone(), scene.liar.set());
+    assert_eq!((set.get(liar.index).unwrap().weight.get(), set.total().get()), (33, 100));
+    let (links, schedule) = (Arc::new(scene.links()), LeaderSchedule::new(&set));
+    let mut longest = Duration::ZERO;
+    let mut pay = |scene: &mut Scene| {
+        for node in &scene.network.nodes[..LIAR] {
+            longest = longest.max(scene.payments.pay(node));
+        }
+    };
+
+    let leading = keep_leading(&scene.runtime, &liar, &links);
+    let has_split = (0..100).any(|_| {
+        pay(&mut scene);
+        led_by_liar(&scene, &schedule) >= SPLITS
+    });
+    assert!(has_split, "the liar's blocks do not become final:\n{}", scene.network.logs());
+    drop(leading);
+
+    // So far no node has seen both faces. Now all do.
+    let _lying = keep_saying(&scene.runtime, &links, Duration::from_millis(100), move |link, round| {
+        [lies(&liar, &schedule, link, round), false_results(&liar, link, round)].concat()
+    });
+    (0..3).for_each(|_| pay(&mut scene));
+    println!("a leader with two faces: payments take at most {longest:.0?}");
+    assert_timing!(longest < FINAL_WITHIN, "a payment took {longest:?}");
+    scene.network.wait("GH is barred", || {
+        scene.network.syndic(&["evidence", "show"]).done().out.contains("GH's validator").then_some(())
+    });
+    scene.check_end();
+}

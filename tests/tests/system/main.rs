@@ -1,0 +1,70 @@
+//! The system tests, in one program so that the workspace is linked once. `docs/testing.md` says how to run them.
+
+mod byzantine {
+    mod api;
+    mod catching_up;
+    mod epochs;
+    mod leader;
+    mod peer;
+    mod steps;
+    mod strangers;
+}
+
+mod faults {
+    mod crashes;
+    mod damaged_files;
+    mod full_disk;
+    mod links;
+    mod restarts;
+}
+
+mod formats {
+    mod fuzzing;
+    mod release_gate;
+    mod second_codec;
+    mod wire_format;
+}
+
+mod membership {
+    mod bootstrap;
+    mod epochs;
+    mod evidence;
+    mod members;
+    mod recovery;
+    mod upgrade;
+}
+
+mod payments {
+    mod expiry;
+    mod light_client;
+    mod lost_answers;
+    mod races;
+    mod transfers;
+}
+
+mod repo {
+    mod dependencies;
+    mod field_cases;
+    mod tidy;
+}
+
+mod sync {
+    mod divergence;
+    mod restore;
+    mod resync;
+    mod snapshots;
+}
+
+mod usage {
+    mod bench;
+    mod demos;
+    mod readme;
+    mod setup;
+    mod testnet;
+}
+
+mod web {
+    mod gifts;
+    mod market;
+    mod merchants;
+}

@@ -1,0 +1,206 @@
+//! The house rules that no lint can say. A failure names the place and the cure.
+#![allow(clippy::unwrap_used, reason = "a test that can't read the tree has failed")]
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
+/// Which crate may import which: `docs/architecture.md` has the same table. An exception is a decision with a page
+/// in `docs/decisions/`.
+const IMPORTS: &[(&str, &[&str])] = &[
+    ("types", &[]),
+    ("consensus", &["types"]),
+    ("ledger", &["types"]),
+    ("storage", &["types", "ledger", "consensus"]),
+    ("network", &["types"]),
+    ("client", &["types", "consensus"]),
+    ("node", &["types", "consensus", "ledger", "storage", "network", "client"]),
+    ("cli", &["types", "client"]),
+    ("sim", &["types", "consensus", "ledger"]),
+    ("testkit", &[]),
+    ("tests", &["types", "consensus", "ledger", "storage", "network", "client", "node", "cli", "sim", "testkit"]),
+];
+
+/// Files longer than this have a second subject. The list only shrinks.
+const LINES_MAX: usize = 600;
+const LONG_FILES: &[&str] = &[];
+
+/// What the pure crates must not name outside their tests: modules of `std`, and types wherever they come from.
+const IMPURE_MODULES: &[&str] = &["env", "fs", "io", "net", "os", "process", "thread", "time"];
+const IMPURE_TYPES: &[&str] = &["Instant", "SystemTime", "HashMap", "HashSet", "RandomState", "f32", "f64"];
+
+/// The reasons for which a test may be ignored. `scripts/test` knows each of them, and runs the test where it can.
+const IGNORE_REASONS: &[&str] = &["needs browser", "needs data", "needs python", "needs root", "soak"];
+
+fn root() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap().to_owned()
+}
+
+fn files(folder: &Path, found: &mut Vec<PathBuf>) {
+    for entry in std::fs::read_dir(folder).unwrap() {
+        let path = entry.unwrap().path();
+        if path.is_dir() {
+            files(&path, found);
+        } else if path.extension().is_some_and(|extension| extension == "rs") {
+            found.push(path);
+        }
+    }
+}
+
+fn sources() -> BTreeMap<String, String> {
+    let mut found = Vec::new();
+    for (folder, _) in IMPORTS {
+        for part in ["src", "tests", "benches", "examples"] {
+            let folder = root().join(folder).join(part);
+            if folder.is_dir() {
+                files(&folder, &mut found);
+            }
+        }
+    }
+    let name = |path: &Path| path.strip_prefix(root()).unwrap().display().to_string();
+    found.iter().map(|path| (name(path), std::fs::read_to_string(path).unwrap())).collect()
+}
+
+fn dependencies(manifest: &str, table: &str) -> Vec<String> {
+    let manifest: toml::Table = manifest.parse().unwrap();
+    let names = manifest.get(table).and_then(toml::Value::as_table).into_iter().flat_map(toml::Table::keys);
+    names.filter_map(|name| name.strip_prefix("syndic-")).map(str::to_owned).collect()
+}
+
+#[test]
+fn a_crate_imports_only_what_the_table_allows() {
+    for (folder, allowed) in IMPORTS {
+        let manifest = std::fs::read_to_string(root().join(folder).join("Cargo.toml")).unwrap();
+        for import in dependencies(&manifest, "dependencies") {
+            assert!(
+                allowed.contains(&import.as_str()),
+                "{folder}/Cargo.toml imports syndic-{import}: move the code to where it may stand, or decide (docs/decisions/) and change the table here"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_file_begins_with_its_subject() {
+    for (name, text) in sources() {
+        let is_test_module = name.ends_with("/tests.rs") || name.contains("/tests/") && !name.starts_with("tests/");
+        assert!(
+            is_test_module || text.starts_with("//!"),
+            "{name} does not begin with its subject: write `//! Subject: what always holds.` at its top"
+        );
+    }
+}
+
+#[test]
+fn a_file_has_one_subject() {
+    for (name, text) in sources() {
+        let lines = text.lines().count();
+        if !LONG_FILES.contains(&name.as_str()) {
+            assert!(lines <= LINES_MAX, "{name} has {lines} lines: look for its second subject and move it out");
+        }
+    }
+}
+
+/// The first impure name in a source file, leaving out comments and its module of tests.
+fn impurity(source: &str) -> Option<String> {
+    let product = source.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default();
+    let code: Vec<&str> = product.lines().filter(|line| !line.trim_start().starts_with("//")).collect();
+    let code = code.join("\n");
+    let words = |text: &str| -> Vec<String> {
+        text.split(|letter: char| !letter.is_alphanumeric() && letter != '_').map(str::to_owned).collect()
+    };
+    // After `std::` stands one module, or a list in braces that ends with the `use` declaration.
+    let modules = code.split("std::").skip(1).flat_map(|rest| match rest.strip_prefix('{') {
+        Some(list) => words(list.split(';').next().unwrap_or_default()),
+        None => words(rest).into_iter().take(1).collect(),
+    });
+    let mut modules = modules.filter(|module| IMPURE_MODULES.contains(&module.as_str()));
+    modules.next().or_else(|| words(&code).into_iter().find(|word| IMPURE_TYPES.contains(&word.as_str())))
+}
+
+#[test]
+fn the_pure_crates_use_no_clock_file_socket_float_or_hash_map() {
+    for (name, text) in sources() {
+        let is_pure = ["types/src", "consensus/src", "ledger/src"].iter().any(|folder| name.starts_with(folder));
+        if is_pure && !name.ends_with("tests.rs") {
+            assert_eq!(impurity(&text), None, "{name}: pass time, randomness and input as arguments; use BTreeMap");
+        }
+    }
+}
+
+#[test]
+fn impurity_is_found_however_it_is_written() {
+    for (source, expected) in [
+        ("let text = std::fs::read(path);", Some("fs")),
+        ("let now = SystemTime::now();", Some("SystemTime")),
+        ("use std::collections::{BTreeMap, HashMap};", Some("HashMap")),
+        ("use std::{\n    fmt,\n    net::TcpStream,\n};", Some("net")),
+        ("#[cfg(test)]\nmod script;\nfn half(x: f64) {}", Some("f64")),
+        ("// No HashMap here.\nuse std::fmt;\nlet time = 1;\n#[cfg(test)]\nmod tests {\n use std::fs; }", None),
+    ] {
+        assert_eq!(impurity(source).as_deref(), expected, "{source}");
+    }
+}
+
+#[test]
+fn nothing_is_left_unfinished() {
+    let words = ["todo!(", "unimplemented!(", "dbg!(", "FIXME", "XXX"];
+    for (name, text) in sources() {
+        if name == "tests/tests/system/repo/tidy.rs" {
+            continue;
+        }
+        for word in words {
+            assert!(!text.contains(word), "{name} has {word}: finish it, or take it out");
+        }
+        for line in text.lines().map(str::trim).filter(|line| line.starts_with("#[ignore")) {
+            let is_known = IGNORE_REASONS.iter().any(|reason| line == format!("#[ignore = \"{reason}\"]"));
+            assert!(is_known, "{name} has {line}: nothing would run this test; give one of {IGNORE_REASONS:?}");
+        }
+    }
+}
+
+#[test]
+fn every_test_file_beside_the_code_is_part_of_it() {
+    let sources = sources();
+    for name in sources.keys().filter(|name| name.ends_with("/tests.rs") && name.contains("/src/")) {
+        let owner = name.trim_end_matches("/tests.rs");
+        let candidates = [format!("{owner}.rs"), format!("{owner}/mod.rs"), format!("{owner}/lib.rs")];
+        let is_named = candidates.iter().filter_map(|owner| sources.get(owner)).any(|text| text.contains("mod tests;"));
+        assert!(is_named, "{name} is named by no module: add `#[cfg(test)] mod tests;` to {owner}.rs");
+    }
+}
+
+#[test]
+fn every_file_of_a_test_program_is_one_of_its_modules() {
+    let sources = sources();
+    for name in sources.keys().filter(|name| name.split('/').nth(1) == Some("tests") && !name.ends_with("/main.rs")) {
+        let program: String = name.split_inclusive('/').take(3).collect();
+        assert!(program.ends_with('/'), "{name} would be linked as a program of its own: make it a module of one");
+        let module = format!("mod {};", Path::new(name).file_stem().unwrap().display());
+        let declared = |(other, text): (&String, &String)| {
+            text.matches(&module).count() * usize::from(other.starts_with(&program))
+        };
+        let namesakes = sources
+            .keys()
+            .filter(|other| other.starts_with(&program) && Path::new(other).file_name() == Path::new(name).file_name());
+        assert!(sources.iter().map(declared).sum::<usize>() >= namesakes.count(), "{name} never runs: add `{module}`");
+    }
+}
+
+#[test]
+fn every_decision_has_the_four_parts() {
+    let folder = root().join("docs/decisions");
+    let mut count = 0;
+    for entry in std::fs::read_dir(folder).unwrap() {
+        let path = entry.unwrap().path();
+        let text = std::fs::read_to_string(&path).unwrap();
+        for heading in ["## Context", "## Choice", "## Measured", "## Cost"] {
+            assert!(
+                text.lines().any(|line| line.starts_with(heading)),
+                "{} has no heading {heading:?}",
+                path.display()
+            );
+        }
+        count += 1;
+    }
+    assert!(count >= 3, "docs/decisions has {count} pages");
+}

@@ -1,0 +1,94 @@
+//! The demonstrations of `scripts/demo`, on the real data sets and on the files that they generate without them.
+#![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't run a command has failed")]
+
+use std::collections::BTreeMap;
+use syndic_tests::processes::Said;
+use syndic_tests::shell::Shell;
+
+/// Makes a demonstration generate its files.
+const WITHOUT_DATA: &str = "SYNDIC_DATA=/nonexistent";
+
+fn with_data() -> String {
+    format!("SYNDIC_DATA='{}'", syndic_testkit::data("").display())
+}
+
+fn demo(shell: &Shell, environment: &str, arguments: &str) -> Said {
+    shell.run(&format!("{environment} scripts/demo {arguments} --base-port {}", shell.base_port)).done()
+}
+
+/// What a file of orders sums to, by payee's bank, in hundredths.
+fn sums(orders: &str) -> BTreeMap<String, u64> {
+    let mut sums = BTreeMap::new();
+    for line in orders.lines().skip(1) {
+        let cells: Vec<&str> = line.split(';').map(|cell| cell.trim_matches('"')).collect();
+        let (whole, fraction) = cells[4].split_once('.').unwrap();
+        let units: u64 = format!("{whole}{fraction}").parse().unwrap();
+        *sums.entry(cells[2].to_owned()).or_default() += units;
+    }
+    sums
+}
+
+/// Pays `orders` twice, and returns what the first run said.
+fn check_orders(shell: &Shell, environment: &str, orders: &str) -> Said {
+    let count = orders.lines().count() - 1;
+    let [first, _] = [count, 0].map(|paid| {
+        let said = demo(shell, environment, "orders --json");
+        let report = said.json();
+        let hundredths = |amount: &serde_json::Value| amount.as_str().unwrap().replace('.', "").parse().unwrap();
+        let totals =
+            report["totals"].as_object().unwrap().iter().map(|(bank, amount)| (bank.clone(), hundredths(amount)));
+        assert_eq!(totals.collect::<BTreeMap<String, u64>>(), sums(orders));
+        assert_eq!([&report["orders"], &report["paid"], &report["refused"]], [count, paid, 0]);
+        assert!(said.err.contains("audit: sound") && !said.err.contains("DIFFERS"), "{}", said.err);
+        said
+    });
+    first
+}
+
+#[test]
+#[ignore = "needs data"]
+fn a_real_banks_orders_are_paid_once_and_the_totals_are_those_of_the_file() {
+    let orders = std::fs::read_to_string(syndic_testkit::data("berka/order.csv")).unwrap();
+    let said = check_orders(&Shell::in_checkout(), &with_data(), &orders);
+    assert!(!said.err.contains("using generated data"), "{}", said.err);
+}
+
+#[test]
+fn without_the_data_generated_orders_are_paid_and_the_suggested_commands_work() {
+    let shell = Shell::in_checkout();
+    let orders = shell.run("scripts/sample-data berka sample >&2 && cat sample/berka/order.csv").done().out;
+    let said = check_orders(&shell, WITHOUT_DATA, &orders);
+    assert!(said.err.contains("using generated data"), "{}", said.err);
+    let (_, next) = said.err.split_once("What to type next:\n").unwrap();
+    let commands: Vec<&str> = next.lines().take_while(|line| line.starts_with("  ")).collect();
+    let typed = shell.run(&format!("set -e\n{}", commands.join("\n"))).done();
+    assert!(typed.out.contains("true: "), "{typed:?}");
+}
+
+#[test]
+fn the_story_of_the_merchants_ends_with_what_each_of_them_has() {
+    let told = demo(&Shell::in_checkout(), "", "merchants").out;
+    for line in ["99960.00", "redeemed the voucher at", "sound: ", "/gift#", "/cashier"] {
+        assert!(told.contains(line), "{line:?} is not told:\n{told}");
+    }
+}
+
+fn check_coupons(environment: &str, campaigns: u32) {
+    let told = demo(&Shell::in_checkout(), environment, "coupons").out;
+    let all = format!("{campaigns} of {campaigns} refused");
+    for line in [&format!("without a coupon: {all}; after the end: {all}"), "sound: "] {
+        assert!(told.contains(line), "{line:?} is not told:\n{told}");
+    }
+    assert!(!told.contains("DIFFERS"), "{told}");
+}
+
+#[test]
+fn generated_coupons_are_redeemed_as_the_files_say_and_what_must_be_is_refused() {
+    check_coupons(WITHOUT_DATA, 4);
+}
+
+#[test]
+#[ignore = "needs data"]
+fn a_year_of_coupons_is_redeemed_as_the_files_say_and_what_must_be_is_refused() {
+    check_coupons(&with_data(), 27);
+}

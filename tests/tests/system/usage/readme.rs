@@ -1,0 +1,35 @@
+//! The README's tour, typed in an empty directory as with installed programs.
+#![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't run a command has failed")]
+
+use syndic_tests::shell::{Shell, checkout};
+
+/// The commands in the blocks of a document that are marked `console`.
+fn commands(document: &str) -> Vec<String> {
+    let text = std::fs::read_to_string(checkout().join(document)).unwrap();
+    let blocks = text.split("```console\n").skip(1).map(|rest| rest.split("```").next().unwrap());
+    blocks.flat_map(str::lines).filter_map(|line| line.strip_prefix("$ ")).map(str::to_owned).collect()
+}
+
+#[test]
+fn every_command_of_the_readme_works_as_it_stands() {
+    let commands = commands("README.md");
+    assert!(commands.len() >= 15, "the README has only {} commands", commands.len());
+    // The commands one after another in one shell, as they are typed.
+    let script = format!("set -euo pipefail\n{}\n", commands.join("\n"));
+    let said = Shell::installed().run(&format!("set -v\n{script}"));
+    assert_eq!(said.status, 0, "{}\n{}", said.out, said.err);
+    for expected in ["every node votes", "voting     yes", "true: CD23-2002 has", "sound"] {
+        assert!(said.out.contains(expected) || said.err.contains(expected), "{expected:?} is missing:\n{}", said.out);
+    }
+}
+
+#[test]
+fn the_files_that_the_readme_names_exist() {
+    let text = std::fs::read_to_string(checkout().join("README.md")).unwrap();
+    let named = text
+        .split('`')
+        .filter(|word| word.starts_with("docs/") || word.starts_with("examples/") || word.ends_with(".rs"));
+    for name in named {
+        assert!(checkout().join(name).exists(), "README.md names {name}, which is not there");
+    }
+}
