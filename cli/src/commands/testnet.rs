@@ -2,6 +2,7 @@
 //!
 //! Progress goes to standard error; the table of nodes and what to type next go to standard output.
 
+use crate::acting::parse;
 use crate::commands::status::if_stopped::IfStopped;
 use crate::context::GlobalArguments;
 use crate::failure::Failure;
@@ -36,9 +37,9 @@ pub(crate) struct TestnetCommand {
     /// With `up`: make no demonstration payment
     #[arg(long, global = true)]
     no_payment: bool,
-    /// With `logs`: print this many lines and exit
-    #[arg(long, global = true, value_name = "COUNT")]
-    lines: Option<u32>,
+    /// With `logs`: print this many lines and exit; +N prints from line N on
+    #[arg(long, global = true, value_name = "COUNT", value_parser = line_count)]
+    lines: Option<String>,
     /// With `reset`: do not ask for confirmation
     #[arg(long, global = true)]
     yes: bool,
@@ -47,11 +48,11 @@ pub(crate) struct TestnetCommand {
     #[arg(long, global = true, value_name = "COUNT", help_heading = NEW_NETWORK)]
     nodes: Option<usize>,
     /// Their codes, in the order of the nodes [default: AB,CD,EF,GH,...]
-    #[arg(long, global = true, value_name = "CODES", value_delimiter = ',', help_heading = NEW_NETWORK)]
-    institutions: Vec<InstitutionCode>,
+    #[arg(long, global = true, value_name = "CODES", help_heading = NEW_NETWORK)]
+    institutions: Vec<String>,
     /// Further institutions that run no node
-    #[arg(long, global = true, value_name = "CODES", value_delimiter = ',', help_heading = NEW_NETWORK)]
-    accounts_only: Vec<InstitutionCode>,
+    #[arg(long, global = true, value_name = "CODES", help_heading = NEW_NETWORK)]
+    accounts_only: Vec<String>,
     /// Node N listens for peers on PORT+N-1, and serves its API 100 ports above that
     #[arg(long, global = true, value_name = "PORT", env = "SYNDIC_TESTNET_BASE_PORT", default_value_t = 7000)]
     #[arg(value_parser = clap::value_parser!(u16).range(1024..=65_000), help_heading = NEW_NETWORK)]
@@ -105,7 +106,7 @@ pub(crate) fn run(global: &GlobalArguments, command: &TestnetCommand) -> Result<
         match &command.action {
             Action::Up => up(global, command, &testnet),
             Action::Status => show_table(global, &testnet),
-            Action::Logs(node) => logs(&testnet, &testnet.node(node.number)?, command.lines),
+            Action::Logs(node) => logs(&testnet, &testnet.node(node.number)?, command.lines.as_deref()),
             Action::Reset => reset(global, &testnet, command.yes),
             action => change(global, action, &testnet),
         }
@@ -114,12 +115,14 @@ pub(crate) fn run(global: &GlobalArguments, command: &TestnetCommand) -> Result<
 
 /// The actions that change a network that exists.
 fn change(global: &GlobalArguments, action: &Action, testnet: &Testnet) -> Result<(), Failure> {
-    testnet.members()?;
+    if !(testnet.exists() && matches!(action, Action::Down)) {
+        testnet.members()?;
+    }
     let _lock = testnet.lock()?;
     let mut text = String::new();
     match action {
         Action::Down => {
-            process::end(testnet, &testnet.members()?.nodes, Signal::TERM)?;
+            process::end(testnet, &testnet.nodes_to_stop()?, Signal::TERM)?;
             output::note(format_args!("all nodes of {} are stopped", testnet.shown.display()));
         }
         Action::Stop(NodeNumber { number }) => {
@@ -134,7 +137,9 @@ fn change(global: &GlobalArguments, action: &Action, testnet: &Testnet) -> Resul
             process::end(testnet, &[node], Signal::KILL)?;
             output::note(format_args!("node {number} is killed"));
         }
-        Action::Rotate(NodeNumber { number }) => text = Change::begin(testnet)?.rotate(&testnet.node(*number)?)?,
+        Action::Rotate(NodeNumber { number }) => {
+            text = Change::begin(testnet, global.json)?.rotate(&testnet.node(*number)?)?
+        }
         Action::Start(NodeNumber { number }) => {
             let node = testnet.node(*number)?;
             process::start(testnet, &Programs::find()?, &node)?;
@@ -142,11 +147,11 @@ fn change(global: &GlobalArguments, action: &Action, testnet: &Testnet) -> Resul
             return show_table(global, testnet);
         }
         Action::Add { code } => {
-            Change::begin(testnet)?.add(code.map(|code| code.to_string()))?;
+            Change::begin(testnet, global.json)?.add(code.map(|code| code.to_string()))?;
             return show_table(global, testnet);
         }
         Action::Remove(NodeNumber { number }) => {
-            Change::begin(testnet)?.remove(&testnet.node(*number)?)?;
+            Change::begin(testnet, global.json)?.remove(&testnet.node(*number)?)?;
             return show_table(global, testnet);
         }
         Action::Up | Action::Status | Action::Logs(_) | Action::Reset => {}
@@ -199,9 +204,15 @@ fn up(global: &GlobalArguments, command: &TestnetCommand, testnet: &Testnet) -> 
     Ok(())
 }
 
+/// Institution codes, separated by commas or spaces.
+fn read_codes(option: &str, lists: &[String]) -> Result<Vec<String>, Failure> {
+    let words = lists.iter().flat_map(|list| list.split([',', ' '])).filter(|word| !word.is_empty());
+    words.map(|word| Ok(parse::<InstitutionCode>(option, word)?.to_string())).collect()
+}
+
 fn new_members(command: &TestnetCommand) -> Result<Members, Failure> {
-    let texts = |codes: &[InstitutionCode]| codes.iter().map(ToString::to_string).collect::<Vec<_>>();
-    let (mut codes, accounts_only) = (texts(&command.institutions), texts(&command.accounts_only));
+    let mut codes = read_codes("--institutions", &command.institutions)?;
+    let accounts_only = read_codes("--accounts-only", &command.accounts_only)?;
     let count = command.nodes.unwrap_or(if codes.is_empty() { NODES_MIN } else { codes.len() });
     if codes.is_empty() {
         codes = default_codes().filter(|code| !accounts_only.contains(code)).take(count).collect();
@@ -245,10 +256,14 @@ fn next_steps(testnet: &Testnet, programs: &Programs, first: &Node, payment: Opt
     format!("What to type next:\n  {}\n\nBlocks, accounts and assets in a browser: {url}/", lines.join("\n  "))
 }
 
-fn logs(testnet: &Testnet, node: &Node, lines: Option<u32>) -> Result<(), Failure> {
+fn line_count(text: &str) -> Result<String, std::num::ParseIntError> {
+    text.parse::<u64>().map(|_| text.to_owned())
+}
+
+fn logs(testnet: &Testnet, node: &Node, lines: Option<&str>) -> Result<(), Failure> {
     let mut tail = std::process::Command::new("tail");
     match lines {
-        Some(lines) => tail.args(["-n", &lines.to_string()]),
+        Some(lines) => tail.args(["-n", lines]),
         None => tail.args(["-n", "40", "-F"]),
     };
     Err(file_error(Path::new("tail"))(tail.arg(testnet.node_file(node, "node.log")).exec()))
@@ -265,9 +280,7 @@ fn reset(global: &GlobalArguments, testnet: &Testnet, is_confirmed: bool) -> Res
             confirm(testnet)?;
         }
         let _lock = testnet.lock()?;
-        if testnet.exists() {
-            process::end(testnet, &testnet.members()?.nodes, Signal::TERM)?;
-        }
+        process::end(testnet, &testnet.nodes_to_stop()?, Signal::TERM)?;
         testnet.delete()?;
         output::note(format_args!("deleted {shown}"));
     }

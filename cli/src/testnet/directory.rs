@@ -163,6 +163,12 @@ impl Testnet {
         })
     }
 
+    /// Every node that has a directory, so that all can be stopped even if `members` is damaged. Only the numbers are real.
+    pub(crate) fn nodes_to_stop(&self) -> Result<Vec<Node>, Failure> {
+        let numbers = (1..=API_PORT_OFFSET).filter(|number| self.node_directory(*number).exists());
+        numbers.map(|number| Node::new(number, "", 0)).collect()
+    }
+
     pub(crate) fn node(&self, number: u16) -> Result<Node, Failure> {
         let nodes = self.members()?.nodes;
         nodes.iter().find(|node| node.number == number).cloned().ok_or_else(|| {
@@ -261,7 +267,7 @@ impl Testnet {
 
 /// The codes of institutions that the user did not name: AB, CD, ... YZ.
 pub(crate) fn default_codes() -> impl Iterator<Item = String> {
-    (b'A'..b'Z').step_by(2).map(|first| format!("{}{}", char::from(first), char::from(first + 1)))
+    (b'A'..=b'Y').step_by(2).map(|first| format!("{}{}", char::from(first), char::from(first + 1)))
 }
 
 #[cfg(test)]

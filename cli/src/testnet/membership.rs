@@ -23,12 +23,13 @@ pub(crate) struct Change<'a> {
     programs: Programs,
     members: Members,
     epoch: Duration,
+    is_json: bool,
 }
 
 impl<'a> Change<'a> {
-    pub(crate) fn begin(testnet: &'a Testnet) -> Result<Self, Failure> {
+    pub(crate) fn begin(testnet: &'a Testnet, is_json: bool) -> Result<Self, Failure> {
         let mut change =
-            Self { testnet, programs: Programs::find()?, members: testnet.members()?, epoch: Duration::ZERO };
+            Self { testnet, programs: Programs::find()?, members: testnet.members()?, epoch: Duration::ZERO, is_json };
         let parameters = change.query(async |client| client.parameters().await)?;
         change.epoch = Duration::from_millis(parameters.epoch_length.0);
         if change.epoch.is_zero() {
@@ -116,7 +117,7 @@ impl<'a> Change<'a> {
         }
         let mut register = self.signed_by(node, &["institution", "stand", code]);
         register.arg("--file").arg(testnet.node_file(node, "institution.json"));
-        traffic.during(|| Ok(run(&mut register).map(output::note)?))?;
+        traffic.during(|| Ok(run(&mut register).map(|text| self.show(&text))?))?;
         let made = run(self.programs.node().args(["new-node-key", "--config"]).arg(&configuration))?;
         let key = made.split([' ', ',']).find_map(|word| word.parse::<PublicKey>().ok());
         let key = key.ok_or_else(|| failed(format!("syndic-node new-node-key named no key: {made}")))?;
@@ -155,22 +156,32 @@ impl<'a> Change<'a> {
         let mut propose =
             self.signed_by(first, &["proposal", "new", "--json", "--by", &first.code, "--reason", reason]);
         let answer: serde_json::Value = serde_json::from_str(&run(propose.arg(option).arg(value))?).map_err(failed)?;
-        let transaction = answer.get("id").and_then(serde_json::Value::as_str).unwrap_or_default();
+        let transaction = answer.get("transaction").and_then(serde_json::Value::as_str).unwrap_or_default();
         let proposal = self.query(async |client| client.proposal_of(transaction).await)?;
         let number = proposal.ok_or_else(|| failed(format!("the proposal was not found: {answer}")))?.number;
         let name = number.to_string();
-        output::note(run(&mut self.syndic(&["proposal", "show", &name]))?);
+        self.show(&run(&mut self.syndic(&["proposal", "show", &name]))?);
         let mut voters = self.members.nodes.iter().skip(1).filter(|node| Some(*node) != leaving);
         while self.query(async |client| client.proposal(number.0).await)?.status != ProposalStatus::Enacted {
             let Some(voter) = voters.next() else {
                 let error = format!("too little stake approved proposal {number}");
                 return Err(failed(error).hint(self.hint(&format!("proposal show {number}"))));
             };
-            output::note(run(
-                &mut self.signed_by(voter, &["proposal", "vote", &name, "--approve", "--by", &voter.code])
-            )?);
+            self.show(
+                &run(&mut self.signed_by(voter, &["proposal", "vote", &name, "--approve", "--by", &voter.code]))?,
+            );
         }
         Ok(())
+    }
+
+    /// Passes on what a command printed. With `--json` it goes to standard error, since standard output is one object.
+    fn show(&self, text: &str) {
+        if self.is_json {
+            output::note(text);
+        } else {
+            // The change goes on whether or not anybody reads.
+            let _ = output::print(&format!("{text}\n"));
+        }
     }
 
     /// Time for some epochs to end, and a minute to spare.

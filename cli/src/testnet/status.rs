@@ -35,12 +35,12 @@ pub(crate) fn wait_ready(testnet: &Testnet, nodes: &[Node]) -> Result<(), Failur
     nodes.iter().try_for_each(|node| wait(testnet, node, "is not ready", || is_ready(node)))
 }
 
-/// Waits until every node has executed the newest block that any of them has now.
+/// Waits until every node has executed a block that none of them has now.
 pub(crate) fn wait_in_sync(testnet: &Testnet, nodes: &[Node]) -> Result<(), Failure> {
     let height = |node| of(node).map_or(0, |status| status.height.0);
     let newest = nodes.iter().map(height).max().unwrap_or_default();
-    let late = format!("has not reached block {newest}");
-    nodes.iter().try_for_each(|node| wait(testnet, node, &late, || height(node) >= newest))
+    let late = format!("has finalized nothing after block {newest}");
+    nodes.iter().try_for_each(|node| wait(testnet, node, &late, || height(node) > newest))
 }
 
 fn wait(testnet: &Testnet, node: &Node, otherwise: &str, condition: impl Fn() -> bool) -> Result<(), Failure> {

@@ -74,7 +74,9 @@ fn pay(command: &mut Command) -> Result<(), Failure> {
     let Round { applied, latency_max_milliseconds: slowest } = serde_json::from_str(&run(command)?).map_err(failed)?;
     let is_late = slowest > LATE_MILLISECONDS;
     let mark = if is_late { " - LATE" } else { "" };
-    output::note(format_args!("{applied} payments final, {RATE} a second, the slowest after {slowest} ms{mark}"));
+    output::note(format_args!(
+        "{applied} payments were finalized at {RATE} per second; the slowest took {slowest} ms{mark}"
+    ));
     if applied != PAYMENTS {
         return Err(failed(format!("only {applied} of {PAYMENTS} payments became final")));
     }

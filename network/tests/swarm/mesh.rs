@@ -268,6 +268,7 @@ async fn a_node_that_is_cut_off_dials_as_often_as_at_first() {
     until("it has dialled in vain", SOON, || alone.handle.counters().dials_failed >= 6).await;
     let unlisted = Peer { addresses: Vec::new(), ..alone.as_peer() };
     let back = Node::start(2, chain(1), port, vec![unlisted]).await;
-    until("they are connected", suite_or_soak(SOON, Duration::from_secs(5)), || back.connected() == 1).await;
+    // Shorter than the longest wait between two dials.
+    until("they are connected", Duration::from_secs(suite_or_soak(10, 5)), || back.connected() == 1).await;
     assert_eq!(alone.handle.counters().log_lines_suppressed, 0, "failures have used up the peer's share of the log");
 }

@@ -120,7 +120,12 @@ fn begin(fault: Fault, node: &Node, disk: Option<&Disk>) -> Failing {
             disk.turn_read_only();
             Failing::ReadOnly
         }
-        (Fault::Writes, _) => Failing::Traced(tamper_with_writes(node, &open_files(node), "/dev/null", "error=EIO")),
+        (Fault::Writes, _) => {
+            // The file by which the node tries the disk fails too, or it would start again while the fault lasts.
+            let mut files = open_files(node);
+            files.push(node.directory.join("data/disk-probe").display().to_string());
+            Failing::Traced(tamper_with_writes(node, &files, "/dev/null", "error=EIO"))
+        }
         _ => {
             // Not `sync_file_range`: whether there is one the library asks for each new file with a call that no disk makes fail.
             let syncs = ["-e", "inject=fsync,fdatasync:error=EIO"];

@@ -58,19 +58,25 @@ pub struct Load {
     pause: Duration,
     validity: Duration,
     has_orders: bool,
+    at_once: u64,
 }
 
 impl Load {
     /// Orders, each with its key, of which everything that was reported is remembered. Each request rests for `pause`
     /// after it was answered; zero for as much as goes.
     pub const fn of_orders(seed: u64, pause: Duration) -> Self {
-        Self { seed, pause, validity: VALIDITY, has_orders: true }
+        Self { seed, pause, validity: VALIDITY, has_orders: true, at_once: ORDERS_AT_ONCE }
     }
 
     /// Transfers without order keys, soon forgotten by the ledger and at once by the client: a load under which
     /// nothing that a node keeps in memory has a reason to grow.
     pub const fn of_transfers(seed: u64, pause: Duration) -> Self {
-        Self { seed, pause, validity: VALIDITY_SHORT, has_orders: false }
+        Self { seed, pause, validity: VALIDITY_SHORT, has_orders: false, at_once: ORDERS_AT_ONCE }
+    }
+
+    /// The same with two orders a request: as many blocks for far less work.
+    pub const fn light(self) -> Self {
+        Self { at_once: 2, ..self }
     }
 }
 
@@ -306,9 +312,10 @@ struct Worker {
 impl Worker {
     async fn run(mut self) {
         while !self.shared.ends.load(Ordering::Relaxed) {
-            let first = self.shared.next.fetch_add(ORDERS_AT_ONCE, Ordering::Relaxed);
+            let first = self.shared.next.fetch_add(self.shared.load.at_once, Ordering::Relaxed);
             let since = Instant::now();
-            let mut open: Vec<Sent> = (first..first + ORDERS_AT_ONCE).map(|order| self.sign(order, since)).collect();
+            let mut open: Vec<Sent> =
+                (first..first + self.shared.load.at_once).map(|order| self.sign(order, since)).collect();
             while !open.is_empty() {
                 if let Err(error) = self.pay(&mut open).await {
                     match error {

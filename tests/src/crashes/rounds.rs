@@ -39,7 +39,7 @@ const PAUSE_STARTING: Duration = Duration::from_millis(500);
 const DISK_MEGABYTES: u64 = 512;
 /// Epochs are so short that most rounds see one end.
 const PARAMETERS: &str = "idle_interval = 1000\nepoch_length = 4000";
-/// The institutions decide on their stakes after so many rounds.
+/// The institutions decide on their stakes after the first round, and then after every so many.
 const DECIDE_EVERY: u64 = 10;
 /// What they decide in turn. Three of them are always a quorum.
 const STAKES: [[u64; 4]; 2] = [[9, 10, 11, 12], [12, 11, 10, 9]];
@@ -153,7 +153,7 @@ impl Crashing {
     /// Lets the institutions decide on their stakes now and then.
     fn govern(&mut self) {
         let Summary { rounds, decisions, .. } = &mut self.summary;
-        if !rounds.is_multiple_of(DECIDE_EVERY) {
+        if *rounds % DECIDE_EVERY != 1 {
             return;
         }
         let stakes = CODES.iter().zip(STAKES[*decisions % STAKES.len()]);
@@ -191,7 +191,7 @@ impl Crashing {
 
     /// All checks at the end. A log may tell of a fault only where the disk had one.
     fn finish(mut self, payer: Payer) -> Summary {
-        if self.summary.decisions > 0 {
+        if self.summary.rounds > 0 {
             self.check_elected();
         }
         (self.summary.orders, self.summary.height) = check_all(&self.network, payer);
@@ -275,7 +275,7 @@ pub fn killed_starting(rounds: u64, seed: u64) -> Summary {
         start_up = start_up.max(crashing.start_one(place));
         crashing.summary.rounds += 1;
         crashing.summary.ready_max = start_up.as_millis();
-        if round % 10 == 9 {
+        if round % 10 == 9 || round + 1 == rounds {
             payer.check_newest(&crashing.network.nodes, CHECKED_EACH_ROUND);
         }
         crashing.govern();

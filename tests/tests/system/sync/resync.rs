@@ -6,6 +6,7 @@ use std::process::Command;
 use std::time::Duration;
 use syndic_client::genesis_file;
 use syndic_storage::{BatchStore, ChainStore};
+use syndic_testkit::suite_or_soak;
 use syndic_tests::crashes::payer::{Load, Payer};
 use syndic_tests::hostile::payments::Payments;
 use syndic_tests::members::{epoch, replace_node_key};
@@ -43,7 +44,7 @@ fn a_node_that_was_away_for_long_begins_anew_with_a_snapshot() {
         }
     }
     network.start_all();
-    let payer = Payer::begin(&network, &Load::of_orders(7, Duration::from_millis(20)));
+    let payer = Payer::begin(&network, &Load::of_orders(7, Duration::from_millis(20)).light());
     network.wait("some orders are paid", || (payer.answered() > 200).then_some(()));
     // As after some years: with the keys of the genesis nobody is found any more, and only GH's chain knows others.
     replace_node_keys(&network);
@@ -105,7 +106,7 @@ fn a_node_that_missed_full_blocks_finds_by_itself_that_a_snapshot_is_cheaper() {
     network.start_all();
     let mut payments = Payments::prepare(&network);
     network.nodes[3].kill();
-    for round in 0..1000 {
+    for round in 0..suite_or_soak(500, 1000) {
         pay_much(&mut payments, &network.nodes[round % 3]);
     }
     let height = network.nodes[0].height();

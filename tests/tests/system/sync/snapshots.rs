@@ -55,7 +55,7 @@ fn a_node_joins_from_a_snapshot_though_it_is_killed_and_a_peer_lies() {
     }
     let mut asker = Liar::of(&network, 3);
     network.start_all();
-    let payer = Payer::begin(&network, &Load::of_orders(7, Duration::from_millis(20)));
+    let payer = Payer::begin(&network, &Load::of_orders(7, Duration::from_millis(20)).light());
     network.wait("all nodes have a snapshot", || network.nodes.iter().try_for_each(has_snapshot));
 
     let joined = network.join("JK");

@@ -26,7 +26,7 @@ fn a_test_network_names_a_taken_port_asks_before_a_reset_and_starts_twice_withou
     let balance = shell.run("syndic balance CD23-2002 DEM").done();
     assert!(balance.out.contains(" 12.50 "), "the demonstration payment was made more than once: {balance:?}");
     let suggested = second.out.lines().filter(|line| line.starts_with("  syndic ")).collect::<Vec<_>>().join(" &&");
-    assert!(shell.run(&suggested).done().out.contains("true: CD23-2002 has 17.50 DEM"), "{suggested}");
+    assert!(shell.run(&suggested).done().out.contains("true: CD23-2002 has 1750 minor units of DEM"), "{suggested}");
     assert!(second.out.contains("  scripts/testnet down --dir 'my net'\n"), "{second:?}");
     assert!(run("up --nodes 5").err.contains("has 4 nodes"));
     assert!(run("stop 9").err.contains("no node 9"));
