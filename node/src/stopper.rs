@@ -72,6 +72,7 @@ impl Stopper {
             | StorageError::WrongChain { .. }
             | StorageError::WrongFormat { .. }
             | StorageError::Locked { .. }
+            | StorageError::Stray { .. }
             | StorageError::Defect { .. } => self.fail(error),
         }
     }

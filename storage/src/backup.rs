@@ -32,6 +32,8 @@ impl ChainStore {
             self.head()
         };
         batches.copy_to(&directory.join(Instance::Batches.directory_name()))?;
+        self.database.merge_small_tables();
+        batches.merge_small_tables();
         Ok(head)
     }
 

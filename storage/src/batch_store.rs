@@ -181,7 +181,7 @@ impl BatchStore {
         through: LookedThrough,
         is_abandoned: impl Fn(&Digest) -> bool,
     ) -> Result<u64, StorageError> {
-        let removed = self.remove(Some(from), through.before, is_abandoned)?;
+        let removed = self.remove(Some(from), Some(through.before), is_abandoned)?;
         let note: EncodedLookedThrough = (through.before, through.height);
         let mut writes = Writes::default();
         writes.put::<Metadata>(&self.database, &metadata::LOOKED_THROUGH, &codec::encode(&note))?;
@@ -191,17 +191,17 @@ impl BatchStore {
 
     /// Removes all batches made before a time; gives how many went.
     pub(crate) fn remove_before(&self, time: Timestamp) -> Result<u64, StorageError> {
-        self.remove(None, time, |_| true)
+        self.remove(None, Some(time), |_| true)
     }
 
     fn remove(
         &self,
         from: Option<Timestamp>,
-        before: Timestamp,
+        before: Option<Timestamp>,
         is_meant: impl Fn(&Digest) -> bool,
     ) -> Result<u64, StorageError> {
         let key = |time| BatchTimes::encode_key(&(time, Digest::ZERO));
-        let range = KeyRange { from: from.map(key), to: Some(key(before)), ..KeyRange::default() };
+        let range = KeyRange { from: from.map(key), to: before.map(key), ..KeyRange::default() };
         let mut writes = Writes::default();
         let (mut removed, mut in_batch) = (0u64, 0usize);
         for entry in self.database.scan::<BatchTimes>(&range, Direction::Forward)? {
@@ -221,6 +221,21 @@ impl BatchStore {
         }
         self.database.write(writes, Durability::Process)?;
         Ok(removed)
+    }
+
+    /// Removes batches dated more than a day after both the clock and the last block; gives how many went. No final block
+    /// lists them, and the hourly clean-up would not reach them.
+    ///
+    /// # Errors
+    /// The disk fails.
+    pub fn remove_postdated(&self, now: Timestamp, last_block: Timestamp) -> Result<u64, StorageError> {
+        let from = now.max(last_block).saturating_add(24 * 60 * 60 * 1000);
+        self.remove(Some(from), None, |_| true)
+    }
+
+    /// See [`Database::merge_small_tables`].
+    pub(crate) fn merge_small_tables(&self) {
+        self.database.merge_small_tables();
     }
 
     /// See [`Database::copy_to`].

@@ -7,6 +7,7 @@
 //!   on with a log that failed. Reading goes on;
 //! - this file, `options.rs`, `lost_table.rs` and the snapshot in `state_view.rs` are the only ones that name the library.
 
+pub(crate) use crate::directory::{check_unlocked, create_directory, files, is_new, is_write_ahead_log};
 use crate::error::{CURE_RESYNC, StorageError, one_line};
 use crate::log_check::{LogsEnd, check_logs};
 use crate::lost_table::with_lost_table;
@@ -16,12 +17,12 @@ use crate::tables::metadata::{self, Metadata};
 use crate::tables::{DiskUsage, Table, TableUsage};
 use rocksdb::checkpoint::Checkpoint;
 use rocksdb::{
-    Cache, ColumnFamily, ColumnFamilyDescriptor, DB, DBPinnableSlice, Direction, ErrorKind, IngestExternalFileOptions,
-    IteratorMode, ReadOptions, SstFileWriter, WriteBatch, WriteOptions,
+    BottommostLevelCompaction, Cache, ColumnFamily, ColumnFamilyDescriptor, CompactOptions, DB, DBPinnableSlice,
+    Direction, ErrorKind, IngestExternalFileOptions, IteratorMode, ReadOptions, SstFileWriter, WriteBatch,
+    WriteOptions,
 };
-use std::os::unix::fs::DirBuilderExt;
 use std::path::{Path, PathBuf};
-use std::sync::OnceLock;
+use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
 use syndic_types::genesis::ChainId;
 use syndic_types::hash::Digest;
 
@@ -49,7 +50,12 @@ pub(crate) struct Database {
     failed: OnceLock<StorageError>,
     /// How the write-ahead logs ended that the start replayed.
     logs: LogsEnd,
+    /// See [`Database::exclude_files`].
+    adding: Mutex<()>,
 }
+
+/// A table up to this size is rewritten in a moment.
+const SMALL_TABLE_BYTES: u64 = 16 * 1024 * 1024;
 
 /// The family that the library wants in every instance.
 pub(crate) const DEFAULT_FAMILY: &str = "default";
@@ -83,9 +89,11 @@ impl KeyRange {
         Self { from: Some(prefix.to_vec()), to: successor(prefix), is_read_once: false }
     }
 
-    pub(crate) fn read_options(&self, deletes_ranges: bool) -> ReadOptions {
+    /// A scan with these options also finds keys of deleted ranges. Before 8.6 a scan that heeds them can go wrong after a
+    /// read error (facebook/rocksdb#11782), so in a table that deletes ranges each key is confirmed by a point lookup.
+    pub(crate) fn read_options(&self) -> ReadOptions {
         let mut options = ReadOptions::default();
-        options.set_ignore_range_deletions(!deletes_ranges);
+        options.set_ignore_range_deletions(true);
         options.fill_cache(!self.is_read_once);
         if let Some(from) = &self.from {
             options.set_iterate_lower_bound(from.clone());
@@ -94,6 +102,17 @@ impl KeyRange {
             options.set_iterate_upper_bound(to.clone());
         }
         options
+    }
+}
+
+/// An entry that a scan found, unless its range was deleted: see [`KeyRange::read_options`].
+pub(crate) fn confirmed<T: Table, V>(
+    entry: Result<RawEntry, rocksdb::Error>,
+    get: impl FnOnce(&[u8]) -> Result<Option<V>, rocksdb::Error>,
+) -> Option<Result<RawEntry, rocksdb::Error>> {
+    match entry {
+        Ok(entry) if T::DELETES_RANGES => get(&entry.0).map(|found| found.map(|_| entry)).transpose(),
+        entry => Some(entry),
     }
 }
 
@@ -152,7 +171,16 @@ impl Database {
         if let LogsEnd::Damaged { file, cause } = &logs {
             tracing::warn!("{}: {cause}: {}", file.display(), lost_with_log(instance));
         }
-        let database = Self { db, path: path.to_owned(), instance, cache, families, failed: OnceLock::new(), logs };
+        let database = Self {
+            db,
+            path: path.to_owned(),
+            instance,
+            cache,
+            families,
+            failed: OnceLock::new(),
+            logs,
+            adding: Mutex::new(()),
+        };
         let Some(format) = database.get::<Metadata>(&metadata::FORMAT)? else {
             return Ok((database, true));
         };
@@ -238,8 +266,10 @@ impl Database {
             Direction::Forward => IteratorMode::Start,
             Direction::Reverse => IteratorMode::End,
         };
-        let options = range.read_options(T::DELETES_RANGES);
-        let entries = self.db.iterator_cf_opt(self.family::<T>()?, options, mode);
+        let family = self.family::<T>()?;
+        let entries = self.db.iterator_cf_opt(family, range.read_options(), mode);
+        let entries =
+            entries.filter_map(move |entry| confirmed::<T, _>(entry, |key| self.db.get_pinned_cf(family, key)));
         Ok(entries.map(|entry| entry.map_err(|error| self.error(&error))))
     }
 
@@ -263,7 +293,7 @@ impl Database {
         for Family { name, .. } in &self.families {
             let missing = || StorageError::defect(format!("table {name} is not open"));
             let family = self.db.cf_handle(name).ok_or_else(missing)?;
-            for entry in self.db.iterator_cf_opt(family, range.read_options(false), IteratorMode::Start) {
+            for entry in self.db.iterator_cf_opt(family, range.read_options(), IteratorMode::Start) {
                 entry.map_err(|error| self.error(&error))?;
                 entries = entries.saturating_add(1);
                 tell(entries);
@@ -314,7 +344,35 @@ impl Database {
         let mut moved = IngestExternalFileOptions::default();
         moved.set_move_files(true);
         let family = self.family::<T>()?;
+        // Before 7.10 the library can misorder level 0 if a file is ingested amid the writes of one memtable.
+        let _alone = self.exclude_files();
+        if self.has_unflushed(family) {
+            self.unless_failed(|db| db.flush_cf(family))?;
+        }
         self.unless_failed(|db| db.ingest_external_file_cf_opts(family, &moved, vec![path]))
+    }
+
+    /// Held while writing to a table that [`Database::add_file`] also fills, from another thread.
+    pub(crate) fn exclude_files(&self) -> MutexGuard<'_, ()> {
+        self.adding.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    pub(crate) fn has_unflushed(&self, family: &ColumnFamily) -> bool {
+        let counts =
+            [rocksdb::properties::NUM_ENTRIES_ACTIVE_MEM_TABLE, rocksdb::properties::NUM_ENTRIES_IMM_MEM_TABLES];
+        counts.iter().any(|count| self.db.property_int_value_cf(family, *count).ok().flatten() != Some(0))
+    }
+
+    /// Merges the files of small tables. Each backup adds a file to every table, and each file stays open.
+    pub(crate) fn merge_small_tables(&self) {
+        let mut options = CompactOptions::default();
+        options.set_bottommost_level_compaction(BottommostLevelCompaction::Force);
+        for handle in self.families.iter().filter_map(|family| self.db.cf_handle(family.name)) {
+            let bytes = self.db.property_int_value_cf(handle, rocksdb::properties::TOTAL_SST_FILES_SIZE).ok().flatten();
+            if self.failed.get().is_none() && bytes.is_some_and(|bytes| bytes <= SMALL_TABLE_BYTES) {
+                self.db.compact_range_cf_opt(handle, None::<&[u8]>, None::<&[u8]>, &options);
+            }
+        }
     }
 
     /// Makes durable what was written so far.
@@ -519,65 +577,6 @@ const fn lost_with_log(instance: Instance) -> &'static str {
         }
         Instance::Journal => "the journal must not vote",
     }
-}
-
-/// Refuses an instance that a process has open.
-pub(crate) fn check_unlocked(path: &Path) -> Result<(), StorageError> {
-    // The library locks this file; one that is missing is locked by nobody.
-    let Ok(file) = std::fs::File::options().write(true).open(path.join("LOCK")) else { return Ok(()) };
-    rustix::fs::fcntl_lock(&file, rustix::fs::FlockOperation::NonBlockingLockExclusive)
-        .map_err(|_| StorageError::Locked { path: path.to_owned() })
-}
-
-/// Names and sizes of a directory's files.
-pub(crate) fn files(path: &Path) -> Result<Vec<(String, u64)>, StorageError> {
-    let entries = std::fs::read_dir(path).map_err(|error| match error.kind() {
-        std::io::ErrorKind::NotADirectory => StorageError::Damaged {
-            path: path.to_owned(),
-            cause: "it is a file, and should be a directory".to_owned(),
-            cure: CURE_RESYNC,
-        },
-        _ => disk_error(path, &error),
-    })?;
-    let mut files = Vec::new();
-    for entry in entries {
-        let entry = entry.map_err(|error| disk_error(path, &error))?;
-        // A file that compaction deletes in this moment counts as nothing.
-        let bytes = entry.metadata().map_or(0, |metadata| metadata.len());
-        files.push((entry.file_name().to_string_lossy().into_owned(), bytes));
-    }
-    Ok(files)
-}
-
-/// Whether a file of an instance is a write-ahead log: `000012.log`. The library's own log has no such ending.
-pub(crate) fn is_write_ahead_log(name: &str) -> bool {
-    name.strip_suffix(".log").is_some_and(|number| number.bytes().all(|byte| byte.is_ascii_digit()))
-}
-
-/// Whether nothing was ever stored here. The library writes `CURRENT` first; tables or logs without it are what
-/// is left of an instance.
-pub(crate) fn is_new(path: &Path) -> Result<bool, StorageError> {
-    if !path.try_exists().map_err(|error| disk_error(path, &error))? {
-        return Ok(true);
-    }
-    let files = files(path)?;
-    if files.iter().any(|(name, _)| name == "CURRENT") {
-        return Ok(false);
-    }
-    let remains = files.iter().find(|(name, _)| name.ends_with(".sst") || is_write_ahead_log(name));
-    match remains {
-        None => Ok(true),
-        Some((name, _)) => Err(StorageError::Damaged {
-            path: path.join("CURRENT"),
-            cause: format!("the file is missing, though {name} is there"),
-            cure: CURE_RESYNC,
-        }),
-    }
-}
-
-pub(crate) fn create_directory(path: &Path) -> Result<(), StorageError> {
-    let mut builder = std::fs::DirBuilder::new();
-    builder.recursive(true).mode(0o700).create(path).map_err(|error| disk_error(path, &error))
 }
 
 /// Refuses a directory that holds the tables of another instance, before anything is opened for writing.

@@ -9,6 +9,12 @@ use syndic_types::genesis::ChainId;
 /// Why something could not be stored or read.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum StorageError {
+    /// A file that the storage engine would mistake for one of its own.
+    #[error("{} does not belong to this store: move it elsewhere and start again; nothing is lost", path.display())]
+    Stray {
+        /// The file.
+        path: PathBuf,
+    },
     /// The disk refused: full, failing, read-only, not permitted. What was promised is still there.
     #[error("the disk refused to serve {}: {cause}: {}; nothing is lost", path.display(), disk_cure(cause))]
     Disk {

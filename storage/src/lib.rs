@@ -6,6 +6,7 @@
 //! - a disk that fails is never a reason to call a block, a batch or a peer bad.
 
 mod database;
+mod directory;
 mod error;
 mod options;
 mod pruning;

@@ -225,4 +225,19 @@ mod tests {
         let (database, is_new) = open();
         assert!(!is_new && database.get::<Metadata>(&metadata::CHAIN).unwrap().is_some());
     }
+
+    #[test]
+    fn no_file_is_ingested_amid_the_writes_of_a_memtable() {
+        let directory = tempfile::tempdir().unwrap();
+        let (database, _) =
+            Database::open(directory.path(), Instance::Chain, &[Family::of::<BatchBodies>()], UNBOUND).unwrap();
+        let mut writes = Writes::default();
+        writes.delete_raw::<BatchBodies>(&database, b"a").unwrap();
+        database.write(writes, Durability::Process).unwrap();
+        let family = database.family::<BatchBodies>().unwrap();
+        assert!(database.has_unflushed(family));
+        // The library itself flushes only where the keys overlap.
+        database.add_file::<BatchBodies>(&[(b"z", Some(b"1"))]).unwrap();
+        assert!(!database.has_unflushed(family));
+    }
 }

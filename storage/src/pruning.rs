@@ -161,6 +161,7 @@ impl Deleting<'_> {
 
     fn flush(&mut self) -> Result<(), StorageError> {
         self.count = 0;
+        let _alone = self.database.exclude_files();
         self.database.write(std::mem::take(&mut self.writes), Durability::Process)
     }
 

@@ -8,7 +8,7 @@
 //! Why a view is never torn: tree and runs change while no view is open, and the tables get only what runs said before.
 
 use crate::chain_store::{ChainStore, Head, Published};
-use crate::database::{Database, KeyRange, RawEntry};
+use crate::database::{Database, KeyRange, RawEntry, confirmed};
 use crate::error::StorageError;
 use crate::runs::Runs;
 use crate::state_tree::Kept;
@@ -207,8 +207,9 @@ impl<'a> StateSnapshot<'a> {
         range: &KeyRange,
     ) -> Result<impl Iterator<Item = Result<RawEntry, StorageError>> + use<'s, 'a, T>, StorageError> {
         let family = self.database.family::<T>()?;
-        let options = range.read_options(T::DELETES_RANGES);
-        let entries = self.snapshot.iterator_cf_opt(family, options, IteratorMode::Start);
+        let entries = self.snapshot.iterator_cf_opt(family, range.read_options(), IteratorMode::Start);
+        let entries =
+            entries.filter_map(move |entry| confirmed::<T, _>(entry, |key| self.snapshot.get_cf(family, key)));
         Ok(entries.map(|entry| entry.map_err(|error| self.database.error(&error))))
     }
 

@@ -85,3 +85,23 @@ fn a_copy_keeps_what_its_chain_forgets_later_and_is_never_put_in_the_place_of_an
     std::fs::remove_dir_all(directory.path().join("batches")).unwrap();
     assert_eq!(check_whole(&copy, &genesis), head);
 }
+
+#[test]
+fn backups_leave_no_more_and_more_table_files() {
+    let [directory, copies] = [(); 2].map(|()| tempfile::tempdir().unwrap());
+    let genesis = genesis(10);
+    let (store, _) = open(directory.path(), &genesis);
+    let batches = BatchStore::open(directory.path(), genesis.chain()).unwrap();
+    let tables = [0, 1, 2, 3, 4].map(|number| {
+        pay(&store, &batches, &genesis, number);
+        store.back_up(&batches, &copies.path().join(number.to_string())).unwrap();
+        let files = ["chain", "batches"].map(|name| std::fs::read_dir(directory.path().join(name)).unwrap());
+        files
+            .into_iter()
+            .flatten()
+            .flatten()
+            .filter(|file| file.path().extension().is_some_and(|end| end == "sst"))
+            .count()
+    });
+    assert!(tables[4] <= tables[1] + 2, "{tables:?}");
+}

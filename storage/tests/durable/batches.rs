@@ -135,3 +135,19 @@ fn batches_of_another_chain_are_refused() {
     let error = BatchStore::open(directory.path(), genesis(11).chain()).err();
     assert!(matches!(error, Some(StorageError::WrongChain { .. })), "{error:?}");
 }
+
+#[test]
+fn batches_dated_far_ahead_of_clock_and_chain_are_removed() {
+    const DAY: u64 = 24 * 60 * 60 * 1000;
+    let (directory, genesis) = (tempfile::tempdir().unwrap(), genesis(10));
+    let store = BatchStore::open(directory.path(), genesis.chain()).unwrap();
+    let dates = [CREATED.saturating_add(DAY - 1), CREATED.saturating_add(2 * DAY), Timestamp::MAX];
+    let batches = dates.map(|date| batch(&genesis, Vec::new(), date, 0));
+    store.put_all(&batches.each_ref()).unwrap();
+    let held = || batches.each_ref().map(|batch| store.contains(&batch.digest).unwrap());
+    // A clock that is behind the chain removes nothing that a block may list.
+    store.remove_postdated(Timestamp::ZERO, dates[1]).unwrap();
+    assert_eq!(held(), [true, true, false]);
+    store.remove_postdated(CREATED, CREATED).unwrap();
+    assert_eq!(held(), [true, false, false]);
+}
