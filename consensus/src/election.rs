@@ -183,9 +183,39 @@ pub fn next_terms(
     before: &EpochTerms,
     last: &Block,
     parameters: &Parameters,
-    mut electors: Vec<Elector>,
+    electors: Vec<Elector>,
     turns: &Turns,
 ) -> EpochTerms {
+    explained_terms(before, last, parameters, electors, turns).0
+}
+
+/// Why an election left the sitting validators in place.
+#[derive(Debug, thiserror::Error)]
+pub enum Fallback {
+    /// Too few candidates could be elected.
+    #[error("only {electable} candidates are ready and have stake delegated to them, and {needed} are needed")]
+    TooFew {
+        /// How many could.
+        electable: usize,
+        /// The least number.
+        needed: usize,
+    },
+    /// The elected make no set.
+    #[error("the elected validators make no set: {0}")]
+    Set(ValidatorSetError),
+    /// Its result was not used.
+    #[error("the chain was halted near the end of the epoch, so candidates had no time to declare that they are ready")]
+    Halted,
+}
+
+/// [`next_terms`], and the reason if the sitting validators stay in place.
+pub fn explained_terms(
+    before: &EpochTerms,
+    last: &Block,
+    parameters: &Parameters,
+    mut electors: Vec<Elector>,
+    turns: &Turns,
+) -> (EpochTerms, Option<Fallback>) {
     // Epochs of a second would last 500 billion years.
     let epoch = before.epoch().saturating_add(1);
     bar_shared_keys(&mut electors);
@@ -197,11 +227,13 @@ pub fn next_terms(
     let (present, stood_still) = (before.parameters.protocol, has_stood_still(before, last, turns));
     let protocol = if stood_still { present } else { next_protocol(before, epoch, parameters, &electors) };
     electors.iter_mut().for_each(|elector| elector.is_ready &= elector.protocol >= protocol);
-    let validators = match elect(before.validators.chain, epoch, parameters, &electors) {
-        Ok(set) if !stood_still => set.content().clone(),
-        Ok(_) | Err(_) => sitting,
+    let (validators, fallback) = match elect(before.validators.chain, epoch, parameters, &electors) {
+        _ if stood_still => (sitting, Some(Fallback::Halted)),
+        Ok(set) => (set.content().clone(), None),
+        Err(ElectionError::TooFew { electable, needed }) => (sitting, Some(Fallback::TooFew { electable, needed })),
+        Err(ElectionError::Set(error)) => (sitting, Some(Fallback::Set(error))),
     };
-    EpochTerms {
+    let terms = EpochTerms {
         version: Version,
         validators: with_opened(validators, before, turns),
         authors: authors(&electors),
@@ -209,7 +241,8 @@ pub fn next_terms(
         parameters: Parameters { protocol, ..*parameters },
         after: last.height,
         ends: parameters.epoch_end(last.timestamp).min(last.timestamp.saturating_add(revealed_for(&before.parameters))),
-    }
+    };
+    (terms, fallback)
 }
 
 /// The terms of the epoch that begins with a recovery, of which everybody is ready who has a candidate.

@@ -9,7 +9,7 @@ use syndic_types::block::Block;
 use syndic_types::epoch::EpochTerms;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::{Timestamp, View};
-use syndic_types::validator_set::ValidatorSet;
+use syndic_types::validator_set::{Validator, ValidatorSet};
 
 /// How many of each leader's newest turns are remembered: who was away and is back has had good ones since.
 const RECENT: u32 = 16;
@@ -79,6 +79,14 @@ impl Turns {
     /// How many turns each validator has had after a view, by index.
     pub(crate) fn through(&self, view: View) -> Vec<u64> {
         self.schedule.turns_through(view)
+    }
+
+    /// How many turns each validator's reveal chain has links for after the last block, in the order of the set.
+    pub fn links_left(&self, set: &ValidatorSet) -> Vec<u64> {
+        let left = |(validator, turns): (&Validator, u64)| {
+            u64::from(validator.reveal.links.saturating_sub(validator.opened)).saturating_sub(turns)
+        };
+        set.validators().iter().zip(self.through(self.last)).map(left).collect()
     }
 
     /// What each validator's newest turns came to, the last 16 at most: nobody is jailed who is back.

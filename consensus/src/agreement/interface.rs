@@ -63,7 +63,7 @@ pub struct BatchInfo {
 /// What the host found on its disk.
 #[derive(Debug, Clone)]
 pub struct Recovered {
-    /// Own promises of views and heights above the last final block, in the order in which they were made. More
+    /// Own votes and proposals from `forgotten_below` on, in the order in which they were made. More
     /// does no harm. Attestations are those above `attested`.
     pub promises: Vec<Promise>,
     /// The certificates that were kept, of views at or above the last final block's.
@@ -284,8 +284,10 @@ pub enum To {
 pub enum Fetch {
     /// A block.
     Block(Digest),
-    /// Batches.
+    /// Batches that a final block lists, or that an honest validator holds.
     Batches(Vec<Digest>),
+    /// Batches for which there is only a leader's word. The host takes them within its bounds on dates and quotas.
+    Proposed(Vec<Digest>),
     /// The final blocks above our last final one.
     FinalBlocks,
 }
@@ -307,8 +309,8 @@ pub enum StopReason {
     },
     /// Our key signed something in a view that we did not sign.
     #[error(
-        "this vote key signed something else in view {view}: another process runs with the key; stop the other one, \
-         and give this one a new vote key: `syndic-node new-vote-key`"
+        "this vote key signed something else in view {view}: another process runs with the key, or the journal \
+         is an older copy; stop any other process, and give this one a new vote key: `syndic-node new-vote-key`"
     )]
     ForeignVote {
         /// The view.

@@ -26,12 +26,24 @@ struct OwnView {
 pub(super) struct Journal {
     views: BTreeMap<View, OwnView>,
     forgotten_below: View,
+    /// The highest view with a vote, also if that view is final.
+    last_voted: View,
 }
 
 impl Journal {
     /// A journal that lacks what was signed below a view.
     pub(super) const fn new(forgotten_below: View) -> Self {
-        Self { views: BTreeMap::new(), forgotten_below }
+        Self { views: BTreeMap::new(), forgotten_below, last_voted: View::ZERO }
+    }
+
+    /// Notes a vote whose view may be final.
+    pub(super) fn note_voted(&mut self, view: View) {
+        self.last_voted = self.last_voted.max(view);
+    }
+
+    /// Whether this disk has no vote in a view or any later one, and would have kept it.
+    pub(super) fn ends_before(&self, view: View) -> bool {
+        view > self.last_voted && !self.has_forgotten(view)
     }
 
     /// Whether anything may have been signed in a view that is not here.
@@ -80,6 +92,7 @@ impl Journal {
 
     /// Records a vote.
     pub(super) fn record_vote(&mut self, vote: &Verified<Vote>) {
+        self.note_voted(vote.view);
         let own = self.views.entry(vote.view).or_default();
         let place = match vote.subject {
             Subject::Notarize(_) => &mut own.notarize,

@@ -47,7 +47,14 @@ impl Agreement {
             Verdict::Early(at) => self.out(Output::SetTimer(Timer::Judge, at)),
             Verdict::Lacking(batches) => {
                 if self.resending.may_fetch(view, now) {
-                    self.out(Output::Fetch(Fetch::Batches(batches)));
+                    let (vouched, proposed): (Vec<Digest>, Vec<Digest>) =
+                        batches.into_iter().partition(|digest| self.pool.is_lacking(digest));
+                    if !vouched.is_empty() {
+                        self.out(Output::Fetch(Fetch::Batches(vouched)));
+                    }
+                    if !proposed.is_empty() {
+                        self.out(Output::Fetch(Fetch::Proposed(proposed)));
+                    }
                 }
             }
         }

@@ -72,6 +72,11 @@ impl BatchPool {
         self.entries.get(digest)?.info.as_ref()
     }
 
+    /// Whether somebody honest holds a batch that this node does not.
+    pub(super) fn is_lacking(&self, digest: &Digest) -> bool {
+        self.lacking.contains(digest)
+    }
+
     /// A batch became durable here; `false` if it was before.
     pub(super) fn hold(&mut self, info: BatchInfo, own: Option<ValidatorIndex>, set: &ValidatorSet) -> bool {
         let digest = info.digest;

@@ -108,12 +108,9 @@ impl Agreement {
                 // One validator is no quorum: this completes no certificate.
                 self.tallies.count(vote, &self.config.set);
             }
+            Promise::Vote(vote) => self.journal.note_voted(vote.view),
             // Starts came with `starts`, attestations before; a record binds nobody.
-            Promise::Proposal(_)
-            | Promise::Vote(_)
-            | Promise::Attestation(_)
-            | Promise::Start(_)
-            | Promise::StartRecord(_) => {}
+            Promise::Proposal(_) | Promise::Attestation(_) | Promise::Start(_) | Promise::StartRecord(_) => {}
         }
     }
 

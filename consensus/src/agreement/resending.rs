@@ -130,6 +130,7 @@ impl Agreement {
             let message = Message::Start(**start);
             self.send_all(message);
         }
+        self.repeat_starts();
         self.resend_own();
         self.resend_certificates();
         self.resend_attestations(VOTES_MAX);

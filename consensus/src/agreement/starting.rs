@@ -5,7 +5,9 @@
 //! - an image of the same run counts on as if nothing had happened: so before they record a start, others send its
 //!   validator what they know and a rolled-back journal lacks, that is what its key signed in views that are not
 //!   final, and the newest certificates, which move it past the views that are;
-//! - the process that a new start replaces, should it still run, is sent that start;
+//! - they also send the newest vote that they saw of it, however old: a journal that lacks it was rolled back;
+//! - the process that a new start replaces, should it still run, is sent that start. A peer has one connection for both
+//!   processes, so the start is passed on to all peers, and each repeats it to that validator;
 //! - each epoch has starts of its own, which its members announce as they enter it, one after the other: who comes later is
 //!   shown what was said before.
 
@@ -18,10 +20,12 @@ use syndic_types::message::{ANNOUNCED_MAX, Message};
 use syndic_types::numbers::Timestamp;
 use syndic_types::validator_set::{ValidatorIndex, ValidatorSet};
 use syndic_types::verified::Verified;
-use syndic_types::vote::{Start, StartRecord};
+use syndic_types::vote::{Start, StartRecord, Vote};
 
 /// A new start of one validator is recorded at most once in so many milliseconds: each costs a write.
 const RECORD_PAUSE: u64 = 1_000;
+/// Every peer verifies and answers a start that is passed on to it, so that is done only a few times.
+const RELAYS: u8 = 4;
 /// Views whose certificates are shown to a validator that starts.
 const SHOWN_VIEWS: usize = 2;
 
@@ -30,6 +34,10 @@ const SHOWN_VIEWS: usize = 2;
 pub(super) struct Starts {
     newest: BTreeMap<ValidatorIndex, Verified<Start>>,
     recorded_at: BTreeMap<ValidatorIndex, Timestamp>,
+    /// How often a start that replaced another one of this epoch is still to be passed on to all.
+    relays: BTreeMap<ValidatorIndex, u8>,
+    /// The vote of each validator with the highest view, also if that view is final.
+    last_votes: BTreeMap<ValidatorIndex, Vote>,
     own: Option<Verified<Start>>,
     recorded_by: BTreeSet<ValidatorIndex>,
     is_confirmed: bool,
@@ -42,6 +50,12 @@ impl Starts {
             if start.counter > newest.counter {
                 *newest = start;
             }
+        }
+    }
+
+    pub(super) fn note_vote(&mut self, vote: &Vote) {
+        if self.last_votes.get(&vote.validator).is_none_or(|last| last.view < vote.view) {
+            self.last_votes.insert(vote.validator, *vote);
         }
     }
 
@@ -103,6 +117,8 @@ impl Agreement {
             Some(known) if known.counter == start.counter && known.nonce == start.nonce => {
                 if self.resending.may_help(start.validator, now) {
                     self.show(start.validator);
+                } else {
+                    self.show_last_vote(start.validator);
                 }
                 if let Some(record) = self.sign_record(start) {
                     self.out(Output::Send(To::One(start.validator), Message::StartRecord(*record)));
@@ -119,17 +135,43 @@ impl Agreement {
                 }
             }
             _ => {
-                self.starts.newest.insert(start.validator, start.clone());
+                if self.starts.newest.insert(start.validator, start.clone()).is_some() {
+                    self.starts.relays.insert(start.validator, RELAYS);
+                }
                 self.out(Output::KeepStart(start.clone()));
-                self.out(Output::Send(To::One(start.validator), Message::Start(**start)));
+                self.pass_on_start(start);
                 self.show(start.validator);
                 self.record_start(start);
             }
         }
     }
 
+    fn pass_on_start(&mut self, start: &Start) {
+        let to = match self.starts.relays.get_mut(&start.validator).filter(|left| **left > 0) {
+            Some(left) => {
+                *left = left.saturating_sub(1);
+                To::All
+            }
+            None => To::One(start.validator),
+        };
+        self.out(Output::Send(to, Message::Start(*start)));
+    }
+
+    /// A process that was replaced may have been cut off when it was first told.
+    pub(super) fn repeat_starts(&mut self) {
+        let others = self.starts.newest.values().filter(|start| Some(start.validator) != self.own_index());
+        others.map(|start| **start).collect::<Vec<Start>>().iter().for_each(|start| self.pass_on_start(start));
+    }
+
+    fn show_last_vote(&mut self, starter: ValidatorIndex) {
+        if let Some(vote) = self.starts.last_votes.get(&starter).copied() {
+            self.out(Output::Send(To::One(starter), Message::Vote(vote)));
+        }
+    }
+
     /// Sends a validator that starts what its journal must have, or has to know before it may vote.
     fn show(&mut self, starter: ValidatorIndex) {
+        self.show_last_vote(starter);
         let above = self.chain.final_view();
         let proposed = self.proposals.of(starter).map(|proposal| Message::Proposal((**proposal).clone()));
         let voted = self.tallies.of(starter).map(|vote| Message::Vote(**vote));

@@ -29,6 +29,10 @@ impl Agreement {
         if let Some(recent) = self.recent.iter_mut().rev().find(|recent| recent.view == view) {
             recent.missing.retain(|missing| *missing != vote.validator);
         }
+        self.starts.note_vote(&vote);
+        if Some(vote.validator) == self.own_index() && self.journal.ends_before(view) {
+            return self.stop(StopReason::ForeignVote { view });
+        }
         if view <= self.chain.final_view() {
             self.help(now, &vote);
             return;

@@ -247,8 +247,14 @@ impl Disk {
         if self.synced != self.journal.len() || self.journal.len() < 256 {
             return;
         }
+        // A real journal notes below which view it has forgotten. This one keeps its newest vote instead.
+        let place = |record: &Record| match record {
+            Record::Promise(Promise::Vote(vote)) => Some((vote.epoch, vote.view)),
+            _ => None,
+        };
+        let newest = self.journal.iter().filter_map(place).max();
         self.journal.retain(|record| match record {
-            Record::Promise(Promise::Vote(vote)) => (vote.epoch, vote.view) > last,
+            Record::Promise(Promise::Vote(vote)) => (vote.epoch, vote.view) > last || place(record) == newest,
             Record::Promise(Promise::Proposal(proposal)) => (proposal.block.epoch, proposal.block.view) > last,
             Record::Promise(Promise::StartRecord(_)) => false,
             Record::Promise(Promise::Attestation(_) | Promise::Start(_)) | Record::Start(_) | Record::Stopped(_) => {

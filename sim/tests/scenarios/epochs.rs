@@ -343,7 +343,7 @@ fn case_87_a_batch_that_nobody_accepts_costs_its_leader_a_view_and_halts_nobody(
     let batches = List::try_from(vec![Stage::other()]).unwrap();
     let block = Block { batches, ..stage.block(1, &genesis()) };
     stage.step(Input::Proposal(stage.proposal(block)));
-    assert!(stage.fetched.contains(&Fetch::Batches(vec![Stage::other()])));
+    assert!(stage.fetched.contains(&Fetch::Proposed(vec![Stage::other()])));
     stage.wait(PARAMETERS.leader_timeout);
     assert_eq!(stage.votes(1), [Subject::Nullify]);
     let world = runs(&Plan { liars: vec![(3, Kind::WithheldBatches)], ..Plan::calm(4) });

@@ -8,7 +8,7 @@ use syndic_sim::simulation::byzantine::Kind;
 use syndic_sim::simulation::members::{self, BEGIN, PARAMETERS};
 use syndic_sim::simulation::plan::Plan;
 use syndic_sim::simulation::random::Random;
-use syndic_sim::simulation::run::{reaches, run_world, runs};
+use syndic_sim::simulation::run::{reaches, runs};
 use syndic_sim::simulation::stage::{Stage, genesis};
 use syndic_sim::simulation::world::World;
 use syndic_types::block::Proposal;
@@ -467,13 +467,19 @@ fn nothing_is_nullified_after_a_lone_payment() {
     }
 }
 
-/// Seed 14891129535367824342: a liar and a disk that forgets are two of four. Only that excuses a chain that stands still.
+/// A liar and a disk that forgets are two of four. Only that excuses a chain that stands still.
 #[test]
 fn a_chain_may_stand_still_where_a_disk_forgets_the_only_notarization_and_another_lies() {
-    let mut random = Random::new(14_891_129_535_367_824_342);
-    let plan = Plan::draw(&mut random);
-    let mut world = World::new(plan.clone(), random);
-    run_world(&mut world, &plan).unwrap();
+    let plan = Plan { forgets: Some(1), liars: vec![(3, Kind::Silent)], ..Plan::calm(4) };
+    let mut world = world(&plan);
+    reaches(&mut world, 5, 20_000, &[0, 1, 2]);
+    // From now on only the forgetful one can see a quorum of votes.
+    world.filter =
+        Some(Box::new(|from, _, input| from != 1 || !matches!(input, Input::Vote(_) | Input::Certificate(_))));
+    world.run_until(world.now + 5_000, |_| false).unwrap();
+    assert!(!world.is_held_up_by_forgetting(), "it has not forgotten yet");
+    world.crash(1, None);
+    world.boot(1);
     assert!(world.is_held_up_by_forgetting());
     world.nodes[plan.liars[0].0].liar = None;
     assert!(!world.is_held_up_by_forgetting(), "three sound validators are a quorum");

@@ -571,3 +571,28 @@ fn what_lies_above_the_newest_attested_height_is_attested_again_first() {
         .collect();
     assert_eq!(heights.iter().take(3).collect::<Vec<_>>(), [&101, &102, &103]);
 }
+
+/// Peers 0 and 2 are connected with the copy, and record its start. Peer 3 is connected with the primary alone.
+#[test]
+fn case_25_a_replaced_process_stops_though_only_a_peer_that_never_saw_the_new_one_hears_it() {
+    let imaged = Imaged { node: 1, at: 1_200, restored_after: 0, is_beside: true };
+    let mut world = world(&Plan { imaged: Some(imaged), ..Plan::calm(4) });
+    world.run_until(15_000, |_| false).unwrap();
+    let primary = world.nodes[1].core.as_ref().unwrap().voting_state();
+    assert!(matches!(primary, VotingState::Stopped { reason: StopReason::NewerStart { .. } }), "{primary:?}");
+}
+
+#[test]
+fn case_13_an_image_of_the_same_run_stops_though_all_that_it_lacks_is_final() {
+    let mut world = world(&Plan::calm(4));
+    reaches(&mut world, 5, 10_000, &[0, 1, 2, 3]);
+    let old = world.image(1);
+    reaches(&mut world, 20, 20_000, &[0, 1, 2, 3]);
+    world.crash(1, None);
+    reaches(&mut world, 30, 30_000, &[0, 2, 3]);
+    world.may_stop = true;
+    world.start_from(1, old);
+    reaches(&mut world, 40, 30_000, &[0, 2, 3]);
+    let state = world.nodes[1].core.as_ref().unwrap().voting_state();
+    assert!(matches!(state, VotingState::Stopped { reason: StopReason::ForeignVote { .. } }), "{state:?}");
+}

@@ -121,6 +121,8 @@ impl World {
     }
 
     pub(super) fn fetch(&mut self, node: usize, what: Fetch) {
+        // Simulated batches are within every bound.
+        let what = if let Fetch::Proposed(batches) = what { Fetch::Batches(batches) } else { what };
         if let Fetch::Batches(batches) = &what
             && batches.len() > 1
         {
@@ -199,7 +201,7 @@ impl World {
         let (asker, peer) = (&self.nodes[node], &self.nodes[peer]);
         match what {
             Fetch::Block(digest) => peer.disk.block(digest).cloned().map(Input::Block),
-            Fetch::Batches(batches) => {
+            Fetch::Batches(batches) | Fetch::Proposed(batches) => {
                 // Each is asked for alone.
                 let found = batches.iter().find(|batch| peer.held.contains(*batch) && !asker.held.contains(*batch));
                 found.map(|batch| Input::BatchHeld(self.batches[batch]))

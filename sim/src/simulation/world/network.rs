@@ -28,7 +28,24 @@ impl World {
 
     /// Whether messages pass from one node to another.
     pub(super) fn is_connected(&self, one: usize, other: usize) -> bool {
-        self.groups[one] == self.groups[other] && self.now >= self.cut_off_until
+        self.groups[one] == self.groups[other]
+            && self.now >= self.cut_off_until
+            && self.has_link(one, other)
+            && self.has_link(other, one)
+    }
+
+    /// A peer has one connection for each node key. Of two processes that can reach it, the copy holds that of every
+    /// second peer.
+    fn has_link(&self, process: usize, peer: usize) -> bool {
+        let is_rival = |other: usize| {
+            other != process
+                && self.nodes[other].validator == self.nodes[process].validator
+                && self.nodes[other].is_up()
+                && self.groups[other] == self.groups[peer]
+        };
+        self.plan.imaged.is_none()
+            || !(0..self.nodes.len()).any(is_rival)
+            || self.is_copy(process) == peer.is_multiple_of(2)
     }
 
     /// Lets so many milliseconds pass in which nobody reaches anybody.
@@ -124,7 +141,7 @@ impl World {
         };
         let shared = Arc::new(input.clone());
         for receiver in 0..self.nodes.len() {
-            // Two processes of one validator have one identity: they hear what it is sent, and not each other.
+            // Two processes of one validator have one identity: whichever has the connection hears what it is sent.
             let validator = self.nodes[receiver].validator;
             let is_meant = validator != self.nodes[from].validator && only.is_none_or(|only| only == validator);
             if !is_meant || self.filter.as_mut().is_some_and(|passes| !passes(from, receiver, input)) {
