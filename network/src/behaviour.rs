@@ -14,6 +14,7 @@ use libp2p::{PeerId, StreamProtocol, Swarm, SwarmBuilder, Transport, noise, ping
 use std::num::NonZeroU8;
 use std::time::Duration;
 use syndic_types::genesis::ChainId;
+use syndic_types::message::ANSWER_BYTES_MAX;
 use syndic_types::signature::{PublicKey, SecretKey};
 
 /// In the order in which they are asked.
@@ -22,6 +23,7 @@ pub(crate) struct Behaviour {
     pub(crate) admission: Admission,
     pub(crate) streams: Streams,
     pub(crate) sync: sync::Sync,
+    pub(crate) presence: sync::Sync,
     pub(crate) gossip: gossip::Behaviour,
     pub(crate) ping: ping::Behaviour,
 }
@@ -67,7 +69,8 @@ pub(crate) fn swarm(config: &NetworkConfig) -> Result<Swarm<Behaviour>, NetworkE
     let behaviour = Behaviour {
         admission: Admission::default(),
         streams: Streams::new(protocol(chain, "agreement")?),
-        sync: sync::behaviour(protocol(chain, "sync")?, config.request_timeout),
+        sync: sync::behaviour(protocol(chain, "sync")?, config.request_timeout, ANSWER_BYTES_MAX),
+        presence: sync::behaviour(protocol(chain, "presence")?, config.request_timeout, 1),
         gossip: gossip::behaviour(chain).map_err(setup)?,
         ping: ping::Behaviour::new(ping::Config::new().with_interval(PING_INTERVAL).with_timeout(PING_TIMEOUT)),
     };

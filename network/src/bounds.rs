@@ -41,6 +41,12 @@ pub(crate) const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(5);
 pub(crate) const STREAMS_PER_CONNECTION_MAX: usize = 128;
 /// Two connections that came up closer together than this were dialled by both sides at once.
 pub(crate) const SIMULTANEOUS: Duration = Duration::from_secs(5);
+/// Nodes send their status every second, so a connection that has been silent for so long may be dead.
+pub(crate) const SILENCE_OF_THE_DEAD: Duration = Duration::from_millis(2_500);
+/// How long a second process with a peer's key is reported after it last dialled: several of the longest waits between dials.
+pub(crate) const DUPLICATE_REMEMBERED: Duration = Duration::from_secs(60);
+/// How often a node's presence is sent although it has not changed.
+pub(crate) const PRESENCE_EVERY: Duration = Duration::from_secs(10);
 
 /// Frames waiting for one peer: about ten seconds at full load; then the oldest goes.
 pub(crate) const OUTBOX_FRAMES_MAX: usize = 4096;

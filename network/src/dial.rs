@@ -114,7 +114,7 @@ pub(crate) struct Connection<Id> {
 ///
 /// A node dials only while it knows of no connection. So either both dialled at once, and both sides keep the one
 /// that the smaller key dialled; or the other side has lost the older ones (it restarted, a link broke), and the
-/// newest is the only one that works.
+/// newest is the only one that works. One that comes while the old one is alive never gets here (`Slot::refuses`).
 pub(crate) fn kept<Id: Copy>(connections: &[Connection<Id>]) -> Option<Id> {
     let newest = connections.iter().map(|connection| connection.established).max()?;
     connections

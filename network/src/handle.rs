@@ -206,6 +206,8 @@ pub(crate) struct Shared {
     /// Those of the node, whichever key it shows.
     pub(crate) counters: Arc<LiveCounters>,
     pub(crate) listening: RwLock<Vec<SocketAddr>>,
+    /// What this node publishes of itself; empty for nothing.
+    pub(crate) presence: RwLock<Vec<u8>>,
 }
 
 /// The way to the network. Cheap to clone; the network runs until [`NetworkHandle::shutdown`] or until the last
@@ -356,6 +358,22 @@ impl NetworkHandle {
     /// What is known of each peer on the list, by key.
     pub fn peers(&self) -> Vec<PeerState> {
         self.link().shared.peers.all().iter().map(|record| record.state()).collect()
+    }
+
+    /// Publishes a few bytes about this node to every connected peer, now and whenever one connects. They travel by a
+    /// protocol of their own, which nodes of release 0.1.0 neither speak nor mind.
+    pub fn set_presence(&self, bytes: Vec<u8>) {
+        *self.link().shared.presence.write().unwrap_or_else(PoisonError::into_inner) = bytes;
+    }
+
+    /// What a connected peer has published of itself, unchecked.
+    pub fn presence_of(&self, key: &PublicKey) -> Option<Vec<u8>> {
+        self.link().shared.peers.get(key)?.presence()
+    }
+
+    /// The address from which a second process with a peer's key was turned away in the last minute.
+    pub fn duplicate_of(&self, key: &PublicKey) -> Option<String> {
+        self.link().shared.peers.get(key)?.duplicate()
     }
 
     /// What a peer is called on the list.

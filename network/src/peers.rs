@@ -1,6 +1,7 @@
 //! What handle, swarm and stream tasks share of each peer. There is one record for each key of the list, and none
 //! for anybody else: so nothing here grows with who tries to connect.
 
+use crate::bounds::DUPLICATE_REMEMBERED;
 use crate::config::Peer;
 use crate::handle::PeerState;
 use crate::outbox::Outbox;
@@ -47,6 +48,10 @@ struct Link {
     address: Option<String>,
     since: Option<SystemTime>,
     round_trip: Option<Duration>,
+    /// What it last published of itself on this connection.
+    presence: Option<Vec<u8>>,
+    /// Where and when a second process last came with its key.
+    duplicate: Option<(String, Instant)>,
 }
 
 impl PeerRecord {
@@ -58,7 +63,15 @@ impl PeerRecord {
             bytes_in: Tally::default(),
             bytes_out: Tally::default(),
             quotas: Mutex::new(Quotas::new(Instant::now())),
-            link: Mutex::new(Link { name, connected: false, address: None, since: None, round_trip: None }),
+            link: Mutex::new(Link {
+                name,
+                connected: false,
+                address: None,
+                since: None,
+                round_trip: None,
+                presence: None,
+                duplicate: None,
+            }),
         }
     }
 
@@ -84,6 +97,23 @@ impl PeerRecord {
         link.connected = false;
         link.since = Some(SystemTime::now());
         link.round_trip = None;
+        link.presence = None;
+    }
+
+    pub(crate) fn set_presence(&self, bytes: Vec<u8>) {
+        self.link().presence = Some(bytes);
+    }
+
+    pub(crate) fn presence(&self) -> Option<Vec<u8>> {
+        self.link().presence.clone()
+    }
+
+    pub(crate) fn set_duplicate(&self, address: String) {
+        self.link().duplicate = Some((address, Instant::now()));
+    }
+
+    pub(crate) fn duplicate(&self) -> Option<String> {
+        self.link().duplicate.clone().filter(|(_, at)| at.elapsed() < DUPLICATE_REMEMBERED).map(|(address, _)| address)
     }
 
     pub(crate) fn probed(&self, round_trip: Duration) {

@@ -1,6 +1,8 @@
 //! A slot: what the swarm's task keeps of one peer of the list.
 
-use crate::bounds::{BAN_FIRST, BAN_FORGOTTEN, BAN_MAX, BATCHES_PER_PEER_MAX, DIAL_WAIT_MAX};
+use crate::bounds::{
+    BAN_FIRST, BAN_FORGOTTEN, BAN_MAX, BATCHES_PER_PEER_MAX, DIAL_WAIT_MAX, SILENCE_OF_THE_DEAD, SIMULTANEOUS,
+};
 use crate::dial::{Backoff, Connection, kept};
 use crate::peers::PeerRecord;
 use libp2p::swarm::ConnectionId;
@@ -29,6 +31,12 @@ pub(crate) struct Slot {
     pub(crate) verdicts: Arc<Semaphore>,
     pub(crate) answering: usize,
     pub(crate) asking: usize,
+    /// How many bytes had come from it when that number last grew, and when that was.
+    pub(crate) heard: (u64, Instant),
+    /// A further connection that was refused because the present one seemed alive: from where, and when.
+    pub(crate) refused: Option<(String, Instant)>,
+    /// What it was last sent of this node's presence, and when to send that again.
+    pub(crate) presence: (Vec<u8>, Instant),
 }
 
 /// Our stream to the peer.
@@ -59,12 +67,26 @@ impl Slot {
             verdicts: Arc::new(Semaphore::new(BATCHES_PER_PEER_MAX)),
             answering: 0,
             asking: 0,
+            heard: (0, now),
+            refused: None,
+            presence: (Vec::new(), now),
         }
     }
 
     /// The connection that is used.
     pub(crate) fn active(&self) -> Option<ConnectionId> {
         kept(&self.connections)
+    }
+
+    /// Whether a new connection must leave the present one in place. A node dials only while it has no connection, so a
+    /// further one is from both sides dialling at once, from a peer that lost the present one, or from a second process.
+    pub(crate) fn refuses(&self, new: &Connection<ConnectionId>) -> bool {
+        let is_crossing = |old: &Connection<ConnectionId>| {
+            old.by_smaller != new.by_smaller
+                && new.established.saturating_duration_since(old.established) < SIMULTANEOUS
+        };
+        let is_alive = new.established.saturating_duration_since(self.heard.1) < SILENCE_OF_THE_DEAD;
+        is_alive && !self.connections.is_empty() && !self.connections.iter().any(is_crossing)
     }
 
     pub(crate) fn should_dial(&self, now: Instant) -> bool {

@@ -5,6 +5,7 @@
 //! - its tables have an entry for each peer of the list and for each request under way, no other
 
 mod dialling;
+mod presence;
 mod traffic;
 
 use crate::admission::{Refusal, far_end};
@@ -91,6 +92,14 @@ impl Network {
     /// # Errors
     /// An address that can't be listened on, an unusable key, too many peers.
     pub async fn start(config: NetworkConfig) -> Result<(NetworkHandle, NetworkEvents), NetworkError> {
+        // The transport shares its port with any other process of the same user, and would not notice that it is taken.
+        for address in &config.listen {
+            let taken = |error| NetworkError::Listen {
+                address: *address,
+                reason: format!("the port is taken or not allowed ({error})"),
+            };
+            drop(std::net::TcpListener::bind(address).map_err(taken)?);
+        }
         let (messages, messages_in) = mpsc::channel(MESSAGES_QUEUED_MAX);
         let (batches, batches_in) = mpsc::channel(BATCHES_QUEUED_MAX);
         let (requests, requests_in) = mpsc::channel(REQUESTS_QUEUED_MAX);
@@ -301,6 +310,7 @@ impl Driver {
             }
         }
         hopeless.into_iter().for_each(|peer| self.punish(peer, Violation::Gossip));
+        self.watch_peers(now);
     }
 
     fn on_ended(&mut self, ended: Ended) {
@@ -325,6 +335,7 @@ impl Driver {
         match event {
             SwarmEvent::Behaviour(BehaviourEvent::Streams(event)) => self.on_stream(event),
             SwarmEvent::Behaviour(BehaviourEvent::Sync(event)) => self.on_sync(event),
+            SwarmEvent::Behaviour(BehaviourEvent::Presence(event)) => self.on_presence(event),
             SwarmEvent::Behaviour(BehaviourEvent::Gossip(event)) => self.on_gossip(event),
             SwarmEvent::Behaviour(BehaviourEvent::Ping(event)) => self.on_ping(&event),
             SwarmEvent::Behaviour(BehaviourEvent::Admission(never)) => match never {},
@@ -377,7 +388,15 @@ impl Driver {
         let established = Instant::now();
         slot.dialling &= !by_us;
         let was_up = !slot.connections.is_empty();
-        slot.connections.push(Connection { id: connection, by_smaller: by_us != slot.is_smaller, established });
+        let new = Connection { id: connection, by_smaller: by_us != slot.is_smaller, established };
+        if slot.refuses(&new) {
+            slot.refused.get_or_insert((dial::readable(address), established));
+            self.shared.counters.connections_surplus.add(1);
+            self.swarm.close_connection(connection);
+            return;
+        }
+        slot.connections.push(new);
+        (slot.heard.1, slot.refused, slot.presence.1) = (established, None, established);
         let active = slot.active();
         for surplus in slot.connections.iter().filter(|one| Some(one.id) != active) {
             self.shared.counters.connections_surplus.add(1);
@@ -435,6 +454,9 @@ impl Driver {
     fn on_stream(&mut self, StreamEvent { peer, connection, opened }: StreamEvent) {
         let now = Instant::now();
         let Some(slot) = self.slots.get_mut(&peer) else { return };
+        if slot.connections.iter().all(|known| known.id != connection) {
+            return;
+        }
         match opened {
             Opened::Failed => {
                 if matches!(slot.outbound, Outbound::Opening(current) if current == connection) {

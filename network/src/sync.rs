@@ -9,22 +9,24 @@ use libp2p::request_response::{self, Codec, ProtocolSupport};
 use std::io;
 use std::time::Duration;
 use syndic_types::codec;
-use syndic_types::message::{ANSWER_BYTES_MAX, Request};
+use syndic_types::message::Request;
 
 /// The behaviour.
 pub(crate) type Sync = request_response::Behaviour<SyncCodec>;
 /// Its events.
 pub(crate) type SyncEvent = request_response::Event<Vec<u8>, Vec<u8>>;
 
-pub(crate) fn behaviour(protocol: StreamProtocol, timeout: Duration) -> Sync {
+pub(crate) fn behaviour(protocol: StreamProtocol, timeout: Duration, answer_bytes_max: usize) -> Sync {
     let streams = 2 * (ANSWERING_PER_PEER_MAX + ASKING_PER_PEER_MAX);
     let config = request_response::Config::default().with_request_timeout(timeout).with_max_concurrent_streams(streams);
-    Sync::with_codec(SyncCodec, [(protocol, ProtocolSupport::Full)], config)
+    Sync::with_codec(SyncCodec { answer_bytes_max }, [(protocol, ProtocolSupport::Full)], config)
 }
 
 /// Reads and writes with limits.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct SyncCodec;
+pub(crate) struct SyncCodec {
+    pub(crate) answer_bytes_max: usize,
+}
 
 /// Reads to the end of the stream, but at most one byte more than the limit.
 async fn read_limited(stream: &mut (impl AsyncRead + Unpin + Send), limit: usize) -> io::Result<Vec<u8>> {
@@ -58,7 +60,7 @@ impl Codec for SyncCodec {
     where
         T: AsyncRead + Unpin + Send,
     {
-        read_limited(stream, ANSWER_BYTES_MAX).await
+        read_limited(stream, self.answer_bytes_max).await
     }
 
     async fn write_request<T>(&mut self, _: &StreamProtocol, stream: &mut T, request: Vec<u8>) -> io::Result<()>

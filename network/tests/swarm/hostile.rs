@@ -347,8 +347,15 @@ async fn who_gossips_more_messages_than_anybody_could_pass_on_is_dropped() {
 async fn who_connects_anew_beside_its_old_connection_is_told_again_that_batches_are_wanted() {
     let (nodes, old) = scene().await;
     until("the first process is told", SOON, || old.has_heard_of_the_topic()).await;
-    let new = Hostile::connect(&nodes[0]);
-    until("the second process is told", SOON, || new.has_heard_of_the_topic()).await;
+    // It is let in once the old connection has been silent for a while, and dials until then.
+    let mut new = (Hostile::connect(&nodes[0]), std::time::Instant::now());
+    until("the second process is told", SOON, || {
+        if !new.0.has_heard_of_the_topic() && new.1.elapsed() > Duration::from_secs(3) {
+            new = (Hostile::connect(&nodes[0]), std::time::Instant::now());
+        }
+        new.0.has_heard_of_the_topic()
+    })
+    .await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
