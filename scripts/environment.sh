@@ -333,7 +333,7 @@ syndic_build() {
   syndic_prepare || return 1
   SYNDIC_BIN="$CARGO_TARGET_DIR/release"
   if [ ! -x "$SYNDIC_BIN/syndic-node" ]; then
-    syndic_say "building (about 6 minutes on 2 cores the first time, into $CARGO_TARGET_DIR)"
+    syndic_say "building (about 8 minutes on 2 cores the first time, into $CARGO_TARGET_DIR)"
   fi
   # With the features of the whole workspace, so that scripts/bench and scripts/soak compile nothing again.
   syndic_cargo build --release --locked --workspace --bin syndic --bin syndic-node >&2

@@ -33,7 +33,8 @@ pub(crate) struct SigningArguments {
     #[arg(long, env = "SYNDIC_KEY", value_name = "FILE", value_delimiter = ',', required = true)]
     pub(crate) key: Vec<PathBuf>,
 
-    /// The reference that an earlier attempt printed: repeats exactly that transaction, and never a second one
+    /// The reference that an earlier attempt printed. With the same arguments and keys, nothing happens twice. Other
+    /// arguments are refused by a node that has recently seen the first attempt
     #[arg(long, value_name = "HEX")]
     pub(crate) reference: Option<String>,
 
@@ -149,6 +150,10 @@ pub(crate) async fn act_signed(
                 before.compare(transfer, assets)?;
                 written = before.status.content.as_ref().map(|content| content.reference.clone()).unwrap_or_default();
                 (before.status, true)
+            }
+            None if signing.is_repeat() && matches!(error, SubmitError::Expired { .. }) => {
+                let hint = "if any argument differs from the first attempt, that one may have succeeded: check the account's history first";
+                return Err(Failure::from(error).hint(hint));
             }
             None => return Err(explain(error, client.node(), &id.to_string(), &written, is_once)),
         },

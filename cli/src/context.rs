@@ -22,6 +22,7 @@ pub(crate) struct GlobalArguments {
         long,
         global = true,
         env = "SYNDIC_NODE",
+        hide_env_values = true,
         value_name = "URL",
         value_delimiter = ',',
         default_value = DEFAULT_NODE,

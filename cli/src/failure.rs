@@ -6,7 +6,7 @@ use serde::Serialize;
 use std::fmt;
 use std::process::ExitCode;
 use syndic_client::api::problem::ProblemKind;
-use syndic_client::api::refusal::ORDER_REPEATED;
+use syndic_client::api::refusal::{ORDER_REPEATED, REFERENCE_REUSED};
 use syndic_client::client::ClientError;
 use syndic_client::submission::SubmitError;
 
@@ -173,12 +173,14 @@ impl From<SubmitError> for Failure {
             SubmitError::Build(_) | SubmitError::Sign(_) => Self::usage(text),
             SubmitError::Unreachable(error) => Self { error: text, ..Self::from(error) },
             SubmitError::RefusedBeforeSending(problem) => {
-                let note = match problem.code {
-                    ProblemKind::RefusedDryRun => "; nothing was sent, and this is not final",
-                    _ => "; nothing was sent",
-                };
                 let refusal = problem.refusal.as_ref();
                 let code = refusal.map_or(problem.code.code(), |refusal| refusal.code.as_str());
+                let note = match problem.code {
+                    ProblemKind::RefusedDryRun if code != REFERENCE_REUSED => {
+                        "; nothing was sent, and this is not final"
+                    }
+                    _ => "; nothing was sent",
+                };
                 let hint = match code {
                     ORDER_REPEATED => Some(NEW_ID_HINT.to_owned()),
                     UNAUTHORISED => {
@@ -216,7 +218,14 @@ mod tests {
     fn a_refusal_says_what_helps_and_never_to_pay_a_paid_order_anew() {
         let check = |code: &str, exit: Exit, hint: &str| {
             let (code, message) = (code.to_owned(), String::new());
-            let refusal = Refusal { code, instruction: 0, message, payment_transaction: Some("t".to_owned()) };
+            let refusal = Refusal {
+                code,
+                instruction: 0,
+                message,
+                payment_transaction: Some("t".to_owned()),
+                first_payment: None,
+                differs: None,
+            };
             let problem = Problem::new(ProblemKind::RefusedDryRun, "no").with_hint("correct it, and sign it anew");
             let problem = Problem { refusal: Some(refusal), ..problem };
             let failure = Failure::from(SubmitError::RefusedBeforeSending(Box::new(problem)));

@@ -6,6 +6,7 @@
 use crate::failure::Failure;
 use crate::output;
 use age::secrecy::{ExposeSecret, SecretString};
+use icu_normalizer::{ComposingNormalizerBorrowed, DecomposingNormalizerBorrowed};
 use std::fmt;
 use std::fs;
 use std::io::Write;
@@ -70,7 +71,7 @@ impl KeyFile {
         let (protection, secret) = match passphrase {
             None => (Protection::None, hex::encode(seed)),
             Some(passphrase) => {
-                let mut recipient = age::scrypt::Recipient::new(passphrase);
+                let mut recipient = age::scrypt::Recipient::new(normalized(&passphrase));
                 recipient.set_work_factor(work_factor);
                 let sealed = age::encrypt(&recipient, &seed)
                     .map_err(|error| Failure::usage(format!("the key can't be encrypted: {error}")))?;
@@ -112,6 +113,27 @@ impl KeyFile {
         let seed = parse_hex::<32>(&hex::encode(bytes)).ok_or(KeyFileError::Damaged)?;
         let key = SecretKey::from_seed(&seed);
         if key.public() == self.public { Ok(key) } else { Err(KeyFileError::Mismatch) }
+    }
+
+    /// Opens it with a passphrase in any Unicode form. Release 0.1.0 encrypted with the form that was typed.
+    fn open_with(&self, passphrase: &SecretString) -> Result<SecretKey, KeyFileError> {
+        let typed = passphrase.expose_secret();
+        let others = [
+            typed.into(),
+            ComposingNormalizerBorrowed::new_nfc().normalize(typed),
+            DecomposingNormalizerBorrowed::new_nfd().normalize(typed),
+            DecomposingNormalizerBorrowed::new_nfkd().normalize(typed),
+        ];
+        let mut forms = vec![normalized(passphrase)];
+        for form in others.map(|form| SecretString::from(form.into_owned())) {
+            if forms.iter().all(|known| known.expose_secret() != form.expose_secret()) {
+                forms.push(form);
+            }
+        }
+        let mut attempts = forms.into_iter().map(|form| self.open(Some(&identity_of(form, WORK_FACTOR_MAX))));
+        attempts
+            .find(|opened| !matches!(opened, Err(KeyFileError::Passphrase)))
+            .unwrap_or(Err(KeyFileError::Passphrase))
     }
 
     /// Reads a key file's public part.
@@ -177,14 +199,19 @@ pub(crate) fn create(path: &Path, protection: Protection) -> Result<KeyFile, Fai
 /// Reads a secret key, asking for the passphrase if there is one. Unprotected ones are counted in `unprotected`.
 pub(crate) fn load(path: &Path, unprotected: &mut usize) -> Result<SecretKey, Failure> {
     let file = KeyFile::read(path)?;
-    let identity = match file.protection {
+    let opened = match file.protection {
         Protection::None => {
             *unprotected = unprotected.saturating_add(1);
-            None
+            file.open(None)
         }
-        Protection::Passphrase => Some(identity_of(passphrase(path)?, WORK_FACTOR_MAX)),
+        Protection::Passphrase => file.open_with(&passphrase(path)?),
     };
-    file.open(identity.as_ref()).map_err(|error| Failure::usage(format!("key file {}: {error}", path.display())))
+    opened.map_err(|error| Failure::usage(format!("key file {}: {error}", path.display())))
+}
+
+/// A passphrase in the form NFKC, so that it does not depend on the keyboard or system that typed it.
+fn normalized(passphrase: &SecretString) -> SecretString {
+    SecretString::from(ComposingNormalizerBorrowed::new_nfkc().normalize(passphrase.expose_secret()).into_owned())
 }
 
 /// What opens key files with a passphrase that ask for at most so much work.
@@ -314,5 +341,23 @@ mod tests {
             assert!(KeyFile::read(&path).unwrap_err().hint.unwrap().contains(hint), "{content}");
         }
         fs::remove_dir_all(&directory).unwrap();
+    }
+
+    #[test]
+    fn a_passphrase_opens_its_key_in_any_unicode_form() {
+        let forms = ["K\u{e4}se \u{ff11}", "Ka\u{308}se \u{ff11}"];
+        for made in forms {
+            // Release 0.1.0 did not normalize.
+            let mut recipient = age::scrypt::Recipient::new(secret(made));
+            recipient.set_work_factor(4);
+            let sealed = hex::encode(age::encrypt(&recipient, &key().seed()).unwrap());
+            let old = KeyFile { public: key().public(), protection: Protection::Passphrase, secret: sealed };
+            let new = KeyFile::seal(&key(), Some(secret(made)), 4).unwrap();
+            for (file, typed) in [&old, &new].into_iter().flat_map(|file| forms.map(|typed| (file, typed))) {
+                assert_eq!(file.open_with(&secret(typed)).unwrap().seed(), key().seed(), "{made:?} {typed:?}");
+            }
+            assert!(new.open_with(&secret("K\u{e4}se 1")).is_ok());
+            assert!(matches!(new.open_with(&secret("Kase 1")), Err(KeyFileError::Passphrase)));
+        }
     }
 }

@@ -14,6 +14,7 @@ mod ordering;
 mod output;
 mod progress;
 mod showing;
+mod similar;
 
 mod pay_file;
 

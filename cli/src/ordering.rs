@@ -8,7 +8,7 @@ use crate::failure::{Exit, Failure};
 use std::time::Duration;
 use syndic_client::api::instruction::InstructionFields;
 use syndic_client::api::number::Whole;
-use syndic_client::api::order::{OrderQuery, OrdersRequest};
+use syndic_client::api::order::{OrderQuery, OrderState, OrdersRequest};
 use syndic_client::api::refusal::ORDER_REPEATED;
 use syndic_client::api::transaction::{Direction, Posting, TransactionStatus};
 use syndic_client::client::Client;
@@ -47,6 +47,13 @@ impl Payment {
     }
 }
 
+/// What the ledger says of a transfer's order; none if it has none, or no node answers.
+pub(crate) async fn state_of(client: &Client, transfer: &Transfer) -> Option<OrderState> {
+    let order = transfer.order.as_ref()?;
+    let query = OrderQuery { payer: transfer.from.to_string(), run: order.run.to_string(), id: order.id.to_string() };
+    client.orders(&OrdersRequest { orders: vec![query] }).await.ok()?.orders.into_iter().next()
+}
+
 /// An order that was paid before.
 #[derive(Debug)]
 pub(crate) struct Repeated {
@@ -60,11 +67,7 @@ pub(crate) struct Repeated {
 impl Repeated {
     /// Asks whether a transfer's order was paid before; none if it was not, or nobody says.
     pub(crate) async fn find(client: &Client, transfer: &Transfer) -> Option<Self> {
-        let order = transfer.order.as_ref()?;
-        let query =
-            OrderQuery { payer: transfer.from.to_string(), run: order.run.to_string(), id: order.id.to_string() };
-        let answer = client.orders(&OrdersRequest { orders: vec![query] }).await.ok()?;
-        let state = answer.orders.into_iter().next().filter(|state| state.is_paid)?;
+        let state = state_of(client, transfer).await.filter(|state| state.is_paid)?;
         let place = state.instruction.unwrap_or_default();
         let status = client.transaction(state.transaction?.parse().ok()?, None, Duration::ZERO).await.ok()?;
         let payment = Payment::of(&status, place)?;

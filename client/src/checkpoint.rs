@@ -2,7 +2,7 @@
 //! one epoch; its fingerprint can be compared with others' by telephone.
 
 use crate::api::number::Whole;
-use crate::proof_file::{ProofFileError, check_text};
+use crate::proof_file::{ProofFileError, check_text, without_mark};
 use serde::{Deserialize, Serialize};
 use syndic_types::codec;
 use syndic_types::proof::PROOF_BYTES_MAX;
@@ -64,7 +64,7 @@ impl Checkpoint {
     /// # Errors
     /// It is none, or its readable part says something else than its bytes.
     pub fn read(text: &str) -> Result<ValidatorSet, ProofFileError> {
-        let checkpoint: Self = serde_json::from_str(text)?;
+        let checkpoint: Self = serde_json::from_str(without_mark(text))?;
         let content: ValidatorSetContent = codec::decode(&hex::decode(&checkpoint.set)?, PROOF_BYTES_MAX)
             .map_err(|error| ProofFileError::Set(error.to_string()))?;
         let set = ValidatorSet::new(content).map_err(|error| ProofFileError::Set(error.to_string()))?;

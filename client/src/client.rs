@@ -1,25 +1,28 @@
 //! One or several nodes' HTTP API, asked one request at a time.
 //!
-//! - reading asks the next node when one can't be reached, or can't answer yet;
+//! - reading asks the next node when one can't be reached, or can't answer yet, and asks again when an answer is lost;
 //! - what was sent and not answered is told apart from what never left: [`ClientError::Unreachable`] means that
 //!   nothing was sent, [`ClientError::Interrupted`] that nobody knows.
 
+mod address;
 mod consortium;
 mod following;
 mod lists;
+mod reading;
 mod set_aside;
 
+pub(crate) use address::base;
 pub use following::FollowError;
 
 use crate::api::number::Whole;
-use crate::api::problem::{Problem, ProblemKind};
+use crate::api::problem::Problem;
 use crate::api::routes::{self, escape, path};
 use crate::api::{
     account::{Account, AccountPage, AccountsQuery, HistoryPage},
     asset::Asset,
     audit::Audit,
     block::{BlockDetail, BlockPage},
-    order::{OrdersAnswer, OrdersRequest},
+    order::{OrdersAnswer, OrdersRequest, PaidOrderPage},
     page::BeforeQuery,
     prepare::{PrepareAnswer, PrepareRequest},
     proof::ProofDocument,
@@ -43,6 +46,8 @@ use tokio::sync::OnceCell;
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
 /// How long an answer may take, beyond what was asked to be waited.
 const ANSWER_TIMEOUT: Duration = Duration::from_secs(20);
+/// The reason of a request that got no answer in that time.
+const TIMED_OUT: &str = "timed out";
 /// The largest answer that is read, in bytes: a genesis with millions of accounts.
 const ANSWER_BYTES_MAX: usize = 2 * 1024 * 1024 * 1024;
 /// What is asked of a node that is not believed: its answer gets no more memory than a proof may have.
@@ -53,6 +58,7 @@ const CHECKED: [&str; 4] = [routes::STATUS, routes::PROOF_BALANCE, routes::PROOF
 pub struct Client {
     http: reqwest::Client,
     nodes: Vec<String>,
+    credentials: address::Credentials,
     current: AtomicUsize,
     chain: OnceCell<ChainId>,
 }
@@ -106,6 +112,7 @@ impl ClientError {
 }
 
 /// What a request carries.
+#[derive(Clone)]
 enum Body {
     Nothing,
     Json(Vec<u8>),
@@ -135,7 +142,8 @@ impl Client {
             .no_proxy()
             .build()
             .map_err(|error| ClientError::Answer { url: first.clone(), reason: chain_of(&error) })?;
-        Ok(Self { http, nodes, current: AtomicUsize::new(0), chain: OnceCell::new() })
+        let credentials = address::Credentials::of(urls);
+        Ok(Self { http, nodes, credentials, current: AtomicUsize::new(0), chain: OnceCell::new() })
     }
 
     /// The address of the node that is asked next.
@@ -250,7 +258,7 @@ impl Client {
     ) -> Result<StatusesAnswer, ClientError> {
         let wait_milliseconds = u32::try_from(wait.as_millis()).unwrap_or(u32::MAX);
         let request = StatusesRequest { ids, wait: Some(wait_milliseconds) };
-        self.ask(node, "POST", routes::TRANSACTIONS_QUERY, json(&request), wait).await
+        self.read_from(node, routes::TRANSACTIONS_QUERY, json(&request), wait).await
     }
 
     /// The bytes to sign for some instructions.
@@ -367,6 +375,14 @@ impl Client {
         self.read(routes::ORDERS_QUERY, json(request), Duration::ZERO).await
     }
 
+    /// A page of the orders that an account paid, newest first.
+    ///
+    /// # Errors
+    /// No answer, or no such account.
+    pub async fn paid_orders(&self, account: &str, query: &BeforeQuery) -> Result<PaidOrderPage, ClientError> {
+        self.get(&with_before(&path(routes::ACCOUNT_ORDERS, account), query)).await
+    }
+
     /// A notarised document.
     ///
     /// # Errors
@@ -388,31 +404,6 @@ impl Client {
         self.read(url, Body::Nothing, Duration::ZERO).await
     }
 
-    /// Asks the present node, and each other one when it can't be reached.
-    async fn read<T: DeserializeOwned>(&self, url: &str, body: Body, wait: Duration) -> Result<T, ClientError> {
-        let body = match body {
-            Body::Nothing => None,
-            Body::Json(bytes) | Body::Bytes(bytes) => Some(bytes),
-        };
-        // Each request goes round by itself: many that fail at once would lead each other back to the node that failed.
-        let (mut turn, mut tries) = (self.current.load(Ordering::Relaxed), self.nodes.len());
-        loop {
-            let (method, sent) = match &body {
-                None => ("GET", Body::Nothing),
-                Some(bytes) => ("POST", Body::Json(bytes.clone())),
-            };
-            tries = tries.saturating_sub(1);
-            match self.ask(self.node_at(turn), method, url, sent, wait).await {
-                Err(ClientError::Unreachable { .. } | ClientError::Interrupted { .. }) if tries > 0 => {}
-                Err(ClientError::Problem(problem)) if tries > 0 && problem.code == ProblemKind::NotReady => {}
-                result => return result,
-            }
-            let next = turn.wrapping_add(1);
-            let _ = self.current.compare_exchange(turn, next, Ordering::Relaxed, Ordering::Relaxed);
-            turn = next;
-        }
-    }
-
     async fn ask<T: DeserializeOwned>(
         &self,
         node: &str,
@@ -421,7 +412,7 @@ impl Client {
         body: Body,
         wait: Duration,
     ) -> Result<T, ClientError> {
-        let address = format!("{node}{url}");
+        let address = self.credentials.target(node, url);
         let request = if method == "POST" { self.http.post(&address) } else { self.http.get(&address) };
         let request = match body {
             Body::Nothing => request,
@@ -438,7 +429,10 @@ impl Client {
         }
         let problem = serde_json::from_slice::<Problem>(&bytes).map_err(|_| {
             let text: String = String::from_utf8_lossy(&bytes).chars().filter(|c| !c.is_control()).take(200).collect();
-            ClientError::Answer { url: node.to_owned(), reason: format!("{status}: {text}") }
+            let (url, reason) = (node.to_owned(), format!("{status}: {text}"));
+            // A proxy says so when it lost the node's answer.
+            let is_lost = (502..=504).contains(&status.as_u16());
+            if is_lost { ClientError::Interrupted { url, reason } } else { ClientError::Answer { url, reason } }
         })?;
         Err(ClientError::Problem(Box::new(problem)))
     }
@@ -450,7 +444,7 @@ impl Client {
         url: &str,
         last: Option<&str>,
     ) -> Result<reqwest::Response, ClientError> {
-        let mut request = self.http.get(format!("{node}{url}")).header("accept", "text/event-stream");
+        let mut request = self.http.get(self.credentials.target(node, url)).header("accept", "text/event-stream");
         if let Some(last) = last {
             request = request.header("last-event-id", last);
         }
@@ -473,7 +467,7 @@ impl Client {
 }
 
 pub(crate) fn timed_out(node: &str) -> ClientError {
-    ClientError::Interrupted { url: node.to_owned(), reason: "timed out".to_owned() }
+    ClientError::Interrupted { url: node.to_owned(), reason: TIMED_OUT.to_owned() }
 }
 
 fn answer_bytes_max(url: &str) -> usize {
@@ -503,7 +497,7 @@ fn not_answered(node: &str, error: &reqwest::Error) -> ClientError {
     if error.is_connect() || error.is_builder() {
         ClientError::Unreachable { url, reason }
     } else if error.is_timeout() {
-        ClientError::Interrupted { url, reason: "timed out".to_owned() }
+        ClientError::Interrupted { url, reason: TIMED_OUT.to_owned() }
     } else {
         ClientError::Interrupted { url, reason }
     }
@@ -516,15 +510,6 @@ pub(crate) fn chain_of(error: &dyn std::error::Error) -> String {
         innermost = source;
     }
     innermost.to_string()
-}
-
-pub(crate) fn base(url: &str) -> Result<String, ClientError> {
-    let trimmed = url.trim_end_matches('/');
-    let rest = trimmed.strip_prefix("http://").or_else(|| trimmed.strip_prefix("https://"));
-    if rest.is_none_or(str::is_empty) || reqwest::Url::parse(trimmed).is_err() {
-        return Err(ClientError::Address { url: url.to_owned() });
-    }
-    Ok(trimmed.to_owned())
 }
 
 fn json<T: Serialize>(value: &T) -> Body {
@@ -546,16 +531,6 @@ pub(crate) fn with_query(route: &str, pairs: &[(&str, Option<&str>)]) -> String 
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn an_address_needs_a_scheme_and_a_host() {
-        for good in ["http://127.0.0.1:7100", "http://127.0.0.1:7100/", "https://node.example"] {
-            assert!(Client::new(good).is_ok(), "{good}");
-        }
-        for bad in ["", "127.0.0.1:7100", "ftp://x", "http://", "http://a b"] {
-            assert!(Client::new(bad).is_err(), "{bad}");
-        }
-    }
 
     #[test]
     fn a_query_escapes_its_values_and_leaves_out_what_is_missing() {

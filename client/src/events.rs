@@ -1,6 +1,6 @@
 //! A node's events, in order and each once: a lost connection is taken up where it broke.
 
-use crate::api::event::{Event, EventsQuery};
+use crate::api::event::{CHAIN_HEADER, CURSOR_HEADER, Event, EventsQuery};
 use crate::api::routes;
 use crate::client::{Client, ClientError, chain_of, with_query};
 use std::collections::VecDeque;
@@ -18,6 +18,8 @@ pub struct Events<'a> {
     node: String,
     url: String,
     last: Option<String>,
+    /// The chain of the first connection, if the node named it.
+    chain: Option<String>,
     response: Option<reqwest::Response>,
     parser: Parser,
 }
@@ -34,12 +36,14 @@ impl Client {
             ("after", query.after.as_deref()),
             ("transactions", query.transactions.map(|wanted| if wanted { "true" } else { "false" })),
             ("account", query.account.as_deref()),
+            ("chain", query.chain.as_deref()),
         ];
         Events {
             client: self,
             node: node.to_owned(),
             url: with_query(routes::EVENTS, &pairs),
             last: None,
+            chain: None,
             response: None,
             parser: Parser::default(),
         }
@@ -70,7 +74,15 @@ impl Events<'_> {
     pub async fn connect(&mut self) -> Result<(), ClientError> {
         if self.response.is_none() {
             self.parser = Parser::default();
-            self.response = Some(self.client.open_stream(&self.node, &self.url, self.last.as_deref()).await?);
+            let response = self.client.open_stream(&self.node, &self.url, self.last.as_deref()).await?;
+            let header = |name: &str| Some(response.headers().get(name)?.to_str().ok()?.to_owned());
+            if let Some(chain) = header(CHAIN_HEADER)
+                && *self.chain.get_or_insert_with(|| chain.clone()) != chain
+            {
+                return Err(self.unreadable("the node now serves another chain"));
+            }
+            self.last = self.last.take().or_else(|| header(CURSOR_HEADER));
+            self.response = Some(response);
         }
         Ok(())
     }

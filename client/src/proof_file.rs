@@ -1,7 +1,7 @@
 //! Proof files, checked without a network: against a genesis, and nothing else.
 //!
 //! A proof file is the text of a [`ProofDocument`]. Everything readable in it is made from the canonical bytes,
-//! so the check makes the text anew and demands that it is the same, character by character.
+//! so the check makes it again and requires the same JSON value. Spacing, line ends and the order of fields are free.
 
 use crate::api::proof::ProofDocument;
 use syndic_consensus::election::{self, ElectionError};
@@ -37,7 +37,7 @@ pub enum ProofFileError {
     #[error("the genesis: {0}")]
     Genesis(#[from] ElectionError),
     /// The proof holds, but the text around it is not what it says.
-    #[error("line {line} is {found:?}, but the proof says {expected:?}: the file was changed")]
+    #[error("line {line} has {found:?}, but the proof says {expected:?}: the file was changed")]
     Changed {
         /// Which line, from 1.
         line: usize,
@@ -81,7 +81,7 @@ pub fn verify_from(text: &str, trusted: &ValidatorSet) -> Result<(ProofDocument,
     if text.len() > PROOF_FILE_BYTES_MAX {
         return Err(ProofFileError::TooLong { bytes: text.len() });
     }
-    let document: ProofDocument = serde_json::from_str(text)?;
+    let document: ProofDocument = serde_json::from_str(without_mark(text))?;
     let proof = Proof::decode(&hex::decode(&document.proof)?)?;
     let validators = proof.verify(trusted)?;
     let proven = ProofDocument::of(&proof)?;
@@ -95,24 +95,26 @@ fn on_one_line(error: &serde_json::Error) -> String {
     error.to_string().replace(char::is_control, "\u{fffd}")
 }
 
+/// The text without the byte order mark that some editors put in front.
+pub(crate) fn without_mark(text: &str) -> &str {
+    text.strip_prefix('\u{feff}').unwrap_or(text)
+}
+
+/// Requires two JSON texts to have the same content.
 pub(crate) fn check_text(found: &str, expected: &str) -> Result<(), ProofFileError> {
-    if found == expected {
+    let canonical = |text: &str| {
+        let mut value: serde_json::Value = serde_json::from_str(without_mark(text))?;
+        value.sort_all_objects();
+        serde_json::to_string_pretty(&value)
+    };
+    let (left, right) = (canonical(found)?, canonical(expected)?);
+    let Some((left, right)) = left.lines().zip(right.lines()).find(|(left, right)| left != right) else {
         return Ok(());
-    }
-    // By single newlines, so that a carriage return or a missing last newline shows.
-    let (mut found, mut expected) = (found.split('\n'), expected.split('\n'));
-    let mut line = 0;
-    loop {
-        line += 1;
-        match (found.next(), expected.next()) {
-            (None, None) => return Ok(()),
-            (left, right) if left == right => {}
-            (left, right) => {
-                let short = |text: Option<&str>| text.unwrap_or("(nothing)").trim().chars().take(100).collect();
-                return Err(ProofFileError::Changed { line, found: short(left), expected: short(right) });
-            }
-        }
-    }
+    };
+    let short = |line: &str| line.trim().trim_end_matches(',').chars().take(100).collect::<String>();
+    let (left, right) = (short(left), short(right));
+    let line = found.lines().position(|line| line.contains(&left)).unwrap_or_default().saturating_add(1);
+    Err(ProofFileError::Changed { line, found: left, expected: right })
 }
 
 #[cfg(test)]

@@ -4,7 +4,7 @@
 //! - a lost answer is never taken for a refusal: an outcome is final, expired, or not known.
 
 use crate::api::problem::{Problem, ProblemKind};
-use crate::api::refusal::ORDER_REPEATED;
+use crate::api::refusal::{ORDER_REPEATED, REFERENCE_REUSED};
 use crate::api::transaction::{TransactionState, TransactionStatus};
 use crate::client::{Client, ClientError, timed_out};
 use crate::signer::{SignError, Signer, sign};
@@ -187,8 +187,10 @@ impl Client {
         &self,
         signed: &SignedTransaction,
         patience: Duration,
-        mut may_be_queued: bool,
+        is_repeat: bool,
     ) -> Result<TransactionStatus, SubmitError> {
+        // Whether this call may have queued it at some node.
+        let mut may_be_queued = false;
         let id = signed.content.id();
         let deadline = Instant::now().checked_add(patience);
         let left = || deadline.map_or(patience, |deadline| deadline.saturating_duration_since(Instant::now()));
@@ -211,8 +213,15 @@ impl Client {
                     if problem.code == ProblemKind::TryLater && pause == PAUSE_MAX {
                         self.use_next_node();
                     }
+                    // What was sent before is the other transaction, so this one is nowhere.
+                    if !may_be_queued
+                        && problem.refusal.as_ref().is_some_and(|refusal| refusal.code == REFERENCE_REUSED)
+                    {
+                        return Err(SubmitError::RefusedBeforeSending(problem));
+                    }
                     let detail = problem.detail.clone();
-                    match self.judge(&signed.content, *problem, may_be_queued, left().min(WAIT_MAX)).await {
+                    match self.judge(&signed.content, *problem, is_repeat || may_be_queued, left().min(WAIT_MAX)).await
+                    {
                         Some(outcome) => return outcome,
                         None => detail,
                     }
@@ -220,7 +229,7 @@ impl Client {
                 Err(error) => {
                     may_be_queued |= !matches!(error, ClientError::Unreachable { .. } | ClientError::Address { .. });
                     self.use_next_node();
-                    if left().is_zero() && !may_be_queued {
+                    if left().is_zero() && !is_repeat && !may_be_queued {
                         return Err(SubmitError::Unreachable(error));
                     }
                     error.to_string()

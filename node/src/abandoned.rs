@@ -1,5 +1,6 @@
 //! Batches that nobody ordered in time are removed, now and then.
 
+use crate::clock;
 use crate::shared::Shared;
 use crate::stopper::Stopper;
 use std::sync::Arc;
@@ -18,6 +19,13 @@ pub(crate) async fn remove(shared: Arc<Shared>, stopper: Stopper) {
         tokio::select! {
             _ = tick.tick() => {}
             _ = stopping.wait_for(|stops| *stops) => return,
+        }
+        let (looking, now) = (shared.clone(), clock::now());
+        let remove = move || looking.batches.remove_postdated(now, looking.store.head().timestamp);
+        if !shared.board.is_resting()
+            && let Ok(Err(error)) = tokio::task::spawn_blocking(remove).await
+        {
+            stopper.meet(&error);
         }
         // An hour at a time, so that a node that was away for long can still be stopped.
         while !*stopping.borrow() && !shared.board.is_resting() {

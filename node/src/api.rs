@@ -37,6 +37,7 @@ mod leaders;
 mod offers;
 mod orders;
 mod pages;
+mod paid_orders;
 mod proofs;
 mod proposals;
 mod records;
@@ -178,6 +179,7 @@ routed! {
     get routes::ACCOUNT => accounts::get_account;
     get routes::ACCOUNT_BALANCES => accounts::get_balances;
     get routes::ACCOUNT_HISTORY => accounts::get_history;
+    get routes::ACCOUNT_ORDERS => paid_orders::list_paid_orders;
     get routes::ASSETS => assets::list_assets;
     get routes::ASSET => assets::get_asset;
     get routes::INSTITUTIONS => institutions::list_institutions;

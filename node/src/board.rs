@@ -1,8 +1,10 @@
 //! What the node's threads say of themselves, for status and metrics: written by one, read by many, never waited for.
 
+use crate::health::Health;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+use std::time::{Duration, Instant};
 use syndic_consensus::agreement::{RecentView, VotingState};
 use syndic_consensus::turns::Turns;
 use syndic_types::evidence::Evidence;
@@ -95,6 +97,8 @@ tallies! {
     execute_microseconds,
     /// Microseconds spent storing blocks.
     commit_microseconds,
+    /// Votes and attestations whose signature was checked.
+    votes_verified,
     /// Agreement messages whose signature did not hold.
     messages_invalid,
     /// Agreement messages that were not looked at because too many final blocks waited to be executed.
@@ -113,6 +117,8 @@ tallies! {
 #[derive(Default)]
 pub struct Board {
     agreement: Mutex<Option<AgreementReport>>,
+    reported: Mutex<Option<Instant>>,
+    health: Mutex<Option<(Instant, Health)>>,
     turns: Mutex<Option<(Epoch, Turns)>>,
     peers: Mutex<BTreeMap<PublicKey, PeerReport>>,
     evidence: Mutex<Vec<Evidence>>,
@@ -148,6 +154,21 @@ impl Board {
     /// Posts what the agreement thread says.
     pub fn post_agreement(&self, report: AgreementReport) {
         write(&self.agreement, |place| *place = Some(report));
+        write(&self.reported, |place| *place = Some(Instant::now()));
+    }
+
+    /// How long the agreement thread has not reported; it does so ten times a second.
+    pub(crate) fn agreement_silence(&self) -> Duration {
+        read(&self.reported).flatten().map_or(Duration::ZERO, |at| at.elapsed())
+    }
+
+    pub(crate) fn post_health(&self, health: Health) {
+        write(&self.health, |place| *place = Some((Instant::now(), health)));
+    }
+
+    /// What the health monitor last found, and how long ago.
+    pub(crate) fn health(&self) -> Option<(Duration, Health)> {
+        read(&self.health).flatten().map(|(at, health)| (at.elapsed(), health))
     }
 
     /// What the agreement thread last said; none before it started.

@@ -81,6 +81,11 @@ pub const KEYS: &[Key] = &[
         default: Some("8192"),
         meaning: "kB of what blocks change that become table files together: less takes less memory and writes more",
     },
+    Key {
+        name: "clock_jumps",
+        default: Some("ignore"),
+        meaning: "ignore: a jump of the system clock by more than 5 seconds is followed only if the peers agree; follow: always",
+    },
     Key { name: "log_level", default: Some("info"), meaning: "error, warn, info, debug or trace" },
     Key { name: "log_format", default: Some("text"), meaning: "text or json" },
 ];
@@ -179,6 +184,8 @@ pub struct Config {
     pub ready: ReadyBounds,
     /// Of so many bytes of what blocks change table files are made.
     pub table_every: usize,
+    /// Whether every jump of the system clock is believed.
+    pub follows_clock_jumps: bool,
     /// How much is logged.
     pub log_level: tracing::Level,
     /// How it is logged.
@@ -277,7 +284,7 @@ impl Values {
         flags: &[(String, String)],
     ) -> Result<(), ConfigError> {
         for (name, value) in environment {
-            if let Some(key) = name.strip_prefix(ENVIRONMENT_PREFIX) {
+            if let Some(key) = name.strip_prefix(ENVIRONMENT_PREFIX).filter(|key| !is_service_link(key, &value)) {
                 let place = format!("environment variable {name}");
                 self.take(&place, &key.to_lowercase(), value, Source::Environment)?;
             }
@@ -299,8 +306,9 @@ impl Values {
                     texts.ok_or_else(|| not_toml(format!("every item of `{key}` must be a text in quotes")))?.join(",")
                 }
                 toml::Value::Boolean(is_so) => is_so.to_string(),
-                toml::Value::Integer(_) | toml::Value::Float(_) | toml::Value::Datetime(_) | toml::Value::Table(_) => {
-                    return Err(not_toml(format!("`{key}` must be a text in quotes")));
+                toml::Value::Integer(number) => number.to_string(),
+                toml::Value::Float(_) | toml::Value::Datetime(_) | toml::Value::Table(_) => {
+                    return Err(not_toml(format!("`{key}` must be a text in quotes or a whole number")));
                 }
             };
             self.take(&path.display().to_string(), &key, text, Source::File)?;
@@ -387,6 +395,11 @@ impl Values {
                 Ok(kilobytes) if kilobytes > 0 => Ok(usize::from(kilobytes) * 1024),
                 _ => Err("a number of kB from 1 to 65535".to_owned()),
             })?,
+            follows_clock_jumps: self.parse("clock_jumps", |text| match text {
+                "ignore" => Ok(false),
+                "follow" => Ok(true),
+                _ => Err("ignore or follow".to_owned()),
+            })?,
             log_level: self
                 .parse("log_level", |text| text.parse().map_err(|_| "error, warn, info, debug or trace".to_owned()))?,
             log_format: self.parse("log_format", |text| match text {
@@ -398,6 +411,15 @@ impl Values {
         };
         Ok(config)
     }
+}
+
+/// Whether Kubernetes or Docker set a variable for a service named `syndic-node` or `syndic-node-SOMETHING`.
+fn is_service_link(key: &str, value: &str) -> bool {
+    let words: Vec<&str> = key.split('_').collect();
+    let is_protocol = |word: &str| ["TCP", "UDP", "SCTP"].contains(&word);
+    words.windows(2).any(|pair| matches!(pair, ["SERVICE", "HOST" | "PORT"]))
+        || words.windows(3).any(|three| matches!(three, ["PORT", _, protocol] if is_protocol(protocol)))
+        || (words.last() == Some(&"PORT") && value.contains("://"))
 }
 
 const UNKNOWN: Key = Key { name: "", default: None, meaning: "" };
@@ -512,7 +534,8 @@ mod tests {
     fn wrong_values_say_what_is_expected() {
         check_refused("", &[], &[], "`institution` is not set");
         check_refused("institution = \"yz\"", &[], &[], "2 to 8 capital letters");
-        check_refused("institution = 5", &[], &[], "must be a text in quotes");
+        check_refused("institution = 1.5", &[], &[], "must be a text in quotes");
+        assert_eq!(load("institution = \"YZ\"\nready_behind = 31", &[], &[]).unwrap().ready.behind, 31);
         check_refused("institution = \"YZ\"\npeers = [\"AB=x:1\", 5]", &[], &[], "every item of `peers`");
         check_refused("institution = \"YZ\"\napi = \"0.0.0.0:7100\"", &[], &[], "reverse proxy");
         check_refused("institution = \"YZ\"\npeers = \"AB\"", &[], &[], "not CODE=host:port");
@@ -527,5 +550,14 @@ mod tests {
         check_refused("institution = \"YZ\"\nready_behind = \"1\"", &[], &[], "a number of blocks from 2 on");
         check_refused("institution = \"YZ\"", &[], &[("api", "x")], "`api` is \"x\" (--set)");
         check_refused("institution = \"YZ\"\n[table]\nx = 1", &[], &[], "must be a text in quotes");
+    }
+
+    #[test]
+    fn the_variables_of_a_kubernetes_service_are_no_settings() {
+        let names = ["PORT", "SERVICE_HOST", "SERVICE_PORT_API", "PORT_7100_TCP_ADDR", "API_PORT", "API_SERVICE_HOST"];
+        for name in names.map(|name| format!("SYNDIC_NODE_{name}")) {
+            assert!(load("institution = \"YZ\"", &[(&name, "tcp://10.0.0.1:7100")], &[]).is_ok(), "{name}");
+        }
+        check_refused("institution = \"YZ\"", &[("SYNDIC_NODE_PORT", "7100")], &[], "unknown key");
     }
 }

@@ -185,7 +185,12 @@ pub fn turns_until_now(store: &ChainStore, epoch: &EpochInForce) -> Result<Turns
 /// The disk fails.
 pub fn elect(store: &ChainStore, before: &EpochTerms, last: &Block, turns: &Turns) -> Result<EpochTerms, StorageError> {
     let parameters = parameters(store)?;
-    let next = election::next_terms(before, last, &parameters, electors(store, before.epoch())?, turns);
+    let (next, fallback) =
+        election::explained_terms(before, last, &parameters, electors(store, before.epoch())?, turns);
+    if let Some(reason) = fallback {
+        let epoch = next.epoch().get();
+        tracing::warn!(epoch, "the election failed and the sitting validators stay: {reason}; see `syndic candidates`");
+    }
     store.save_epoch(&next)?;
     Ok(next)
 }

@@ -33,6 +33,16 @@ pub struct Facts<'a> {
     pub final_height: u64,
     /// Whether the node has executed what is final.
     pub is_synced: bool,
+    /// Whether nothing outside the agreement core keeps its votes from counting.
+    pub can_vote: bool,
+    /// Whether the status has a `problem`.
+    pub has_problem: bool,
+    /// How many `warnings` it has.
+    pub warnings: usize,
+    /// The fewest turns that any validator's reveal chain has links for.
+    pub reveal_links_left: Option<u64>,
+    /// Log lines that could not be written.
+    pub log_lines_dropped: u64,
     /// Transactions whose outcome somebody waits for.
     pub waited_for: u64,
     /// How far the clock is ahead of the median of the peers', in milliseconds.
@@ -112,7 +122,17 @@ pub fn render(facts: &Facts<'_>) -> String {
     let labels = [("version", version), ("institution", &facts.institution), ("chain", &facts.chain)];
     page.sample("build_info", &labels, 1);
     chain(&mut page, facts);
-    agreement(&mut page, facts.board);
+    agreement(&mut page, facts);
+    page.gauge(
+        "problem",
+        "Whether the node is cut off or stalled, or the chain halted: 1 or 0.",
+        u8::from(facts.has_problem),
+    );
+    page.gauge("warnings", "Warnings in the node's status.", facts.warnings);
+    if let Some(left) = facts.reveal_links_left {
+        page.gauge("reveal_links_left", "The fewest views that any validator can still lead in this epoch.", left);
+    }
+    page.counter("log_lines_dropped", "Log lines that could not be written.", facts.log_lines_dropped);
     for (name, meaning, value) in facts.board.tallies.each() {
         page.counter(name, meaning, value);
     }
@@ -173,10 +193,10 @@ fn chain(page: &mut Page, facts: &Facts<'_>) {
     }
 }
 
-fn agreement(page: &mut Page, board: &Board) {
-    let Some(report) = board.agreement() else { return };
+fn agreement(page: &mut Page, facts: &Facts<'_>) {
+    let Some(report) = facts.board.agreement() else { return };
     page.gauge("view", "The present view.", report.view);
-    let votes = u8::from(report.voting == VotingState::Voting);
+    let votes = u8::from(report.voting == VotingState::Voting && facts.can_vote);
     page.gauge("voting", "Whether the node votes: 1 or 0.", votes);
     if let Some(view) = report.last_vote {
         page.gauge("last_vote_view", "The newest view in which the node voted.", view);
@@ -263,6 +283,11 @@ mod tests {
             block_time: 1_764_046_683_001,
             final_height: 8,
             is_synced: true,
+            can_vote: true,
+            has_problem: false,
+            warnings: 0,
+            reveal_links_left: Some(9),
+            log_lines_dropped: 0,
             waited_for: 0,
             clock_offset: Some(-1_500),
             peers: vec![peer(1, "AB", None), peer(2, "odd \"name\"\\\n", Some(Duration::from_micros(250)))],

@@ -108,7 +108,8 @@ pub fn read(path: &Path) -> Result<SecretKey, NodeKeyError> {
 fn read_all(path: &Path) -> Result<Vec<SecretKey>, NodeKeyError> {
     let failed = |reason| NodeKeyError::File { path: path.to_owned(), reason };
     let mode = std::fs::metadata(path).map_err(failed)?.permissions().mode() & 0o777;
-    if mode & 0o077 != 0 {
+    // Its group may read it: that is how containers get a mounted secret.
+    if mode & 0o037 != 0 {
         return Err(NodeKeyError::Readable { path: path.to_owned(), mode });
     }
     let text = std::fs::read_to_string(path).map_err(failed)?;

@@ -2,7 +2,7 @@
 //!
 //! - what an institution may have outstanding is bounded, so that its flood fills neither disks nor blocks for long: a
 //!   further batch is not taken until earlier ones are executed or can't be ordered any more, and its author keeps it;
-//! - nobody's outstanding batches bound what a block may list: those are fetched and kept whatever they come to.
+//! - what a final block lists, or an honest validator holds, is fetched whatever it comes to; a proposal alone is not enough.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Mutex, MutexGuard, PoisonError};

@@ -27,7 +27,7 @@ use crate::unreadable::cure;
 use crate::voter::Voter;
 use crate::waiters::Waiters;
 use crate::{
-    abandoned, api, backup, clock, disk_watch, duties, entropy, join, node_key, open_files, pipeline, protocol,
+    abandoned, api, backup, clock, disk_watch, duties, entropy, health, join, node_key, open_files, pipeline, protocol,
     pruning, recover, rejoin,
 };
 use std::sync::Arc;
@@ -251,6 +251,8 @@ pub enum Ended {
 /// # Errors
 /// It can't start, or it met a fault after which it must not go on.
 pub async fn run(config: Config, api_workers: &tokio::runtime::Handle) -> Result<Ended, RunError> {
+    // Log rotation and closing terminals send SIGHUP. Once it is registered, it no longer ends the process.
+    let _ignored = tokio::signal::unix::signal(tokio::signal::unix::SignalKind::hangup());
     let identity = Identity::read(&config)?;
     open_files::prepare(identity.genesis.institutions.len() + ADMITTED_MAX).map_err(said)?;
     join::join(&config, &identity).await?;
@@ -353,6 +355,9 @@ fn wire(
     if stores.has_crashed {
         submitter.expect_lost_blocks();
     }
+    if let Err(error) = submitter.references().reload(&stores.chain, &stores.batches) {
+        tracing::warn!("the references of recent transactions could not be read: {error}");
+    }
     let snapshots = Arc::new(Snapshots::open(&config.data, Duration::from_secs(config.snapshot_every), &stores.chain));
     let shared = Arc::new(Shared {
         institution: config.institution,
@@ -411,6 +416,7 @@ fn wire(
         arriving,
         cache: cache.clone(),
         outstanding: outstanding.clone(),
+        references: submitter.references(),
         agreement: events.clone(),
         network: network.clone(),
         runtime: tokio::runtime::Handle::current(),
@@ -450,6 +456,7 @@ fn wire(
     pipeline::fetch(fetcher, wanted_queue, stopper);
     pipeline::serve(shared.clone(), open, incoming.requests, stopper);
     tokio::spawn(tell_status(shared.clone()));
+    health::start(shared.clone(), stopper);
     tokio::spawn(protocol::watch(shared.clone()));
     tokio::spawn(disk_watch::watch(shared.clone(), stopper.clone()));
     tokio::spawn(abandoned::remove(shared.clone(), stopper.clone()));

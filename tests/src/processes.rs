@@ -144,6 +144,14 @@ impl Network {
     /// # Panics
     /// Something can't be made.
     pub fn found_with(codes: &[&str], parameters: &str) -> Self {
+        Self::found_with_reveal_links(codes, parameters, REVEAL_LINKS)
+    }
+
+    /// The same, where each validator can lead so many views.
+    ///
+    /// # Panics
+    /// The programs refuse.
+    pub fn found_with_reveal_links(codes: &[&str], parameters: &str, links: u32) -> Self {
         let directory = tempfile::tempdir().unwrap();
         let plans: Vec<NodePlan> = codes.iter().map(|code| plan(directory.path(), code)).collect();
         // Tests that are not about epochs have one, whatever the clock shows.
@@ -158,7 +166,9 @@ impl Network {
 [parameters]
 {epochs}{parameters}"
         );
-        bootstrap(directory.path(), |bootstrap| bootstrap.network(&settings, &plans, &[]));
+        bootstrap(directory.path(), |bootstrap| {
+            Bootstrap { reveal_links: Some(links), ..bootstrap }.network(&settings, &plans, &[])
+        });
         Self { directory, nodes: plans.into_iter().map(Node::from).collect() }
     }
 

@@ -12,11 +12,20 @@ pub struct Clock {
 }
 
 impl Clock {
-    /// Gives a node a clock of its own from its next start on, which is right at first.
+    /// Gives a node a clock of its own from its next start on, which is right at first. The node follows its jumps.
     ///
     /// # Panics
     /// There is no C compiler.
     pub fn of(node: &mut Node) -> Self {
+        node.configure("clock_jumps = \"follow\"");
+        Self::distrusted(node)
+    }
+
+    /// The same for a node with the default setting.
+    ///
+    /// # Panics
+    /// There is no C compiler.
+    pub fn distrusted(node: &mut Node) -> Self {
         let [source, library, link] = ["clock.c", "clock.so", "clock"].map(|name| node.directory.join(name));
         std::fs::write(&source, include_str!("../../scripts/clock.c")).unwrap();
         Said::of(Command::new("cc").args(["-shared", "-fPIC", "-o"]).arg(&library).arg(&source)).done();

@@ -48,7 +48,7 @@ pub enum AccountIdError {
     },
     /// Somebody mistyped.
     #[error(
-        "the check digits do not fit: {found} was written, the code and number give {expected}; one of the characters is mistyped"
+        "the check digits {found} do not fit this code and number: a character is mistyped, so check the account with its holder"
     )]
     CheckDigits {
         /// As written.
@@ -298,7 +298,11 @@ mod tests {
             let error = text.parse::<AccountId>().unwrap_err().to_string();
             assert!(error.contains(expected), "{text}: {error}");
         };
-        check("YZ00-87144583", "the check digits do not fit: 00 was written");
+        check("YZ00-87144583", "the check digits 00 do not fit");
+        assert!(
+            !"YZ00-87144583".parse::<AccountId>().unwrap_err().to_string().contains("17"),
+            "it names the right ones"
+        );
         check("YZ17-087144583", "leading zeros");
         for text in
             ["", "YZ17", "Y17-1", "yz17-1", "YZ17-", "YZ17-123456789012345678901", "YZ1x-1", "YZ17-1a", "\u{e9}17-1"]

@@ -88,7 +88,7 @@ fn terms_digest(set: &Digest, besides: &Digest) -> Digest {
 pub struct EpochStep {
     /// The later set.
     pub validators: ValidatorSetContent,
-    /// The digest of what else the later epoch's terms say.
+    /// The digest of what else the later epoch's terms say. A jump proves nothing about that: see [`Self::with_checksum`].
     pub besides: Digest,
     /// Of the trusted epoch's last block, which names the later terms; or of any block of the later epoch.
     pub proof: AttestationCertificate,
@@ -140,9 +140,31 @@ pub enum EpochStepError {
         /// What that weighs.
         total: u64,
     },
+    /// Its checksum does not hold.
+    #[error("the step to epoch {0} was changed")]
+    Damaged(Epoch),
 }
 
 impl EpochStep {
+    /// The step as proofs carry it. Nobody signs the `besides` of a jump, so a checksum takes its place.
+    #[must_use]
+    pub fn with_checksum(self) -> Self {
+        let is_jump = self.proof.attestation.epoch == self.validators.epoch;
+        if is_jump { Self { besides: self.checksum(), ..self } } else { self }
+    }
+
+    fn checksum(&self) -> Digest {
+        hash::hash_of(Context::Document, &self.validators)
+    }
+
+    /// Release 0.1.0 wrote a digest here that cannot be checked, and its proofs still hold. Such a digest shares eight
+    /// bytes with the checksum once in 10^12 times, so a value that shares as many is an edited checksum.
+    fn is_checksum_damaged(&self) -> bool {
+        let checksum = self.checksum();
+        let common = checksum.as_bytes().iter().zip(self.besides.as_bytes()).filter(|(left, right)| left == right);
+        self.besides != checksum && common.count() >= 8
+    }
+
     /// The later set, if the trusted one leads there.
     ///
     /// # Errors
@@ -162,6 +184,9 @@ impl EpochStep {
             self.proof.check(trusted).map_err(certificate)?;
             let is_named = self.proof.attestation.next_terms == Some(terms_digest(next.digest(), &self.besides));
             return if is_named { Ok(next) } else { Err(EpochStepError::OtherSet(epoch)) };
+        }
+        if self.is_checksum_damaged() {
+            return Err(EpochStepError::Damaged(epoch));
         }
         self.proof.check(&next).map_err(certificate)?;
         let (weight, total) = (trusted_weight(&self.proof, &next, trusted), trusted.total());

@@ -83,9 +83,10 @@ fn describe(candidates: &[Candidate<'_>], election: &TrialElection, epoch: Whole
     }
     let mut lines = vec![format!("epoch {epoch}; the next election counts what stands here then"), text(&rows)];
     if election.sitting_go_on {
-        lines.push(
-            "too few candidates are ready: if the epoch ended now, the sitting validators would go on".to_owned(),
-        );
+        lines.push(format!(
+            "an election now would fail, and the sitting validators would go on: {}",
+            election.failure_reason()
+        ));
     }
     for left_out in candidates.iter().filter_map(|candidate| candidate.left_out) {
         lines.push(format!("{} would not be elected now: {}", left_out.institution, left_out.advice));
@@ -138,6 +139,7 @@ mod tests {
             weight_heard: Whole(0),
             is_quorum: false,
             sitting_go_on: false,
+            failure: None,
             left_out: vec![LeftOut { institution: "CD".to_owned(), reason: LeftOutReason::Suspended, advice }],
         };
         let found = candidates(&institutions, &validators, &election);

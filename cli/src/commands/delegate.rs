@@ -3,8 +3,10 @@
 use crate::acting::{SigningArguments, act, parse};
 use crate::context::{AssetBook, GlobalArguments};
 use crate::failure::Failure;
+use crate::output;
 use clap::Args;
 use std::collections::BTreeSet;
+use syndic_client::api::election::ElectionQuery;
 use syndic_types::codec::List;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::Instruction;
@@ -28,9 +30,19 @@ pub(crate) async fn run(global: &GlobalArguments, delegate: &Delegate) -> Result
     let by = parse::<InstitutionCode>("institution", &delegate.institution)?;
     let codes = delegate.to.iter().map(|code| parse::<InstitutionCode>("--to", code));
     let codes: BTreeSet<InstitutionCode> = codes.collect::<Result<_, _>>()?;
+    let to: Vec<String> = codes.iter().map(ToString::to_string).collect();
     let approvals = List::try_from(codes.into_iter().collect::<Vec<_>>())
         .map_err(|error| Failure::usage(format!("--to: {error}")))?;
     let client = global.client()?;
+    // Only a warning: a delegation can be changed again, and an older node does not know the question.
+    let query = ElectionQuery { delegates: Some(by.to_string()), to: Some(to.join(",")), ..ElectionQuery::default() };
+    if let Ok(election) = client.trial_election(&query).await
+        && let Some(reason) = election.failure
+    {
+        output::note(format_args!(
+            "warning: with this delegation elections fail, and the sitting validators stay: {reason}"
+        ));
+    }
     let instruction = Instruction::Delegate { by, approvals };
     act(global, &client, &delegate.signing, &AssetBook::default(), vec![instruction]).await
 }

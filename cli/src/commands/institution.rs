@@ -140,8 +140,8 @@ async fn look_ahead(
     }
     let named = Some(code.clone());
     let query = match new {
-        None => ElectionQuery { withdraws: named, renews: None },
-        Some(_) => ElectionQuery { withdraws: None, renews: named },
+        None => ElectionQuery { withdraws: named, ..ElectionQuery::default() },
+        Some(_) => ElectionQuery { renews: named, ..ElectionQuery::default() },
     };
     let election = client.trial_election(&query).await?;
     if let Some(warning) = against(&election, &code, candidate.is_none()) {
@@ -253,6 +253,7 @@ mod tests {
             let elected =
                 |code: &&str| Elected { institution: (*code).to_owned(), weight: Whole(1), is_heard: *code != "CD" };
             let election = TrialElection {
+                failure: None,
                 epoch: Whole(8),
                 validators: codes.iter().map(elected).collect(),
                 weight_total: Whole(4),

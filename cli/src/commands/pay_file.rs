@@ -5,8 +5,9 @@ use crate::failure::{Exit, Failure, Report};
 use crate::key_file;
 use crate::ordering::NEW_ID_HINT;
 use crate::output;
-use crate::pay_file::accounts::Accounts;
-use crate::pay_file::decoding::decode;
+use crate::pay_file::accounts::{Accounts, no_operator};
+use crate::pay_file::decoding::{decode, may_be_utf_8};
+use crate::pay_file::forecast::Forecast;
 use crate::pay_file::journal::{Journal, Noted};
 use crate::pay_file::layout::Layout;
 use crate::pay_file::left_out;
@@ -17,6 +18,7 @@ use crate::pay_file::report::{self, Summary, beside};
 use crate::pay_file::rows::{self, Row};
 use crate::pay_file::sending::{Outcome, Sender};
 use crate::progress::Progress;
+use crate::similar::{self, Findings};
 use clap::Args;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
@@ -51,13 +53,13 @@ pub(crate) struct PayFile {
     /// A directory whose *.key files sign for payers
     #[arg(long, value_name = "DIRECTORY")]
     key_directory: Option<PathBuf>,
-    /// Check everything and show what would be paid, but pay nothing
+    /// Check everything and show what would be paid and refused, but pay nothing
     #[arg(long)]
     dry_run: bool,
     /// Leave bad rows out, and write them with their reasons to this file, to be corrected and paid
     #[arg(long, value_name = "FILE")]
     skip_bad: Option<PathBuf>,
-    /// Open accounts that are missing
+    /// Open accounts that are missing, also mistyped ones: check their list with --dry-run first
     #[arg(long)]
     open_accounts: bool,
     /// The operator key that opens the accounts of an institution; may be given several times
@@ -69,6 +71,9 @@ pub(crate) struct PayFile {
     /// Go on although rows were edited since they were sent; what was paid stays as it is
     #[arg(long)]
     accept_changes: bool,
+    /// Pay orders whose run and id look like those of paid ones, or mangled by a spreadsheet
+    #[arg(long)]
+    allow_similar: bool,
     /// Another delimiter than the layout's
     #[arg(long, value_name = "CHARACTER")]
     delimiter: Option<String>,
@@ -86,6 +91,7 @@ struct Checked {
     faults: Vec<Fault>,
     accounts: Accounts,
     keys: Vec<SecretKey>,
+    warnings: Vec<String>,
 }
 
 /// What is decided before anything is sent.
@@ -105,7 +111,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &PayFile) -> Result<(
     let client = global.client()?;
     let book = AssetBook::load(&client).await?;
     let decimals_of = |asset: AssetCode| book.known_decimals(asset.as_str()).unwrap_or_default();
-    let Checked { orders, faults, mut accounts, keys } = command.check(&client, &book).await?;
+    let Checked { orders, faults, mut accounts, keys, mut warnings } = command.check(&client, &book).await?;
     let chain = client.chain().await?;
     let noted = Noted::load(&journal, &chain.to_string(), run.as_str())?;
     let payments = Payments { client: &client, run: &run, noted: &noted, assets: &book };
@@ -113,19 +119,37 @@ pub(crate) async fn run(global: &GlobalArguments, command: &PayFile) -> Result<(
     let to_send: Vec<(usize, &Order)> =
         orders.iter().enumerate().filter(|(place, _)| !outcomes.contains_key(place)).collect();
     accounts.keep_missing_of(to_send.iter().map(|(_, order)| *order));
+    let to_pay: Vec<&Order> = to_send.iter().map(|(_, order)| *order).collect();
+    let findings = Findings::of(&client, &book, run.as_str(), &orders, &to_pay).await?;
+    warnings.extend(command.show_findings(&findings));
+    let opened: Vec<String> = accounts.missing.iter().map(ToString::to_string).collect();
     let sum_up = |outcomes: &BTreeMap<usize, Outcome>| Summary {
         run: run.to_string(),
         skipped: faults.len(),
         edited,
+        similar: findings.stops.len(),
+        warnings: warnings.clone(),
+        opened: opened.clone(),
         ..report::sum_up(&orders, outcomes, &decimals_of)
     };
-    let stopped = command.stop(&faults, edited);
+    let stopped =
+        command.stop(&faults, edited, findings.stops.len()).and_then(|()| command.check_operators(&accounts, &keys));
     if command.dry_run {
-        let summary = Summary { is_dry_run: true, ..sum_up(&outcomes) };
-        note_missing(&accounts);
-        return answer(global, &summary, stopped);
+        let Forecast { refused, shortfalls } = Forecast::of(&client, &book, &accounts, &to_send).await?;
+        let line = |place: &usize| orders.get(*place).map_or(0, |order| order.line);
+        command.show(refused.iter().map(|(place, reason)| format!("line {}: would be refused: {reason}", line(place))));
+        let predicted = match refused.len() {
+            0 => Ok(()),
+            count => Err(Failure::new(Exit::Refused, format!("{count} of the orders would be refused"))),
+        };
+        outcomes
+            .extend(refused.into_iter().map(|(place, detail)| (place, Outcome::Refused { transaction: None, detail })));
+        note_opened(&opened, "would be opened first");
+        let summary = Summary { is_dry_run: true, shortfalls, ..sum_up(&outcomes) };
+        return answer(global, &summary, stopped.and(predicted));
     }
     stopped?;
+    note_opened(&opened, "will be opened first");
     command.open_accounts(&client, &to_send, &mut accounts, &keys).await?;
     let progress = Progress::start(u64::try_from(to_send.len()).unwrap_or(u64::MAX), "orders");
     let sender = Sender {
@@ -218,12 +242,17 @@ impl PayFile {
             decimals_of: &|asset| book.known_decimals(asset),
             has_institution: &|code| institutions.contains(code),
         };
-        let (layout, rows) = self.read()?;
+        let mut warnings = Vec::new();
+        let (layout, rows) = self.read(&mut warnings)?;
         let OrderFile { mut orders, mut faults, unused_columns } = orders::read(&rows, &layout, &known)
             .map_err(|error| Failure::usage(format!("{}: {error}", self.file.display())))?;
         if !unused_columns.is_empty() {
             output::note(format_args!("note:  columns that the layout does not use: {}", unused_columns.join(", ")));
         }
+        if orders.is_empty() && faults.is_empty() {
+            warnings.push(format!("{} has headings but no orders", self.file.display()));
+        }
+        warnings.iter().for_each(|warning| output::note(format_args!("warning: {warning}")));
         let keys = self.keys()?;
         let accounts = Accounts::look_up(client, &orders).await?;
         let able: BTreeSet<AccountId> = accounts.signers(&orders, &keys).into_keys().collect();
@@ -239,7 +268,7 @@ impl PayFile {
         if let Some(path) = &self.skip_bad {
             left_out::write(path, &rows, &layout, &faults)?;
         }
-        Ok(Checked { orders, faults, accounts, keys })
+        Ok(Checked { orders, faults, accounts, keys, warnings })
     }
 
     fn fault_of(
@@ -249,9 +278,15 @@ impl PayFile {
         keys: &[SecretKey],
         able: &BTreeSet<AccountId>,
     ) -> Option<String> {
-        let missing = [order.payer, order.payee].into_iter().find(|account| accounts.missing.contains(account));
-        if let Some(account) = missing.filter(|_| !self.open_accounts) {
-            return Some(format!("there is no account {account}: --open-accounts opens it"));
+        for account in [order.payer, order.payee].into_iter().filter(|account| accounts.missing.contains(account)) {
+            if similar::is_rounded(&account.number.to_string()) {
+                return Some(format!(
+                    "there is no account {account}, and a spreadsheet may have rounded its number: compare it with the original; if it is right, use `syndic account open`"
+                ));
+            }
+            if !self.open_accounts {
+                return Some(format!("there is no account {account}: check the number with its holder"));
+            }
         }
         if accounts.missing.contains(&order.payer) || able.contains(&order.payer) {
             return None;
@@ -263,7 +298,7 @@ impl PayFile {
         Some(format!("no key was given that may sign for {}", order.payer))
     }
 
-    fn read(&self) -> Result<(Layout, Vec<Row>), Failure> {
+    fn read(&self, warnings: &mut Vec<String>) -> Result<(Layout, Vec<Row>), Failure> {
         let named =
             |path: &Path, reason: &dyn std::fmt::Display| Failure::usage(format!("{}: {reason}", path.display()));
         let text = std::fs::read_to_string(&self.layout).map_err(|error| named(&self.layout, &error))?;
@@ -273,7 +308,15 @@ impl PayFile {
         }
         let bytes = std::fs::read(&self.file).map_err(|error| named(&self.file, &error))?;
         let text = decode(&bytes, &layout.encoding).map_err(|error| named(&self.file, &error))?;
-        let rows = rows::split(&text, layout.delimiter(), layout.quote()).map_err(|error| named(&self.file, &error))?;
+        if may_be_utf_8(&bytes, &layout.encoding) {
+            warnings.push(format!(
+                "the layout says {:?}, but the file is also valid UTF-8: check its texts",
+                layout.encoding
+            ));
+        }
+        let mut rows =
+            rows::split(&text, layout.delimiter(), layout.quote()).map_err(|error| named(&self.file, &error))?;
+        left_out::restore(&mut rows);
         Ok((layout, rows))
     }
 
@@ -307,8 +350,22 @@ impl PayFile {
         }
     }
 
-    /// Whether bad or edited rows keep the command from paying anything.
-    fn stop(&self, faults: &[Fault], edited: usize) -> Result<(), Failure> {
+    /// Shows similar orders, and returns the warnings among them.
+    fn show_findings(&self, findings: &Findings) -> Vec<String> {
+        let text = |(line, reason): &(usize, String)| format!("line {line}: {reason}");
+        self.show(findings.stops.iter().map(text));
+        let is_stopped: BTreeSet<usize> = findings.stops.iter().map(|(line, _)| *line).collect();
+        let rows = findings.warnings.iter().filter(|(line, _)| !is_stopped.contains(line));
+        let warnings: Vec<String> = findings.general_warnings().into_iter().chain(rows.map(text)).collect();
+        warnings.iter().take(FAULTS_SHOWN).for_each(|warning| output::note(format_args!("warning: {warning}")));
+        if warnings.len() > FAULTS_SHOWN {
+            output::note(format_args!("and {} more warnings, which --json lists", warnings.len() - FAULTS_SHOWN));
+        }
+        warnings
+    }
+
+    /// Whether bad, edited or similar rows keep the command from paying anything.
+    fn stop(&self, faults: &[Fault], edited: usize, similar: usize) -> Result<(), Failure> {
         let file = self.file.display();
         if !faults.is_empty() && self.skip_bad.is_none() {
             return Err(Failure::usage(format!("{file}: {} bad rows; nothing was paid", faults.len()))
@@ -321,6 +378,11 @@ impl PayFile {
                      now; {NEW_ID_HINT}"
                 ),
             ));
+        }
+        if similar > 0 && !self.allow_similar {
+            return Err(similar::refusal(&format!(
+                "{file}: {similar} order(s) may have been paid under another spelling"
+            )));
         }
         Ok(())
     }
@@ -371,6 +433,17 @@ impl PayFile {
         Ok(Judged { outcomes, edited: edited.len() })
     }
 
+    /// Fails if an account is to be opened and no operator key is named for it. A dry run without any key only looks.
+    fn check_operators(&self, accounts: &Accounts, keys: &[SecretKey]) -> Result<(), Failure> {
+        let is_named = |code: InstitutionCode| {
+            self.operator_key.iter().any(|text| text.split_once('=').is_none_or(|(named, _)| named == code.as_str()))
+        };
+        match accounts.missing.iter().find(|account| !keys.is_empty() && !is_named(account.institution)) {
+            Some(account) => Err(no_operator(*account)),
+            None => Ok(()),
+        }
+    }
+
     /// Opens the accounts that are missing for what will be sent, if that was asked for.
     async fn open_accounts(
         &self,
@@ -397,10 +470,17 @@ impl PayFile {
     }
 }
 
-fn note_missing(accounts: &Accounts) {
-    if !accounts.missing.is_empty() {
-        output::note(format_args!("note:  {} accounts would be opened first", accounts.missing.len()));
+/// Lists the accounts to open: a mistyped number is among them.
+fn note_opened(accounts: &[String], when: &str) {
+    if accounts.is_empty() {
+        return;
     }
+    let listed: Vec<&str> = accounts.iter().take(FAULTS_SHOWN).map(String::as_str).collect();
+    let more = match accounts.len().saturating_sub(FAULTS_SHOWN) {
+        0 => String::new(),
+        more => format!(" and {more} more, which --json lists"),
+    };
+    output::note(format_args!("note:  {} account(s) {when}: {}{more}", accounts.len(), listed.join(", ")));
 }
 
 #[cfg(test)]

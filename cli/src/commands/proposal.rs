@@ -9,7 +9,7 @@ use crate::showing::{table, text};
 use clap::{Args, Subcommand};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
-use syndic_client::api::governance::{Proposal, ProposalStatus, TrialRequest};
+use syndic_client::api::governance::{Proposal, ProposalStatus, Tally, TrialRequest};
 use syndic_client::client::{Client, ClientError};
 use syndic_client::genesis_file::InstitutionEntry;
 use syndic_client::time_text;
@@ -117,13 +117,13 @@ pub(crate) async fn run(global: &GlobalArguments, command: &ProposalCommand) -> 
                 let mut rows = table(["number", "by", "status", "in favour", "needed", "changes"]);
                 for proposal in &list.proposals {
                     let changes: Vec<&str> = proposal.differences.iter().map(|each| each.meaning.as_str()).collect();
+                    let tally = tally_of(proposal);
                     rows.add_row([
                         proposal.number.to_string(),
                         proposal.by.clone(),
                         status_text(proposal),
-                        proposal.stake_in_favour.to_string(),
-                        // What it needs is counted by the present stakes: of one that is over it says nothing.
-                        if is_open(proposal) { proposal.stake_needed.to_string() } else { String::new() },
+                        tally.stake_in_favour.to_string(),
+                        if is_needed_known(proposal) { tally.stake_needed.to_string() } else { String::new() },
                         changes.join("; "),
                     ]);
                 }
@@ -141,6 +141,17 @@ pub(crate) async fn run(global: &GlobalArguments, command: &ProposalCommand) -> 
 
 fn is_open(proposal: &Proposal) -> bool {
     proposal.status == ProposalStatus::Open
+}
+
+/// The count when a proposal ended, or the present one.
+fn tally_of(proposal: &Proposal) -> Tally {
+    let Proposal { votes, stake_in_favour, stake_against, stake_needed, final_tally, .. } = proposal.clone();
+    final_tally.unwrap_or(Tally { votes, stake_in_favour, stake_against, stake_needed })
+}
+
+/// A node of release 0.1.0 knows only what a proposal would need today.
+fn is_needed_known(proposal: &Proposal) -> bool {
+    is_open(proposal) || proposal.final_tally.is_some()
 }
 
 fn status_text(proposal: &Proposal) -> String {
@@ -163,13 +174,14 @@ fn describe(proposal: &Proposal) -> String {
         let (now, undo) = (more("now", &difference.now), more("to undo it", &difference.undo));
         lines.push(format!("  - {}{now}{undo}", difference.meaning));
     }
+    let tally = tally_of(proposal);
     let voted = |approves: bool| {
-        let votes = proposal.votes.iter().filter(|vote| vote.approves == approves);
+        let votes = tally.votes.iter().filter(|vote| vote.approves == approves);
         let votes: Vec<String> = votes.map(|vote| format!("{} ({})", vote.institution, vote.stake)).collect();
         if votes.is_empty() { "nobody".to_owned() } else { votes.join(", ") }
     };
-    let needed = if is_open(proposal) { format!(" of {} needed", proposal.stake_needed) } else { String::new() };
-    lines.push(format!("in favour: {}, stake {}{needed}", voted(true), proposal.stake_in_favour));
+    let needed = if is_needed_known(proposal) { format!(" of {} needed", tally.stake_needed) } else { String::new() };
+    lines.push(format!("in favour: {}, stake {}{needed}", voted(true), tally.stake_in_favour));
     lines.push(format!("against:   {}", voted(false)));
     lines.extend(proposal.election.iter().map(|election| format!("with it, {}", election.summary())));
     lines.extend(proposal.warnings.iter().map(|warning| format!("warning: {warning}")));

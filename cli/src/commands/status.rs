@@ -56,6 +56,7 @@ fn screen(status: &Status, node: &str) -> String {
             status.voting.weight_heard, status.voting.weight_total
         ),
     ];
+    lines.extend(status.warnings.iter().map(|warning| format!("warning    {warning}")));
     for code in &status.invalid_batches_of {
         lines.push(format!(
             "evidence   the node of {code} signed an invalid batch: syndic evidence check invalid-batches/{code}.batch, in this node's \
@@ -116,7 +117,7 @@ const fn voting_text(state: VotingState) -> &'static str {
 }
 
 fn synced_text(status: &Status) -> String {
-    match &status.lacks {
+    match status.lacks.as_ref().or(status.problem.as_ref()) {
         Some(lack) => format!("NO: {lack}"),
         None if status.is_synced => "yes".to_owned(),
         None => "no, catching up".to_owned(),

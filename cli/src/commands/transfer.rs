@@ -3,11 +3,14 @@
 use crate::acting::{SigningArguments, act, parse, with_reference};
 use crate::context::{AssetBook, GlobalArguments, amount_text};
 use crate::failure::Failure;
+use crate::similar::{self, Findings};
+use crate::{ordering, output, pay_file};
 use clap::Args;
 use std::time::Duration;
+use syndic_client::client::Client;
 use syndic_client::submission::valid_for;
 use syndic_types::instruction::{self, Instruction, Order, TransferAmount};
-use syndic_types::numbers::Timestamp;
+use syndic_types::numbers::{Amount, Timestamp};
 
 /// Pay one account
 #[derive(Debug, Args)]
@@ -35,6 +38,9 @@ pub(crate) struct Transfer {
     /// The order's id in the run
     #[arg(long, value_name = "ID", requires = "run")]
     order: Option<String>,
+    /// Pay although the run and id look like those of an order that was paid, or mangled by a spreadsheet
+    #[arg(long, requires = "order")]
+    allow_similar: bool,
     /// Your own id of the payment, carried to the payee
     #[arg(long, value_name = "ID")]
     end_to_end_id: Option<String>,
@@ -54,7 +60,7 @@ pub(crate) async fn run(global: &GlobalArguments, transfer: &Transfer) -> Result
     // The time for refunds follows from the reference. An order is paid once whatever that is.
     let needs_reference = transfer.refundable_days.is_some() && transfer.order.is_none();
     let signing = if needs_reference { with_reference(&transfer.signing)? } else { transfer.signing.clone() };
-    let instruction = Instruction::Transfer(instruction::Transfer {
+    let payment = instruction::Transfer {
         from: parse("--from", &transfer.from)?,
         to: parse("--to", &transfer.to)?,
         asset: parse("asset", &transfer.asset)?,
@@ -66,8 +72,40 @@ pub(crate) async fn run(global: &GlobalArguments, transfer: &Transfer) -> Result
         end_to_end_id: transfer.end_to_end_id.as_ref().map(|id| parse("--end-to-end-id", id)).transpose()?,
         remittance: transfer.remittance.as_ref().map(|text| parse("--remittance", text)).transpose()?,
         refundable_until: transfer.refundable_days.map(|days| refundable_until(days, &signing)),
-    });
-    act(global, &client, &signing, &book, vec![instruction]).await
+    };
+    if !transfer.allow_similar {
+        check_similar(&client, &book, &payment).await?;
+    }
+    act(global, &client, &signing, &book, vec![Instruction::Transfer(payment)]).await
+}
+
+/// Stops a new order that looks like one that was paid.
+async fn check_similar(client: &Client, book: &AssetBook, payment: &instruction::Transfer) -> Result<(), Failure> {
+    let Some(key) = &payment.order else { return Ok(()) };
+    // The very same order is the ledger's to refuse.
+    if ordering::state_of(client, payment).await.is_some_and(|state| state.is_paid) {
+        return Ok(());
+    }
+    let orders = [pay_file::orders::Order {
+        line: 0,
+        id: key.id.clone(),
+        payer: payment.from,
+        payee: payment.to,
+        asset: payment.asset,
+        amount: match payment.amount {
+            TransferAmount::Exact(amount) | TransferAmount::UpTo { max: amount, .. } => amount,
+            TransferAmount::AllBut(_) => Amount::ZERO,
+        },
+        remittance: payment.remittance.clone(),
+        end_to_end_id: payment.end_to_end_id.clone(),
+    }];
+    let findings = Findings::of(client, book, key.run.as_str(), &orders, &orders.each_ref()).await?;
+    if let Some((_, reason)) = findings.stops.first() {
+        return Err(similar::refusal(reason));
+    }
+    let own = findings.warnings.iter().map(|(_, warning)| warning.clone());
+    own.chain(findings.general_warnings()).for_each(|warning| output::note(format_args!("warning: {warning}")));
+    Ok(())
 }
 
 /// Rounded up to a whole hour from the reference's own time, so that a repeated command says the same.

@@ -47,11 +47,9 @@ pub(crate) fn run(global: &GlobalArguments, verify: &Verify) -> Result<(), Failu
         (None, Some(path)) => read_checkpoint(path)?,
         (None, None) => return Err(Failure::usage("say whom you trust: --genesis or --checkpoint")),
     };
-    let bytes =
-        fs::read(&verify.proof).map_err(|error| Failure::usage(format!("{}: {error}", verify.proof.display())))?;
-    let result = match String::from_utf8(bytes) {
-        Ok(text) => proof_file::verify_from(&text, &trusted).map_err(|error| error.to_string()),
-        Err(error) => Err(format!("the file is no UTF-8 text: {error}")),
+    let result = match read_text(&verify.proof)? {
+        Some(text) => proof_file::verify_from(&text, &trusted).map_err(|error| error.to_string()),
+        None => Err("the file is no UTF-8 text".to_owned()),
     };
     match result {
         Ok((proven, validators)) => {
@@ -83,6 +81,13 @@ pub(crate) fn run(global: &GlobalArguments, verify: &Verify) -> Result<(), Failu
     }
 }
 
+/// Reads UTF-8, or UTF-16 with a byte order mark as PowerShell saves it; none if the file is neither.
+fn read_text(path: &Path) -> Result<Option<String>, Failure> {
+    let bytes = fs::read(path).map_err(|error| Failure::usage(format!("{}: {error}", path.display())))?;
+    let (text, _, is_malformed) = encoding_rs::UTF_8.decode(&bytes);
+    Ok((!is_malformed).then(|| text.into_owned()))
+}
+
 /// Reads a genesis file.
 pub(crate) fn read_genesis(path: &Path) -> Result<Genesis, Failure> {
     let text = fs::read_to_string(path).map_err(|error| Failure::usage(format!("{}: {error}", path.display())))?;
@@ -91,7 +96,7 @@ pub(crate) fn read_genesis(path: &Path) -> Result<Genesis, Failure> {
 
 /// Reads a checkpoint file: the validators to trust.
 pub(crate) fn read_checkpoint(path: &Path) -> Result<ValidatorSet, Failure> {
-    let text = fs::read_to_string(path).map_err(|error| Failure::usage(format!("{}: {error}", path.display())))?;
+    let text = read_text(path)?.ok_or_else(|| Failure::usage(format!("{}: it is no UTF-8 text", path.display())))?;
     Checkpoint::read(&text).map_err(|error| Failure::usage(format!("{}: {error}", path.display())))
 }
 

@@ -34,6 +34,7 @@ pub(crate) struct Watch {
 pub(crate) async fn run(global: &GlobalArguments, watch: &Watch) -> Result<(), Failure> {
     let client = global.client()?;
     let query = EventsQuery {
+        chain: None,
         after: watch.after.clone(),
         transactions: watch.transactions.then_some(true),
         account: watch.account.clone(),

@@ -7,7 +7,7 @@ use crate::progress::Progress;
 use futures::StreamExt;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
-use syndic_client::api::account::Account;
+use syndic_client::api::account::{Account, AccountStatus, FreezeGrade};
 use syndic_client::api::problem::ProblemKind;
 use syndic_client::client::{Client, ClientError};
 use syndic_client::signer::Signer;
@@ -32,7 +32,9 @@ const OPENING_PATIENCE: Duration = Duration::from_secs(120);
 pub(crate) struct Accounts {
     /// The keys of those that exist.
     pub(crate) known: BTreeMap<AccountId, KeySet>,
-    /// Those that do not.
+    /// Those of them that are frozen or closed.
+    pub(crate) restricted: BTreeMap<AccountId, (AccountStatus, Option<FreezeGrade>)>,
+    /// Those that do not exist.
     pub(crate) missing: BTreeSet<AccountId>,
 }
 
@@ -49,6 +51,9 @@ impl Accounts {
             match answer {
                 Ok(found) => {
                     accounts.known.insert(account, key_set(&found)?);
+                    if found.status != AccountStatus::Active {
+                        accounts.restricted.insert(account, (found.status, found.freeze_grade));
+                    }
                 }
                 Err(ClientError::Problem(problem)) if problem.code == ProblemKind::NotFound => {
                     accounts.missing.insert(account);
@@ -90,10 +95,7 @@ impl Accounts {
         let mut by_institution: BTreeMap<InstitutionCode, Vec<(AccountId, KeySet)>> = BTreeMap::new();
         for account in &self.missing {
             let code = account.institution;
-            let operator = operators.get(&code).ok_or_else(|| {
-                Failure::usage(format!("{account} is missing, and nobody here can open it"))
-                    .hint(format!("add --operator-key {code}=FILE, the operator key of {code}"))
-            })?;
+            let operator = operators.get(&code).ok_or_else(|| no_operator(*account))?;
             let holder = if payers.contains(account) { payer_key.unwrap_or(operator) } else { operator };
             by_institution.entry(code).or_default().push((*account, KeySet::single(holder.public())));
         }
@@ -119,6 +121,13 @@ impl Accounts {
         progress.finish();
         Ok(())
     }
+}
+
+/// The failure for a missing account whose institution's operator key was not given.
+pub(crate) fn no_operator(account: AccountId) -> Failure {
+    let code = account.institution;
+    Failure::usage(format!("{account} is missing, and nobody here can open it"))
+        .hint(format!("check the number; if it is right, add --operator-key {code}=FILE, the operator key of {code}"))
 }
 
 async fn open_some(client: &Client, operator: &SecretKey, accounts: &[(AccountId, KeySet)]) -> Result<(), Failure> {
@@ -167,7 +176,7 @@ mod tests {
             end_to_end_id: None,
         };
         let missing = BTreeSet::from([account(2), account(3)]);
-        let mut accounts = Accounts { known: BTreeMap::new(), missing };
+        let mut accounts = Accounts { missing, ..Accounts::default() };
         accounts.keep_missing_of(std::iter::once(&order));
         assert_eq!(accounts.missing, BTreeSet::from([account(2)]));
     }

@@ -13,6 +13,10 @@ pub(crate) enum DecodingError {
         "the file begins with the mark of {mark}, but the layout says {name:?}: set encoding = {mark:?} in the layout"
     )]
     Mark { mark: &'static str, name: String },
+    #[error(
+        "the file is UTF-8, but the layout says {name:?}, which would garble its text: set encoding = \"utf-8\" in the layout"
+    )]
+    Utf8 { name: String },
     #[error("the file has no byte order mark: set encoding = \"utf-16le\" or \"utf-16be\" in the layout")]
     NoMark,
     #[error(
@@ -24,9 +28,20 @@ pub(crate) enum DecodingError {
 /// Decodes a whole file; a byte order mark is dropped, and every line end becomes one newline.
 pub(crate) fn decode(bytes: &[u8], name: &str) -> Result<String, DecodingError> {
     let (encoding, content, skipped) = choose(bytes, name)?;
+    // Text in a single-byte encoding is almost never valid UTF-8 by chance.
+    if encoding.is_single_byte() && may_be_utf_8(bytes, name) {
+        return Err(DecodingError::Utf8 { name: name.to_owned() });
+    }
     let text = encoding.decode_without_bom_handling_and_without_replacement(content);
     let text = text.ok_or_else(|| first_bad_byte(encoding, content, skipped, name))?;
     Ok(text.replace("\r\n", "\n").replace('\r', "\n"))
+}
+
+/// Whether a file that the layout gives another encoding is valid UTF-8, and not only ASCII.
+pub(crate) fn may_be_utf_8(bytes: &[u8], name: &str) -> bool {
+    choose(bytes, name).is_ok_and(|(encoding, ..)| encoding != UTF_8)
+        && !bytes.is_ascii()
+        && str::from_utf8(bytes).is_ok()
 }
 
 /// Encodes a text whose characters came from a file of this encoding, such that [`decode`] reads it.
@@ -114,6 +129,7 @@ mod tests {
         check(&utf_16("a", &[0xff, 0xfe], u16::to_le_bytes), "utf-8", "begins with the mark of utf-16");
         check("\u{feff}a".as_bytes(), "windows-1250", "begins with the mark of utf-8");
         check(b"a\0b\0", "utf-16", "no byte order mark");
+        check("Müller Straße".as_bytes(), "windows-1252", "the file is UTF-8");
         check(b"a", "klingon", "is not known");
     }
 

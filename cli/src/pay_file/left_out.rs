@@ -2,6 +2,7 @@
 //! it came from. So it can be corrected and paid with the same command.
 
 use super::decoding::encode;
+use super::formulas::{guard, unguard};
 use super::layout::Layout;
 use super::orders::Fault;
 use super::rows::{Row, join};
@@ -18,6 +19,13 @@ pub(crate) fn write(path: &Path, rows: &[Row], layout: &Layout, faults: &[Fault]
         .map_err(|error| Failure::usage(format!("{}: {error}", path.display())))
 }
 
+/// Restores the cells that [`write`] guarded, if these rows are from such a file.
+pub(crate) fn restore(rows: &mut [Row]) {
+    if rows.first().is_some_and(|headings| headings.cells.iter().any(|heading| HEADINGS.contains(&heading.as_str()))) {
+        rows.iter_mut().flat_map(|row| &mut row.cells).for_each(|cell| *cell = unguard(cell).to_owned());
+    }
+}
+
 fn text(rows: &[Row], layout: &Layout, faults: &[Fault]) -> String {
     let headings = rows.first().map(|row| row.cells.as_slice()).unwrap_or_default();
     let by_line: BTreeMap<usize, &Row> = rows.iter().map(|row| (row.line, row)).collect();
@@ -27,8 +35,8 @@ fn text(rows: &[Row], layout: &Layout, faults: &[Fault]) -> String {
             .iter()
             .enumerate()
             .filter(|(place, _)| headings.get(*place).is_none_or(|heading| !HEADINGS.contains(&heading.as_str())));
-        let cells: Vec<&str> = own.into_iter().chain(others.map(|(_, cell)| cell.as_str())).collect();
-        join(&cells, layout.delimiter(), layout.quote())
+        let cells: Vec<String> = own.into_iter().chain(others.map(|(_, cell)| cell.as_str())).map(guard).collect();
+        join(&cells.iter().map(String::as_str).collect::<Vec<_>>(), layout.delimiter(), layout.quote())
     };
     let bad = faults.iter().map(|fault| {
         let cells = by_line.get(&fault.line).map(|row| row.cells.as_slice()).unwrap_or_default();

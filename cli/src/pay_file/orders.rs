@@ -46,7 +46,7 @@ impl Display for Fault {
         if self.column.is_empty() {
             return write!(formatter, "line {}: {}", self.line, self.reason);
         }
-        write!(formatter, "line {}, column {}: {}", self.line, self.column, self.reason)
+        write!(formatter, "line {}, column {}: {}", self.line, self.column.replace('\n', " "), self.reason)
     }
 }
 
@@ -159,7 +159,12 @@ impl<'a> Columns<'a> {
 
     fn unused(&self) -> Vec<String> {
         let is_unused = |place: &usize| !self.places.values().any(|used| used == place);
-        self.headings.iter().enumerate().filter(|(place, _)| is_unused(place)).map(|(_, name)| name.clone()).collect()
+        self.headings
+            .iter()
+            .enumerate()
+            .filter(|(place, _)| is_unused(place))
+            .map(|(_, name)| name.replace('\n', " "))
+            .collect()
     }
 
     fn order(&self, row: &Row, known: &Known<'_>) -> Result<Order, Fault> {
@@ -170,6 +175,11 @@ impl<'a> Columns<'a> {
         if let Some((cell, heading)) = row.cells.iter().zip(self.headings).find(|(cell, _)| cell.contains('\0')) {
             let place = cell.chars().position(|character| character == '\0').unwrap_or_default();
             let reason = format!("character {} is a NUL byte", place.saturating_add(1));
+            return Err(Fault { line: row.line, column: heading.clone(), reason });
+        }
+        if let Some((cell, heading)) = row.cells.iter().zip(self.headings).find(|(cell, _)| self.holds_rows(cell)) {
+            let last = row.line.saturating_add(cell.matches('\n').count());
+            let reason = format!("a quotation mark joins lines {} to {last}, which look like separate rows", row.line);
             return Err(Fault { line: row.line, column: heading.clone(), reason });
         }
         let amount_layout = &self.layout.amount;
@@ -214,6 +224,13 @@ impl<'a> Columns<'a> {
             return Err(whole(format!("{} would pay itself", order.payer)));
         }
         Ok(order)
+    }
+
+    /// Whether a quoted cell has as many delimiters as the rows that a stray quotation mark would have swallowed.
+    fn holds_rows(&self, cell: &str) -> bool {
+        let further_rows = cell.lines().filter(|line| !line.trim().is_empty()).count().saturating_sub(1);
+        let delimiters = further_rows.saturating_mul(self.headings.len().saturating_sub(1));
+        further_rows > 0 && cell.matches(self.layout.delimiter()).count() >= delimiters
     }
 
     /// An account that exists or could be opened.
@@ -303,7 +320,7 @@ fn place_of(wanted: &str, headings: &[String]) -> Result<usize, HeadingError> {
             let likely = |sign: &char| headings.len() == 1 && headings.iter().any(|name| name.contains(*sign));
             Err(HeadingError::Missing {
                 wanted: wanted.to_owned(),
-                found: headings.join(", "),
+                found: headings.join(", ").replace('\n', " "),
                 delimiter: [';', ',', '\t', '|'].into_iter().find(likely),
             })
         }

@@ -1,5 +1,6 @@
 //! What became of a file: the result file, one line an order, and what it sums to, exactly.
 
+use super::formulas::guard;
 use super::orders::Order;
 use super::sending::Outcome;
 use crate::failure::{Exit, Failure};
@@ -41,6 +42,16 @@ pub(crate) struct Summary {
     pub(crate) skipped: usize,
     /// Rows that say something else than when they were sent or paid.
     pub(crate) edited: usize,
+    /// Orders that look like paid ones, or whose id looks mangled.
+    pub(crate) similar: usize,
+    /// What was unusual, but stopped nothing.
+    pub(crate) warnings: Vec<String>,
+    /// At a dry run: the payers that lack funds.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(crate) shortfalls: Vec<String>,
+    /// The accounts that were opened (at a dry run: that would be).
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(crate) opened: Vec<String>,
     /// By payee's institution: what stands paid, now or before (at a dry run: what would).
     pub(crate) totals: BTreeMap<String, String>,
     /// By outcome.
@@ -117,8 +128,9 @@ impl Summary {
         };
         let head = if self.is_dry_run {
             let decided = [self.paid_before, self.paid_otherwise, self.refused, self.unknown].into_iter().sum();
+            let refused = if self.refused > 0 { format!(", {} would be refused", self.refused) } else { String::new() };
             format!(
-                "run {}: {} orders; {} paid before, {otherwise}{} would be paid; nothing was sent",
+                "run {}: {} orders; {} paid before, {otherwise}{} would be paid{refused}; nothing was sent",
                 self.run,
                 self.orders,
                 self.paid_before,
@@ -137,6 +149,7 @@ impl Summary {
         lines.extend(self.amounts.iter().map(|(name, amount)| format!("  {name:<14} {amount:>20}")));
         lines.push("by payee's institution:".to_owned());
         lines.extend(self.totals.iter().map(|(name, amount)| format!("  {name:<14} {amount:>20}")));
+        lines.extend(self.shortfalls.iter().cloned());
         lines.extend(self.result.iter().map(|path| format!("result file {path}")));
         lines.join("\n")
     }
@@ -184,18 +197,21 @@ pub(crate) fn write_result(
             }
         };
         writer
-            .write_record([
-                order.id.to_string(),
-                order.line.to_string(),
-                order.payer.to_string(),
-                payment.payee.to_string(),
-                payment.amount.to_decimal(decimals_of(payment.asset)),
-                payment.asset.to_string(),
-                outcome.name().to_owned(),
-                transaction,
-                height.map(|height| height.to_string()).unwrap_or_default(),
-                detail,
-            ])
+            .write_record(
+                [
+                    order.id.to_string(),
+                    order.line.to_string(),
+                    order.payer.to_string(),
+                    payment.payee.to_string(),
+                    payment.amount.to_decimal(decimals_of(payment.asset)),
+                    payment.asset.to_string(),
+                    outcome.name().to_owned(),
+                    transaction,
+                    height.map(|height| height.to_string()).unwrap_or_default(),
+                    detail,
+                ]
+                .map(|cell| guard(&cell)),
+            )
             .map_err(|error| fault(&error))?;
     }
     let bytes = writer.into_inner().map_err(|error| fault(&error))?;

@@ -18,7 +18,7 @@ pub struct AccountsQuery {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(nullable = false)]
     pub after: Option<String>,
-    /// The most accounts to answer with; at most 1000.
+    /// The most accounts to answer with, 100 if missing. A value above 1000 counts as 1000, and 0 as 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(nullable = false)]
     pub limit: Option<u32>,

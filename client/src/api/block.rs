@@ -60,7 +60,7 @@ pub struct BlockQuery {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(nullable = false)]
     pub from: Option<u32>,
-    /// The most transactions to answer with; at most 1000.
+    /// The most transactions to answer with, 100 if missing. A value above 1000 counts as 1000, and 0 as 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(nullable = false)]
     pub limit: Option<u32>,

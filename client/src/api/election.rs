@@ -4,7 +4,7 @@ use super::number::Whole;
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 
-/// What is supposed to have happened before the election; nothing if both are missing.
+/// What is supposed to have happened before the election; nothing if all are missing.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
@@ -17,6 +17,14 @@ pub struct ElectionQuery {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(nullable = false)]
     pub renews: Option<String>,
+    /// An institution that delegates its stake to the candidates of `to`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(nullable = false)]
+    pub delegates: Option<String>,
+    /// With `delegates`: the candidates' codes, separated by commas; nobody if missing.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(nullable = false)]
+    pub to: Option<String>,
 }
 
 /// An election held on trial, over the newest state or what a change would make of it. Who is heard counts as ready as long
@@ -35,6 +43,10 @@ pub struct TrialElection {
     pub is_quorum: bool,
     /// Whether too few candidates would be ready, so that the sitting validators go on.
     pub sitting_go_on: bool,
+    /// Why the election would fail and leave the sitting validators in place.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub failure: Option<String>,
     /// The candidates that would not validate, in ascending order of their codes.
     pub left_out: Vec<LeftOut>,
 }
@@ -106,9 +118,14 @@ impl TrialElection {
             text += &format!("; not ready: {}", late.join(", "));
         }
         if self.sitting_go_on {
-            text += "; too few candidates would be ready, so the sitting validators go on";
+            text += &format!("; {}, so the sitting validators go on", self.failure_reason());
         }
         text
+    }
+
+    /// Why the sitting validators would go on, also from a node that does not say.
+    pub fn failure_reason(&self) -> &str {
+        self.failure.as_deref().unwrap_or("too few candidates would be ready")
     }
 
     /// What speaks against letting it come to this: that no quorum would be there.
@@ -152,6 +169,7 @@ mod tests {
             weight_heard: Whole(2),
             is_quorum: false,
             sitting_go_on: false,
+            failure: None,
             left_out: vec![late],
         };
         let warning = election.warning().unwrap();

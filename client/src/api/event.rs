@@ -1,6 +1,6 @@
 //! Events, as server-sent events. The SSE id of an event is its cursor, `height:position`: a client that comes
 //! back with `Last-Event-ID` or `after` gets everything after it, once and in order. Keep-alives are SSE comments
-//! and carry no id.
+//! and carry no id. A stream that was given no cursor begins with an id without data: the cursor to come back with until the first event.
 //!
 //! A block's event comes after those of its transactions, and its position is their number.
 
@@ -26,7 +26,16 @@ pub struct EventsQuery {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(nullable = false)]
     pub account: Option<String>,
+    /// The chain id that the cursor belongs to. A node of another chain refuses the stream.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(nullable = false)]
+    pub chain: Option<String>,
 }
+
+/// The response header that names the chain of a stream.
+pub const CHAIN_HEADER: &str = "syndic-chain";
+/// The response header with the cursor after which a stream begins.
+pub const CURSOR_HEADER: &str = "syndic-cursor";
 
 /// What an event is about; also its SSE `event` name.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]

@@ -171,6 +171,19 @@ pub enum ProposalStatus {
     Expired,
 }
 
+/// The votes on a proposal, counted by the stakes of one moment.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct Tally {
+    /// The votes, with the stake of each.
+    pub votes: Vec<Ballot>,
+    /// The stake that approved.
+    pub stake_in_favour: Whole,
+    /// The stake that was against.
+    pub stake_against: Whole,
+    /// The stake that had to approve.
+    pub stake_needed: Whole,
+}
+
 /// The last vote of an institution on a proposal.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Ballot {
@@ -230,8 +243,12 @@ pub struct Proposal {
     pub stake_in_favour: Whole,
     /// The stake that is against it.
     pub stake_against: Whole,
-    /// The stake that has to approve it.
+    /// The stake that has to approve it. Like the other stakes above, it is counted by the present stakes.
     pub stake_needed: Whole,
+    /// For a proposal that is no longer open: the count by the stakes and parameters of that time.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub final_tally: Option<Tally>,
     /// What the next election would give if it took effect now; only of open ones that can, and not in a list.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]

@@ -65,3 +65,47 @@ pub struct OrderState {
     #[schema(nullable = false)]
     pub remembered_until: Option<Whole>,
 }
+
+/// An order that the ledger paid.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct PaidOrder {
+    /// The label of the run.
+    pub run: String,
+    /// The order's id in it.
+    pub id: String,
+    /// The account that was paid.
+    pub payee: String,
+    /// The asset.
+    pub asset: String,
+    /// What moved, in minor units.
+    pub amount: Whole,
+    /// The payer's own id of the payment.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub end_to_end_id: Option<String>,
+    /// The text for the payee.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub remittance: Option<String>,
+    /// The transaction that paid it.
+    pub transaction: String,
+    /// The height of that transaction's block.
+    pub height: Whole,
+    /// The time of that block, in milliseconds since 1970.
+    pub time: Whole,
+}
+
+/// Orders that an account paid and that the ledger still remembers, newest first.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct PaidOrderPage {
+    /// The orders. A page may be empty and not be the last.
+    pub orders: Vec<PaidOrder>,
+    /// Give it as `before` to read on; missing at the end.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub next: Option<String>,
+    /// Set if this node lacks history: orders in blocks up to this height may be missing.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub missing_through: Option<Whole>,
+}

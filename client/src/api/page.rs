@@ -15,7 +15,7 @@ pub const PAGE_LIMIT_DEFAULT: u32 = 100;
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct WaitQuery {
-    /// Milliseconds to wait for the outcome before answering `unknown`; at most 60000.
+    /// Milliseconds to wait for the outcome before answering `unknown`. A value above 60000 counts as 60000.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(nullable = false)]
     pub wait: Option<u32>,
@@ -30,7 +30,7 @@ pub struct BeforeQuery {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(nullable = false)]
     pub before: Option<String>,
-    /// The most entries to answer with; at most 1000.
+    /// The most entries to answer with, 100 if missing. A value above 1000 counts as 1000, and 0 as 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(nullable = false)]
     pub limit: Option<u32>,

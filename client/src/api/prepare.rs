@@ -1,6 +1,7 @@
 //! What to sign, and what it means, for clients without the codec.
 
 use super::instruction::InstructionFields;
+use super::number::Whole;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -21,7 +22,13 @@ pub struct PrepareRequest {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub valid_for_seconds: Option<u32>,
-    /// The client's reference, 32 hexadecimal digits; random if missing.
+    /// When it expires, in milliseconds since 1970, instead of `valid_for_seconds`. With the `reference` and
+    /// `valid_until` of an earlier answer, the same request gives the same transaction at every node.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub valid_until: Option<Whole>,
+    /// The client's reference, 32 hexadecimal digits; random if missing. A node that has seen a transaction with the
+    /// same signers and reference answers with that transaction, or with `reference_reused` if the instructions differ.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub reference: Option<String>,
@@ -40,4 +47,10 @@ pub struct PrepareAnswer {
     pub signers: Vec<String>,
     /// Each instruction in words, made from the content.
     pub meaning: Vec<String>,
+    /// The transaction's reference.
+    #[serde(default)]
+    pub reference: String,
+    /// When the transaction expires, in milliseconds since 1970.
+    #[serde(default)]
+    pub valid_until: Whole,
 }

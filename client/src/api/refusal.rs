@@ -6,6 +6,8 @@ use syndic_types::receipt::{self, Change, Place, RefusalReason};
 
 /// The name of the reason that an order was paid before.
 pub const ORDER_REPEATED: &str = "order_repeated";
+/// The name of the reason that the same signers used a reference for another transaction. Nodes give it, not the ledger.
+pub const REFERENCE_REUSED: &str = "reference_reused";
 
 impl From<&receipt::Refusal> for Refusal {
     fn from(refusal: &receipt::Refusal) -> Self {
@@ -18,6 +20,8 @@ impl From<&receipt::Refusal> for Refusal {
             instruction: refusal.instruction,
             message: refusal.reason.to_string(),
             payment_transaction: payment,
+            first_payment: None,
+            differs: None,
         }
     }
 }

@@ -20,6 +20,8 @@ pub const ACCOUNT: &str = "/v1/accounts/{account}";
 pub const ACCOUNT_BALANCES: &str = "/v1/accounts/{account}/balances";
 /// What touched an account, newest first ([`super::account::HistoryPage`]).
 pub const ACCOUNT_HISTORY: &str = "/v1/accounts/{account}/history";
+/// The orders that an account paid, newest first ([`super::order::PaidOrderPage`]).
+pub const ACCOUNT_ORDERS: &str = "/v1/accounts/{account}/orders";
 /// All assets ([`super::asset::AssetList`]).
 pub const ASSETS: &str = "/v1/assets";
 /// One asset ([`super::asset::Asset`]).

@@ -37,8 +37,16 @@ pub struct Status {
     pub view: Whole,
     /// The node's own clock, in milliseconds since 1970.
     pub node_time: Whole,
-    /// Whether the node has executed all that it knows to be final.
+    /// Whether the node has executed all that it knows to be final, and there is no `problem`.
     pub is_synced: bool,
+    /// Why the node does not follow a living chain: it has no peers or hears no quorum, the chain is halted or ahead of its
+    /// clock, or its threads are stalled.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub problem: Option<String>,
+    /// What stops nothing now, but needs an operator.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub warnings: Vec<String>,
     /// What a node that is behind lacks to catch up, or what all validators lack to go on, and what to do; missing if they go on by
     /// themselves.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -138,6 +146,14 @@ pub struct Peer {
     pub is_connected: bool,
     /// Whether it is a validator of this epoch.
     pub is_validator: bool,
+    /// Whether it votes, by its own word; missing if it is not connected or does not say.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub is_voting: Option<bool>,
+    /// The validators that it is connected with, by its own word; missing likewise.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub linked_to: Option<Vec<String>>,
     /// Its address, if known.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]

@@ -5,6 +5,7 @@
 
 use super::instruction::InstructionFields;
 use super::number::Whole;
+use super::order::PaidOrder;
 use super::problem::Problem;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -76,7 +77,7 @@ pub struct BatchItem {
 pub struct StatusesRequest {
     /// The ids.
     pub ids: Vec<String>,
-    /// Milliseconds to wait until all are known before answering as it stands; at most 60000.
+    /// Milliseconds to wait until all are known before answering as it stands. A value above 60000 counts as 60000.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub wait: Option<u32>,
@@ -167,10 +168,19 @@ pub struct Refusal {
     pub instruction: u8,
     /// The reason in words, with the values involved.
     pub message: String,
-    /// At `order_repeated`: the transaction that paid the order.
+    /// At `order_repeated`: the transaction that paid the order. At `reference_reused`: the one that has the reference.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub payment_transaction: Option<String>,
+    /// At `order_repeated`, in the answer to a submission: what was paid, if the node still has that transaction.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub first_payment: Option<Box<PaidOrder>>,
+    /// With `first_payment`: which of `payee`, `asset`, `amount`, `end_to_end_id` and `remittance` differ from it.
+    /// Empty if the order was repeated unchanged.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub differs: Option<Vec<String>>,
 }
 
 /// Added or taken.

@@ -55,7 +55,12 @@ impl Client {
     /// # Errors
     /// No answer, or no such institution.
     pub async fn trial_election(&self, query: &ElectionQuery) -> Result<TrialElection, ClientError> {
-        let pairs = [("withdraws", query.withdraws.as_deref()), ("renews", query.renews.as_deref())];
+        let pairs = [
+            ("withdraws", query.withdraws.as_deref()),
+            ("renews", query.renews.as_deref()),
+            ("delegates", query.delegates.as_deref()),
+            ("to", query.to.as_deref()),
+        ];
         self.get(&with_query(routes::ELECTION, &pairs)).await
     }
 }

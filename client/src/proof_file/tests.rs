@@ -77,11 +77,22 @@ fn a_changed_text_is_named_by_its_line() {
         assert!(error.contains(expected), "{error}");
     };
     check(text.replace("9007199254740993", "9007199254740992"), "\"available\\\": \\\"9007199254740992");
-    check(text.replace('\n', "\r\n"), "line 1");
-    check(format!("{text}\n"), "the file was changed");
-    check(text.trim_end().to_owned(), "the file was changed");
-    check(text.replace("  \"held\"", "\"held\""), "held");
+    check(text.replace("{\n", "{\n  \"refusal\": null,\n"), "the file was changed");
+    check(text.replace("{\n", "{\n  \"available\": \"1\",\n"), "duplicate field");
     check(text.replace("{\n", "{\n  \"note\": \"x\",\n"), "unknown field");
+}
+
+#[test]
+fn the_layout_of_a_proof_makes_no_difference() {
+    let chain = TestChain::new();
+    let document = ProofDocument::of(&proofs(&chain)[0]).unwrap();
+    let text = document.to_text();
+    let (compact, sorted) =
+        (serde_json::to_string(&document).unwrap(), serde_json::to_value(&document).unwrap().to_string());
+    for saved in [text.replace('\n', "\r\n"), text.trim_end().to_owned(), format!("\u{feff}{text}\n"), compact, sorted]
+    {
+        assert_eq!(verify(&saved, &chain.genesis).unwrap(), document, "{saved:?}");
+    }
 }
 
 #[test]

@@ -117,6 +117,8 @@ async fn a_lost_answer_is_never_a_refusal() {
 #[tokio::test]
 async fn an_order_that_another_transaction_paid_ends_the_wait_though_this_one_may_be_queued() {
     let refusal = Refusal {
+        first_payment: None,
+        differs: None,
         code: ORDER_REPEATED.to_owned(),
         instruction: 0,
         message: String::new(),

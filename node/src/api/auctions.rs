@@ -93,6 +93,11 @@ fn describe(shared: &Shared, id: &PaymentId, state: &AuctionState) -> Auction {
             (kind, Some((deposit, reveal_until)), None)
         }
     };
+    // A Dutch auction's price stops falling when it is sold, or at its end.
+    let least = match (terms.kind, state.best) {
+        (types::AuctionKind::Dutch { .. }, Some(best)) => Some(state.price(&best)),
+        _ => state.least_bid(now.min(state.until)),
+    };
     let revealed = state.sealed.iter().filter(|bid| bid.revealed.is_some()).count();
     Auction {
         auction: id_text(id),
@@ -100,7 +105,7 @@ fn describe(shared: &Shared, id: &PaymentId, state: &AuctionState) -> Auction {
         kind,
         from: terms.from.to_string(),
         lot: leg(&terms.lot, terms.lot.amount),
-        least: leg(&terms.least, state.least_bid(now).unwrap_or(Amount::MAX)),
+        least: leg(&terms.least, least.unwrap_or(Amount::MAX)),
         until: Whole(state.until.get()),
         reveal_until: sealed.map(|(_, until)| Whole(until.get())),
         deposit: sealed.map(|(deposit, _)| Whole(deposit.get())),

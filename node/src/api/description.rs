@@ -44,6 +44,7 @@ pub(super) const OPENAPI: &str = "/openapi.json";
         super::accounts::get_account,
         super::accounts::get_balances,
         super::accounts::get_history,
+        super::paid_orders::list_paid_orders,
         super::assets::list_assets,
         super::assets::get_asset,
         super::institutions::list_institutions,

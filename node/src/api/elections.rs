@@ -25,6 +25,7 @@ use syndic_consensus::agreement::VotingState;
 use syndic_consensus::election::{self, Elector};
 use syndic_consensus::turns::Turns;
 use syndic_types::block::Block;
+use syndic_types::codec::List;
 use syndic_types::epoch::EpochTerms;
 use syndic_types::genesis::Parameters;
 use syndic_types::institution::InstitutionCode;
@@ -54,6 +55,13 @@ pub(super) async fn hold_election(
         }
         if let Some(text) = &query.renews {
             trial.renew(parsed("renews", text)?)?;
+        }
+        if let Some(text) = &query.delegates {
+            let codes = query.to.iter().flat_map(|codes| codes.split(',')).filter(|code| !code.is_empty());
+            let codes: Vec<InstitutionCode> = codes.map(|code| parsed("to", code)).collect::<Result<_, _>>()?;
+            let approvals =
+                List::try_from(codes).map_err(|error| Failure::malformed(format!("to: {error}")).with_field("to"))?;
+            trial.member(parsed("delegates", text)?)?.approvals = approvals;
         }
         Ok(trial.hold())
     };
@@ -114,11 +122,11 @@ impl Trial {
     /// Holds it.
     pub(super) fn hold(&self) -> TrialElection {
         let (terms, electors) = (&self.epoch.terms, self.electors());
-        let next = if self.has_elections() {
+        let (next, fallback) = if self.has_elections() {
             let last = Block::genesis(terms.validators.chain, self.now.max(terms.ends));
-            election::next_terms(terms, &last, &self.parameters, electors.clone(), &self.turns)
+            election::explained_terms(terms, &last, &self.parameters, electors.clone(), &self.turns)
         } else {
-            terms.clone()
+            (terms.clone(), None)
         };
         let seats = &next.validators.validators;
         let elected = seats.iter().map(|seat| Elected {
@@ -133,10 +141,7 @@ impl Trial {
             Weight::new(counted.fold(0u64, |sum, validator| sum.saturating_add(validator.weight.0)))
         };
         let (heard, total) = (weight(|validator| validator.is_heard), weight(|_| true));
-        let is_obstructed = |code: &InstitutionCode| self.obstacle(code, &next, &electors).is_some();
-        let too_few = seats.len() < usize::from(next.parameters.validators_min.max(4));
-        let sitting_go_on =
-            self.has_elections() && (too_few || seats.iter().any(|seat| is_obstructed(&seat.institution)));
+        let sitting_go_on = fallback.is_some();
         let is_elected = |code: &InstitutionCode| seats.iter().any(|seat| seat.institution == *code);
         let others = self.members.iter().filter(|(code, member)| member.candidate.is_some() && !is_elected(code));
         let left_out = others.map(|(code, _)| {
@@ -154,6 +159,7 @@ impl Trial {
             weight_heard: Whole(heard.get()),
             is_quorum: heard.is_quorum_of(total),
             sitting_go_on,
+            failure: fallback.map(|reason| reason.to_string()),
             left_out: left_out.collect(),
             validators,
         }
@@ -235,7 +241,7 @@ impl Trial {
                 format!("nobody with stake delegates to it: `syndic delegate CODE --to {code}` does")
             }
             LeftOutReason::SittingGoOn => {
-                "too few candidates are ready for an election, so the sitting validators go on".to_owned()
+                "the election would fail, so the sitting validators go on".to_owned()
             }
             LeftOutReason::LessStake => "the seats go to candidates with more stake behind them".to_owned(),
         }

@@ -10,15 +10,19 @@ use super::description::Problems;
 use super::failure::{Failure, parsed};
 use super::outcome::state_of;
 use super::request::Arguments;
+use crate::clock;
+use crate::health::Health;
+use crate::standing::Standing;
 use axum::extract::State;
 use axum::http::HeaderMap;
+use axum::response::IntoResponse;
 use axum::response::sse::{self, KeepAlive, Sse};
-use futures::Stream;
+use futures::StreamExt;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::convert::Infallible;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
-use syndic_client::api::event::{Event, EventKind, EventsQuery};
+use syndic_client::api::event::{CHAIN_HEADER, CURSOR_HEADER, Event, EventKind, EventsQuery};
 use syndic_client::api::number::Whole;
 use syndic_client::api::problem::ProblemKind;
 use syndic_client::api::routes;
@@ -31,13 +35,19 @@ use tokio::sync::{OwnedSemaphorePermit, watch};
 
 /// How often a stream without events shows that it lives; clients give up after a minute.
 const KEEP_ALIVE: Duration = Duration::from_secs(15);
+/// How long a cursor from the future is waited for: it may come from a node that is a moment ahead.
+const CURSOR_PATIENCE: Duration = Duration::from_secs(5);
+/// A position after every event of a block.
+const END_OF_BLOCK: u32 = u32::MAX - 1;
 /// A turn takes no further block after so long. It is longer than the pause between turns, so streams that are behind lose no time.
 const TURN: Duration = Duration::from_millis(2);
 
 /// Events: blocks and transactions, as they are executed.
 ///
 /// The stream begins after the cursor in `Last-Event-ID` or `after`, or now, and goes on until either side closes
-/// it. Each message's `data` is an event as JSON. A cursor from before this node's first block is answered with 404.
+/// it. Each message's `data` is an event as JSON. A cursor from before this node's first block is answered with 404,
+/// and so is one beyond the newest block or with another `chain`; a node that is catching up answers 503. A stream without
+/// a cursor begins with an `id` without data, which is also in the header `Syndic-Cursor`: the cursor to come back with until the first event.
 #[utoipa::path(
     get,
     path = routes::EVENTS,
@@ -52,11 +62,21 @@ pub(super) async fn stream_events(
     State(api): State<Arc<Api>>,
     Arguments(query): Arguments<EventsQuery>,
     headers: HeaderMap,
-) -> Result<Sse<impl Stream<Item = Result<sse::Event, Infallible>>>, Failure> {
+) -> Result<impl IntoResponse, Failure> {
     let last = headers.get("last-event-id").and_then(|value| value.to_str().ok());
-    let next = match last.or(query.after.as_deref()) {
-        Some(cursor) => read_cursor(cursor)?,
+    let chain = api.shared.chain.to_string();
+    if query.chain.as_ref().is_some_and(|named| *named != chain) {
+        let detail = format!("this node serves another chain, {chain}");
+        return Err(Failure::not_found(detail).with_field("chain").with_hint("a cursor holds only on its own chain"));
+    }
+    let given = last.or(query.after.as_deref());
+    let next = match given {
+        Some(cursor) => api.reached(read_cursor(cursor)?).await?,
         None => (api.shared.store.head().height.get().saturating_add(1), 0),
+    };
+    let cursor = match next {
+        (height, 0) => format!("{}:{END_OF_BLOCK}", height.saturating_sub(1)),
+        (height, position) => format!("{height}:{}", position - 1),
     };
     let account: Option<AccountId> = query.account.as_deref().map(|account| parsed("account", account)).transpose()?;
     // A stream that ends can't say why, and its client would come back for ever.
@@ -79,7 +99,10 @@ pub(super) async fn stream_events(
         let event = feed.next().await?;
         Some((Ok(message(&event)), feed))
     });
-    Ok(Sse::new(events).keep_alive(KeepAlive::new().interval(KEEP_ALIVE).text("")))
+    let first = futures::stream::iter(given.is_none().then(|| Ok::<_, Infallible>(sse::Event::default().id(&cursor))));
+    // nginx holds a response back until its buffer is full, unless it is told not to.
+    let headers = [("x-accel-buffering", "no".to_owned()), (CHAIN_HEADER, chain), (CURSOR_HEADER, cursor)];
+    Ok((headers, Sse::new(first.chain(events)).keep_alive(KeepAlive::new().interval(KEEP_ALIVE).text(""))))
 }
 
 fn message(event: &Event) -> sse::Event {
@@ -147,6 +170,24 @@ impl Feed {
 }
 
 impl Api {
+    /// The place where a stream begins, if its cursor's block is executed here or soon will be.
+    async fn reached(&self, (height, position): (u64, u32)) -> Result<(u64, u32), Failure> {
+        let mut executed = self.shared.executed.clone();
+        let _ = tokio::time::timeout(CURSOR_PATIENCE, executed.wait_for(|newest| *newest >= height)).await;
+        let standing = Standing::of(&self.shared, clock::now());
+        let newest = standing.head.height.get();
+        if height <= newest {
+            return Ok(if position > END_OF_BLOCK { (height.saturating_add(1), 0) } else { (height, position) });
+        }
+        let detail = format!("the cursor is in block {height}, and this node's newest block is {newest}");
+        Err(if standing.is_synced() && Health::of(&self.shared).problem.is_none() {
+            Failure::not_found(detail).with_field("after").with_hint("check that the cursor is from this chain")
+        } else {
+            Failure::new(ProblemKind::NotReady, detail)
+                .with_hint("this node is behind or cut off: ask again, or ask another")
+        })
+    }
+
     /// The events from a height and position on, as far as one turn goes, and the last height that they are of.
     fn events_of_turn(&self, (height, first): (u64, u32), wants: Wants) -> Result<(VecDeque<Event>, u64), Failure> {
         let (begun, newest) = (Instant::now(), *self.shared.executed.borrow());

@@ -6,6 +6,7 @@ use axum::response::{IntoResponse, Response};
 use std::fmt::Display;
 use std::str::FromStr;
 use syndic_client::api::problem::{PROBLEM_MEDIA_TYPE, Problem, ProblemKind};
+use syndic_client::api::refusal::REFERENCE_REUSED;
 use syndic_client::api::transaction::Refusal;
 use syndic_ledger::SkipReason;
 use syndic_storage::StorageError;
@@ -88,7 +89,7 @@ impl From<SubmitError> for Failure {
         let detail = error.to_string();
         match error {
             SubmitError::Malformed(_) => Self::malformed(detail),
-            SubmitError::DryRun { refusal, message } => {
+            SubmitError::DryRun { refusal, message, .. } => {
                 let hint = match &refusal.reason {
                     RefusalReason::OrderRepeated(_) => "nothing was queued: the order is paid, do not pay it again",
                     // By this node's clock: a block of an earlier time may still come, with an earlier sending in it.
@@ -111,6 +112,20 @@ impl From<SubmitError> for Failure {
                 };
                 let mut failure = Self::new(ProblemKind::RefusedDryRun, detail).with_hint(hint);
                 failure.0.refusal = Some(Refusal::in_words(&refusal, message));
+                failure
+            }
+            SubmitError::ReferenceReused(first) => {
+                let hint =
+                    format!("nothing was queued; look at transaction {first} before you pay with a new reference");
+                let mut failure = Self::new(ProblemKind::RefusedDryRun, detail.clone()).with_hint(hint);
+                failure.0.refusal = Some(Refusal {
+                    code: REFERENCE_REUSED.to_owned(),
+                    instruction: 0,
+                    message: detail,
+                    payment_transaction: Some(first.to_string()),
+                    first_payment: None,
+                    differs: None,
+                });
                 failure
             }
             SubmitError::Skipped(SkipReason::WrongChain) => Self::malformed(detail),

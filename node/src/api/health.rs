@@ -8,6 +8,8 @@ use crate::board::Fault;
 use crate::clock;
 use crate::config::ReadyBounds;
 use crate::disk_watch;
+use crate::health::Health;
+use crate::log_queue;
 use crate::metrics::{self, Facts};
 use crate::open_files;
 use crate::protocol;
@@ -39,7 +41,7 @@ pub(super) struct Readiness {
 pub(super) struct Observed {
     pub(super) stops: bool,
     pub(super) fault: Option<String>,
-    /// What the node lacks to catch up.
+    /// What the node lacks to catch up, or to follow a living chain.
     pub(super) lack: Option<String>,
     pub(super) blocks_behind: u64,
     /// How long ago the last block was made, in milliseconds.
@@ -92,6 +94,9 @@ fn judge(bounds: ReadyBounds, was_ready: bool, observed: &Observed) -> Result<()
     responses((status = 200, description = "It is.", body = Text, content_type = "text/plain"), Problems)
 )]
 pub(super) async fn get_live(State(api): State<Arc<Api>>) -> Result<&'static str, Failure> {
+    if let Health { is_dead: true, problem: Some(problem), .. } = Health::of(&api.shared) {
+        return Err(Failure::new(ProblemKind::NotReady, problem));
+    }
     match api.shared.board.fault() {
         // A node that rests goes on by itself: to end it would help nobody.
         None | Some(Fault { is_passing: true, .. }) => Ok("live\n"),
@@ -112,7 +117,7 @@ pub(super) async fn get_ready(State(api): State<Arc<Api>>) -> Result<&'static st
     let observed = Observed {
         stops: *shared.stopping.borrow(),
         fault: shared.board.fault().map(|fault| fault.report),
-        lack: shared.board.lack(),
+        lack: shared.board.lack().or(Health::of(shared).problem),
         blocks_behind: standing.blocks_behind,
         idle: now.since(standing.head.timestamp),
         idle_interval: shared.epoch().terms.parameters.idle_interval,
@@ -131,6 +136,7 @@ pub(super) async fn get_metrics(State(api): State<Arc<Api>>) -> impl IntoRespons
     let disk = api.disk().await;
     let (shared, now) = (&*api.shared, clock::now());
     let standing = Standing::of(shared, now);
+    let health = Health::of(shared);
     let text = metrics::render(&Facts {
         institution: shared.institution.to_string(),
         chain: shared.chain.to_string(),
@@ -139,7 +145,12 @@ pub(super) async fn get_metrics(State(api): State<Arc<Api>>) -> impl IntoRespons
         height: standing.head.height.get(),
         block_time: standing.head.timestamp.get(),
         final_height: standing.final_height.get(),
-        is_synced: standing.is_synced(),
+        is_synced: standing.is_synced() && health.problem.is_none(),
+        can_vote: health.keeps_from_voting().is_none() && shared.board.fault().is_none(),
+        has_problem: health.problem.is_some(),
+        warnings: health.warnings.len(),
+        reveal_links_left: health.reveal_links_left,
+        log_lines_dropped: log_queue::dropped(),
         waited_for: shared.waiters.len() as u64,
         clock_offset: shared.board.clock_offset(now),
         peers: shared.peers().into_values().collect(),

@@ -21,6 +21,7 @@ use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::certificate::AttestationCertificate;
 use syndic_types::codec::{self, List, Version};
+use syndic_types::epoch::EpochStep;
 use syndic_types::numbers::{Epoch, Height};
 use syndic_types::proof::{PROOF_BYTES_MAX, Proof, Statement};
 use syndic_types::state::StateKey;
@@ -110,7 +111,9 @@ pub(super) async fn list_steps(
             return Ok(StepList { steps: Vec::new() });
         };
         let way = epoch_path::since(store, since, &newest, PROOF_BYTES_MAX)?.ok_or_else(no_way)?;
-        Ok(StepList { steps: way.steps.iter().map(|step| hex::encode(codec::encode(step))).collect() })
+        Ok(StepList {
+            steps: way.steps.into_iter().map(|step| hex::encode(codec::encode(&step.with_checksum()))).collect(),
+        })
     };
     api.long_read(read).await.map(Json)
 }
@@ -152,7 +155,8 @@ impl Api {
                 .with_hint("follow them with `syndic checkpoint`, and ask for a proof from there on (`--checkpoint`)")
         };
         let way = self.last_way.since(&self.shared.store, since, &attested)?.ok_or_else(no_way)?;
-        let steps = List::try_from(way.steps).map_err(|_| too_long())?;
+        let steps: Vec<EpochStep> = way.steps.into_iter().map(EpochStep::with_checksum).collect();
+        let steps = List::try_from(steps).map_err(|_| too_long())?;
         let proof = Proof { version: Version, steps, attested, statement };
         if !way.is_whole || codec::encoded_length(&proof) > PROOF_BYTES_MAX {
             return Err(too_long());

@@ -1,5 +1,7 @@
 //! Proposals to change the consortium: what each would change, who voted, and what speaks against it.
 
+mod history;
+
 use super::Api;
 use super::description::Problems;
 use super::elections::Trial;
@@ -10,20 +12,22 @@ use crate::members::MemberList;
 use crate::shared::Shared;
 use axum::Json;
 use axum::extract::{Path, State};
+use history::{History, When};
 use std::sync::Arc;
 use syndic_client::api::election::TrialElection;
 use syndic_client::api::governance::{
-    Ballot, Change, Difference, Proposal, ProposalList, ProposalStatus, TrialAnswer, TrialRequest,
+    Ballot, Change, Difference, Proposal, ProposalList, ProposalStatus, Tally, TrialAnswer, TrialRequest,
 };
 use syndic_client::api::instruction::change_meaning;
 use syndic_client::api::number::Whole;
 use syndic_client::api::page::BeforeQuery;
 use syndic_client::api::routes;
 use syndic_client::genesis_file::ParametersEntry;
+use syndic_storage::StateSnapshot;
 use syndic_types::genesis::Parameters;
 use syndic_types::governance::{self, CHANGES_MAX, ProposalNumber};
 use syndic_types::institution::InstitutionCode;
-use syndic_types::numbers::{Epoch, Weight};
+use syndic_types::numbers::{Epoch, Timestamp, Weight};
 use syndic_types::state::{InstitutionState, InstitutionStatus, ProposalOutcome, ProposalState, StateKey, StateValue};
 
 /// So many numbers are looked at for a page: old proposals are forgotten, and a member can make millions.
@@ -47,17 +51,22 @@ pub(super) async fn list_proposals(
     let limit = page_limit(query.limit);
     let read = move |api: &Api| {
         let snapshot = api.shared.store.snapshot()?;
-        let Some(StateValue::Roster(roster)) = snapshot.get(&StateKey::Roster)? else {
-            return Err(Failure::failed("the state has no roster"));
-        };
-        let newest = before.map_or(u64::MAX, |before| before.0.saturating_sub(1)).min(roster.proposals);
+        let history = History::read(&api.shared, &snapshot)?;
+        let newest = before.map_or(u64::MAX, |before| before.0.saturating_sub(1)).min(newest_number(&snapshot)?);
         let (proposals, next) = walk_down(newest, limit, |number| {
             let Some(StateValue::Proposal(state)) = snapshot.get(&StateKey::Proposal(number))? else { return Ok(None) };
-            Ok(Some(describe(&api.shared, number, &state)))
+            Ok(Some(describe(&history, number, &state)))
         })?;
         Ok(ProposalList { proposals, next: next.map(|before| before.to_string()) })
     };
     api.scan(read).await.map(Json)
+}
+
+fn newest_number(snapshot: &StateSnapshot<'_>) -> Result<u64, Failure> {
+    match snapshot.get(&StateKey::Roster)? {
+        Some(StateValue::Roster(roster)) => Ok(roster.proposals),
+        _ => Err(Failure::failed("the state has no roster")),
+    }
 }
 
 /// What there is from a number downwards, up to a limit; and the last number that was looked at, unless none is left.
@@ -93,9 +102,11 @@ pub(super) async fn get_proposal(
     let number = ProposalNumber(number);
     let read = move |api: &Api| match api.shared.store.state(&StateKey::Proposal(number))? {
         Some(StateValue::Proposal(state)) => {
-            let mut proposal = describe(&api.shared, number, &state);
+            let history = History::read(&api.shared, &api.shared.store.snapshot()?)?;
+            let mut proposal = describe(&history, number, &state);
             if state.outcome == ProposalOutcome::Open && proposal.status == ProposalStatus::Open {
                 (proposal.election, proposal.warnings) = judge(&api.shared, &state.changes);
+                proposal.warnings.extend(reverted(&history, &state));
             }
             Ok(proposal)
         }
@@ -122,7 +133,8 @@ pub(super) async fn try_proposal(
     let read = move |api: &Api| {
         let members = api.shared.members.present();
         let stake = members.get(&by).map_or(Weight::ZERO, stake_that_counts);
-        let is_decided_alone = stake.get() >= stake_needed(&members, &parameters(&api.shared));
+        let is_decided_alone =
+            stake.get() >= stake_needed(members.values().map(stake_that_counts), &parameters(&api.shared));
         let (election, warnings) = judge(&api.shared, &changes);
         Ok(TrialAnswer { is_decided_alone, election, warnings })
     };
@@ -151,14 +163,8 @@ pub(super) async fn get_parameters(State(api): State<Arc<Api>>) -> Result<Json<P
     api.long_read(|api| Ok(ParametersEntry::from(&parameters(&api.shared)))).await.map(Json)
 }
 
-fn describe(shared: &Shared, number: ProposalNumber, state: &ProposalState) -> Proposal {
-    let (members, now) = (shared.members.present(), clock::now());
-    let parameters = parameters(shared);
-    let stake = |code: &InstitutionCode| members.get(code).map_or(Weight::ZERO, stake_that_counts);
-    let sum =
-        |stakes: &mut dyn Iterator<Item = Weight>| stakes.fold(0u64, |sum, stake| sum.saturating_add(stake.get()));
-    let voted =
-        |approves: bool| sum(&mut state.votes.iter().filter(|vote| vote.1 == approves).map(|vote| stake(&vote.0)));
+fn describe(history: &History<'_>, number: ProposalNumber, state: &ProposalState) -> Proposal {
+    let now = clock::now();
     let (status, decided) = match state.outcome {
         ProposalOutcome::Enacted(at) => (ProposalStatus::Enacted, Some(at)),
         ProposalOutcome::Rejected(at) => (ProposalStatus::Rejected, Some(at)),
@@ -166,10 +172,14 @@ fn describe(shared: &Shared, number: ProposalNumber, state: &ProposalState) -> P
         ProposalOutcome::Open => (ProposalStatus::Open, None),
     };
     let is_open = status == ProposalStatus::Open;
+    // A proposal that is over is described by the parameters and stakes of that time.
+    let when = (if is_open { Timestamp::MAX } else { decided.unwrap_or(state.until) }, number.0);
+    let (members, parameters) = (&history.members, history.parameters(when, state));
+    let Tally { votes, stake_in_favour, stake_against, stake_needed } = tally(history, (Timestamp::MAX, 0), state);
     let difference = |change| Difference {
         meaning: meaning(change, &parameters),
-        now: is_open.then(|| present(change, &members)).flatten(),
-        undo: is_open.then(|| undo(change, &members, &parameters)).flatten(),
+        now: is_open.then(|| present(change, members)).flatten(),
+        undo: is_open.then(|| undo(change, members, &parameters)).flatten(),
     };
     Proposal {
         number: Whole(number.0),
@@ -182,27 +192,57 @@ fn describe(shared: &Shared, number: ProposalNumber, state: &ProposalState) -> P
         decided: decided.map(|at| Whole(at.get())),
         differences: state.changes.iter().map(difference).collect(),
         changes: state.changes.iter().map(Change::from).collect(),
-        votes: state
-            .votes
-            .iter()
-            .map(|(code, approves)| Ballot {
-                institution: code.to_string(),
-                approves: *approves,
-                stake: Whole(stake(code).get()),
-            })
-            .collect(),
-        stake_in_favour: Whole(voted(true)),
-        stake_against: Whole(voted(false)),
-        stake_needed: Whole(stake_needed(&members, &parameters)),
+        votes,
+        stake_in_favour,
+        stake_against,
+        stake_needed,
+        final_tally: (!is_open).then(|| tally(history, when, state)),
         // An election on trial costs too much for each of a list.
         election: None,
         warnings: Vec::new(),
     }
 }
 
+fn tally(history: &History<'_>, when: When, state: &ProposalState) -> Tally {
+    let stake = |code: &InstitutionCode| history.stake(when, code);
+    let ballot = |(code, approves): &(InstitutionCode, bool)| Ballot {
+        institution: code.to_string(),
+        approves: *approves,
+        stake: Whole(stake(code).get()),
+    };
+    let votes: Vec<Ballot> = state.votes.iter().map(ballot).collect();
+    let voted = |approves: bool| {
+        Whole(
+            votes
+                .iter()
+                .filter(|vote| vote.approves == approves)
+                .fold(0u64, |sum, vote| sum.saturating_add(vote.stake.0)),
+        )
+    };
+    let needed = stake_needed(history.members.keys().map(stake), &history.parameters(when, state));
+    Tally { stake_in_favour: voted(true), stake_against: voted(false), stake_needed: Whole(needed), votes }
+}
+
+/// A proposal holds all parameters, so it sets back those that another one has changed since it was made.
+fn reverted(history: &History<'_>, state: &ProposalState) -> Option<String> {
+    let wanted = state.changes.iter().find_map(|change| match change {
+        governance::Change::SetParameters(parameters) => Some(parameters),
+        _ => None,
+    })?;
+    let meant = differing(&history.parameters((state.proposed, 0), state), wanted);
+    let unmeant =
+        differing(&history.present, wanted).into_iter().filter(|(name, ..)| meant.iter().all(|each| each.0 != *name));
+    let unmeant: Vec<String> = unmeant.map(|(name, now, old)| format!("{name} from {now} back to {old}")).collect();
+    let other = history.last_parameter_change().filter(|_| !unmeant.is_empty())?;
+    Some(format!(
+        "it was made before proposal {other} took effect, and would also set {}: propose it again",
+        unmeant.join(", ")
+    ))
+}
+
 /// The least stake that decides.
-fn stake_needed(members: &MemberList, parameters: &Parameters) -> u64 {
-    let all: u128 = members.values().map(|member| u128::from(stake_that_counts(member).get())).sum();
+fn stake_needed(stakes: impl Iterator<Item = Weight>, parameters: &Parameters) -> u64 {
+    let all: u128 = stakes.map(|stake| u128::from(stake.get())).sum();
     u64::try_from(all * u128::from(parameters.approval_share) / 10_000 + 1).unwrap_or(u64::MAX)
 }
 
@@ -224,11 +264,7 @@ fn meaning(change: &governance::Change, now: &Parameters) -> String {
     let differing = differing(now, parameters);
     let differing: Vec<String> =
         differing.into_iter().map(|(name, old, new)| format!("{name} from {old} to {new}")).collect();
-    if differing.is_empty() {
-        "set the parameters that are in force".to_owned()
-    } else {
-        format!("set {}", differing.join(", "))
-    }
+    if differing.is_empty() { "change no parameter".to_owned() } else { format!("set {}", differing.join(", ")) }
 }
 
 /// The parameters that differ: name, old and new value.

@@ -6,6 +6,8 @@ use super::proposals::parameters;
 use crate::board::offset_of;
 use crate::clock;
 use crate::disk_watch;
+use crate::health::Health;
+use crate::health::presence::{self, Neighbour};
 use crate::invalid_batches;
 use crate::protocol;
 use crate::shared::Shared;
@@ -25,6 +27,7 @@ use syndic_client::api::status::{
 use syndic_consensus::agreement::{ViewEnd, VotingState};
 use syndic_network::PeerState;
 use syndic_storage::{DiskUsage, Head};
+use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::View;
 use syndic_types::signature::PublicKey;
 
@@ -48,7 +51,7 @@ pub(super) async fn get_status(State(api): State<Arc<Api>>) -> Json<Status> {
     let standing = Standing::of(shared, now);
     let Standing { head, final_height, .. } = standing;
     let agreement = shared.board.agreement();
-    let connections = shared.peers();
+    let (connections, health, neighbours) = (shared.peers(), Health::of(shared), presence::neighbours(shared, now));
     Json(Status {
         chain: shared.chain.to_string(),
         name: shared.genesis.name.to_string(),
@@ -65,12 +68,14 @@ pub(super) async fn get_status(State(api): State<Arc<Api>>) -> Json<Status> {
         protocol: protocol::report(shared),
         view: Whole(agreement.as_ref().map_or(head.view, |report| report.view).get()),
         node_time: Whole(now.get()),
-        is_synced: standing.is_synced(),
+        is_synced: standing.is_synced() && health.problem.is_none(),
         lacks: shared.board.lack(),
-        voting: voting(shared, &connections),
+        voting: voting(shared, &health, &neighbours),
+        problem: health.problem,
+        warnings: health.warnings,
         clock_offset_milliseconds: shared.board.clock_offset(now).map(milliseconds),
         invalid_batches_of: invalid_batches::authors(&shared.data),
-        peers: peers(shared, &connections),
+        peers: peers(shared, &connections, &neighbours),
         views: views(shared, &head),
         queues: queues(shared),
         disk,
@@ -84,7 +89,7 @@ fn milliseconds(offset: i64) -> i32 {
     i32::try_from(offset).unwrap_or(if offset < 0 { i32::MIN } else { i32::MAX })
 }
 
-fn voting(shared: &Shared, connections: &BTreeMap<PublicKey, PeerState>) -> Voting {
+fn voting(shared: &Shared, health: &Health, neighbours: &BTreeMap<InstitutionCode, Neighbour>) -> Voting {
     let (agreement, epoch) = (shared.board.agreement(), shared.epoch());
     let set = &epoch.set;
     let is_observer = agreement.as_ref().is_some_and(|report| report.voting == VotingState::Observer);
@@ -93,7 +98,10 @@ fn voting(shared: &Shared, connections: &BTreeMap<PublicKey, PeerState>) -> Voti
     let (state, reason) = match (shared.board.fault(), agreement.as_ref().map(|report| &report.voting)) {
         (Some(fault), _) => (ShownVoting::NotVoting, fault.report),
         (None, None) => (ShownVoting::NotVoting, "the node is starting".to_owned()),
-        (None, Some(VotingState::Voting)) => (ShownVoting::Voting, "it takes part in every view".to_owned()),
+        (None, Some(VotingState::Voting)) => match health.keeps_from_voting() {
+            Some(reason) => (ShownVoting::NotVoting, reason),
+            None => (ShownVoting::Voting, "it takes part in every view".to_owned()),
+        },
         (None, Some(VotingState::Observer)) if listed.is_some() => {
             let reason = match shared.vote_key {
                 None => "it observes and never votes: its configuration says `observe = true`",
@@ -117,11 +125,8 @@ fn voting(shared: &Shared, connections: &BTreeMap<PublicKey, PeerState>) -> Voti
         }
         (None, Some(VotingState::Stopped { reason })) => (ShownVoting::NotVoting, reason.to_string()),
     };
-    let heard = connections
-        .values()
-        .filter(|peer| peer.connected)
-        .filter_map(|peer| set.index_of(shared.institution_of(&peer.key)?))
-        .chain(me);
+    let voting = neighbours.iter().filter(|(_, peer)| peer.is_voting() != Some(false));
+    let heard = voting.filter_map(|(code, _)| set.index_of(*code)).chain(me);
     Voting {
         state,
         reason,
@@ -132,16 +137,24 @@ fn voting(shared: &Shared, connections: &BTreeMap<PublicKey, PeerState>) -> Voti
     }
 }
 
-fn peers(shared: &Shared, connections: &BTreeMap<PublicKey, PeerState>) -> Vec<Peer> {
+fn peers(
+    shared: &Shared,
+    connections: &BTreeMap<PublicKey, PeerState>,
+    neighbours: &BTreeMap<InstitutionCode, Neighbour>,
+) -> Vec<Peer> {
     let (reports, epoch) = (shared.board.peers(), shared.epoch());
     let members = shared.members.present();
     let others = members.iter().filter(|(code, _)| **code != shared.institution);
-    let peer = |(code, key): (syndic_types::institution::InstitutionCode, PublicKey)| {
+    let peer = |(code, key): (InstitutionCode, PublicKey)| {
         let (connection, report) = (connections.get(&key), reports.get(&key));
+        let neighbour = neighbours.get(&code);
+        let links = neighbour.and_then(|peer| Some(&peer.presence.as_ref()?.links));
         Peer {
             institution: code.to_string(),
             is_connected: connection.is_some_and(|peer| peer.connected),
             is_validator: epoch.set.index_of(code).is_some(),
+            is_voting: neighbour.and_then(Neighbour::is_voting),
+            linked_to: links.map(|links| links.iter().map(ToString::to_string).collect()),
             address: connection.and_then(|peer| peer.address.clone()),
             height: report.map(|report| Whole(report.status.height.get())),
             clock_offset_milliseconds: report.map(|report| milliseconds(offset_of(report))),

@@ -5,6 +5,7 @@ use super::content::BatchReader;
 use super::description::{EncodedTransaction, EncodedTransactions, Problems};
 use super::failure::{Failure, parsed};
 use super::outcome::{Asked, Found, wait_of};
+use super::paid_orders::{OrderReader, repeated_order};
 use super::request::{
     Arguments, BATCH_BODY_BYTES_MAX, BODY_BYTES_MAX, JsonBody, MediaType, Segment, read_body, read_json,
 };
@@ -71,11 +72,12 @@ pub(super) async fn submit_transaction(
     let asked = (id, Some(content.valid_until));
     api.validities.note(id, content.valid_until);
     let place = Arc::clone(&api.singles).acquire_owned().await.ok();
-    let mut status = match api.shared.submitter.submit_all(vec![Ok(signed)], place).await.pop() {
-        Some(Ok(_)) => api.await_outcome(asked, wait_of(query.wait)).await?,
-        Some(Err(error)) => api.known_already(asked, error, wait_of(query.wait)).await?,
+    let answer = match api.shared.submitter.submit_all(vec![Ok(signed)], place).await.pop() {
+        Some(Ok(_)) => api.await_outcome(asked, wait_of(query.wait)).await,
+        Some(Err(error)) => api.known_already(asked, error, wait_of(query.wait)).await,
         None => return Err(Failure::failed("the transaction got lost: send it again")),
     };
+    let mut status = api.with_first_payment(answer, &content).await?;
     status.content = Some(api.content_of(&content));
     let is_known = status.state != TransactionState::Unknown;
     Ok((if is_known { StatusCode::OK } else { StatusCode::ACCEPTED }, Json(status)))
@@ -100,6 +102,7 @@ impl Api {
         let Ok(status) = self.await_outcome(asked, wait).await else { return Err(failure(error)) };
         match status.state {
             TransactionState::Applied | TransactionState::Refused => Ok(status),
+            TransactionState::Expired if matches!(error, SubmitError::ReferenceReused(_)) => Err(failure(error)),
             TransactionState::Expired => Err(Failure::expired(asked.0)),
             TransactionState::Unknown if may_be_under_way => Ok(status),
             TransactionState::Unknown => Err(failure(error)),
@@ -201,8 +204,20 @@ pub(super) async fn submit_batch(State(api): State<Arc<Api>>, request: Request) 
     let items = if results.iter().all(|(_, result)| result.is_ok()) {
         results.into_iter().map(|(asked, _)| accepted(asked)).collect()
     } else {
-        api.long_read(move |api| Ok(results.into_iter().map(|(asked, result)| api.batch_item(asked, result)).collect()))
-            .await?
+        let describe = move |api: &Api| {
+            let mut orders = OrderReader::new(api);
+            let item = |(asked, result): (Option<Asked>, Result<TransactionId, SubmitError>)| {
+                let transfer = result.as_ref().err().and_then(repeated_order);
+                let mut item = api.batch_item(asked, result);
+                let refusal = item.problem.as_mut().and_then(|problem| problem.refusal.as_mut());
+                if let Some((refusal, transfer)) = refusal.zip(transfer) {
+                    orders.explain(refusal, &transfer);
+                }
+                item
+            };
+            Ok(results.into_iter().map(item).collect())
+        };
+        api.long_read(describe).await?
     };
     Ok(Json(BatchAnswer { items }))
 }
@@ -222,7 +237,9 @@ impl Api {
         };
         let failure = match (known, asked) {
             (Some(Found::Executed(_)), _) => Failure::from(SubmitError::Skipped(SkipReason::Duplicate)),
-            (Some(Found::Expired), Some((id, _))) => Failure::expired(id),
+            (Some(Found::Expired), Some((id, _))) if !matches!(error, SubmitError::ReferenceReused(_)) => {
+                Failure::expired(id)
+            }
             _ => Failure::from(error),
         };
         let mut problem = *failure.0;
@@ -298,7 +315,7 @@ pub(super) async fn query_transactions(
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub(super) struct OutcomeQuery {
-    /// Milliseconds to wait for the outcome before answering `unknown`; at most 60000.
+    /// Milliseconds to wait for the outcome before answering `unknown`. A value above 60000 counts as 60000.
     #[param(nullable = false)]
     wait: Option<u32>,
     /// The transaction's `valid_until`, in milliseconds since 1970. With it the node can tell `expired` from
@@ -337,7 +354,8 @@ pub(super) async fn get_transaction(
 /// What to sign for some instructions.
 ///
 /// For clients without the codec: sign the bytes, and submit the content with the signatures. The meaning is made
-/// from the content, not from the request.
+/// from the content, not from the request. To repeat a request safely, send the `reference` and `valid_until` of the
+/// first answer.
 #[utoipa::path(
     post,
     path = routes::TRANSACTIONS_PREPARE,
@@ -354,21 +372,31 @@ pub(super) async fn prepare_transaction(
         let detail = format!("valid_for_seconds is {seconds}, it must be 1 to {VALID_FOR_SECONDS_MAX}");
         return Err(Failure::malformed(detail).with_field("valid_for_seconds"));
     }
+    if request.valid_until.is_some() && request.valid_for_seconds.is_some() {
+        return Err(Failure::malformed("give valid_until or valid_for_seconds, not both").with_field("valid_until"));
+    }
+    let from_now = clock::now().saturating_add(u64::from(seconds).saturating_mul(1000));
     let reference = match &request.reference {
         Some(text) => parse_hex::<16>(text).ok_or_else(|| {
             Failure::malformed("the reference is 32 lower-case hexadecimal digits").with_field("reference")
         })?,
         None => entropy::bytes().map_err(|error| Failure::new(ProblemKind::NotReady, error.to_string()))?,
     };
-    let content = Transaction {
+    let mut content = Transaction {
         version: Version,
         chain: api.shared.chain,
-        valid_until: clock::now().saturating_add(u64::from(seconds).saturating_mul(1000)),
+        valid_until: request.valid_until.map_or(from_now, |until| Timestamp::new(until.0)),
         reference,
         signers: read_signers(&request.signers)?,
         instructions: List::try_from(read_instructions(&request)?)
             .map_err(|error| Failure::malformed(format!("instructions: {error}")).with_field("instructions"))?,
     };
+    if let Some(holder) = api.shared.submitter.references().holder(&content, &api.shared.store)? {
+        content.valid_until = holder.valid_until;
+        if content.id() != holder.id {
+            return Err(SubmitError::ReferenceReused(holder.id).into());
+        }
+    }
     let bytes = codec::encode(&content);
     if bytes.len() > TRANSACTION_BYTES_MAX {
         let detail = format!("the content has {} bytes, at most {TRANSACTION_BYTES_MAX} are taken", bytes.len());
@@ -381,6 +409,8 @@ pub(super) async fn prepare_transaction(
         signing_bytes: hex::encode(id.0.as_bytes()),
         signers: content.signers.iter().map(ToString::to_string).collect(),
         meaning: api.meaning_of(&content),
+        reference: hex::encode(reference),
+        valid_until: Whole(content.valid_until.get()),
     }))
 }
 

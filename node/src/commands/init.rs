@@ -13,7 +13,7 @@ use syndic_types::numbers::Epoch;
 use syndic_types::reveal::{REVEAL_LINKS_MAX, RevealChain};
 use syndic_types::signature::{PublicKey, SecretKey};
 
-/// Turns that a new reveal chain lasts: months of full load (see `docs/protocol.md`).
+/// Turns that a new reveal chain lasts: weeks of full load, or years of an idle chain (see `docs/operations.md`).
 pub const REVEAL_LINKS_DEFAULT: u32 = 1 << 22;
 
 /// What a new node is told.

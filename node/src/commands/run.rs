@@ -1,11 +1,14 @@
 //! `syndic-node run`: runs the node.
 
+use crate::clock;
 use crate::config::{Config, LogFormat};
+use crate::log_queue::{self, LogQueue};
 use crate::run::{self, Ended, RunError};
 use std::os::unix::process::CommandExt;
 use std::time::{Duration, Instant};
 use tokio::runtime::Runtime;
 use tracing_subscriber::filter::{LevelFilter, Targets};
+use tracing_subscriber::fmt::MakeWriter;
 use tracing_subscriber::layer::SubscriberExt;
 use tracing_subscriber::util::SubscriberInitExt;
 
@@ -17,7 +20,11 @@ const READS_PATIENCE: Duration = Duration::from_secs(15);
 /// # Errors
 /// It can't start, or it met a fault after which it must not go on.
 pub fn execute(config: Config) -> Result<(), RunError> {
-    start_logs(&config);
+    let queue = LogQueue::start().map_err(|error| RunError::Said(error.to_string()))?;
+    log_to(&config, move || queue.clone());
+    if !config.follows_clock_jumps {
+        clock::trust();
+    }
     // Clients have workers of their own: however many requests wait, no vote waits behind them.
     let (work, api) = (runtime("work")?, runtime("api")?);
     let result = work.block_on(run::run(config, api.handle()));
@@ -25,6 +32,7 @@ pub fn execute(config: Config) -> Result<(), RunError> {
     let begun = Instant::now();
     api.shutdown_timeout(READS_PATIENCE);
     work.shutdown_timeout(READS_PATIENCE.saturating_sub(begun.elapsed()));
+    log_queue::flush();
     match result? {
         Ended::Stopped => Ok(()),
         Ended::ToStartAgain => Err(start_again()),
@@ -48,22 +56,26 @@ fn start_again() -> RunError {
     let mut arguments = std::env::args_os();
     let name = arguments.next().unwrap_or_default();
     // The program as it runs, also if its file was replaced meanwhile.
-    let error = std::process::Command::new("/proc/self/exe").arg0(name).args(arguments).exec();
+    let error =
+        std::process::Command::new("/proc/self/exe").arg0(name).args(arguments).envs([clock::handover()]).exec();
     RunError::Said(format!("this node could not start again by itself: {error}: start it"))
 }
 
-/// Logs to the standard error. Called once in a process.
-///
+/// Logs to standard error, for commands whose answer goes to standard output. Called once in a process.
+pub fn start_logs(config: &Config) {
+    log_to(config, std::io::stderr);
+}
+
 /// The network libraries log a line for each thing that a peer can cause, yamux
 /// even as an error; what matters of it is said, with limits, by the network crate.
-pub fn start_logs(config: &Config) {
+fn log_to(config: &Config, writer: impl for<'a> MakeWriter<'a> + Send + Sync + 'static) {
     let level = LevelFilter::from_level(config.log_level);
     let filter = Targets::new()
         .with_default(level)
         .with_target("libp2p", LevelFilter::ERROR)
         .with_target("yamux", LevelFilter::OFF);
     let registry = tracing_subscriber::registry().with(filter);
-    let lines = tracing_subscriber::fmt::layer().with_writer(std::io::stderr);
+    let lines = tracing_subscriber::fmt::layer().with_writer(writer);
     match config.log_format {
         LogFormat::Text => registry.with(lines.with_ansi(false)).init(),
         LogFormat::Json => registry.with(lines.json()).init(),

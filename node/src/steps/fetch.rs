@@ -69,6 +69,8 @@ pub struct Fetcher {
     unvouched: Arc<Once>,
     asked: Asked,
     catching_up: Arc<Semaphore>,
+    /// Set in a clone that fetches batches on a leader's word alone: they are checked like gossiped ones.
+    is_unvouched: bool,
 }
 
 impl Fetcher {
@@ -88,6 +90,7 @@ impl Fetcher {
             unvouched,
             asked: Asked::default(),
             catching_up: Arc::new(Semaphore::new(1)),
+            is_unvouched: false,
         }
     }
 
@@ -149,13 +152,8 @@ impl Fetcher {
                     }
                 });
             }
-            Wanted::Fetch(Fetch::Batches(digests)) => {
-                let (held, missing) = digests.into_iter().partition(|digest| self.is_held(digest));
-                tokio::spawn(async move {
-                    this.tell_held(held).await;
-                    this.batches(missing, Cause::Wanted, ALONE_MAX).await;
-                });
-            }
+            Wanted::Fetch(Fetch::Batches(digests)) => this.begin_batches(digests),
+            Wanted::Fetch(Fetch::Proposed(digests)) => Self { is_unvouched: true, ..this }.begin_batches(digests),
             Wanted::Announced { from, batches } => {
                 // What this node has no room for is fetched when a block lists it.
                 if !self.has_room_for(&from) {
@@ -167,6 +165,14 @@ impl Fetcher {
                 }
             }
         }
+    }
+
+    fn begin_batches(self, digests: Vec<Digest>) {
+        let (held, missing) = digests.into_iter().partition(|digest| self.is_held(digest));
+        tokio::spawn(async move {
+            self.tell_held(held).await;
+            self.batches(missing, Cause::Wanted, ALONE_MAX).await;
+        });
     }
 
     /// The core lacks what is on the disk: it was too old or too new for this node's clock when it started.
@@ -270,17 +276,16 @@ impl Fetcher {
         if batches.is_empty() && cause != Cause::Wanted {
             return self.shun(*key);
         }
+        let is_checked = self.is_unvouched || cause != Cause::Wanted;
         for batch in batches.into_vec() {
             let digest = batch.content.digest();
-            if cause != Cause::Wanted
-                && !can_be_ordered(&batch.content, clock::now(), self.shared.epoch().terms.epoch())
-            {
+            if is_checked && !can_be_ordered(&batch.content, clock::now(), self.shared.epoch().terms.epoch()) {
                 return self.shun(*key);
             }
             let author = &batch.content.author;
             let is_welcome =
                 || self.shared.members.takes_part(author) && self.shared.outstanding.has_room(author, clock::now());
-            if cause != Cause::Wanted && !is_welcome() {
+            if is_checked && !is_welcome() {
                 continue;
             }
             if !asked.contains(&digest) || !self.take_batch(digest, batch) {
@@ -300,6 +305,8 @@ impl Fetcher {
             return false;
         };
         add(&self.shared.board.tallies.batches_fetched, 1);
+        // Counted now: the keeper's queue holds many times a quota.
+        self.shared.outstanding.keep(&batch);
         // A node that rests keeps nothing, whatever a peer gives it.
         let _ = self.keep.blocking_send(Keep { batch, origin: Origin::Peer });
         true

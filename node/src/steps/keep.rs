@@ -6,6 +6,7 @@ use crate::arriving::Arriving;
 use crate::board::{Board, add};
 use crate::cache::BatchCache;
 use crate::outstanding::Outstanding;
+use crate::references::References;
 use std::sync::Arc;
 use syndic_consensus::agreement::{BatchInfo, Input};
 use syndic_network::NetworkHandle;
@@ -47,6 +48,8 @@ pub struct Keeper {
     pub cache: Arc<BatchCache>,
     /// The batches that are not executed yet.
     pub outstanding: Arc<Outstanding>,
+    /// The references of recent transactions.
+    pub references: Arc<References>,
     /// Where to say that a batch is held.
     pub agreement: std::sync::mpsc::SyncSender<Event>,
     /// Where own batches are gossiped.
@@ -95,6 +98,10 @@ impl Keeper {
             epoch: batch.batch.content.epoch,
             bytes: batch.counted_bytes(),
         };
+        if origin == Origin::Peer {
+            let contents = batch.batch.content.transactions.iter().map(|signed| &signed.content);
+            self.references.note(batch.ids.iter().copied().zip(contents));
+        }
         self.arriving.end(&batch.digest);
         add(&self.board.tallies.batches_received, u64::from(origin == Origin::Peer));
         self.cache.insert(Arc::new(batch.into_inner()));

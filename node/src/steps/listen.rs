@@ -1,12 +1,15 @@
 //! Listening: what peers send is verified here and goes on to the core, the keeper or the board. Nothing that is
 //! not verified gets further.
 
+mod replays;
+
 use super::agree::Event;
 use super::fetch::Wanted;
 use super::keep::{Keep, Origin};
 use crate::board::{PeerReport, add};
 use crate::clock;
 use crate::shared::Shared;
+use replays::Replays;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
@@ -27,6 +30,8 @@ use tokio::sync::{Semaphore, mpsc};
 const VERIFICATIONS_MAX: usize = 2;
 /// A peer in an epoch that is over hears so at most once in so many milliseconds.
 const TELL_END_EVERY: u64 = 100;
+/// A vote so many views behind the final one may just be late.
+const LATE_VIEWS: u64 = 16;
 /// How far ahead of this node's clock a batch may have been made, in milliseconds.
 const CREATED_AHEAD_MAX: u64 = 60_000;
 
@@ -42,6 +47,7 @@ pub fn messages(
     fetcher: &mpsc::Sender<Wanted>,
 ) {
     let (mut told, mut has_warned) = (BTreeMap::new(), false);
+    let (mut votes, mut attestations) = (Replays::default(), Replays::default());
     while let Some(InboundMessage { from, message }) = incoming.blocking_recv() {
         let epoch = shared.epoch();
         let set = &epoch.set;
@@ -73,7 +79,13 @@ pub fn messages(
                 });
                 verified.map(Input::Proposal).map_err(|error| error.is_forgery())
             }
-            Message::Vote(vote) => vote.verify(set).map(Input::Vote).map_err(|error| error.is_forgery()),
+            Message::Vote(vote) => {
+                let is_old = shared.known.is_view_over(vote.epoch, vote.view.saturating_add(LATE_VIEWS));
+                let Some(verified) = votes.verify(from, vote, is_old, |vote| counted(shared, vote.verify(set))) else {
+                    continue;
+                };
+                verified.map(Input::Vote).map_err(|error| error.is_forgery())
+            }
             Message::Certificate(certificate) => {
                 let statement = (certificate.epoch, certificate.view, certificate.subject);
                 let is_over = shared.known.is_view_over(certificate.epoch, certificate.view);
@@ -83,7 +95,14 @@ pub fn messages(
                 let verified = certificate.verify(set).inspect(|_| shared.known.add(&statement));
                 verified.map(Input::Certificate).map_err(|error| error.is_forgery())
             }
-            Message::Attestation(vote) => vote.verify(set).map(Input::Attestation).map_err(|error| error.is_forgery()),
+            Message::Attestation(vote) => {
+                let is_old = shared.known.is_height_over(vote.attestation.height);
+                let Some(verified) = attestations.verify(from, vote, is_old, |vote| counted(shared, vote.verify(set)))
+                else {
+                    continue;
+                };
+                verified.map(Input::Attestation).map_err(|error| error.is_forgery())
+            }
             Message::Attested(certificate) => {
                 let statement = certificate.attestation;
                 if is_known(shared, &statement) {
@@ -97,11 +116,12 @@ pub fn messages(
                 record.verify(set).map(Input::StartRecord).map_err(|error| error.is_forgery())
             }
             Message::Announce { batches, .. } => {
-                let institution = shared.institution_of(&from);
-                let Some(validator) = institution.and_then(|code| set.index_of(code)) else { continue };
+                let Some(institution) = shared.institution_of(&from) else { continue };
                 let batches = batches.into_vec();
                 // If the fetcher is busy, the batch comes by gossip, by the next announcement, or when a block lists it.
                 let _ = fetcher.try_send(Wanted::Announced { from, batches: batches.clone() });
+                // A member that is no validator has no other way to repeat a batch; its word counts for no quorum.
+                let Some(validator) = set.index_of(institution) else { continue };
                 Ok(Input::Announced { epoch: set.epoch(), from: validator, batches })
             }
             Message::Status(status) => {
@@ -134,6 +154,11 @@ pub fn messages(
             }
         }
     }
+}
+
+fn counted<T>(shared: &Shared, verdict: T) -> T {
+    add(&shared.board.tallies.votes_verified, 1);
+    verdict
 }
 
 /// Whether a message can bring the executor a block or a certificate.

@@ -8,6 +8,10 @@
 //! - an id that is waiting or executed is accepted again without being queued again: repeating is safe;
 //! - where the institution's share of ids is used up, the client hears it: blocks pass over such a transaction without a word.
 
+mod transient;
+
+pub(crate) use transient::may_pass;
+
 use crate::board::{Board, add};
 use crate::cache::BatchCache;
 use crate::clock;
@@ -16,6 +20,7 @@ use crate::members::Members;
 use crate::node_key::NodeKeys;
 use crate::outstanding::Outstanding;
 use crate::pending::Pending;
+use crate::references::References;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::atomic::Ordering;
 use std::sync::{Arc, Mutex};
@@ -26,7 +31,7 @@ use syndic_types::asset::AssetCode;
 use syndic_types::codec::{DecodeError, encoded_length};
 use syndic_types::genesis::ChainId;
 use syndic_types::institution::InstitutionCode;
-use syndic_types::instruction::Instruction;
+use syndic_types::instruction::{Instruction, Transfer};
 use syndic_types::numbers::{Height, Timestamp};
 use syndic_types::receipt::{Outcome, Refusal, RefusalReason};
 use syndic_types::state::{StateKey, StateValue};
@@ -70,7 +75,12 @@ pub enum SubmitError {
         refusal: Refusal,
         /// Why, in words.
         message: String,
+        /// The refused instruction, if it is a transfer for an order that was paid before.
+        repeated: Option<Box<Transfer>>,
     },
+    /// The same signers used its reference for another transaction, which was applied or still may be.
+    #[error("transaction {0} has the same signers and reference, but other content")]
+    ReferenceReused(TransactionId),
     /// It can't be executed at this time.
     #[error("{0}")]
     Skipped(SkipReason),
@@ -119,6 +129,7 @@ impl SubmitError {
         match self {
             Self::DryRun { refusal, .. } => may_pass(&refusal.reason),
             Self::Malformed(_)
+            | Self::ReferenceReused(_)
             | Self::Skipped(_)
             | Self::Behind { .. }
             | Self::Crashed { .. }
@@ -129,112 +140,6 @@ impl SubmitError {
             | Self::NoAuthor
             | Self::Unreadable => false,
         }
-    }
-}
-
-/// Whether later blocks may lift a refusal; it lies in the transaction itself otherwise, or in what stays for ever.
-pub(crate) const fn may_pass(reason: &RefusalReason) -> bool {
-    match reason {
-        RefusalReason::AmountZero
-        | RefusalReason::SelfTransfer(_)
-        | RefusalReason::AmountBounds { .. }
-        | RefusalReason::PartsDiffer { .. }
-        | RefusalReason::PartsMalformed
-        | RefusalReason::BadKeys(_)
-        | RefusalReason::TooManyDecimals { .. }
-        | RefusalReason::RecordCountZero
-        | RefusalReason::ApprovalsMalformed
-        | RefusalReason::TooManyPostings
-        | RefusalReason::InvariantViolated(_)
-        | RefusalReason::NoPower(_)
-        | RefusalReason::TimePassed { .. }
-        | RefusalReason::AccountClosed(_)
-        | RefusalReason::AccountExists(_)
-        | RefusalReason::AssetExists(_)
-        | RefusalReason::RecordExists(_)
-        | RefusalReason::InstitutionExists(_)
-        | RefusalReason::TooManyInstitutions
-        | RefusalReason::ProposalOver(_)
-        | RefusalReason::NoOffence(_)
-        | RefusalReason::SharesMalformed
-        | RefusalReason::ClaimNotLast
-        | RefusalReason::SettleNotLast
-        | RefusalReason::GiftExists(_)
-        | RefusalReason::GiftClaimed { .. }
-        | RefusalReason::GiftOver(_)
-        | RefusalReason::GiftEmpty(_)
-        | RefusalReason::TermsFixed(_)
-        | RefusalReason::TermsMalformed
-        | RefusalReason::CodeUsed(_)
-        | RefusalReason::CodeOver(_)
-        | RefusalReason::VoucherRedeemed { .. }
-        | RefusalReason::NoRedeemer(_)
-        | RefusalReason::SpendTooLittle { .. }
-        | RefusalReason::OfferMalformed
-        | RefusalReason::AuctionMalformed
-        | RefusalReason::BidTooLow { .. }
-        | RefusalReason::OfferTaken { .. }
-        | RefusalReason::OfferOver(_)
-        | RefusalReason::OfferForAnother(_)
-        | RefusalReason::OtherBids { .. }
-        | RefusalReason::AuctionFull
-        | RefusalReason::OneAtATime(_)
-        | RefusalReason::RequestPaid { .. }
-        | RefusalReason::RequestOver(_)
-        | RefusalReason::RequestForAnother(_)
-        | RefusalReason::RequestAmount { .. }
-        | RefusalReason::OrderRepeated(_) => false,
-        RefusalReason::Unauthorised(_)
-        | RefusalReason::NoLink(_)
-        | RefusalReason::NoCandidate(_)
-        | RefusalReason::NoAccount(_)
-        | RefusalReason::AccountFrozen { .. }
-        | RefusalReason::NotFrozen(_)
-        | RefusalReason::AccountNotEmpty { .. }
-        | RefusalReason::NoAsset(_)
-        | RefusalReason::SupplyExceeded { .. }
-        | RefusalReason::HoldingFrozen { .. }
-        | RefusalReason::HoldingNotFrozen { .. }
-        | RefusalReason::Short { .. }
-        | RefusalReason::HoldingOverflow { .. }
-        | RefusalReason::PartZero(_)
-        | RefusalReason::NoPayment(_)
-        | RefusalReason::RefundSequence { .. }
-        | RefusalReason::RefundExceeds { .. }
-        | RefusalReason::RequiredBalance { .. }
-        | RefusalReason::RequiredSupply { .. }
-        | RefusalReason::RequiredTime { .. }
-        | RefusalReason::NoRecord
-        | RefusalReason::TimeTooFar { .. }
-        | RefusalReason::InstitutionInactive(_)
-        | RefusalReason::KeyInUse(_)
-        | RefusalReason::CandidateWithoutNode(_)
-        | RefusalReason::NoChange
-        | RefusalReason::ParameterRefused
-        | RefusalReason::TooFewCandidates { .. }
-        | RefusalReason::NoProposal(_)
-        | RefusalReason::BarredAlready(_)
-        | RefusalReason::NoGift(_)
-        | RefusalReason::NoOffer(_)
-        | RefusalReason::NoAuction(_)
-        | RefusalReason::AuctionRunning(_)
-        | RefusalReason::NoVoucher(_)
-        | RefusalReason::NoCode(_)
-        | RefusalReason::NotRedeemed(_)
-        | RefusalReason::OfferShort { .. }
-        | RefusalReason::NotSponsored(_)
-        | RefusalReason::PriceHigher { .. }
-        | RefusalReason::OnePerSale(_)
-        | RefusalReason::SaleCovered
-        | RefusalReason::BudgetSpent { .. }
-        | RefusalReason::RedeemedEnough { .. }
-        | RefusalReason::PassedEnough { .. }
-        | RefusalReason::NoRequest(_)
-        | RefusalReason::RevealMalformed
-        | RefusalReason::NoInstitution(_)
-        | RefusalReason::AuctionOver(_)
-        | RefusalReason::NoSealedBid(_)
-        | RefusalReason::StateFull => true,
     }
 }
 
@@ -297,6 +202,7 @@ pub struct Submitter {
     view: StateAndWork,
     queue: mpsc::Sender<Waiting>,
     pending: Arc<Pending>,
+    references: Arc<References>,
     judged_again: Arc<Semaphore>,
     /// When a process began after a crash, until the chain has gone on since then.
     resumed: Arc<Mutex<Option<Timestamp>>>,
@@ -331,8 +237,8 @@ impl Submitter {
     pub fn new(chain: ChainId, view: StateAndWork) -> (Self, mpsc::Receiver<Waiting>) {
         let (queue, waiting) = mpsc::channel(QUEUE_MAX);
         let judged_again = Arc::new(Semaphore::new(JUDGED_AGAIN_MAX));
-        let (pending, resumed, share) = Default::default();
-        (Self { chain, view, queue, pending, judged_again, resumed, share }, waiting)
+        let (pending, references, resumed, share) = Default::default();
+        (Self { chain, view, queue, pending, references, judged_again, resumed, share }, waiting)
     }
 
     /// The last process did not close the chain: blocks at its end may be missing, and come back as their votes are
@@ -465,8 +371,7 @@ impl Submitter {
 
     /// Takes a transaction in, if it may come, with its place in the queue.
     fn take<'q>(&'q self, transaction: &Verified<IdentifiedTransaction>, taken: &mut Vec<Taken<'q>>) -> Verdict {
-        let id = transaction.id;
-        let valid_until = transaction.signed.content.valid_until;
+        let (id, content) = (transaction.id, &transaction.signed.content);
         // From the deciding block on, whatever the epoch says. What is on its way may not arrive either: who repeats it is sent to
         // another node too.
         if self.view.members.is_out(&self.view.own) {
@@ -503,19 +408,36 @@ impl Submitter {
                 Outcome::Applied { .. } => Ok(()),
                 Outcome::Refused(refusal) => {
                     let message = refusal.reason.describe(|asset| decimals_of(state, asset));
-                    Err(SubmitError::DryRun { refusal, message })
+                    let repeated = match (&refusal.reason, content.instructions.get(usize::from(refusal.instruction))) {
+                        (RefusalReason::OrderRepeated(_), Some(Instruction::Transfer(transfer))) => {
+                            Some(Box::new(transfer.clone()))
+                        }
+                        _ => None,
+                    };
+                    Err(SubmitError::DryRun { refusal, message, repeated })
                 }
             }
         };
         // A rule that panics at one transaction takes with it none of those that are taken in and not queued yet.
-        catch_unwind(AssertUnwindSafe(|| store.with_state(judge))).unwrap_or(Err(SubmitError::Unreadable))?;
+        let judged = catch_unwind(AssertUnwindSafe(|| store.with_state(judge))).unwrap_or(Err(SubmitError::Unreadable));
+        // "Expired" tells the client to pay again, and "insufficient funds" may be the first payment's doing.
+        if judged.as_ref().is_err_and(|error| !matches!(error, SubmitError::DryRun { repeated: Some(_), .. }))
+            && let Ok(Some(holder)) = self.references.holder(content, store)
+            && holder.id != id
+        {
+            return Err(SubmitError::ReferenceReused(holder.id));
+        }
+        judged?;
         let bytes = encoded_length(&transaction.signed);
         let waiting = Waiting { transaction: transaction.clone(), bytes };
         let Ok(place) = self.queue.try_reserve() else { return Err(SubmitError::QueueFull) };
+        if let Some(first) = self.references.claim(id, content, store).map_err(|_| SubmitError::Unreadable)? {
+            return Err(SubmitError::ReferenceReused(first));
+        }
         // Counted before it can be sealed, so that the count never falls below zero; remembered before it can be
         // dropped, and forgotten.
         add(&self.view.board.waiting_to_seal, 1);
-        self.pending.add(id, valid_until, epoch.terms.epoch(), now);
+        self.pending.add(id, content.valid_until, epoch.terms.epoch(), now);
         taken.push((place, waiting));
         Ok(id)
     }
@@ -538,6 +460,11 @@ impl Submitter {
     /// What was taken in, for who executes it or drops it.
     pub fn pending(&self) -> Arc<Pending> {
         self.pending.clone()
+    }
+
+    /// The references of recent transactions.
+    pub fn references(&self) -> Arc<References> {
+        self.references.clone()
     }
 
     /// How many transactions are judged again now, and how many may be.

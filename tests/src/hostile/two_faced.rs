@@ -26,17 +26,32 @@ const WITHHOLDS: u64 = 4;
 
 /// Leads in each of the liar's turns of the present epoch.
 pub fn keep_leading(runtime: &Runtime, liar: &Liar, links: &Arc<Vec<Link>>) -> Attack {
+    lead(runtime, liar, links, &FACES, |view| digest(view.get()))
+}
+
+/// The same with one block for all, which lists a batch.
+pub fn keep_listing(runtime: &Runtime, liar: &Liar, links: &Arc<Vec<Link>>, batch: Digest) -> Attack {
+    lead(runtime, liar, links, &[[WITHHOLDS; LIAR]], move |_| batch)
+}
+
+fn lead(
+    runtime: &Runtime,
+    liar: &Liar,
+    links: &Arc<Vec<Link>>,
+    faces: &'static [[u64; LIAR]],
+    listed: impl Fn(View) -> Digest + Send + Sync + 'static,
+) -> Attack {
     let (liar, links, set) = (liar.clone(), Arc::clone(links), liar.set());
     let anchor = set.get(liar.index).unwrap().reveal;
     let reveals = RevealChain::of_vote_key(&liar.vote_key, anchor.epoch, anchor.links);
     Attack::of([runtime.spawn(async move {
         let mut voices = futures::future::join_all(links.iter().map(Link::agreement)).await;
         let (schedule, mut branch) = (LeaderSchedule::new(&set), Branch::default());
-        for faces in FACES.iter().cycle() {
+        for faces in faces.iter().cycle() {
             let (view, parent) = branch.next_turn(&links, |view| schedule.leader(view) == liar.index).await;
             let now = syndic_client::submission::now().max(parent.timestamp);
             for (voice, face) in voices.iter_mut().flatten().zip(*faces) {
-                let withheld: Vec<Digest> = (face == WITHHOLDS).then(|| digest(view.get())).into_iter().collect();
+                let withheld: Vec<Digest> = (face == WITHHOLDS).then(|| listed(view)).into_iter().collect();
                 let block = Block {
                     view,
                     height: parent.height.next().unwrap(),

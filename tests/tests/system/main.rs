@@ -14,6 +14,7 @@ mod faults {
     mod crashes;
     mod damaged_files;
     mod full_disk;
+    mod health;
     mod links;
     mod restarts;
 }
@@ -29,15 +30,18 @@ mod membership {
     mod bootstrap;
     mod epochs;
     mod evidence;
+    mod governance;
     mod members;
     mod recovery;
     mod upgrade;
 }
 
 mod payments {
+    mod events;
     mod expiry;
     mod light_client;
     mod lost_answers;
+    mod paying_twice;
     mod races;
     mod transfers;
 }

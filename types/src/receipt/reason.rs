@@ -517,6 +517,10 @@ impl RefusalReason {
         if let Self::RequiredSupply { asset, supply, wanted } = self {
             return format!("required: the supply is {}, not {}", write(asset, supply), write(asset, wanted));
         }
+        // Proof files hold the `Display` text, which names the number that would make a repeated refund go through.
+        if let Self::RefundSequence { found, .. } = self {
+            return format!("refund number {found} was used before or is out of order: check the account's history");
+        }
         self.to_string()
     }
 }

@@ -1,6 +1,7 @@
 //! What is left of a quorum if a node stops: said before somebody stops it, by what the node itself hears.
 //!
-//! - a validator counts as there if there is a connection to its node, and a vote of it was seen in the last views.
+//! - a validator counts as there if its node is connected, says that it votes, and has voted in the last views;
+//! - those that are left must all be connected with each other: votes are not relayed.
 
 use serde::Serialize;
 use syndic_client::api::number::Whole;
@@ -22,14 +23,20 @@ pub(crate) struct IfStopped {
     pub(super) is_quorum: bool,
     /// The other validators that are away already.
     away: Vec<String>,
+    /// Those that are there, but not counted because they lack a link to another.
+    unlinked: Vec<String>,
 }
 
 impl IfStopped {
     /// By a node's status and the validators of its epoch.
     pub(crate) fn of(status: &Status, list: &ValidatorList) -> Self {
         let others = list.validators.iter().filter(|validator| validator.institution != status.institution);
-        let (there, away): (Vec<&Validator>, Vec<&Validator>) =
+        let (mut there, away): (Vec<&Validator>, Vec<&Validator>) =
             others.partition(|validator| is_there(status, &validator.institution));
+        let mut unlinked = Vec::new();
+        while let Some(place) = worst_linked(status, &there) {
+            unlinked.push(there.remove(place).institution.clone());
+        }
         let left = there.iter().fold(0u64, |sum, validator| sum.saturating_add(validator.weight.0));
         Self {
             institution: status.institution.clone(),
@@ -37,22 +44,45 @@ impl IfStopped {
             weight_total: list.weight_total,
             is_quorum: Weight::new(left).is_quorum_of(Weight::new(list.weight_total.0)),
             away: away.iter().map(|validator| validator.institution.clone()).collect(),
+            unlinked,
         }
     }
 
     /// The same for people.
     pub(crate) fn text(&self) -> String {
-        let Self { institution, weight_left, weight_total, is_quorum, away } = self;
+        let Self { institution, weight_left, weight_total, is_quorum, away, unlinked } = self;
         let end = if *is_quorum { "a quorum: the chain goes on" } else { "NO quorum: the chain stands still" };
         let away = if away.is_empty() { String::new() } else { format!("; away already: {}", away.join(", ")) };
+        let away = match unlinked.is_empty() {
+            true => away,
+            false => format!("{away}; not connected with all of the others: {}", unlinked.join(", ")),
+        };
         let left =
             format!("without {institution} the others have a weight of {weight_left} of {weight_total}, {end}{away}");
         format!("{left}\nto undo it, start the node again: it catches up and votes by itself")
     }
 }
 
+/// The place of the validator that lacks links to the most weight of the others; none if all are linked.
+fn worst_linked(status: &Status, there: &[&Validator]) -> Option<usize> {
+    let lacks = |one: &Validator, other: &Validator| {
+        let peer = status.peers.iter().find(|peer| peer.institution == one.institution);
+        peer.and_then(|peer| peer.linked_to.as_ref()).is_some_and(|links| !links.contains(&other.institution))
+    };
+    let unreached = |one: &Validator| {
+        let cut = there
+            .iter()
+            .filter(|other| one.institution != other.institution && (lacks(one, other) || lacks(other, one)));
+        cut.map(|other| u128::from(other.weight.0)).sum::<u128>()
+    };
+    let lacking =
+        there.iter().enumerate().map(|(place, one)| (unreached(one), place)).filter(|(weight, _)| *weight > 0);
+    lacking.max().map(|(_, place)| place)
+}
+
 fn is_there(status: &Status, code: &str) -> bool {
-    let is_connected = status.peers.iter().any(|peer| peer.institution == code && peer.is_connected);
+    let is_connected =
+        status.peers.iter().any(|peer| peer.institution == code && peer.is_connected && peer.is_voting != Some(false));
     // Only a validator sees the others' votes.
     let sees_votes = status.voting.state == VotingState::Voting;
     let ended: Vec<_> = status.views.iter().filter(|view| view.outcome != ViewOutcome::Open).collect();
@@ -71,6 +101,8 @@ mod tests {
             institution: code.to_owned(),
             is_connected,
             is_validator: true,
+            is_voting: None,
+            linked_to: None,
             address: None,
             height: None,
             clock_offset_milliseconds: None,
@@ -124,6 +156,8 @@ mod tests {
             node_time: Whole(0),
             is_synced: true,
             lacks: None,
+            problem: None,
+            warnings: Vec::new(),
             voting: Voting {
                 state: VotingState::Voting,
                 reason: String::new(),

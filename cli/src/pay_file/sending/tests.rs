@@ -55,6 +55,8 @@ fn status(id: &str, state: TransactionState) -> TransactionStatus {
 
 fn repeated(transaction: &str) -> Refusal {
     Refusal {
+        first_payment: None,
+        differs: None,
         code: ORDER_REPEATED.to_owned(),
         instruction: 0,
         message: "paid before".to_owned(),

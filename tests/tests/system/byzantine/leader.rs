@@ -6,11 +6,16 @@ use std::sync::Arc;
 use std::time::Duration;
 use syndic_consensus::leader_schedule::LeaderSchedule;
 use syndic_testkit::assert_timing;
+use syndic_tests::hostile::liar::Answers;
 use syndic_tests::hostile::lies::{false_results, keep_saying, lies};
 use syndic_tests::hostile::scene::{LIAR, Scene};
-use syndic_tests::hostile::two_faced::keep_leading;
+use syndic_tests::hostile::two_faced::{keep_leading, keep_listing};
 use syndic_tests::processes::number;
+use syndic_types::batch::BatchContent;
+use syndic_types::codec::encode;
+use syndic_types::message::{Request, Response};
 use syndic_types::numbers::View;
+use syndic_types::vote::Subject;
 
 const PARAMETERS: &str = "idle_interval = 1000\nleader_timeout = 500\nleader_timeout_max = 2000\n\
                           [stakes]\nAB = 23\nCD = 22\nEF = 22\nGH = 33";
@@ -58,4 +63,51 @@ fn a_third_less_one_that_splits_the_honest_between_valid_blocks_forks_nothing() 
         scene.network.syndic(&["evidence", "show"]).done().out.contains("GH's validator").then_some(())
     });
     scene.check_end();
+}
+
+#[test]
+fn a_leader_gets_no_batch_stored_that_is_dated_in_the_future() {
+    let mut scene = Scene::set();
+    let content =
+        scene.liar.batch(1, vec![scene.payments.unsigned().sign(std::slice::from_ref(&scene.payments.key))]).content;
+    let content = BatchContent { created: content.created.saturating_add(365 * 24 * 3_600_000), ..content };
+    let (digest, batch) = (content.digest(), content.sign(&scene.liar.node_key));
+    let answer = encode(&Response::Batches(vec![batch].try_into().unwrap()));
+    let answers = Answers::With(Arc::new(move |_| answer.clone()));
+    let links = (0..LIAR).map(|to| scene.runtime.block_on(scene.liar.connect_with(to, answers.clone())));
+    let links = Arc::new(links.collect::<Vec<_>>());
+    let leading = keep_listing(&scene.runtime, &scene.liar, &links, digest);
+    let is_for_it = |request: &Request| matches!(request, Request::Batches(asked) if asked.contains(&digest));
+    let was_asked = (0..100).any(|_| {
+        scene.payments.pay(&scene.network.nodes[0]);
+        links.iter().all(|link| link.was_asked(is_for_it))
+    });
+    assert!(was_asked, "{}", scene.network.logs());
+    for _ in 0..4 {
+        scene.payments.pay(&scene.network.nodes[0]);
+    }
+    drop(leading);
+    for node in &mut scene.network.nodes[..LIAR] {
+        assert!(node.stop().success());
+        let store = syndic_storage::BatchStore::open(&node.directory.join("data"), scene.liar.chain).unwrap();
+        assert!(!store.contains(&digest).unwrap(), "{} has stored it", node.code);
+    }
+}
+
+#[test]
+fn votes_that_are_replayed_are_not_verified_again() {
+    const ROUNDS: u64 = 100;
+    let scene = Scene::set();
+    let (liar, links) = (scene.liar.clone(), Arc::new(scene.links()));
+    let before = ["votes_verified_total", "network_messages_in_total"].map(|name| scene.metric(name));
+    let votes = vec![liar.vote(1, Subject::Nullify); 50];
+    let _saying = keep_saying(&scene.runtime, &links, Duration::from_millis(50), move |_, round| {
+        if round < ROUNDS { votes.clone() } else { Vec::new() }
+    });
+    let sent = ROUNDS * 50 * LIAR as u64;
+    scene
+        .network
+        .wait("the votes have come", || (scene.metric("network_messages_in_total") >= before[1] + sent).then_some(()));
+    let verified = scene.metric("votes_verified_total") - before[0];
+    assert!(verified < sent / 4, "{verified} votes were verified while {sent} replays came");
 }

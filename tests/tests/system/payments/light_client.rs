@@ -65,4 +65,12 @@ fn a_proof_holds_a_hundred_epochs_after_its_checkpoint_and_forgeries_are_refused
     // The signatures of one set under the words of another.
     let mixed = with_last_step(&proof, |step| step.proof.signatures = early.attested.signatures.clone());
     check(&mixed, 1, refused);
+    for place in 0..32 {
+        let changed = with_last_step(&proof, |step| {
+            let mut bytes = *step.besides.as_bytes();
+            bytes[place] ^= 1;
+            step.besides = syndic_types::hash::Digest::from_bytes(bytes);
+        });
+        check(&changed, 1, "was changed");
+    }
 }

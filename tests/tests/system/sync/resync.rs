@@ -106,7 +106,7 @@ fn a_node_that_missed_full_blocks_finds_by_itself_that_a_snapshot_is_cheaper() {
     network.start_all();
     let mut payments = Payments::prepare(&network);
     network.nodes[3].kill();
-    for round in 0..suite_or_soak(500, 1000) {
+    for round in 0..suite_or_soak(800, 1000) {
         pay_much(&mut payments, &network.nodes[round % 3]);
     }
     let height = network.nodes[0].height();

@@ -216,3 +216,15 @@ fn a_merchant_begins_a_campaign_and_prints_its_codes_and_everybody_can_follow_it
     }
     network.syndic(&["audit"]).done();
 }
+
+#[test]
+fn the_price_of_a_dutch_auction_stops_falling_when_it_is_sold() {
+    let market = with_two_buyers();
+    let falling =
+        ["--lot", "1 TEA", "--least", "1 EUR", "--kind", "dutch", "--start", "50", "--step", "0.01", "--every", "1s"];
+    let id = auction(&market, &falling);
+    bid(&market, &["bid", &id, "50"], &market.fund, "fund").done();
+    std::thread::sleep(std::time::Duration::from_millis(2_500));
+    let shown = market.network.syndic(&["auction", "show", &id, "--json"]).done().json();
+    assert!(shown["price"].is_string() && shown["least"]["amount"] == shown["price"], "{shown}");
+}

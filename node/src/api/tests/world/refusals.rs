@@ -208,7 +208,8 @@ fn what_is_over_by_this_clock_may_have_been_sent_in_time() {
     use syndic_types::receipt::{Refusal, RefusalReason::*};
     let over = [AuctionOver, CodeOver, GiftOver, OfferOver, RequestOver].map(|reason| reason(Timestamp::ZERO));
     for reason in over.into_iter().chain([ProposalOver(ProposalNumber(1))]) {
-        let error = SubmitError::DryRun { refusal: Refusal { instruction: 0, reason }, message: String::new() };
+        let error =
+            SubmitError::DryRun { refusal: Refusal { instruction: 0, reason }, message: String::new(), repeated: None };
         let hint = Failure::from(error).0.hint.unwrap();
         assert!(hint.contains("ask for its outcome") && !hint.contains("anew"), "{hint}");
     }

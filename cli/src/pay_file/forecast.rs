@@ -1,0 +1,102 @@
+//! What the ledger would refuse, for a dry run: orders are applied in the file's order to the present balances.
+
+use super::accounts::Accounts;
+use super::orders::Order;
+use crate::context::AssetBook;
+use crate::failure::Failure;
+use crate::progress::Progress;
+use futures::StreamExt;
+use std::collections::{BTreeMap, BTreeSet};
+use syndic_client::api::account::{AccountStatus, FreezeGrade};
+use syndic_client::client::Client;
+use syndic_types::account::AccountId;
+use syndic_types::asset::AssetCode;
+
+/// How many accounts are asked for at once.
+const QUESTIONS_AT_ONCE: usize = 32;
+
+#[derive(Debug, Default, Clone, Copy)]
+struct Holding {
+    available: u64,
+    frozen: Option<FreezeGrade>,
+    /// The sum of the orders that it cannot cover.
+    uncovered: u64,
+}
+
+/// What a real run would meet.
+#[derive(Debug, Default)]
+pub(crate) struct Forecast {
+    /// The reason of each refusal, by the order's place.
+    pub(crate) refused: BTreeMap<usize, String>,
+    /// One sentence for each payer that lacks funds.
+    pub(crate) shortfalls: Vec<String>,
+}
+
+impl Forecast {
+    pub(crate) async fn of(
+        client: &Client,
+        assets: &AssetBook,
+        accounts: &Accounts,
+        orders: &[(usize, &Order)],
+    ) -> Result<Self, Failure> {
+        let mut holdings = read_holdings(client, accounts, orders).await?;
+        let mut forecast = Self::default();
+        for (place, order) in orders {
+            if let Err(reason) = apply(order, &mut holdings, accounts, assets) {
+                forecast.refused.insert(*place, reason);
+            }
+        }
+        for ((payer, asset), holding) in holdings.iter().filter(|(_, holding)| holding.uncovered > holding.available) {
+            let missing = assets.text(holding.uncovered - holding.available, asset.as_str());
+            forecast.shortfalls.push(format!("{payer} needs {missing} more to pay all of its orders"));
+        }
+        Ok(forecast)
+    }
+}
+
+type Holdings = BTreeMap<(AccountId, AssetCode), Holding>;
+
+async fn read_holdings(client: &Client, accounts: &Accounts, orders: &[(usize, &Order)]) -> Result<Holdings, Failure> {
+    let named = orders.iter().flat_map(|(_, order)| [order.payer, order.payee]);
+    let existing: BTreeSet<AccountId> = named.filter(|account| accounts.known.contains_key(account)).collect();
+    let progress = Progress::start(u64::try_from(existing.len()).unwrap_or(u64::MAX), "balances read");
+    let ask = async |account: AccountId| (account, client.balances(&account.to_string()).await);
+    let mut answers = futures::stream::iter(existing).map(ask).buffer_unordered(QUESTIONS_AT_ONCE);
+    let mut holdings = Holdings::new();
+    while let Some((account, answer)) = answers.next().await {
+        progress.advance(1);
+        for balance in answer?.balances {
+            let holding = Holding { available: balance.available.0, frozen: balance.frozen, uncovered: 0 };
+            holdings.insert((account, crate::acting::parse("asset", &balance.asset)?), holding);
+        }
+    }
+    progress.finish();
+    Ok(holdings)
+}
+
+/// Follows the ledger's rule for a transfer: a payer must not be frozen at all, a payee not in both directions.
+fn apply(order: &Order, holdings: &mut Holdings, accounts: &Accounts, assets: &AssetBook) -> Result<(), String> {
+    let Order { payer, payee, asset, amount, .. } = *order;
+    for (role, account) in [("payer", payer), ("payee", payee)] {
+        let blocks =
+            |grade: Option<FreezeGrade>| grade.is_some_and(|grade| account == payer || grade == FreezeGrade::HoldAll);
+        match accounts.restricted.get(&account) {
+            Some((AccountStatus::Closed, _)) => return Err(format!("the {role} {account} is closed")),
+            Some((_, grade)) if blocks(*grade) => return Err(format!("the {role} {account} is frozen")),
+            _ if blocks(holdings.get(&(account, asset)).and_then(|holding| holding.frozen)) => {
+                return Err(format!("the issuer has frozen the {asset} of the {role} {account}"));
+            }
+            _ => {}
+        }
+    }
+    let source = holdings.entry((payer, asset)).or_default();
+    let Some(left) = source.available.checked_sub(amount.get()) else {
+        source.uncovered = source.uncovered.saturating_add(amount.get());
+        let (has, needs) = (assets.text(source.available, asset.as_str()), assets.text(amount.get(), asset.as_str()));
+        return Err(format!("insufficient funds: {payer} has {has} left and would pay {needs}"));
+    };
+    source.available = left;
+    let target = holdings.entry((payee, asset)).or_default();
+    target.available = target.available.saturating_add(amount.get());
+    Ok(())
+}

@@ -1,0 +1,149 @@
+//! What spreadsheets and keyboards do to run labels and order ids.
+
+use icu_normalizer::ComposingNormalizerBorrowed;
+
+/// A spreadsheet keeps this many digits of a number and replaces the rest by zeros.
+const DIGITS_KEPT: usize = 15;
+/// The names of each month as spreadsheets abbreviate them in widely used locales.
+const MONTHS: [&str; 12] = [
+    "jan janv ene gen jän",
+    "feb févr fev",
+    "mar mrz mär mars mrt",
+    "apr avr abr",
+    "may mai mag mei",
+    "jun juin giu",
+    "jul juil lug",
+    "aug août ago",
+    "sep sept set",
+    "oct okt ott out",
+    "nov",
+    "dec dez déc dic",
+];
+
+fn is_digits(text: &str) -> bool {
+    !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
+}
+
+/// The same text for all spellings that differ in Unicode form, case, spaces, padding or number format.
+pub(super) fn fold(text: &str) -> String {
+    let mut text = ComposingNormalizerBorrowed::new_nfkc().normalize(text).to_lowercase();
+    text.retain(|character| {
+        !matches!(character, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}')
+    });
+    let text = text.replace(|character| matches!(character, '\u{2010}'..='\u{2015}' | '\u{2212}'), "-");
+    let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
+    let text = text.trim_start_matches('\'');
+    plain_number(text).unwrap_or_else(|| without_padding(text))
+}
+
+/// A number without its plus sign, padding, thousands separators and zeros at the end of its fraction.
+fn plain_number(text: &str) -> Option<String> {
+    let text = text.strip_prefix('+').unwrap_or(text);
+    let mut groups: Vec<&str> = text.split([',', '.', ' ', '\'']).collect();
+    if !groups.iter().all(|group| is_digits(group)) {
+        return None;
+    }
+    let is_grouped = |groups: &[&str]| match groups {
+        [first, rest @ ..] => rest.is_empty() || (first.len() <= 3 && rest.iter().all(|group| group.len() == 3)),
+        [] => false,
+    };
+    let fraction = if is_grouped(&groups) { "" } else { groups.pop()?.trim_end_matches('0') };
+    let whole = is_grouped(&groups).then(|| without_padding(&groups.concat()))?;
+    Some(if fraction.is_empty() { whole } else { format!("{whole}.{fraction}") })
+}
+
+/// Drops the leading zeros of each run of digits.
+fn without_padding(text: &str) -> String {
+    let mut folded = String::with_capacity(text.len());
+    let mut characters = text.chars().peekable();
+    while let Some(character) = characters.next() {
+        let is_leading = !folded.ends_with(|last: char| last.is_ascii_digit());
+        if !(character == '0' && is_leading && characters.peek().is_some_and(char::is_ascii_digit)) {
+            folded.push(character);
+        }
+    }
+    folded
+}
+
+fn is_scientific(id: &str) -> bool {
+    id.split_once(['E', 'e']).is_some_and(|(mantissa, exponent)| {
+        is_digits(exponent.strip_prefix('+').unwrap_or(exponent)) && mantissa.splitn(2, ['.', ',']).all(is_digits)
+    })
+}
+
+/// Whether an id is what a spreadsheet shows for a long number, a narrow column or an error.
+pub(super) fn is_mangled(id: &str) -> bool {
+    let id = id.trim().to_ascii_uppercase();
+    // `12E3` may be an id as it was typed.
+    let is_scientific = is_scientific(&id) && id.contains(['+', '.', ',']);
+    let is_error = id.starts_with('#') && (id.ends_with(['!', '?', '#']) || id == "#N/A");
+    is_scientific || is_error
+}
+
+/// Day, month and two digits of the year in ascending order, if an id is a date as spreadsheets write them.
+pub(super) fn date_parts(id: &str) -> Option<Vec<usize>> {
+    let id = id.to_lowercase();
+    let parts: Vec<&str> = id.split(['/', '.', '-', ' ', '年', '月', '日']).filter(|part| !part.is_empty()).collect();
+    let month = |part: &str| Some(MONTHS.iter().position(|names| names.split(' ').any(|name| name == part))? + 1);
+    let number =
+        |part: &&str| month(part).or_else(|| Some(part.parse::<usize>().ok().filter(|_| part.len() <= 4)? % 100));
+    let mut numbers: Vec<usize> = parts.iter().map(number).collect::<Option<_>>()?;
+    numbers.sort_unstable();
+    let is_named = id.contains('月') || parts.iter().any(|part| month(part).is_some());
+    let is_date = if is_named { (2..=3).contains(&parts.len()) } else { parts.len() == 3 && id.contains(['/', '.']) };
+    is_date.then_some(numbers)
+}
+
+/// Whether an id may be a real one, but also what a spreadsheet changes or makes of another: a date, an exponent, or a
+/// rounded number.
+pub(super) fn may_be_converted(id: &str) -> bool {
+    date_parts(id).is_some() || is_scientific(id.trim()) || is_rounded(id.trim())
+}
+
+/// Whether a number has more digits than a spreadsheet keeps, and only zeros after those.
+pub(crate) fn is_rounded(number: &str) -> bool {
+    is_digits(number) && number.len() > DIGITS_KEPT && number.bytes().skip(DIGITS_KEPT).all(|digit| digit == b'0')
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn spellings_of_one_id_fold_together_and_other_ids_stay_apart() {
+        let groups: [&[&str]; 12] = [
+            &["1", "0001", "1.0", "1,00", " 1\u{a0}", "'1", "+1", "\u{ff11}", "1\u{200b}"],
+            &["10", "010", "10.00"],
+            &["1234567", "1,234,567", "1.234.567,00", "1 234 567"],
+            &["1.1", "1.10"],
+            &["1.01"],
+            &["2026.010", "2026.01"],
+            &["01.03.2026", "1.3.2026"],
+            &["Dec-2026", "dec-2026", "DEC\u{2013}2026"],
+            &["2026-01", "2026-1"],
+            &["2026-10"],
+            &["M\u{e4}rz  7", "Ma\u{308}rz 007"],
+            &["0", "000"],
+        ];
+        for group in groups {
+            assert!(group.iter().all(|id| fold(id) == fold(group[0])), "{group:?}");
+        }
+        let apart: std::collections::BTreeSet<String> = groups.iter().map(|group| fold(group[0])).collect();
+        assert_eq!(apart.len(), groups.len());
+    }
+
+    #[test]
+    fn what_a_spreadsheet_writes_is_recognized() {
+        for id in ["2.02612E+11", "2,02612e+11", "2E+11", "2.02612E11", "########", "#REF!", "#N/A", "#NAME?"] {
+            assert!(is_mangled(id), "{id}");
+        }
+        for id in
+            ["1-Mar", "Mar-01", "3/1/2026", "01.03.2026", "03. Jan", "Mrz 26", "3月1日", "12E3", "6222021234567890000"]
+        {
+            assert!(may_be_converted(id) && !is_mangled(id), "{id}");
+        }
+        for id in ["202612260001", "E+1", "#4711", "2026-03-01", "6222021234567890123", "mar", "100000000000000"] {
+            assert!(!may_be_converted(id) && !is_mangled(id), "{id}");
+        }
+    }
+}

@@ -1,0 +1,116 @@
+//! Requests that change nothing, and so may be repeated: at the next node, and again when an answer is lost.
+
+use super::{Body, Client, ClientError, TIMED_OUT};
+use crate::api::problem::ProblemKind;
+use serde::de::DeserializeOwned;
+use std::sync::atomic::Ordering;
+use std::time::Duration;
+
+/// How often a lost answer is asked for again. If three answers in ten are lost, one read in 500,000 fails.
+const RETRIES_MAX: u32 = 10;
+/// The first pause before a retry; it doubles up to [`PAUSE_MAX`].
+const PAUSE_MIN: Duration = Duration::from_millis(20);
+const PAUSE_MAX: Duration = Duration::from_millis(500);
+
+struct Retries {
+    left: u32,
+    pause: Duration,
+}
+
+impl Retries {
+    const fn new() -> Self {
+        Self { left: RETRIES_MAX, pause: PAUSE_MIN }
+    }
+
+    /// Pauses and returns true if the request is to be repeated. A timeout has taken long, so it gets one retry only.
+    async fn allow(&mut self, reason: &str) -> bool {
+        let Some(left) = self.left.checked_sub(1) else { return false };
+        self.left = if reason == TIMED_OUT { 0 } else { left };
+        tokio::time::sleep(self.pause).await;
+        self.pause = self.pause.saturating_mul(2).min(PAUSE_MAX);
+        true
+    }
+}
+
+impl Client {
+    /// Asks the present node, then each of the others, and goes round again while answers are being lost.
+    pub(super) async fn read<T: DeserializeOwned>(
+        &self,
+        url: &str,
+        body: Body,
+        wait: Duration,
+    ) -> Result<T, ClientError> {
+        let method = if matches!(body, Body::Nothing) { "GET" } else { "POST" };
+        // Each request goes round by itself: many that fail at once would lead each other back to the node that failed.
+        let mut turn = self.current.load(Ordering::Relaxed);
+        let (mut untried, mut retries, mut lost) = (self.nodes.len(), Retries::new(), None);
+        loop {
+            let result = self.ask(self.node_at(turn), method, url, body.clone(), wait).await;
+            match &result {
+                Err(ClientError::Interrupted { reason, .. }) => lost = Some(reason.clone()),
+                Err(ClientError::Unreachable { .. }) => {}
+                Err(ClientError::Problem(problem)) if problem.code == ProblemKind::NotReady => {}
+                _ => return result,
+            }
+            untried = untried.saturating_sub(1);
+            if untried == 0 {
+                match lost.take() {
+                    Some(reason) if retries.allow(&reason).await => untried = self.nodes.len(),
+                    _ => return result,
+                }
+            }
+            let next = turn.wrapping_add(1);
+            let _ = self.current.compare_exchange(turn, next, Ordering::Relaxed, Ordering::Relaxed);
+            turn = next;
+        }
+    }
+
+    /// Posts a query to one node. After a timeout the caller chooses another node.
+    pub(super) async fn read_from<T: DeserializeOwned>(
+        &self,
+        node: &str,
+        url: &str,
+        body: Body,
+        wait: Duration,
+    ) -> Result<T, ClientError> {
+        let mut retries = Retries::new();
+        loop {
+            match self.ask(node, "POST", url, body.clone(), wait).await {
+                Err(ClientError::Interrupted { reason, .. }) if reason != TIMED_OUT && retries.allow(&reason).await => {
+                }
+                result => return result,
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::io::{Read, Write};
+
+    /// A server that gives these answers in turn, one for each connection.
+    fn answering(answers: Vec<&'static str>) -> Client {
+        let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+        let client = Client::new(&format!("http://{}", listener.local_addr().unwrap())).unwrap();
+        std::thread::spawn(move || {
+            for (answer, stream) in answers.into_iter().zip(listener.incoming()) {
+                let mut stream = stream.unwrap();
+                assert!(stream.read(&mut [0; 4096]).unwrap() > 0);
+                stream.write_all(answer.as_bytes()).unwrap();
+            }
+        });
+        client
+    }
+
+    #[tokio::test]
+    async fn a_lost_answer_is_asked_for_again_but_not_for_ever() {
+        let gateway = "HTTP/1.1 502 Bad Gateway\r\nconnection: close\r\ncontent-length: 0\r\n\r\n";
+        let cut = "HTTP/1.1 200 OK\r\ncontent-length: 9\r\n\r\n7";
+        let whole = "HTTP/1.1 200 OK\r\ncontent-length: 1\r\n\r\n7";
+        assert_eq!(answering(vec!["", gateway, cut, whole]).get::<u8>("/").await.unwrap(), 7);
+        let mut silent = vec![""; RETRIES_MAX as usize + 1];
+        silent.push(whole);
+        assert!(matches!(answering(silent).get::<u8>("/").await, Err(ClientError::Interrupted { .. })));
+    }
+}

@@ -1,0 +1,171 @@
+//! A node says "healthy" only when it is, and names the cause when it is not.
+#![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't reach its network has failed")]
+
+use std::io::Write;
+use std::process::{Child, Command, Stdio};
+use syndic_tests::hostile::payments::Payments;
+use syndic_tests::links::Links;
+use syndic_tests::processes::{Network, Node, Said, number, programs};
+use syndic_tests::wrong_clock::Clock;
+use syndic_types::codec::encode;
+
+const CODES: [&str; 4] = ["AB", "CD", "EF", "GH"];
+
+/// A process that ends with the test.
+struct Extra(Child);
+
+impl Drop for Extra {
+    fn drop(&mut self) {
+        let _ = self.0.kill();
+        let _ = self.0.wait();
+    }
+}
+
+fn wait_status(network: &Network, node: &Node, part: &str) {
+    network.wait(part, || node.status()?.to_string().contains(part).then_some(()));
+}
+
+fn wait_log(network: &Network, node: &Node, part: &str) {
+    network.wait(part, || node.log().contains(part).then_some(()));
+}
+
+#[test]
+fn a_node_without_a_quorum_or_peers_is_not_healthy_and_logs_the_halt() {
+    let mut network = Network::found_with(&CODES, "idle_interval = 500");
+    network.start_all();
+    Node::kill_all(&mut network.nodes[2..]);
+    let check = |network: &Network, cause: &str| {
+        let node = &network.nodes[0];
+        wait_status(network, node, cause);
+        let (status, metrics) = (node.status().unwrap(), node.get("/metrics").unwrap().1);
+        assert!(status["is_synced"] == false && status["voting"]["state"] == "not-voting", "{status}");
+        assert!(
+            ["synced 0", "voting 0", "problem 1"].iter().all(|line| metrics.contains(&format!("\nsyndic_{line}\n")))
+        );
+        assert_eq!([node.get("/health/ready").unwrap().0, node.get("/health/live").unwrap().0], [503, 200]);
+    };
+    check(&network, "not connected or not voting: EF, GH");
+    wait_log(&network, &network.nodes[0], "the chain is halted");
+    network.nodes[1].kill();
+    check(&network, "connected with no peer");
+    network.nodes[1..].iter_mut().for_each(Node::start);
+    network.wait_ready();
+}
+
+#[test]
+fn a_stop_is_approved_only_if_the_others_vote_and_are_connected_with_each_other() {
+    let mut network = Network::found(&CODES);
+    let links = Links::between(&network);
+    network.start_all();
+    let wait_verdict = |network: &Network, status: i32, part: &str| {
+        network.wait(part, || {
+            let said = network.syndic(&["status", "--if-stopped"]);
+            (said.status == status && said.out.contains(part)).then_some(())
+        });
+    };
+    wait_verdict(&network, 0, "3 of 4");
+    for (from, to) in [(1, 2), (2, 1)] {
+        links.set(from, to, |link| link.is_cut = true);
+    }
+    wait_verdict(&network, 1, "not connected with all of the others");
+    wait_log(&network, &network.nodes[0], "not connected with each other (CD and EF)");
+    links.mend();
+    wait_verdict(&network, 0, "3 of 4");
+    assert!(network.nodes[3].stop().success());
+    network.nodes[3].configure("observe = true");
+    network.nodes[3].start();
+    wait_status(&network, &network.nodes[0], "\"is_voting\":false");
+    wait_verdict(&network, 1, "away already: GH");
+}
+
+#[test]
+fn all_clocks_jump_a_day_ahead_and_chain_time_does_not() {
+    let mut network = Network::found_with(&CODES, "idle_interval = 500");
+    let clocks: Vec<Clock> = network.nodes.iter_mut().map(Clock::distrusted).collect();
+    network.start_all();
+    let mut payments = Payments::prepare(&network);
+    clocks.iter().for_each(|clock| clock.set_ahead(86_400));
+    wait_log(&network, &network.nodes[0], "s ahead, and this node ignores that");
+    payments.pay(&network.nodes[0]);
+    let block_time = number(&network.nodes[0].status().unwrap(), "block_time").unwrap();
+    assert!(block_time < syndic_client::submission::now().get() + 60_000);
+    clocks.iter().for_each(|clock| clock.set_ahead(0));
+
+    // A node that starts with a wrong clock believes it, says so, and follows the correction.
+    assert!(network.nodes[3].stop().success());
+    clocks[3].set_ahead(-3_600);
+    network.nodes[3].start();
+    wait_status(&network, &network.nodes[3], "s ahead of this node's clock");
+    wait_status(&network, &network.nodes[3], "behind compared with its peers'");
+    clocks[3].set_ahead(0);
+    network.wait_ready();
+}
+
+#[test]
+fn a_log_that_nobody_reads_and_a_hangup_stop_no_validator() {
+    let mut network = Network::found_with(&CODES, "idle_interval = 500\nepoch_length = 2000");
+    network.nodes[..2].iter_mut().for_each(Node::start);
+    let (_reader, mut writer) = std::io::pipe().unwrap();
+    writer.write_all(&vec![b'x'; 65_536]).unwrap();
+    let mut command = network.nodes[2].command();
+    let node = Extra(command.stdout(writer.try_clone().unwrap()).stderr(writer).spawn().unwrap());
+    // The chain needs it for a quorum, and it logs every epoch.
+    let wait_epoch =
+        |epoch| network.wait("epochs pass", || (number(&network.nodes[2].status()?, "epoch")? >= epoch).then_some(()));
+    wait_epoch(2);
+    Said::of(Command::new("sh").args(["-c", &format!("kill -HUP {}", node.0.id())])).done();
+    wait_epoch(number(&network.nodes[2].status().unwrap(), "epoch").unwrap() + 2);
+}
+
+#[test]
+fn a_second_process_takes_neither_a_validators_port_nor_its_connections() {
+    let network = Network::running(&CODES);
+    let (real, copy) = (&network.nodes[1], network.path("copy"));
+    let second = |listen: u16| {
+        let mut command = Command::new(programs().join("syndic-node"));
+        command.args(["run", "--config"]).arg(real.directory.join("node.toml"));
+        let data = format!("data={}", copy.display());
+        for setting in
+            ["observe=true", "begin=genesis", "api=127.0.0.1:0", &data, &format!("listen=127.0.0.1:{listen}")]
+        {
+            command.args(["--set", setting]);
+        }
+        command
+    };
+    let refused = Said::of(&mut second(real.listen));
+    assert!(refused.status == 1 && refused.err.contains("the port is taken"), "{refused:?}");
+    // Connections that both sides dialled at once are settled by then.
+    std::thread::sleep(std::time::Duration::from_secs(5));
+    let before = real.log().matches("disconnected").count();
+    let _second = Extra(second(0).stdout(Stdio::null()).spawn().unwrap());
+    wait_log(&network, &network.nodes[0], "a second process uses this peer's node key");
+    wait_log(&network, real, "reports a second process with this node's key");
+    assert_eq!(real.log().matches("disconnected").count(), before, "{}", real.log());
+}
+
+#[test]
+fn what_a_member_without_a_validator_accepted_while_cut_off_is_executed_later() {
+    let mut network = Network::found_with(&["AB", "CD", "EF", "GH", "JK"], "validators_max = 4");
+    let member = 4;
+    network.nodes.iter_mut().for_each(Node::start);
+    network.wait("the validators vote", || network.nodes[..member].iter().all(Node::is_ready).then_some(()));
+    let payments = Payments::prepare(&network);
+    network.wait_height(network.height());
+    assert_eq!(network.nodes[member].status().unwrap()["voting"]["state"], "observer");
+    network.nodes[..member].iter_mut().for_each(|node| assert!(node.stop().success()));
+    let signed = payments.unsigned().sign(std::slice::from_ref(&payments.key));
+    let (status, answer) =
+        network.nodes[member].post("/v1/transactions", "application/octet-stream", &encode(&signed)).unwrap();
+    assert_eq!(status, 202, "{answer}");
+    network.nodes[..member].iter_mut().for_each(Node::start);
+    let path = format!("/v1/transactions/{}", signed.content.id());
+    network.wait("it is executed", || network.nodes[0].get(&path).ok()?.1.contains("\"applied\"").then_some(()));
+}
+
+#[test]
+fn reveal_chains_that_are_running_out_are_announced() {
+    let mut network = Network::found_with_reveal_links(&CODES, "idle_interval = 100", 1024);
+    network.nodes.iter_mut().for_each(Node::start);
+    wait_log(&network, &network.nodes[0], "its reveal chain is never renewed");
+    assert!(syndic_tests::hostile::measure::metric(&network.nodes[0], "reveal_links_left") < 1024);
+}

@@ -1,0 +1,207 @@
+//! What a back office does by mistake: files that a spreadsheet saved again, reused references, and text that is no text.
+#![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't reach its network has failed")]
+
+use serde_json::{Value, json};
+use syndic_tests::hostile::payments::Payments;
+use syndic_tests::processes::{Network, Node, Said};
+
+const HEADINGS: &str = "id,payer,account,amount,text";
+const LAYOUT: &str = "delimiter = \",\"\ndecimal = \".\"\n[payer]\ninstitution = \"AB\"\naccount_column = \"payer\"\n\
+                      [payee]\ninstitution = \"CD\"\naccount_column = \"account\"\n[amount]\ncolumn = \"amount\"\n\
+                      asset = \"EUR\"\n[order]\ncolumn = \"id\"\n[remittance]\ncolumn = \"text\"\n";
+
+/// AB-1 has 100.00 EUR; CD-2 is paid.
+struct Office {
+    network: Network,
+    holder: String,
+    payer: String,
+    payee: String,
+}
+
+impl Office {
+    fn open() -> Self {
+        let network = Network::running(&["AB", "CD", "EF", "GH"]);
+        let holder = network.new_key("alice.key");
+        let (payer, payee) = (network.open("AB", 1, &holder), network.open("CD", 2, &holder));
+        let office = Self { network, holder, payer, payee };
+        office.by("AB", &["asset", "create", "EUR", "--issuer", "AB", "--name", "Euro"]).done();
+        office.by("AB", &["asset", "mint", "EUR", "100", "--to", &office.payer]).done();
+        std::fs::write(office.network.path("layout.toml"), LAYOUT).unwrap();
+        office
+    }
+
+    fn by(&self, key: &str, arguments: &[&str]) -> Said {
+        self.network.syndic(&[arguments, &["--key", &self.network.argument(&format!("{key}.key"))]].concat())
+    }
+
+    /// Pays a file of its own, which has no journal yet: as from another machine.
+    fn pay_file(&self, text: &str, run: &str, options: &[&str]) -> Said {
+        let directory = tempfile::tempdir().unwrap();
+        let file = directory.path().join("orders.csv");
+        std::fs::write(&file, text).unwrap();
+        let layout = self.network.argument("layout.toml");
+        self.by("alice", &[&["pay-file", file.to_str().unwrap(), "--layout", &layout, "--run", run], options].concat())
+    }
+
+    fn pay(&self, rows: &str, run: &str, options: &[&str]) -> Said {
+        self.pay_file(&format!("{HEADINGS}\n{rows}"), run, options)
+    }
+
+    fn transfer(&self, amount: &str, options: &[&str]) -> Said {
+        self.by("alice", &[&["transfer", amount, "EUR", "--from", &self.payer, "--to", &self.payee], options].concat())
+    }
+
+    fn received(&self) -> u64 {
+        self.network.wait_height(self.network.height());
+        self.network.available(&self.network.nodes[0], &self.payee, "EUR")
+    }
+}
+
+#[track_caller]
+fn check(said: &Said, status: i32, parts: &[&str]) {
+    let all = format!("{}{}", said.out, said.err);
+    assert!(said.status == status && parts.iter().all(|part| all.contains(part)), "{said:?}");
+}
+
+#[test]
+fn another_spelling_of_a_paid_order_stops_and_equal_rows_only_warn() {
+    let office = Office::open();
+    let rows = "0001,1,2,1.00,a\nM\u{e4}rz,1,2,2.00,b\n";
+    office.pay(rows, "Dec-2026", &[]).done();
+    check(&office.pay(rows, "Dec-2026", &[]), 0, &["0 paid, 2 paid before"]);
+    check(
+        &office.pay("1,1,2,1.00,a\n", "Dec-2026", &[]),
+        2,
+        &["looks like order \"0001\"", "1.00 EUR", "--allow-similar"],
+    );
+    check(
+        &office.pay(rows, "dec-2026", &["--json"]),
+        2,
+        &["\"code\":\"similar_order\"", "2 order(s) may have been paid"],
+    );
+    check(&office.pay("Ma\u{308}rz,1,2,2.00,b\n", "Dec-2026", &["--dry-run"]), 2, &["looks like order"]);
+    check(&office.pay("2.02612E+11,1,2,1.00,c\n", "other", &[]), 2, &["mangled by a spreadsheet"]);
+    check(&office.transfer("1", &["--run", "Dec-2026", "--order", "0001 "]), 2, &["looks like order \"0001\""]);
+    assert_eq!(office.received(), 300);
+    check(&office.pay("1,1,2,1.00,a\n", "Dec-2026", &["--allow-similar"]), 0, &["1 paid"]);
+    check(&office.pay(rows, "Jan-2027", &[]), 0, &["2 paid", "warning: 3 orders with the same ids"]);
+    check(&office.pay("A,1,2,1.00,x\nB,1,2,1.00,x\n", "equal", &[]), 0, &["2 paid", "warning: line 3: the same payee"]);
+    assert_eq!(office.received(), 900);
+}
+
+#[test]
+fn a_dry_run_predicts_the_real_one() {
+    let office = Office::open();
+    let [frozen, closed] = [3, 4].map(|number| office.network.open("CD", number, &office.holder));
+    office.by("CD", &["account", "freeze", &frozen, "--grade", "hold-all"]).done();
+    office.by("CD", &["account", "close", &closed]).done();
+    let rows = "1,1,2,60.00,a\n2,1,2,60.00,b\n3,1,2,30.00,c\n4,1,3,1.00,d\n5,1,4,1.00,e\n";
+    let predicted = ["2 would be paid, 3 would be refused", "needs 50.00 EUR more", "is frozen", "is closed"];
+    check(&office.pay(rows, "r", &["--dry-run"]), 1, &predicted);
+    check(&office.pay(rows, "r", &[]), 1, &["2 paid, 0 paid before, 3 refused"]);
+    office.by("AB", &["account", "freeze", &office.payer]).done();
+    check(&office.pay("6,1,2,1.00,f\n", "r", &["--dry-run"]), 1, &[&format!("the payer {} is frozen", office.payer)]);
+}
+
+#[test]
+fn no_hint_leads_to_a_wrong_payment_and_text_stays_text() {
+    let office = Office::open();
+    let typo = office.pay("1,1,20,1.00,a\n", "r", &[]);
+    check(&typo, 2, &["check the number"]);
+    assert!(!typo.err.contains("--open-accounts"), "{typo:?}");
+    check(&office.pay("1,1,20,1.00,a\n", "r", &["--open-accounts", "--dry-run"]), 2, &["nobody here can open it"]);
+    let operator = format!("--operator-key=CD={}", office.network.argument("CD.key"));
+    check(
+        &office.pay("1,1,20,1.00,a\n", "r", &["--open-accounts", "--dry-run", &operator]),
+        0,
+        &["would be opened first: CD"],
+    );
+    check(&office.pay("1,1,6222021234567890000,1.00,a\n", "r", &["--open-accounts"]), 2, &["rounded its number"]);
+    let mistyped = office.network.syndic(&["balance", "CD11-6010"]);
+    let right =
+        syndic_types::account::AccountId { institution: "CD".parse().unwrap(), number: 6010.into() }.to_string();
+    assert!(mistyped.status == 2 && !mistyped.err.contains(&format!(" {}", &right[2..4])), "{mistyped:?}");
+    check(
+        &office.pay("1,1,2,1.00,\"Rent\n2,1,2,2.00,Fee\n3,1,2,3.00,Monitor 24\"\n", "r", &[]),
+        2,
+        &["joins lines 2 to 4"],
+    );
+    check(&office.pay("", "r", &[]), 0, &["has headings but no orders"]);
+    assert_eq!(office.received(), 0);
+
+    let (bad, result) = (office.network.argument("bad.csv"), office.network.argument("result.csv"));
+    let text = format!("{HEADINGS},\u{1b}[31m\n=1+1,1,2,1.00,pay \u{202e}001,\n@A,1,2,x,=HYPERLINK(1),\n");
+    let said = office.pay_file(&text, "r", &["--skip-bad", &bad, "--result", &result]);
+    let history = office.network.syndic(&["history", &office.payee]).done();
+    assert!(!format!("{}{}", said.err, history.out).contains(['\u{1b}', '\u{202e}']), "{said:?} {history:?}");
+    let [bad, result] = [bad, result].map(|file| std::fs::read_to_string(file).unwrap());
+    assert!(result.contains("\n'=1+1,") && bad.contains(",'@A,1,2,x,'=HYPERLINK(1),"), "{result}{bad}");
+    office.pay_file(&bad.replace(",x,", ",2.00,"), "r", &[]).done();
+    check(&office.network.syndic(&["history", &office.payee]), 0, &["order @A of run r"]);
+
+    let paid = office.transfer("5", &["--refundable-days", "1", "--json"]).done().json();
+    let refund = ["refund", paid["transaction"].as_str().unwrap(), "1"];
+    office.by("alice", &refund).done();
+    let again = office.by("alice", &refund);
+    assert!(again.status == 2 && again.err.contains("was used before") && !again.err.contains("number 2"), "{again:?}");
+}
+
+fn post(node: &Node, path: &str, body: &Value) -> (u16, Value) {
+    let (status, answer) = node.post(path, "application/json", body.to_string().as_bytes()).unwrap();
+    (status, serde_json::from_str(&answer).unwrap())
+}
+
+#[test]
+fn a_reference_pays_once_at_every_node_whatever_else_differs() {
+    let mut office = Office::open();
+    let first = office.transfer("1", &["--remittance", "Invoice 1", "--json"]).done().json();
+    let reference = first["reference"].as_str().unwrap();
+    office.transfer("1", &["--remittance", "Invoice 1", "--reference", reference]).done();
+    office.network.wait_height(office.network.height());
+    assert!(office.network.nodes[3].stop().success());
+    office.network.nodes[3].start();
+    office.network.wait_ready();
+    for _ in 0..4 {
+        let other = office.transfer("1", &["--remittance", "Invoice  1", "--reference", reference, "--json"]);
+        check(&other, 2, &["reference_reused", first["transaction"].as_str().unwrap()]);
+        office.network.nodes.rotate_left(1);
+    }
+    assert_eq!(office.received(), 100);
+}
+
+#[test]
+fn prepare_can_be_repeated_and_a_repeated_order_names_the_first_payment() {
+    let network = Network::running(&["AB", "CD", "EF", "GH"]);
+    let payments = Payments::prepare(&network);
+    let (node, key) = (&network.nodes[0], payments.key.public().to_string());
+    let request = |reference: &str, amount: &str| {
+        let mut instruction =
+            syndic_client::api::instruction::InstructionFields::from(&payments.transfer(amount.parse().unwrap()));
+        (instruction.run, instruction.order) = (Some("r".to_owned()), Some("7".to_owned()));
+        json!({ "instructions": [instruction], "signers": [key], "reference": reference.repeat(32) })
+    };
+    let prepare = |node: &Node, request: &Value| post(node, "/v1/transactions/prepare", request);
+    let submit = |prepared: &Value| {
+        let signature = payments.key.sign(&hex::decode(prepared["signing_bytes"].as_str().unwrap()).unwrap());
+        let signatures = [json!({ "key": key, "signature": signature.to_string() })];
+        post(node, "/v1/transactions?wait=30000", &json!({ "content": prepared["content"], "signatures": signatures }))
+    };
+    let (_, prepared) = prepare(node, &request("a", "1"));
+    let mut repeated = request("a", "1");
+    repeated["valid_until"] = prepared["valid_until"].clone();
+    assert_eq!(prepare(&network.nodes[1], &repeated).1["id"], prepared["id"]);
+    assert_eq!(submit(&prepared).1["state"], "applied");
+    assert_eq!(prepare(node, &request("a", "1")).1["id"], prepared["id"]);
+    assert_eq!(prepare(node, &request("a", "2")).1["refusal"]["code"], "reference_reused");
+    let (status, problem) = submit(&prepare(node, &request("b", "999")).1);
+    let refusal = &problem["refusal"];
+    assert_eq!(
+        (status, &refusal["code"], &refusal["differs"]),
+        (422, &json!("order_repeated"), &json!(["amount"])),
+        "{problem}"
+    );
+    assert_eq!(
+        (&refusal["first_payment"]["amount"], &refusal["first_payment"]["transaction"]),
+        (&json!("1"), &prepared["id"])
+    );
+}
