@@ -82,7 +82,6 @@ fn a_leader_gets_no_batch_stored_that_is_dated_in_the_future() {
         scene.payments.pay(&scene.network.nodes[0]);
         links.iter().all(|link| link.was_asked(is_for_it))
     });
-    assert!(was_asked, "{}", scene.network.logs());
     for _ in 0..4 {
         scene.payments.pay(&scene.network.nodes[0]);
     }
@@ -92,6 +91,7 @@ fn a_leader_gets_no_batch_stored_that_is_dated_in_the_future() {
         let store = syndic_storage::BatchStore::open(&node.directory.join("data"), scene.liar.chain).unwrap();
         assert!(!store.contains(&digest).unwrap(), "{} has stored it", node.code);
     }
+    assert!(was_asked, "{}", scene.network.logs());
 }
 
 #[test]
