@@ -44,7 +44,7 @@ pub(crate) struct Summary {
     pub(crate) edited: usize,
     /// Orders that look like paid ones, or whose id looks mangled.
     pub(crate) similar: usize,
-    /// What was unusual, but stopped nothing.
+    /// Warnings that did not stop the run.
     pub(crate) warnings: Vec<String>,
     /// At a dry run: the payers that lack funds.
     #[serde(skip_serializing_if = "Vec::is_empty")]

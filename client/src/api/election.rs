@@ -4,7 +4,7 @@ use super::number::Whole;
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 
-/// What is supposed to have happened before the election; nothing if all are missing.
+/// Optional changes to assume before the trial election.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
