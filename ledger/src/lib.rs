@@ -2,7 +2,7 @@
 //!
 //! This crate is pure: time comes with the block, the state through [`StateRead`], and what is to be stored goes
 //! out as [`Effects`]. The same block on the same state gives the same effects on every machine.
-//! `docs/ledger.md` is its specification, instruction by instruction.
+//! `docs/reference/ledger/README.md` is its specification, instruction by instruction.
 #![cfg_attr(
     not(test),
     warn(clippy::arithmetic_side_effects, clippy::float_arithmetic, clippy::wildcard_enum_match_arm)

@@ -587,7 +587,7 @@ pub(crate) fn genesis() -> Genesis {
         parameters: Parameters {
             order_retention: 60_000,
             ids_per_institution_max: 50,
-            // Named here: the roots that `docs/ledger.md` lists are of this one.
+            // Named here: the roots that `docs/reference/ledger/README.md` lists are of this one.
             idle_interval: 10_000,
             ..Parameters::DEFAULT
         },

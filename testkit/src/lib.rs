@@ -12,7 +12,7 @@ pub fn data(file: &str) -> PathBuf {
     let beside = || concat!(env!("CARGO_MANIFEST_DIR"), "/../../shared/data").into();
     let path = std::env::var_os("SYNDIC_DATA").filter(|value| !value.is_empty()).map_or_else(beside, PathBuf::from);
     let path = path.join(file);
-    assert!(path.exists(), "{} is missing: set SYNDIC_DATA (see docs/testing.md)", path.display());
+    assert!(path.exists(), "{} is missing: set SYNDIC_DATA (see docs/internals/testing.md)", path.display());
     path
 }
 

@@ -1,4 +1,4 @@
-//! A second implementation of the wire format, which knows nothing but `docs/wire-format.md`: it reads the page's
+//! A second implementation of the wire format, which knows nothing but `docs/reference/wire-format.md`: it reads the page's
 //! block of types and follows the page's rules.
 //!
 //! - it shares no code with `syndic_types::codec` and names none of its types;
@@ -59,7 +59,7 @@ impl Schema {
     pub fn of_the_page() -> &'static Self {
         static SCHEMA: OnceLock<Schema> = OnceLock::new();
         SCHEMA.get_or_init(|| {
-            let (places, definitions) = page::read(include_str!("../../docs/wire-format.md"));
+            let (places, definitions) = page::read(include_str!("../../docs/reference/wire-format.md"));
             Self { places, definitions }
         })
     }

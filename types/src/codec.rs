@@ -5,7 +5,7 @@
 //!   [`decode_trusted`], for what this program encoded, does not look for those;
 //! - a length prefix is believed only as far as bytes for it are there (every element takes at least one), so
 //!   hostile lengths allocate no more than a small multiple of what was received;
-//! - only this module names bincode; the format is written down in `docs/wire-format.md`.
+//! - only this module names bincode; the format is written down in `docs/reference/wire-format.md`.
 
 use bincode::de::Decoder;
 use bincode::de::read::Reader;

@@ -1,4 +1,4 @@
-//! Instructions: what a transaction asks the ledger to do. `docs/ledger.md` has a table for each.
+//! Instructions: what a transaction asks the ledger to do. `docs/reference/ledger/README.md` has a table for each.
 
 use crate::account::{AccountId, FreezeGrade, KeySet, Label};
 use crate::asset::{AssetCode, AssetKind, AssetName, Powers};

@@ -1,4 +1,4 @@
-//! `syndic pay-file`: pay a file of orders, each exactly once. `docs/pay-file.md` says all about it.
+//! `syndic pay-file`: pay a file of orders, each exactly once. `docs/integrate/payment-files.md` says all about it.
 
 use crate::context::{AssetBook, GlobalArguments};
 use crate::failure::{Exit, Failure, Report};

@@ -1,4 +1,4 @@
-//! The layout of a file of orders, in TOML: where in it is what. `docs/pay-file.md` has the whole description.
+//! The layout of a file of orders, in TOML: where in it is what. `docs/integrate/payment-files.md` has the whole description.
 
 use serde::Deserialize;
 

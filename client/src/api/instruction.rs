@@ -274,7 +274,7 @@ fields! {
     reveal_until: Whole,
     /// Whether the winner pays only what the second bid was.
     is_second_price: bool,
-    /// What stands for a bid: the digest that `docs/wire-format.md` calls the seal of a bid.
+    /// What stands for a bid: the digest that `docs/reference/wire-format.md` calls the seal of a bid.
     seal: String,
     /// The 32 random bytes of a sealed bid, in hexadecimal digits.
     salt: String,
@@ -292,7 +292,7 @@ fields! {
     sale: String,
     /// The institution at which a new account is opened.
     institution: String,
-    /// Two messages of a validator that contradict each other: the encoding of `accusation` in `docs/wire-format.md`, in
+    /// Two messages of a validator that contradict each other: the encoding of `accusation` in `docs/reference/wire-format.md`, in
     /// hexadecimal digits.
     accusation: String,
 }

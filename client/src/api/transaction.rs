@@ -162,7 +162,7 @@ pub struct TransactionContent {
 /// Why the ledger refused a transaction.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Refusal {
-    /// The reason's name, such as `short`: see `docs/ledger.md`.
+    /// The reason's name, such as `short`: see `docs/reference/ledger/README.md`.
     pub code: String,
     /// The place of the instruction, from 0.
     pub instruction: u8,

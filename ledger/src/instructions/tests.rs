@@ -462,7 +462,7 @@ fn a_receipt_shows_in_the_history_of_each_party_and_a_refused_one_only_in_its_si
     );
 }
 
-/// The recorded programs: each instruction's effects have a digest in `docs/ledger.md`.
+/// The recorded programs: each instruction's effects have a digest in `docs/reference/ledger/effect-digests.md`.
 const RECORDED: [(&str, &str); 43] = [
     ("account open", "open D"),
     ("account set keys", "keys A A2"),
@@ -529,14 +529,14 @@ const RECORDED: [(&str, &str); 43] = [
 
 #[test]
 fn the_effects_of_every_instruction_are_the_recorded_ones() {
-    let document = include_str!("../../../docs/ledger.md");
+    let document = include_str!("../../../docs/reference/ledger/effect-digests.md");
     let line_of = |(instruction, program): (&str, &str)| {
         format!("| {instruction} | `{}` | `{}` |", program.replace('|', "then"), digest_of(program))
     };
     let missing: Vec<String> = RECORDED.into_iter().map(line_of).filter(|line| !document.contains(line)).collect();
     assert!(
         missing.is_empty(),
-        "docs/ledger.md lacks these lines; effects changed, or programs did:\n{}",
+        "docs/reference/ledger/effect-digests.md lacks these lines; effects changed, or programs did:\n{}",
         missing.join("\n")
     );
 }

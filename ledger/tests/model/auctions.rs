@@ -1,4 +1,4 @@
-//! Auctions, as `docs/ledger.md` says.
+//! Auctions, as `docs/reference/ledger/README.md` says.
 
 use crate::reference::{Model, Rule};
 use syndic_types::account::AccountId;

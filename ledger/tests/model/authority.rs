@@ -1,4 +1,4 @@
-//! Whose keys have to sign, as `docs/ledger.md` says.
+//! Whose keys have to sign, as `docs/reference/ledger/README.md` says.
 
 use crate::consortium::Standing;
 use crate::reference::{Model, Needed};

@@ -1,4 +1,4 @@
-//! The reference model: the rules of `docs/ledger.md` on plain maps, as slowly and obviously as possible. It calls
+//! The reference model: the rules of `docs/reference/ledger/README.md` on plain maps, as slowly and obviously as possible. It calls
 //! nothing of the ledger; a transaction works on a copy of everything.
 
 use crate::auctions::Auction;

@@ -1,4 +1,4 @@
-//! Payment requests, as `docs/ledger.md` says.
+//! Payment requests, as `docs/reference/ledger/README.md` says.
 
 use crate::reference::{Model, Rule};
 use syndic_types::account::AccountId;

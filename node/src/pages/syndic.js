@@ -1,4 +1,4 @@
-// Keys, codec and hash of the ledger for pages, as docs/wire-format.md says. What is signed is made here, byte by byte, and
+// Keys, codec and hash of the ledger for pages, as docs/reference/wire-format.md says. What is signed is made here, byte by byte, and
 // never taken from the node.
 
 const hex = (bytes) => Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
@@ -113,7 +113,7 @@ export const keyFile = (key) =>
   `syndic key 1\npublic: ${key.name}\nprotection: none, whoever reads this file can sign with its key\nsecret: ${hex(key.seed)}\n`;
 
 const ACCOUNT = 0, NEW_ACCOUNT = 1, EXACT = 0, EQUAL = 0, NONE = 0;
-// The instructions' places in docs/wire-format.md.
+// The instructions' places in docs/reference/wire-format.md.
 const ASSET_CREATE = 6, ASSET_MINT = 7, TRANSFER = 10, GIFT_CREATE = 23, GIFT_CLAIM = 24, OFFER_CREATE = 27, OFFER_TAKE = 28;
 const VOUCHER_TERMS = 30, VOUCHER_SHOW = 31, VOUCHER_ACCEPT = 32, VOUCHER_REVERSE = 33;
 const AUCTION_BID = 36, AUCTION_SEAL = 38, AUCTION_REVEAL = 39, REQUEST_CREATE = 40, REQUEST_PAY = 41;

@@ -1,5 +1,5 @@
 //! What went wrong in systems like ours where one epoch follows another, or somebody comes back, by the number of the
-//! case in `docs/field-cases.md`.
+//! case in `docs/internals/field-cases.md`.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "tests stop where an expectation breaks")]
 
 use std::sync::{Arc, Mutex};

@@ -1,5 +1,5 @@
 //! What went wrong with liveness in systems like ours, tried on the agreement core: the cases that concern one epoch, by
-//! the number of the case in `docs/field-cases.md`.
+//! the number of the case in `docs/internals/field-cases.md`.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "tests stop where an expectation breaks")]
 
 use std::collections::BTreeSet;

@@ -1,5 +1,5 @@
 //! What went wrong with agreement safety in systems like ours, tried on the agreement core: the cases that concern one
-//! epoch, by the number of the case in `docs/field-cases.md`; and schedules of the simulation.
+//! epoch, by the number of the case in `docs/internals/field-cases.md`; and schedules of the simulation.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "tests stop where an expectation breaks")]
 
 use syndic_consensus::agreement::{Input, Output, Promise, Recovered, StopReason, Timer, To, VotingState};

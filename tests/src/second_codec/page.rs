@@ -1,4 +1,4 @@
-//! The block of types in `docs/wire-format.md`, read into definitions.
+//! The block of types in `docs/reference/wire-format.md`, read into definitions.
 #![allow(clippy::unwrap_used, reason = "a page that can't be read ends the test that reads it")]
 
 use std::collections::BTreeMap;

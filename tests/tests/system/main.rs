@@ -1,4 +1,4 @@
-//! The system tests, in one program so that the workspace is linked once. `docs/testing.md` says how to run them.
+//! The system tests, in one program so that the workspace is linked once. `docs/internals/testing.md` says how to run them.
 
 mod byzantine {
     mod api;

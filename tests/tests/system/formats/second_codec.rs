@@ -1,4 +1,4 @@
-//! The wire format has two implementations that share nothing but `docs/wire-format.md`, and they agree: on fixed
+//! The wire format has two implementations that share nothing but `docs/reference/wire-format.md`, and they agree: on fixed
 //! values, on values made at random by the page, and on bytes that break a rule of it.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't read the page has failed")]
 
@@ -79,7 +79,7 @@ fn every_single_byte_of_a_value_can_be_changed_cut_or_doubled_and_both_say_the_s
 /// The types whose encodings the page's vectors are.
 #[test]
 fn both_implementations_read_every_vector_of_the_page() {
-    let page = include_str!("../../../../docs/wire-format.md").split("\n## Vectors\n").nth(1).unwrap();
+    let page = include_str!("../../../../docs/reference/wire-format.md").split("\n## Vectors\n").nth(1).unwrap();
     let types: BTreeMap<&str, Agreement> = TYPES.iter().copied().collect();
     let mut read = 0;
     for line in page.lines().filter(|line| line.starts_with("| ") && line.contains(" | `")) {
@@ -104,7 +104,7 @@ fn both_implementations_read_every_vector_of_the_page() {
 #[test]
 fn every_type_of_the_page_is_compared_or_part_of_one_that_is() {
     let schema = Schema::of_the_page();
-    let page = include_str!("../../../../docs/wire-format.md");
+    let page = include_str!("../../../../docs/reference/wire-format.md");
     let block = page.split("```text\n").nth(1).unwrap().split("```").next().unwrap();
     let words: Vec<&str> = block.split(|letter: char| !letter.is_alphanumeric() && letter != '_').collect();
     for name in schema.names() {

@@ -1,4 +1,4 @@
-//! The formats are what `docs/wire-format.md` says: its vectors are the encodings of fixed values, and an encoder
+//! The formats are what `docs/reference/wire-format.md` says: its vectors are the encodings of fixed values, and an encoder
 //! written here from the page alone makes the same bytes.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't read the page has failed")]
 
@@ -37,7 +37,7 @@ fn vectors() -> BTreeMap<&'static str, String> {
 }
 
 fn page() -> String {
-    std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/wire-format.md")).unwrap()
+    std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/reference/wire-format.md")).unwrap()
 }
 
 /// Writes the vectors anew, at the end of the page.
@@ -45,7 +45,7 @@ fn record() {
     let page = page();
     let head = page.split("| value | bytes |").next().unwrap();
     let lines: String = vectors().into_iter().map(|(name, bytes)| format!("| {name} | `{bytes}` |\n")).collect();
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/wire-format.md");
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/reference/wire-format.md");
     std::fs::write(path, format!("{head}| value | bytes |\n| --- | --- |\n{lines}")).unwrap();
 }
 
@@ -59,7 +59,7 @@ fn every_vector_of_the_page_is_the_encoding_of_its_value() {
         let line = format!("| {name} | `{bytes}` |");
         assert!(
             page.contains(&line),
-            "docs/wire-format.md lacks, or differs from:\n{line}\nrecording it anew (SYNDIC_RECORD=1) is a decision, in its own commit"
+            "docs/reference/wire-format.md lacks, or differs from:\n{line}\nrecording it anew (SYNDIC_RECORD=1) is a decision, in its own commit"
         );
     }
 }

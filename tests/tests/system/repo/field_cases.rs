@@ -1,4 +1,4 @@
-//! `docs/field-cases.md`: each case is there once, and each test that it names exists.
+//! `docs/internals/field-cases.md`: each case is there once, and each test that it names exists.
 #![allow(clippy::unwrap_used, reason = "a test that can't read the tree has failed")]
 
 use std::collections::BTreeSet;
@@ -10,7 +10,7 @@ fn root() -> PathBuf {
 
 /// The number and the last cell of each row.
 fn rows() -> Vec<(u32, String)> {
-    let text = std::fs::read_to_string(root().join("docs/field-cases.md")).unwrap();
+    let text = std::fs::read_to_string(root().join("docs/internals/field-cases.md")).unwrap();
     let cells = |line: &str| -> Option<(u32, String)> {
         let cells: Vec<&str> = line.strip_prefix("| ")?.strip_suffix(" |")?.split(" | ").collect();
         let [number, what, here] = cells[..] else { panic!("not three cells: {line}") };

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
-/// Which crate may import which: `docs/architecture.md` has the same table. An exception is a decision with a page
+/// Which crate may import which: `docs/internals/architecture.md` has the same table. An exception is a decision with a page
 /// in `docs/decisions/`.
 const IMPORTS: &[(&str, &[&str])] = &[
     ("types", &[]),
