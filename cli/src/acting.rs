@@ -29,12 +29,12 @@ const REFERENCE_AGE_MILLISECONDS_MAX: u64 = 366 * 24 * 60 * 60 * 1000;
 /// Options of every command that signs.
 #[derive(Debug, Clone, Args)]
 pub(crate) struct SigningArguments {
-    /// A key file that signs; may be given several times
+    /// Key file to sign with; repeat for several keys
     #[arg(long, env = "SYNDIC_KEY", value_name = "FILE", value_delimiter = ',', required = true)]
     pub(crate) key: Vec<PathBuf>,
 
-    /// The reference that an earlier attempt printed. With the same arguments and keys, nothing happens twice. Other
-    /// arguments are refused by a node that has recently seen the first attempt
+    /// Retry reference printed by an earlier attempt. A retry with the same arguments and keys is idempotent. A node
+    /// that has recently seen the first attempt refuses a retry with different arguments
     #[arg(long, value_name = "HEX")]
     pub(crate) reference: Option<String>,
 
@@ -46,7 +46,7 @@ pub(crate) struct SigningArguments {
     #[arg(long, value_name = "SECONDS", default_value_t = 30)]
     pub(crate) timeout: u64,
 
-    /// Seconds for which the transaction is valid, at most 3600
+    /// Validity period of the transaction in seconds, at most 3600
     #[arg(long, value_name = "SECONDS", default_value_t = 300, value_parser = clap::value_parser!(u64).range(1..=3600))]
     pub(crate) valid_for: u64,
 }
@@ -152,7 +152,8 @@ pub(crate) async fn act_signed(
                 (before.status, true)
             }
             None if signing.is_repeat() && matches!(error, SubmitError::Expired { .. }) => {
-                let hint = "if any argument differs from the first attempt, that one may have succeeded: check the account's history first";
+                let hint = "if any argument differs from the first attempt, that attempt may have succeeded: check \
+                            the account's history before retrying";
                 return Err(Failure::from(error).hint(hint));
             }
             None => return Err(explain(error, client.node(), &id.to_string(), &written, is_once)),
@@ -177,7 +178,7 @@ pub(crate) async fn act_signed(
     };
     global.answer_done(&report, || match is_repeated {
         true => format!(
-            "paid before, and not again: {}; final in block {}, transaction {}",
+            "already paid, not paid again: {}; final in block {}, transaction {}",
             meanings.join("; "),
             status.height.unwrap_or_default(),
             status.id
@@ -237,12 +238,12 @@ fn explain(error: SubmitError, node: &str, id: &str, reference: &str, is_once: b
     match error {
         error @ SubmitError::Unknown { .. } => {
             let repeating = if is_once {
-                "repeat the command, which does nothing twice".to_owned()
+                "run the same command again, which is idempotent".to_owned()
             } else {
-                format!("repeat the command with --reference {reference}, which is safe")
+                format!("retry safely by running the same command with --reference {reference}")
             };
             Failure::from(error)
-                .hint(format!("ask for it with: syndic tx {id} --wait 30 --node {node}; or {repeating}"))
+                .hint(format!("check the outcome with `syndic tx {id} --wait 30 --node {node}`, or {repeating}"))
         }
         other => Failure::from(other),
     }
@@ -250,7 +251,7 @@ fn explain(error: SubmitError, node: &str, id: &str, reference: &str, is_once: b
 
 /// Said before anything is sent, also to programs: one that is killed while it waits has nothing else to repeat by.
 fn note_new(reference: &str) {
-    output::note(format_args!("note:  this is new; to repeat it without acting twice, add --reference {reference}"));
+    output::note(format_args!("note:  to retry this command without executing it twice, add --reference {reference}"));
 }
 
 impl SigningArguments {
@@ -293,8 +294,10 @@ fn reference(signing: &SigningArguments) -> Result<[u8; 16], Failure> {
         return Ok(fresh_reference(valid_for(Duration::from_secs(signing.valid_for))));
     };
     let fault = || {
-        Failure::usage(format!("--reference {text}: this is no reference that syndic printed"))
-            .hint("a reference has 32 hexadecimal digits and comes from an earlier attempt; leave it out for a new act")
+        Failure::usage(format!("--reference {text}: not a reference printed by syndic")).hint(
+            "use the 32 hexadecimal digits printed by the earlier attempt, or omit --reference to send a new \
+             transaction",
+        )
     };
     let reference = parse_hex::<16>(text).ok_or_else(fault)?;
     let (time, present) = (valid_until_of(&reference), now());

@@ -13,9 +13,10 @@ use std::process::ExitCode;
 #[command(
     name = "syndic",
     version,
-    about = "Command line of a Syndic consortium: accounts, payments, files of orders, proofs",
-    after_help = "Exit status: 0 done, 1 refused by the ledger (final), 2 wrong usage or refused before sending, \
-                  3 node unreachable, 4 outcome not known (safe to repeat), 5 expired.",
+    about = "Command-line client for a Syndic consortium: accounts, payments, payment files and proofs",
+    after_help = "Exit status: 0 success, 1 refused by the ledger (final), 2 usage error or refused before sending, \
+                  3 node unreachable, 4 outcome unknown (safe to retry with the same --reference or order id), 5 \
+                  expired.",
     max_term_width = 100
 )]
 pub(crate) struct CommandLine {
@@ -29,87 +30,87 @@ pub(crate) struct CommandLine {
 /// The commands.
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {
-    /// Run a network of real nodes on this machine
+    /// Run a test network of real nodes on this machine
     Testnet(commands::testnet::TestnetCommand),
-    /// Make and look at key files
+    /// Create and inspect key files
     #[command(subcommand)]
     Keys(commands::keys::Keys),
-    /// Make, look at and check genesis files
+    /// Create, inspect and validate genesis files
     #[command(subcommand)]
     Genesis(commands::genesis::Genesis),
-    /// State of a node, and why it votes or does not
+    /// Show a node's status, including whether it is voting and why
     Status(commands::status::StatusCommand),
-    /// Follow blocks, and transactions if wanted, as they become final
+    /// Stream blocks, and optionally transactions, as they are finalized
     Watch(commands::watch::Watch),
-    /// Open, change and look at accounts
+    /// Open, manage and inspect accounts
     #[command(subcommand)]
     Account(commands::account::Account),
-    /// Create, mint, burn and look at assets
+    /// Create, mint, burn and inspect assets
     #[command(subcommand)]
     Asset(commands::asset::Asset),
     /// Pay one account
     Transfer(commands::transfer::Transfer),
-    /// Pay several accounts at once
+    /// Pay several accounts in one transaction
     Split(commands::split::Split),
-    /// Give back a payment or a part of it
+    /// Refund a payment in full or in part
     Refund(commands::refund::Refund),
-    /// Give to whoever has a link, or to many at once
+    /// Send a gift that one or more recipients claim through a link
     #[command(subcommand)]
     Gift(commands::gift::GiftCommand),
-    /// Swap one thing for another, or exchange at a rate
+    /// Swap assets, or exchange them at a fixed rate
     #[command(subcommand)]
     Offer(commands::offer::OfferCommand),
-    /// Sell to whoever bids most
+    /// Sell assets by auction, and place bids
     #[command(subcommand)]
     Auction(commands::auction::AuctionCommand),
-    /// Issue vouchers and coupons, and redeem them
+    /// Issue and redeem vouchers and coupons
     #[command(subcommand)]
     Voucher(commands::voucher::VoucherCommand),
-    /// Ask for a payment by a link, and pay what is asked for
+    /// Create and pay payment requests
     #[command(subcommand)]
     Request(commands::request::RequestCommand),
-    /// Pay a file of orders, each exactly once
+    /// Pay the orders in a payment file, each exactly once
     PayFile(commands::pay_file::PayFile),
-    /// What an account holds
+    /// Show an account's balances
     Balance(commands::balance::Balance),
-    /// What touched an account, newest first
+    /// List an account's transactions, newest first
     History(commands::history::History),
-    /// What became of a transaction
+    /// Show the outcome of a transaction
     Tx(commands::tx::Tx),
-    /// A block and its transactions
+    /// Show a block and its transactions
     Block(commands::block::Block),
-    /// This epoch's validators: by whose stake, who leads next, and who missed its turns
+    /// Show the current validator set: weights, next leaders and missed proposals
     Validators,
-    /// Who stands for election, by whose stake, and why somebody would not be elected
+    /// List the validator candidates, the stake that backs them, and why any would not be elected
     Candidates,
-    /// Say which candidates an institution's stake elects, from the next epoch on
+    /// Delegate an institution's stake to validator candidates, starting with the next epoch
     Delegate(commands::delegate::Delegate),
-    /// Look at institutions, and let one's validator stand for election or come back
+    /// Inspect institutions and manage their validator candidacy
     #[command(subcommand)]
     Institution(commands::institution::InstitutionCommand),
-    /// Change the consortium together: who belongs to it, stakes, keys, parameters
+    /// Propose and vote on changes to membership, stakes, keys and parameters
     #[command(subcommand)]
     Proposal(commands::proposal::ProposalCommand),
-    /// Look at the evidence against validators and nodes
+    /// Inspect evidence of misbehaviour by validators and nodes
     #[command(subcommand)]
     Evidence(commands::evidence::EvidenceCommand),
-    /// Go on though a quorum of the validators is lost for good: disks gone, keys lost
+    /// Restart the chain after the permanent loss of a validator quorum (disaster recovery)
     #[command(subcommand)]
     Recovery(commands::recovery::RecoveryCommand),
-    /// Get a proof that verifies without a network
+    /// Fetch a Merkle proof that can be verified offline
     #[command(subcommand)]
     Proof(commands::proof::Proof),
-    /// Check a proof file against a genesis or a checkpoint, without a network
+    /// Verify a proof file offline against a genesis file or a checkpoint
     Verify(commands::verify::Verify),
-    /// Follow the validators from those that you trust to the present ones
+    /// Verify the validator set changes since a trusted epoch and save the current set as a checkpoint
     Checkpoint(commands::checkpoint::CheckpointCommand),
-    /// Have the node add up its whole state, and read its whole history again
+    /// Ask the node to audit its entire state and history
     Audit(commands::audit::AuditCommand),
-    /// Record a document's hash with time and author, or check one
+    /// Record a document's hash with its author and a timestamp, or look up such a record
     Notarise(commands::notarise::Notarise),
-    /// Measure signed transfers per second and latency to final
+    /// Measure throughput and time to finality with signed transfers
     Bench(commands::bench::Bench),
-    /// Print completions for a shell
+    /// Print a shell completion script
     Completions(commands::completions::Completions),
 }
 
@@ -123,9 +124,9 @@ pub(crate) fn refuse(error: &clap::Error, arguments: impl Iterator<Item = OsStri
     }
     let text = error.render().to_string();
     let said = match error.kind() {
-        ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand => "a command is missing",
+        ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand => "no command was given",
         _ => text.split("\n\n").next().unwrap_or_default().trim_start_matches("error: "),
     };
     let said: Vec<&str> = said.split_whitespace().collect();
-    Failure::usage(said.join(" ")).hint("--help says what can be given").said().report(is_json)
+    Failure::usage(said.join(" ")).hint("run the command with --help to see its usage").said().report(is_json)
 }

@@ -17,7 +17,7 @@ pub(crate) const DEFAULT_NODE: &str = "http://127.0.0.1:7100";
 /// Options of every command.
 #[derive(Debug, Clone, Args)]
 pub(crate) struct GlobalArguments {
-    /// The node's address; several may be given, and the next is asked when one can't be reached
+    /// Node URL; if several are given, the next one is tried when a node is unreachable
     #[arg(
         long,
         global = true,
@@ -30,7 +30,7 @@ pub(crate) struct GlobalArguments {
     )]
     pub(crate) node: Vec<String>,
 
-    /// Answer with one JSON object for programs
+    /// Print the result as one JSON object
     #[arg(long, global = true, display_order = 101)]
     pub(crate) json: bool,
 
@@ -57,7 +57,9 @@ impl GlobalArguments {
     /// somebody does it again.
     pub(crate) fn answer_done<T: Serialize>(&self, object: &T, text: impl FnOnce() -> String) {
         if let Err(error) = self.print(object, text) {
-            output::note(format_args!("error: it is done, but the answer can't be written: {error}"));
+            output::note(format_args!(
+                "error: the operation was carried out, but its result cannot be written: {error}"
+            ));
         }
     }
 
@@ -65,7 +67,7 @@ impl GlobalArguments {
     pub(crate) fn check_answered(&self) -> Result<(), Failure> {
         match self.lost.get() {
             None => Ok(()),
-            Some(error) => Err(Failure::usage(format!("the answer can't be written: {error}"))),
+            Some(error) => Err(Failure::usage(format!("cannot write the output: {error}"))),
         }
     }
 
@@ -94,7 +96,7 @@ impl AssetBook {
     /// The decimals of an asset.
     pub(crate) fn decimals(&self, asset: &str) -> Result<u8, Failure> {
         self.0.get(asset).copied().ok_or_else(|| {
-            Failure::usage(format!("there is no asset {asset}")).hint("syndic asset list shows those that exist")
+            Failure::usage(format!("unknown asset {asset}")).hint("`syndic asset list` lists all assets")
         })
     }
 
@@ -122,7 +124,7 @@ impl AssetBook {
 pub(crate) fn amount_text(text: &str) -> Result<String, String> {
     if text.starts_with('-') {
         return Err(
-            "an amount is never negative; to move money the other way, exchange who pays and who receives".to_owned()
+            "an amount cannot be negative; to move money the other way, swap the payer and the payee".to_owned()
         );
     }
     Ok(text.to_owned())

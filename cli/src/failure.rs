@@ -147,13 +147,14 @@ impl From<ClientError> for Failure {
         let text = error.to_string();
         match error {
             ClientError::Address { .. } => Self::usage(text),
-            ClientError::Unreachable { .. } => {
-                Self::new(Exit::Unreachable, text).hint("is the node running? --node or SYNDIC_NODE names another one")
-            }
+            ClientError::Unreachable { .. } => Self::new(Exit::Unreachable, text)
+                .hint("check that the node is running, or choose another node with --node or SYNDIC_NODE"),
             // Asking changes nothing, so nothing is unknown: there is just no answer.
-            ClientError::Interrupted { .. } => Self::new(Exit::Unreachable, text).hint("repeating the command is safe"),
+            ClientError::Interrupted { .. } => {
+                Self::new(Exit::Unreachable, text).hint("it is safe to run the command again")
+            }
             ClientError::Answer { .. } => Self::new(Exit::Unreachable, text)
-                .hint("this may be another program, or a node of another version: check the address"),
+                .hint("check the URL: the server may not be a Syndic node, or may run an incompatible version"),
             ClientError::Problem(problem) => {
                 let exit = match problem.code {
                     ProblemKind::TryLater | ProblemKind::NotReady | ProblemKind::Failed => Exit::Unknown,
@@ -177,15 +178,13 @@ impl From<SubmitError> for Failure {
                 let code = refusal.map_or(problem.code.code(), |refusal| refusal.code.as_str());
                 let note = match problem.code {
                     ProblemKind::RefusedDryRun if code != REFERENCE_REUSED => {
-                        "; nothing was sent, and this is not final"
+                        "; nothing was sent, so you can try again"
                     }
                     _ => "; nothing was sent",
                 };
                 let hint = match code {
                     ORDER_REPEATED => Some(NEW_ID_HINT.to_owned()),
-                    UNAUTHORISED => {
-                        Some("--key FILE, given several times, names the keys that have to sign".to_owned())
-                    }
+                    UNAUTHORISED => Some("pass --key FILE once for each key that must sign".to_owned()),
                     _ => problem.hint.clone(),
                 };
                 let payment_transaction = refusal.and_then(|refusal| refusal.payment_transaction.clone());
@@ -194,15 +193,15 @@ impl From<SubmitError> for Failure {
                 Self { hint, payment_transaction, ..Self::new(exit, format!("{text}{note}")) }.code(code)
             }
             SubmitError::Refused(status) => {
-                let failure = Self::new(Exit::Refused, text).hint("this is final: the transaction's id is used up");
+                let failure = Self::new(Exit::Refused, text)
+                    .hint("the refusal is final: this transaction id cannot be used again");
                 let Some(refusal) = status.refusal else { return failure };
                 let is_repeated = refusal.code == ORDER_REPEATED;
                 let failure = if is_repeated { failure.hint(NEW_ID_HINT) } else { failure };
                 Self { payment_transaction: refusal.payment_transaction, ..failure.code(refusal.code) }
             }
-            SubmitError::Expired { .. } => {
-                Self::new(Exit::Expired, text).hint("nothing happened and nothing will; the command may be given anew")
-            }
+            SubmitError::Expired { .. } => Self::new(Exit::Expired, text)
+                .hint("the transaction was not executed and never will be; you can run the command again"),
             SubmitError::Unknown { .. } => Self::new(Exit::Unknown, text),
         }
     }
@@ -232,8 +231,8 @@ mod tests {
             assert_eq!(failure.exit, exit);
             assert!(failure.hint.as_ref().is_some_and(|found| found.contains(hint)), "{failure:?}");
         };
-        check(ORDER_REPEATED, Exit::Refused, "would pay again, in addition");
-        check(UNAUTHORISED, Exit::Usage, "the keys that have to sign");
+        check(ORDER_REPEATED, Exit::Refused, "would make a second payment");
+        check(UNAUTHORISED, Exit::Usage, "each key that must sign");
         check("amount_zero", Exit::Usage, "correct it");
     }
 }

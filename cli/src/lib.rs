@@ -37,7 +37,7 @@ pub fn run() -> ExitCode {
     let runtime = match tokio::runtime::Builder::new_multi_thread().enable_all().build() {
         Ok(runtime) => runtime,
         Err(error) => {
-            return failure::Failure::usage(format!("the system gives no threads: {error}")).report(is_json);
+            return failure::Failure::usage(format!("cannot start the worker threads: {error}")).report(is_json);
         }
     };
     // Boxed as a trait object: otherwise `block_on` compiles the code of all commands several times.

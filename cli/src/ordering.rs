@@ -18,7 +18,7 @@ use syndic_types::instruction::{Instruction, Transfer, TransferAmount};
 use syndic_types::numbers::Amount;
 
 /// What to know before giving a paid order another id.
-pub(crate) const NEW_ID_HINT: &str = "a new order id would pay again, in addition to what was paid";
+pub(crate) const NEW_ID_HINT: &str = "using a new order id would make a second payment";
 
 /// What the ledger moved for an order.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -82,12 +82,12 @@ impl Repeated {
         }
         let order = transfer.order.as_ref().map(|order| format!("order {} of run {}", order.id, order.run));
         let texts = self.paid.as_ref().map(|paid| {
-            let remittance = paid.remittance.as_ref().map(|text| format!(", text {text:?}"));
+            let remittance = paid.remittance.as_ref().map(|text| format!(", remittance text {text:?}"));
             let end_to_end = paid.end_to_end_id.as_ref().map(|id| format!(", end-to-end id {id}"));
             format!("{}{}", remittance.unwrap_or_default(), end_to_end.unwrap_or_default())
         });
         let error = format!(
-            "{} was paid before, but not like this: {}{}, by transaction {}; nothing was paid now",
+            "{} was already paid with different details: {}{}, in transaction {}; no new payment was made",
             order.unwrap_or_default(),
             self.payment.text(assets),
             texts.unwrap_or_default(),
@@ -179,7 +179,7 @@ mod tests {
                 assert_eq!(failure.payment_transaction.as_deref(), Some("t1"));
                 let said = format!("100 minor units of DEM to {}", account("CD"));
                 assert!(failure.error.contains(&said), "{}", failure.error);
-                assert!(failure.hint.unwrap().contains("pay again, in addition"));
+                assert!(failure.hint.unwrap().contains("would make a second payment"));
             }
         }
         let text = Transfer { remittance: Some("rent".parse().unwrap()), ..transfer(100) };

@@ -13,16 +13,16 @@ use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::Instruction;
 use syndic_types::numbers::Timestamp;
 
-/// Open, change and look at accounts.
+/// Open, manage and inspect accounts.
 #[derive(Debug, Subcommand)]
 pub(crate) enum Account {
     /// Open an account; the institution's operator key signs
     Open {
-        /// The account; without check digits (YZ-87144583) they are computed
+        /// Account id; check digits are computed if omitted (as in YZ-87144583)
         account: String,
         #[command(flatten)]
         holder: Holder,
-        /// A name for it
+        /// Display name of the account
         #[arg(long, default_value = "")]
         label: String,
         #[command(flatten)]
@@ -30,24 +30,24 @@ pub(crate) enum Account {
     },
     /// Show an account
     Show {
-        /// The account
+        /// Account id
         account: String,
     },
     /// List accounts
     List {
-        /// Only those of this institution
+        /// List only this institution's accounts
         #[arg(long, value_name = "CODE")]
         institution: Option<String>,
-        /// Only those above this one
+        /// Start after this account (pagination cursor)
         #[arg(long, value_name = "ACCOUNT")]
         after: Option<String>,
-        /// The most to list
+        /// Maximum number of accounts to list
         #[arg(long, default_value_t = 100)]
         limit: u32,
     },
-    /// Replace an account's keys; its present keys sign
+    /// Replace an account's keys; its current keys sign
     SetKeys {
-        /// The account
+        /// Account id
         account: String,
         #[command(flatten)]
         holder: Holder,
@@ -56,36 +56,36 @@ pub(crate) enum Account {
     },
     /// Freeze an account; the institution's operator key signs
     Freeze {
-        /// The account
+        /// Account id
         account: String,
-        /// How far
+        /// Which movements the freeze blocks
         #[arg(long, value_enum, default_value_t = Grade::HoldNew)]
         grade: Grade,
-        /// Why; the holder sees it
+        /// Reason for the freeze, visible to the account holder
         #[arg(long, default_value = "")]
         reason: String,
         #[command(flatten)]
         signing: SigningArguments,
     },
-    /// Lift a freeze; the institution's operator key signs
+    /// Unfreeze an account; the institution's operator key signs
     Unfreeze {
-        /// The account
+        /// Account id
         account: String,
         #[command(flatten)]
         signing: SigningArguments,
     },
-    /// Close an account that holds nothing; the institution's operator key signs
+    /// Close an empty account; the institution's operator key signs
     Close {
-        /// The account
+        /// Account id
         account: String,
         #[command(flatten)]
         signing: SigningArguments,
     },
-    /// Name an account; its keys sign
+    /// Set an account's display name; the account's keys sign
     Label {
-        /// The account
+        /// Account id
         account: String,
-        /// The name; empty for none
+        /// New display name; an empty string removes it
         label: String,
         #[command(flatten)]
         signing: SigningArguments,
@@ -95,10 +95,11 @@ pub(crate) enum Account {
 /// Who will hold an account.
 #[derive(Debug, Clone, Args)]
 pub(crate) struct Holder {
-    /// A public key that will act for it, `ed25519:HEX`, or with a weight `ed25519:HEX=2`; may be given several times
+    /// Public key that may sign for the account: `ed25519:HEX`, or `ed25519:HEX=2` with a weight; repeat for several
+    /// keys
     #[arg(long = "holder", value_name = "KEY", required = true)]
     holders: Vec<String>,
-    /// The weight of keys that has to sign
+    /// Total key weight required to sign
     #[arg(long, value_name = "WEIGHT", default_value_t = 1)]
     threshold: u32,
 }
@@ -106,9 +107,9 @@ pub(crate) struct Holder {
 /// How far a freeze goes.
 #[derive(Debug, Clone, Copy, ValueEnum)]
 pub(crate) enum Grade {
-    /// Nothing leaves; credits arrive and stay frozen
+    /// Block debits; credits are accepted and stay frozen
     HoldNew,
-    /// Nothing moves, in neither direction
+    /// Block debits and credits
     HoldAll,
 }
 
@@ -189,9 +190,9 @@ async fn show(global: &GlobalArguments, account: &str) -> Result<(), Failure> {
     parse::<AccountId>("account", account)?;
     let found = global.client()?.account(account).await?;
     global.answer(&found, || {
-        let keys = found.keys.iter().map(|key| format!("\nkey      {} weight {}", key.key, key.weight));
+        let keys = found.keys.iter().map(|key| format!("\nkey       {} weight {}", key.key, key.weight));
         format!(
-            "{} {}\nstatus   {}\nopened   {}\nholdings {}\nthreshold {}{}",
+            "{} {}\nstatus    {}\nopened    {}\nassets    {}\nthreshold {}{}",
             found.account,
             found.label,
             status_text(&found),
@@ -207,7 +208,7 @@ async fn show(global: &GlobalArguments, account: &str) -> Result<(), Failure> {
 async fn list(global: &GlobalArguments, query: &AccountsQuery) -> Result<(), Failure> {
     let page = global.client()?.accounts(query).await?;
     global.answer(&page, || {
-        let mut rows = table(["account", "status", "holdings", "label"]);
+        let mut rows = table(["account", "status", "assets", "label"]);
         for account in &page.accounts {
             rows.add_row([
                 account.account.clone(),
@@ -216,7 +217,7 @@ async fn list(global: &GlobalArguments, query: &AccountsQuery) -> Result<(), Fai
                 account.label.clone(),
             ]);
         }
-        let more = page.next.as_ref().map(|next| format!("\nmore with --after {next}"));
+        let more = page.next.as_ref().map(|next| format!("\nnext page: --after {next}"));
         format!("{}{}", text(&rows), more.unwrap_or_default())
     });
     Ok(())

@@ -11,12 +11,12 @@ use syndic_client::api::account::{Account, AccountStatus, Balances, FreezeGrade}
 use syndic_types::account::AccountId;
 use syndic_types::numbers::Amount;
 
-/// What an account holds
+/// Show an account's balances
 #[derive(Debug, Args)]
 pub(crate) struct Balance {
-    /// The account
+    /// Account id
     account: String,
-    /// Only this asset
+    /// Show only this asset
     asset: Option<String>,
 }
 

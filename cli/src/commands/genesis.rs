@@ -25,28 +25,29 @@ use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::Amount;
 use syndic_types::reveal::REVEAL_LINKS_MAX;
 
-/// Make, look at and check genesis files.
+/// Create, inspect and validate genesis files.
 #[derive(Debug, Subcommand)]
 pub(crate) enum Genesis {
-    /// Make a genesis file of a description in TOML: see docs/operations.md
+    /// Create a genesis file from a TOML description; see docs/operate/bootstrap.md
     New {
-        /// The description
+        /// TOML description of the network
         description: PathBuf,
-        /// A founder's file, as `syndic-node init` wrote it; may be given several times
+        /// A genesis member's institution.json, written by `syndic-node init`; repeat for each member
+        #[arg(visible_alias = "member")]
         #[arg(long = "founder", value_name = "FILE")]
         founders: Vec<PathBuf>,
-        /// The genesis file to write; never one that exists
+        /// Genesis file to write; an existing file is never overwritten
         #[arg(long, value_name = "FILE")]
         out: PathBuf,
     },
-    /// Show what a genesis file says
+    /// Show the contents of a genesis file
     Show {
-        /// The genesis file
+        /// Genesis file
         file: PathBuf,
     },
-    /// Check that a genesis file founds a chain, and print its chain id
+    /// Validate a genesis file and print its chain id
     Check {
-        /// The genesis file
+        /// Genesis file
         file: PathBuf,
     },
 }
@@ -157,7 +158,7 @@ pub(crate) fn run(global: &GlobalArguments, command: &Genesis) -> Result<(), Fai
 fn check_founding(genesis: &TypesGenesis, file: &Path) -> Result<usize, Failure> {
     let fault = |reason: String| Failure::usage(format!("{}: {reason}", file.display()));
     if let Some(asset) = genesis.assets.iter().find(|asset| asset.decimals > DECIMALS_MAX) {
-        return Err(fault(format!("{} has {} decimals, an asset at most {DECIMALS_MAX}", asset.asset, asset.decimals)));
+        return Err(fault(format!("{} has {} decimals; the maximum is {DECIMALS_MAX}", asset.asset, asset.decimals)));
     }
     genesis.institutions.iter().try_for_each(|member| check_reveal(member.code, member.candidate)).map_err(fault)?;
     syndic_client::proof_file::validators(genesis).map_err(|error| fault(error.to_string()))
@@ -167,7 +168,7 @@ fn check_founding(genesis: &TypesGenesis, file: &Path) -> Result<usize, Failure>
 pub(crate) fn check_reveal(code: InstitutionCode, candidate: Option<Candidate>) -> Result<(), String> {
     match candidate.map(|candidate| candidate.reveal.links) {
         None | Some(1..=REVEAL_LINKS_MAX) => Ok(()),
-        Some(links) => Err(format!("reveal_links of {code} is {links}, it must be 1 to {REVEAL_LINKS_MAX}")),
+        Some(links) => Err(format!("reveal_links of {code} is {links}; it must be 1 to {REVEAL_LINKS_MAX}")),
     }
 }
 
@@ -198,7 +199,8 @@ fn file_fault(path: &Path, error: &std::io::Error) -> Failure {
 fn read_founder(path: &Path) -> Result<InstitutionEntry, Failure> {
     let text = fs::read_to_string(path).map_err(|error| file_fault(path, &error))?;
     serde_json::from_str(&text).map_err(|error| {
-        Failure::usage(format!("{}: {error}", path.display())).hint("syndic-node init writes institution.json")
+        Failure::usage(format!("{}: {error}", path.display()))
+            .hint("expected an institution.json written by `syndic-node init`")
     })
 }
 
@@ -261,7 +263,8 @@ fn institution(described: &DescribedInstitution, candidates: &[String]) -> Resul
         (None, None, None) => None,
         _ => {
             return Err(Failure::usage(format!(
-                "institution {code}: vote_key, reveal_anchor and reveal_links go together: syndic-node init prints them"
+                "institution {code}: vote_key, reveal_anchor and reveal_links must be given together; `syndic-node \
+                 init` prints them"
             )));
         }
     };
@@ -323,7 +326,7 @@ fn describe(genesis: &TypesGenesis) -> String {
     // A genesis that elects nobody can still be looked at.
     let validators = ValidatorList::of_genesis(genesis).map(|list| list.validators).unwrap_or_default();
     let weight_of = |code: &str| validators.iter().find(|validator| validator.institution == code);
-    let mut rows = table(["institution", "name", "stake", "weight", "node", "candidate", "approves"]);
+    let mut rows = table(["institution", "name", "stake", "weight", "node", "candidate", "delegates to"]);
     for institution in &genesis.institutions {
         let approvals: Vec<String> = institution.approvals.iter().map(ToString::to_string).collect();
         rows.add_row([
@@ -338,7 +341,7 @@ fn describe(genesis: &TypesGenesis) -> String {
     }
     let time = syndic_client::time_text::utc(genesis.created);
     format!(
-        "{}, made {time}\nchain {}\n{} assets, {} accounts\n\n{}{}",
+        "{}, created {time}\nchain {}\n{} assets, {} accounts\n\n{}{}",
         genesis.name,
         genesis.chain(),
         genesis.assets.len(),
@@ -358,7 +361,8 @@ fn cut_note(genesis: &TypesGenesis, validators: &[Validator]) -> Option<String> 
     let highest = validators.iter().map(|validator| validator.weight.0).max()?;
     (weight < stake).then(|| {
         format!(
-            "\n\nnote: {} of the stake counts for nobody: no weight may reach a third of all, so none here is above {highest}",
+            "\n\nnote: a stake of {} carries no voting weight: each validator must stay below a third of the total, \
+             so weights are capped at {highest}",
             stake.saturating_sub(weight)
         )
     })
@@ -426,7 +430,7 @@ mod tests {
         assert_eq!(shown("AA = 100"), ("102 102 102 102 -".to_owned(), None));
         let (weights, note) = shown("AA = 1000, EE = 0");
         assert_eq!(weights, "149 100 100 100 -");
-        assert!(note.unwrap().starts_with("note: 851 of the stake counts for nobody"));
+        assert!(note.unwrap().starts_with("note: a stake of 851 carries no voting weight"));
     }
 
     #[test]

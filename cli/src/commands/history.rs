@@ -11,15 +11,15 @@ use syndic_client::time_text::utc;
 use syndic_types::account::AccountId;
 use syndic_types::numbers::Timestamp;
 
-/// What touched an account, newest first
+/// List an account's transactions, newest first
 #[derive(Debug, Args)]
 pub(crate) struct History {
-    /// The account
+    /// Account id
     account: String,
-    /// Only what is older than this, as an earlier answer printed it
+    /// Show only entries older than this pagination cursor, printed by an earlier call
     #[arg(long, value_name = "CURSOR")]
     before: Option<String>,
-    /// The most entries
+    /// Maximum number of entries
     #[arg(long, default_value_t = 50)]
     limit: u32,
 }
@@ -31,7 +31,7 @@ pub(crate) async fn run(global: &GlobalArguments, history: &History) -> Result<(
     let page = client.history(&history.account, &query).await?;
     let book = AssetBook::load(&client).await?;
     global.answer(&page, || {
-        let mut rows = table(["time", "block", "moved", "then", "what"]);
+        let mut rows = table(["time", "block", "amount", "balance", "description"]);
         for entry in &page.entries {
             let moved: Vec<String> = entry.postings.iter().map(|posting| moved(posting, &book)).collect();
             let then = entry.postings.last().map(|posting| book.text(posting.after.0, &posting.asset));
@@ -44,9 +44,12 @@ pub(crate) async fn run(global: &GlobalArguments, history: &History) -> Result<(
                 format!("{refused}{} ({})", entry.meaning.join("; "), entry.transaction),
             ]);
         }
-        let more = page.next.as_ref().map(|next| format!("\nmore with --before {next}"));
+        let more = page.next.as_ref().map(|next| format!("\nnext page: --before {next}"));
         let missing = page.missing_through.map(|height| {
-            format!("\nthis node has no history up to block {height}: for that, ask one that keeps everything")
+            format!(
+                "\nthis node has no history up to block {height}; for older entries, use a node that retains the \
+                 full history"
+            )
         });
         format!("{}{}", text(&rows), more.or(missing).unwrap_or_default())
     });

@@ -28,48 +28,49 @@ const LOOK_AGAIN: Duration = Duration::from_millis(200);
 /// It has after so many, or the chain stands still: then there is nothing to wait for.
 const LOOKS_MAX: u32 = 100;
 
-/// Look at institutions, and let one's validator stand for election or come back
+/// Inspect institutions and manage their validator candidacy
 #[derive(Debug, Subcommand)]
 pub(crate) enum InstitutionCommand {
-    /// All institutions
+    /// List all institutions
     List,
-    /// One institution with its keys
+    /// Show an institution and its keys
     Show {
-        /// Its code
+        /// Institution code
         institution: String,
     },
-    /// Stand for election with the vote key of a new journal, or no longer
+    /// Register a validator candidate with a new vote key, or withdraw the candidacy
+    #[command(visible_alias = "register-candidate")]
     Stand(Stand),
-    /// Let gifts open accounts here for people who have none
+    /// Allow gifts to open accounts at this institution for recipients who have none
     Sponsor {
-        /// The institution; its operator key signs
+        /// Institution code; its operator key signs
         institution: String,
-        /// How many from now on; 0 for none
+        /// Number of accounts that gifts may open from now on; 0 allows none
         accounts: u32,
         #[command(flatten)]
         signing: SigningArguments,
     },
-    /// Ask a validator back into elections that missed too many of its turns
+    /// Make a validator eligible for election again after it was jailed for missed proposals
     Unjail {
-        /// The institution; its operator key signs
+        /// Institution code; its operator key signs
         institution: String,
         #[command(flatten)]
         signing: SigningArguments,
     },
 }
 
-/// Stand for election with the vote key of a new journal, or no longer
+/// Register a validator candidate with a new vote key, or withdraw the candidacy
 #[derive(Debug, Args)]
 pub(crate) struct Stand {
-    /// The institution; its operator key signs
+    /// Institution code; its operator key signs
     institution: String,
-    /// The institution.json of the node, which has the vote key
+    /// The node's institution.json, which contains the public vote key
     #[arg(long, value_name = "FILE", required_unless_present = "withdraw", conflicts_with = "withdraw")]
     file: Option<PathBuf>,
-    /// Stand no longer
+    /// Withdraw the candidacy
     #[arg(long)]
     withdraw: bool,
-    /// Do it even though something speaks against it
+    /// Skip the election dry run and submit despite its warnings
     #[arg(long)]
     force: bool,
     #[command(flatten)]
@@ -145,15 +146,16 @@ async fn look_ahead(
     };
     let election = client.trial_election(&query).await?;
     if let Some(warning) = against(&election, &code, candidate.is_none()) {
-        return Err(Failure::usage(warning).hint("mend that first, or add --force"));
+        return Err(Failure::usage(warning).hint("resolve this first, or add --force to submit anyway"));
     }
     if !global.json {
-        output::note(format_args!("note:  without its present vote key, {}", election.summary()));
+        output::note(format_args!("note:  without this validator's current vote key, {}", election.summary()));
         output::note(match candidate {
             Some(_) => {
-                "note:  it is elected once its node has said with the new key that it is ready; the old key is given up"
+                "note:  the old vote key is retired; the validator can be elected once its node signals readiness \
+                 with the new key"
             }
-            None => "note:  to take it back, stand again with --file institution.json",
+            None => "note:  to register again, run this command with --file institution.json instead of --withdraw",
         });
     }
     if new.is_some() { wait_for_time(global, client).await } else { Ok(()) }
@@ -169,7 +171,8 @@ async fn wait_for_time(global: &GlobalArguments, client: &Client) -> Result<(), 
         }
         if look == 0 && !global.json {
             output::note(
-                "note:  this epoch is about to end; the new key is registered in the next one, so that no vote is lost",
+                "note:  this epoch is about to end; waiting to register the new key in the next one, so that the \
+                 validator misses no votes",
             );
         }
         tokio::time::sleep(LOOK_AGAIN).await;
@@ -188,8 +191,9 @@ fn leaves_time(epoch_length: u64, newest_block: u64, now: u64) -> bool {
 /// What speaks against going on without a validator's present vote key.
 fn against(election: &TrialElection, code: &str, withdraws: bool) -> Option<String> {
     let sits_on = withdraws && election.validators.iter().any(|validator| validator.institution == code);
-    let stays =
-        || format!("{code} would validate all the same, for nobody can be elected in its place: its node must stay");
+    let stays = || {
+        format!("{code} would remain a validator because no other candidate can replace it; its node must keep running")
+    };
     election.warning().or_else(|| sits_on.then(stays))
 }
 
@@ -204,8 +208,8 @@ fn status(institution: &Institution) -> &'static str {
 /// What elections make of it.
 fn standing(institution: &Institution) -> String {
     match institution {
-        Institution { vote_key: None, .. } => "does not stand".to_owned(),
-        Institution { barred_by: Some(_), .. } => "barred by evidence".to_owned(),
+        Institution { vote_key: None, .. } => "not a candidate".to_owned(),
+        Institution { barred_by: Some(_), .. } => "banned for equivocation".to_owned(),
         Institution { jailed_since: Some(epoch), .. } => format!("jailed since epoch {epoch}"),
         Institution { ready_in: Some(epoch), .. } => format!("ready in epoch {epoch}"),
         Institution { ready_in: None, .. } => "not ready yet".to_owned(),
@@ -218,12 +222,12 @@ fn describe(institution: &Institution) -> String {
         institution.operator_keys.iter().map(|key| format!("{} (weight {})", key.key, key.weight)).collect();
     let mut lines = vec![
         format!("{} \"{}\", {}, stake {}", institution.code, institution.name, status(institution), institution.stake),
-        format!("operator keys  {}; weight {} has to sign", keys.join(", "), institution.threshold),
+        format!("operator keys  {}; threshold {}", keys.join(", "), institution.threshold),
         format!("node key       {}", institution.node_key.clone().unwrap_or_else(none)),
         format!("vote key       {}", institution.vote_key.clone().unwrap_or_else(none)),
         format!("validator      {}", standing(institution)),
         format!(
-            "elects         {}",
+            "delegates to   {}",
             if institution.approvals.is_empty() { none() } else { institution.approvals.join(", ") }
         ),
     ];
@@ -237,7 +241,8 @@ fn read_candidate(file: &std::path::Path) -> Result<Candidate, Failure> {
     let fault = |reason: String| Failure::usage(format!("{}: {reason}", file.display()));
     let bytes = std::fs::read(file).map_err(|error| fault(error.to_string()))?;
     let entry: InstitutionEntry = serde_json::from_slice(&bytes).map_err(|error| fault(error.to_string()))?;
-    let candidate = entry.candidate.ok_or_else(|| fault("it has no vote key: it is that of an observer".to_owned()))?;
+    let candidate =
+        entry.candidate.ok_or_else(|| fault("no vote key: this file belongs to an observer node".to_owned()))?;
     candidate.read("candidate").map_err(|error| fault(error.to_string()))
 }
 
@@ -268,7 +273,7 @@ mod tests {
         };
         check(&["CD", "EF", "GH", "JK"], 3, true, None);
         check(&["AB", "CD", "EF", "GH"], 3, false, None);
-        check(&["AB", "CD", "EF", "GH"], 3, true, Some("AB would validate all the same"));
+        check(&["AB", "CD", "EF", "GH"], 3, true, Some("AB would remain a validator"));
         check(&["CD", "EF", "GH", "JK"], 2, true, Some("unless the nodes of CD come back"));
     }
 

@@ -22,87 +22,88 @@ use syndic_types::instruction::Instruction;
 use syndic_types::numbers::{Timestamp, Weight};
 use syndic_types::signature::PublicKey;
 
-/// Change the consortium together: who belongs to it, stakes, keys, parameters
+/// Propose and vote on changes to membership, stakes, keys and parameters
 #[derive(Debug, Subcommand)]
 pub(crate) enum ProposalCommand {
-    /// Propose changes, which take effect all at once when enough stake approves them
+    /// Propose changes, which take effect atomically once enough stake approves them
     New(Box<New>),
-    /// Vote on a proposal; the last vote counts
+    /// Vote on a proposal; a new vote replaces the institution's earlier one
     Vote(Vote),
-    /// All proposals, newest first
+    /// List all proposals, newest first
     List,
-    /// What a proposal would change, who voted, and what speaks against it
+    /// Show a proposal's changes, votes and warnings
     Show(Show),
 }
 
-/// Propose changes, which take effect all at once when enough stake approves them
+/// Propose changes, which take effect atomically once enough stake approves them
 #[derive(Debug, Args)]
 pub(crate) struct New {
-    /// The institution that proposes; its operator key signs
+    /// Proposing institution; its operator key signs
     #[arg(long, value_name = "CODE")]
     by: String,
-    /// Why, for those who vote
+    /// Explanation shown to the voters
     #[arg(long, default_value = "", hide_default_value = true)]
     reason: String,
-    /// Admit the institution of this file, which `syndic-node init --join` made; --stake gives it one
+    /// Admit an institution, given the institution.json written by `syndic-node init --join`; set its stake with
+    /// --stake
     #[arg(long, value_name = "FILE")]
     admit: Vec<PathBuf>,
-    /// Give an institution another stake
+    /// Set an institution's stake
     #[arg(long, value_name = "CODE=NUMBER")]
     stake: Vec<String>,
     /// Suspend an institution until it is reinstated
     #[arg(long, value_name = "CODE")]
     suspend: Vec<String>,
-    /// Let a suspended institution, or one whose validator is barred by evidence, take part again
+    /// Reinstate an institution that is suspended or whose validator is banned for equivocation
     #[arg(long, value_name = "CODE")]
     reinstate: Vec<String>,
-    /// Remove an institution for good
+    /// Remove an institution permanently
     #[arg(long, value_name = "CODE")]
     remove: Vec<String>,
-    /// Give an institution's node another identity
+    /// Replace an institution's node key
     #[arg(long, value_name = "CODE=KEY")]
     node_key: Vec<String>,
-    /// Give an institution other operator keys, any one of which signs; repeat it for several
+    /// Replace an institution's operator keys; repeat for several keys, and see --operator-threshold
     #[arg(long, value_name = "CODE=KEY")]
     operator_key: Vec<String>,
-    /// How many of the new operator keys must sign together
+    /// Number of the new operator keys required to sign
     #[arg(long, default_value_t = 1, value_name = "NUMBER")]
     operator_threshold: u32,
-    /// Change a parameter, such as idle_interval=5000: see "Found a consortium" in docs/operations.md
+    /// Set a parameter, such as idle_interval=5000; see "Parameters" in docs/operate/bootstrap.md
     #[arg(long, value_name = "NAME=VALUE")]
     set: Vec<String>,
-    /// Propose it even though it would take effect at once and something speaks against it
+    /// Skip the dry run and submit even if the proposal would take effect immediately despite warnings
     #[arg(long)]
     force: bool,
     #[command(flatten)]
     signing: SigningArguments,
 }
 
-/// Vote on a proposal; the last vote counts
+/// Vote on a proposal; a new vote replaces the institution's earlier one
 #[derive(Debug, Args)]
 pub(crate) struct Vote {
-    /// The number of the proposal
+    /// Proposal number
     proposal: u64,
-    /// The institution that votes; its operator key signs
+    /// Voting institution; its operator key signs
     #[arg(long, value_name = "CODE")]
     by: String,
-    /// Approve it
+    /// Vote for the proposal
     #[arg(long, conflicts_with = "reject", required_unless_present = "reject")]
     approve: bool,
-    /// Be against it
+    /// Vote against the proposal
     #[arg(long)]
     reject: bool,
-    /// Vote in favour even though something speaks against it
+    /// Vote for the proposal despite its warnings
     #[arg(long)]
     force: bool,
     #[command(flatten)]
     signing: SigningArguments,
 }
 
-/// What a proposal would change, who voted, and what speaks against it
+/// Show a proposal's changes, votes and warnings
 #[derive(Debug, Args)]
 pub(crate) struct Show {
-    /// The number of the proposal
+    /// Proposal number
     proposal: u64,
 }
 
@@ -114,7 +115,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &ProposalCommand) -> 
         ProposalCommand::List => {
             let list = client.proposals().await?;
             global.answer(&list, || {
-                let mut rows = table(["number", "by", "status", "in favour", "needed", "changes"]);
+                let mut rows = table(["number", "proposer", "status", "in favour", "required", "changes"]);
                 for proposal in &list.proposals {
                     let changes: Vec<&str> = proposal.differences.iter().map(|each| each.meaning.as_str()).collect();
                     let tally = tally_of(proposal);
@@ -127,7 +128,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &ProposalCommand) -> 
                         changes.join("; "),
                     ]);
                 }
-                if list.proposals.is_empty() { "nothing was proposed so far".to_owned() } else { text(&rows) }
+                if list.proposals.is_empty() { "no proposals".to_owned() } else { text(&rows) }
             });
             Ok(())
         }
@@ -165,13 +166,13 @@ fn status_text(proposal: &Proposal) -> String {
 }
 
 fn describe(proposal: &Proposal) -> String {
-    let mut lines = vec![format!("proposal {} of {}: {}", proposal.number, proposal.by, status_text(proposal))];
+    let mut lines = vec![format!("proposal {} by {}: {}", proposal.number, proposal.by, status_text(proposal))];
     lines.extend(proposal.reason.iter().map(|reason| format!("reason: {reason}")));
     for difference in &proposal.differences {
         let more = |name: &str, text: &Option<String>| {
             text.as_ref().map(|text| format!("\n    {name}: {text}")).unwrap_or_default()
         };
-        let (now, undo) = (more("now", &difference.now), more("to undo it", &difference.undo));
+        let (now, undo) = (more("currently", &difference.now), more("to undo", &difference.undo));
         lines.push(format!("  - {}{now}{undo}", difference.meaning));
     }
     let tally = tally_of(proposal);
@@ -180,13 +181,13 @@ fn describe(proposal: &Proposal) -> String {
         let votes: Vec<String> = votes.map(|vote| format!("{} ({})", vote.institution, vote.stake)).collect();
         if votes.is_empty() { "nobody".to_owned() } else { votes.join(", ") }
     };
-    let needed = if is_needed_known(proposal) { format!(" of {} needed", tally.stake_needed) } else { String::new() };
+    let needed = if is_needed_known(proposal) { format!(" of {} required", tally.stake_needed) } else { String::new() };
     lines.push(format!("in favour: {}, stake {}{needed}", voted(true), tally.stake_in_favour));
     lines.push(format!("against:   {}", voted(false)));
-    lines.extend(proposal.election.iter().map(|election| format!("with it, {}", election.summary())));
+    lines.extend(proposal.election.iter().map(|election| format!("if enacted, {}", election.summary())));
     lines.extend(proposal.warnings.iter().map(|warning| format!("warning: {warning}")));
     if is_open(proposal) {
-        let keys = "compare keys by telephone with those who own them, then vote";
+        let keys = "confirm any keys with their owners by phone, then vote";
         lines.push(format!("{keys}: syndic proposal vote {} --approve --by CODE --key FILE", proposal.number));
     }
     lines.join("\n")
@@ -201,8 +202,9 @@ async fn propose(global: &GlobalArguments, client: &Client, new: &New) -> Result
         // Where others have to vote, they are the ones who are stopped. What can't take effect at all, the ledger refuses.
         let trial = client.try_proposal(&trial).await?;
         if let Some(warning) = trial.warnings.first().filter(|_| trial.is_decided_alone && trial.election.is_some()) {
-            let failure = Failure::usage(format!("the stake of {by} decides this at once, and {warning}"));
-            return Err(failure.hint("mend that first, or propose it with --force"));
+            let failure =
+                Failure::usage(format!("{by} has enough stake to enact this proposal immediately, and {warning}"));
+            return Err(failure.hint("resolve this first, or add --force to propose anyway"));
         }
     }
     let reason = parse("--reason", &new.reason)?;
@@ -212,7 +214,9 @@ async fn propose(global: &GlobalArguments, client: &Client, new: &New) -> Result
     if !global.json
         && let Err(error) = tell_number(client, &id).await
     {
-        output::note(format_args!("note:  its number could not be read ({error}): `syndic proposal list` shows it"));
+        output::note(format_args!(
+            "note:  cannot read the proposal number ({error}); find it with `syndic proposal list`"
+        ));
     }
     Ok(())
 }
@@ -220,13 +224,14 @@ async fn propose(global: &GlobalArguments, client: &Client, new: &New) -> Result
 /// Says which proposal a transaction made, and what the others do with it.
 async fn tell_number(client: &Client, transaction: &str) -> Result<(), ClientError> {
     let Some(proposal) = client.proposal_of(transaction).await? else { return Ok(()) };
-    output::note(format_args!("note:  it is proposal {}: {}", proposal.number, status_text(&proposal)));
+    output::note(format_args!("note:  created proposal {}: {}", proposal.number, status_text(&proposal)));
     if proposal.status == ProposalStatus::Open {
         let number = proposal.number;
         let warnings = client.proposal(number.0).await.map(|judged| judged.warnings).unwrap_or_default();
         warnings.iter().for_each(|warning| output::note(format_args!("warning: {warning}")));
         output::note(format_args!(
-            "hint:  the others look at it with `syndic proposal show {number}`, and vote with `syndic proposal vote {number}`"
+            "hint:  other members can review it with `syndic proposal show {number}` and vote with `syndic proposal \
+             vote {number}`"
         ));
     }
     Ok(())
@@ -238,10 +243,10 @@ async fn cast(global: &GlobalArguments, client: &Client, vote: &Vote) -> Result<
         let proposal = client.proposal(vote.proposal).await?;
         if let Some(warning) = proposal.warnings.first() {
             let failure = Failure::usage(format!("proposal {}: {warning}", vote.proposal));
-            return Err(failure.hint("mend that first, or vote with --force"));
+            return Err(failure.hint("resolve this first, or add --force to vote anyway"));
         }
         if let Some(election) = proposal.election.filter(|_| !global.json) {
-            output::note(format_args!("note:  with it, {}", election.summary()));
+            output::note(format_args!("note:  if enacted, {}", election.summary()));
         }
     }
     let instruction = Instruction::Vote { by, proposal: ProposalNumber(vote.proposal), approves: vote.approve };
@@ -251,7 +256,7 @@ async fn cast(global: &GlobalArguments, client: &Client, vote: &Vote) -> Result<
 /// `CODE=VALUE`, as options give it.
 fn pair<'a>(option: &str, text: &'a str) -> Result<(InstitutionCode, &'a str), Failure> {
     let (code, value) =
-        text.split_once('=').ok_or_else(|| Failure::usage(format!("{option} {text:?}: write CODE=VALUE")))?;
+        text.split_once('=').ok_or_else(|| Failure::usage(format!("{option} {text:?}: expected CODE=VALUE")))?;
     Ok((parse(option, code)?, value))
 }
 
@@ -288,7 +293,8 @@ async fn changes(client: &Client, new: &New) -> Result<Vec<Change>, Failure> {
     changes.extend(operator_keys(new)?);
     changes.extend(parameters(client, &new.set).await?);
     if changes.is_empty() {
-        return Err(Failure::usage("nothing is to change").hint("--help lists what can be proposed"));
+        return Err(Failure::usage("the proposal contains no changes")
+            .hint("`syndic proposal new --help` lists the available changes"));
     }
     Ok(changes)
 }
@@ -296,9 +302,8 @@ async fn changes(client: &Client, new: &New) -> Result<Vec<Change>, Failure> {
 fn read_institution(file: &std::path::Path) -> Result<syndic_types::governance::Admission, Failure> {
     let fault = |reason: String| Failure::usage(format!("{}: {reason}", file.display()));
     let bytes = std::fs::read(file).map_err(|error| fault(error.to_string()))?;
-    let entry: InstitutionEntry = serde_json::from_slice(&bytes).map_err(|error| {
-        fault(error.to_string()).hint("the file is the institution.json that `syndic-node init` made")
-    })?;
+    let entry: InstitutionEntry = serde_json::from_slice(&bytes)
+        .map_err(|error| fault(error.to_string()).hint("expected an institution.json written by `syndic-node init`"))?;
     let admission = entry.admission().map_err(|error| fault(error.to_string()))?;
     check_reveal(admission.institution, admission.candidate).map_err(fault)?;
     Ok(admission)
@@ -327,7 +332,7 @@ async fn parameters(client: &Client, changed: &[String]) -> Result<Option<Change
     }
     let mut values = BTreeMap::new();
     for text in changed {
-        let fault = || Failure::usage(format!("--set {text:?}: write NAME=VALUE"));
+        let fault = || Failure::usage(format!("--set {text:?}: expected NAME=VALUE"));
         let (name, value) = text.split_once('=').ok_or_else(fault)?;
         let value = value.parse::<u64>().map_or_else(|_| value.into(), serde_json::Value::from);
         values.insert(name.to_owned(), value);

@@ -15,39 +15,39 @@ use syndic_types::numbers::{Amount, Timestamp};
 /// Pay one account
 #[derive(Debug, Args)]
 pub(crate) struct Transfer {
-    /// How much, such as 12.50; or `all`
+    /// Amount, such as 12.50, or `all` for the entire available balance
     #[arg(allow_negative_numbers = true, value_parser = amount_text)]
     amount: String,
-    /// The asset
+    /// Asset code
     asset: String,
-    /// Who pays
+    /// Payer's account
     #[arg(long, value_name = "ACCOUNT")]
     from: String,
-    /// Who receives
+    /// Payee's account
     #[arg(long, value_name = "ACCOUNT")]
     to: String,
-    /// Pay as much as is free, but at least this
+    /// Allow a partial payment: pay as much of the amount as is available, but no less than this
     #[arg(long, value_name = "AMOUNT")]
     at_least: Option<String>,
-    /// With `all`: what stays
+    /// With `all`: amount to leave in the account
     #[arg(long, value_name = "AMOUNT")]
     keep: Option<String>,
-    /// The run to which the order belongs; with --order the payment happens once, whoever repeats it
+    /// Label of the payment run. The run and --order form an idempotency key, so the payment is made at most once
     #[arg(long, value_name = "LABEL", requires = "order")]
     run: Option<String>,
-    /// The order's id in the run
+    /// Order id within the run
     #[arg(long, value_name = "ID", requires = "run")]
     order: Option<String>,
-    /// Pay although the run and id look like those of an order that was paid, or mangled by a spreadsheet
+    /// Pay even if the run and order id resemble those of a paid order, or look mangled by a spreadsheet
     #[arg(long, requires = "order")]
     allow_similar: bool,
-    /// Your own id of the payment, carried to the payee
+    /// Your own payment id, passed on to the payee
     #[arg(long, value_name = "ID")]
     end_to_end_id: Option<String>,
-    /// A text for the payee, at most 140 bytes
+    /// Remittance text for the payee, at most 140 bytes
     #[arg(long, value_name = "TEXT")]
     remittance: Option<String>,
-    /// Let the payee give it back by `syndic refund` for so many days from now
+    /// Allow the payee to refund the payment with `syndic refund` for this many days
     #[arg(long, value_name = "DAYS")]
     refundable_days: Option<u64>,
     #[command(flatten)]
@@ -125,8 +125,8 @@ fn amount(transfer: &Transfer, book: &AssetBook) -> Result<TransferAmount, Failu
             book.decimals(asset)?;
             Ok(TransferAmount::AllBut(keep.unwrap_or_default()))
         }
-        ("all", Some(_), _) => Err(Failure::usage("--at-least goes with an amount, not with all")),
-        (_, _, Some(_)) => Err(Failure::usage("--keep goes with all, not with an amount")),
+        ("all", Some(_), _) => Err(Failure::usage("--at-least requires an amount and cannot be used with `all`")),
+        (_, _, Some(_)) => Err(Failure::usage("--keep can only be used with `all`")),
         (_, None, None) => Ok(TransferAmount::Exact(read(&transfer.amount)?)),
         (_, Some(least), None) => Ok(TransferAmount::UpTo { min: read(least)?, max: read(&transfer.amount)? }),
     }
