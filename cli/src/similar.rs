@@ -40,8 +40,11 @@ pub(crate) struct Findings {
 
 /// The failure that stops a command.
 pub(crate) fn refusal(what: &str) -> Failure {
-    Failure::usage(format!("{what}; nothing was paid now"))
-        .hint("use the run and ids exactly as they first were; only if these are further payments, add --allow-similar")
+    Failure::usage(format!("{what}; no new payment was made"))
+        .hint(
+            "use the original run label and order ids exactly; add --allow-similar only if these are additional \
+             payments",
+        )
         .code("similar_order")
 }
 
@@ -72,8 +75,9 @@ impl Findings {
         if !to_pay.is_empty()
             && let Some(problem) = client.status().await?.problem
         {
-            findings.gap =
-                Some(format!("orders that were sent but are not final yet cannot be compared, and {problem}"));
+            findings.gap = Some(format!(
+                "the duplicate check cannot see orders that were sent but are not final yet, and {problem}"
+            ));
         }
         for found in each {
             findings.stops.extend(found.stops);
@@ -91,8 +95,8 @@ impl Findings {
     /// Warnings that concern no single order.
     pub(crate) fn general_warnings(&self) -> Vec<String> {
         let runs = self.other_runs.iter().map(|(run, count)| match count {
-            1 => format!("an order with the same id and content was paid under run {run}"),
-            _ => format!("{count} orders with the same ids and content were paid under run {run}"),
+            1 => format!("an order with the same id and details was paid under run {run}"),
+            _ => format!("{count} orders with the same ids and details were paid under run {run}"),
         });
         runs.chain(self.gap.clone()).collect()
     }
@@ -198,8 +202,10 @@ impl<'a> Comparison<'a> {
                 Err(ClientError::Problem(problem)) if problem.code == ProblemKind::NotFound => {
                     // An account that does not exist has paid nothing; otherwise it is the route that is missing.
                     if problem.instance.as_ref() != Some(&payer) {
-                        self.found.gap =
-                            Some("this node is too old to list paid orders: similar ones were not looked for".into());
+                        self.found.gap = Some(
+                            "this node's release cannot list paid orders, so the check for similar orders was skipped"
+                                .into(),
+                        );
                     }
                     return Ok(self.found);
                 }
@@ -208,7 +214,8 @@ impl<'a> Comparison<'a> {
             page.orders.iter().for_each(|paid| self.add_paid(paid));
             if let Some(height) = page.missing_through {
                 self.found.gap = Some(format!(
-                    "this node has no history up to block {height}: to look for similar orders there, name a node that keeps everything"
+                    "this node has no history up to block {height}; to check those blocks for similar orders, use a \
+                     node that retains the full history"
                 ));
             }
             query.before = page.next;

@@ -36,51 +36,52 @@ use syndic_types::signature::SecretKey;
 /// How many faults are shown; the rest are counted.
 const FAULTS_SHOWN: usize = 20;
 
-/// Pay a file of orders, each exactly once
+/// Pay the orders in a payment file, each exactly once
 #[derive(Debug, Args)]
 pub(crate) struct PayFile {
-    /// The file of orders
+    /// Payment file with one order per row; see docs/integrate/payment-files.md
     file: PathBuf,
-    /// The layout of the file, in TOML
+    /// TOML file that describes the layout of the payment file
     #[arg(long, value_name = "FILE")]
     layout: PathBuf,
-    /// The label of the run, such as 2026-11: the same run again pays nothing twice
+    /// Label of the payment run, such as 2026-11. The label and each order id form an idempotency key, so repeating a
+    /// run never pays an order twice
     #[arg(long, value_name = "LABEL")]
     run: String,
-    /// A key file that signs for payers; may be given several times
+    /// Key file that signs for payers; repeat for several keys
     #[arg(long, visible_alias = "key", env = "SYNDIC_KEY", value_name = "FILE", value_delimiter = ',')]
     payer_key: Vec<PathBuf>,
-    /// A directory whose *.key files sign for payers
+    /// Directory whose *.key files sign for payers
     #[arg(long, value_name = "DIRECTORY")]
     key_directory: Option<PathBuf>,
-    /// Check everything and show what would be paid and refused, but pay nothing
+    /// Validate the file and show which orders would be paid or refused, without paying
     #[arg(long)]
     dry_run: bool,
-    /// Leave bad rows out, and write them with their reasons to this file, to be corrected and paid
+    /// Skip invalid rows and write them, with the reasons, to this file for correction
     #[arg(long, value_name = "FILE")]
     skip_bad: Option<PathBuf>,
-    /// Open accounts that are missing, also mistyped ones: check their list with --dry-run first
+    /// Open missing accounts. This includes mistyped ones, so review the list with --dry-run first
     #[arg(long)]
     open_accounts: bool,
-    /// The operator key that opens the accounts of an institution; may be given several times
+    /// Operator key for opening accounts at an institution; repeat for several institutions
     #[arg(long, value_name = "CODE=FILE")]
     operator_key: Vec<String>,
-    /// Where to write what became of each order [default: FILE.RUN.result.csv]
+    /// Result file with the outcome of each order [default: FILE.RUN.result.csv]
     #[arg(long, value_name = "FILE")]
     result: Option<PathBuf>,
-    /// Go on although rows were edited since they were sent; what was paid stays as it is
+    /// Continue even if rows were edited after they were sent; completed payments are not changed
     #[arg(long)]
     accept_changes: bool,
-    /// Pay orders whose run and id look like those of paid ones, or mangled by a spreadsheet
+    /// Pay orders even if their run and id resemble those of paid orders, or look mangled by a spreadsheet
     #[arg(long)]
     allow_similar: bool,
-    /// Another delimiter than the layout's
+    /// Override the layout's delimiter
     #[arg(long, value_name = "CHARACTER")]
     delimiter: Option<String>,
-    /// How many orders may be on their way at once
+    /// Maximum number of orders in flight
     #[arg(long, value_name = "COUNT", default_value_t = 2000, value_parser = clap::value_parser!(u32).range(1..=100_000))]
     in_flight: u32,
-    /// Seconds without any outcome after which to give up, which is safe
+    /// Give up after this many seconds without progress; the command can safely be run again
     #[arg(long, value_name = "SECONDS", default_value_t = 120)]
     timeout: u64,
 }
@@ -179,7 +180,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &PayFile) -> Result<(
 /// Blanks around a label, which nobody sees, would make it that of another run, and pay everything again.
 fn run_label(text: &str) -> Result<Text<RUN_LABEL_BYTES_MAX>, Failure> {
     if text.is_empty() || text.trim() != text {
-        let needed = "a label such as 2026-11 is needed, without blanks around it";
+        let needed = "expected a label such as 2026-11, without leading or trailing spaces";
         return Err(Failure::usage(format!("--run {text:?}: {needed}")));
     }
     crate::acting::parse("--run", text)
@@ -202,20 +203,20 @@ fn answer(global: &GlobalArguments, summary: &Summary, verdict: Result<(), Failu
 
 fn verdict(summary: &Summary, result: &Path) -> Result<(), Failure> {
     if summary.unknown > 0 {
-        return Err(Failure::new(Exit::Unknown, format!("the outcome of {} orders is not known", summary.unknown))
-            .hint("give the same command again: what was paid is not paid twice"));
+        return Err(Failure::new(Exit::Unknown, format!("the outcome of {} orders is unknown", summary.unknown))
+            .hint("run the same command again; no order is paid twice"));
     }
     let refused = (summary.refused > 0).then(|| format!("{} orders were refused", summary.refused));
     let otherwise = (summary.paid_otherwise > 0)
-        .then(|| format!("{} orders were paid before, but not as the file says now", summary.paid_otherwise));
+        .then(|| format!("{} orders were already paid with details that differ from the file", summary.paid_otherwise));
     let left_out = (summary.skipped > 0)
-        .then(|| format!("{} bad rows were left out: the file of --skip-bad says why", summary.skipped));
+        .then(|| format!("{} invalid rows were skipped; the --skip-bad file gives the reasons", summary.skipped));
     let wrong: Vec<String> = refused.into_iter().chain(otherwise).chain(left_out).collect();
     if wrong.is_empty() {
         return Ok(());
     }
     Err(Failure::new(Exit::Refused, wrong.join("; "))
-        .hint(format!("{} says why, order by order; {NEW_ID_HINT}", result.display())))
+        .hint(format!("{} gives the reason for each order; {NEW_ID_HINT}", result.display())))
 }
 
 impl PayFile {
@@ -223,9 +224,9 @@ impl PayFile {
         let keys = self.payer_key.iter().map(PathBuf::as_path);
         let operators = self.operator_key.iter().filter_map(|text| Some(Path::new(text.split_once('=')?.1)));
         let inputs: Vec<outputs::Named<'_>> =
-            [("the file of orders", self.file.as_path()), ("the layout", self.layout.as_path())]
+            [("the payment file", self.file.as_path()), ("the layout", self.layout.as_path())]
                 .into_iter()
-                .chain(keys.chain(operators).map(|path| ("a key", path)))
+                .chain(keys.chain(operators).map(|path| ("a key file", path)))
                 .collect();
         let partial = report::partial(result);
         let written = [("--result", result), ("the journal", journal), ("--result", &partial)];
@@ -250,7 +251,7 @@ impl PayFile {
             output::note(format_args!("note:  columns that the layout does not use: {}", unused_columns.join(", ")));
         }
         if orders.is_empty() && faults.is_empty() {
-            warnings.push(format!("{} has headings but no orders", self.file.display()));
+            warnings.push(format!("{} has a header row but no orders", self.file.display()));
         }
         warnings.iter().for_each(|warning| output::note(format_args!("warning: {warning}")));
         let keys = self.keys()?;
@@ -281,11 +282,12 @@ impl PayFile {
         for account in [order.payer, order.payee].into_iter().filter(|account| accounts.missing.contains(account)) {
             if similar::is_rounded(&account.number.to_string()) {
                 return Some(format!(
-                    "there is no account {account}, and a spreadsheet may have rounded its number: compare it with the original; if it is right, use `syndic account open`"
+                    "there is no account {account}, and a spreadsheet may have rounded its number: compare it with \
+                     the original and, if it is correct, open it with `syndic account open`"
                 ));
             }
             if !self.open_accounts {
-                return Some(format!("there is no account {account}: check the number with its holder"));
+                return Some(format!("there is no account {account}: check the number with the account holder"));
             }
         }
         if accounts.missing.contains(&order.payer) || able.contains(&order.payer) {
@@ -295,7 +297,7 @@ impl PayFile {
         if self.dry_run && keys.is_empty() {
             return None;
         }
-        Some(format!("no key was given that may sign for {}", order.payer))
+        Some(format!("the given keys cannot sign for {}", order.payer))
     }
 
     fn read(&self, warnings: &mut Vec<String>) -> Result<(Layout, Vec<Row>), Failure> {
@@ -310,7 +312,8 @@ impl PayFile {
         let text = decode(&bytes, &layout.encoding).map_err(|error| named(&self.file, &error))?;
         if may_be_utf_8(&bytes, &layout.encoding) {
             warnings.push(format!(
-                "the layout says {:?}, but the file is also valid UTF-8: check its texts",
+                "the layout specifies {:?}, but the file is also valid UTF-8: check that its text is decoded \
+                 correctly",
                 layout.encoding
             ));
         }
@@ -334,7 +337,9 @@ impl PayFile {
         paths.sort();
         let keys = key_file::load_all(&paths)?;
         if keys.is_empty() && !self.dry_run {
-            return Err(Failure::usage("no key is given").hint("--payer-key FILE or --key-directory DIRECTORY"));
+            return Err(
+                Failure::usage("no signing key was given").hint("add --payer-key FILE or --key-directory DIRECTORY")
+            );
         }
         Ok(keys)
     }
@@ -359,7 +364,7 @@ impl PayFile {
         let warnings: Vec<String> = findings.general_warnings().into_iter().chain(rows.map(text)).collect();
         warnings.iter().take(FAULTS_SHOWN).for_each(|warning| output::note(format_args!("warning: {warning}")));
         if warnings.len() > FAULTS_SHOWN {
-            output::note(format_args!("and {} more warnings, which --json lists", warnings.len() - FAULTS_SHOWN));
+            output::note(format_args!("and {} more warnings (--json lists all)", warnings.len() - FAULTS_SHOWN));
         }
         warnings
     }
@@ -368,20 +373,21 @@ impl PayFile {
     fn stop(&self, faults: &[Fault], edited: usize, similar: usize) -> Result<(), Failure> {
         let file = self.file.display();
         if !faults.is_empty() && self.skip_bad.is_none() {
-            return Err(Failure::usage(format!("{file}: {} bad rows; nothing was paid", faults.len()))
-                .hint("correct them, or --skip-bad FILE leaves them out and writes them to FILE"));
+            return Err(Failure::usage(format!("{file}: {} invalid rows; nothing was paid", faults.len()))
+                .hint("correct the rows, or add --skip-bad FILE to skip them and write them to FILE"));
         }
         if edited > 0 && !self.accept_changes {
-            return Err(Failure::usage(format!("{file}: {edited} rows were edited since; nothing was paid now")).hint(
-                format!(
-                    "restore them; or --accept-changes leaves what was paid as it is, and pays the rest as the file says \
-                     now; {NEW_ID_HINT}"
-                ),
-            ));
+            return Err(Failure::usage(format!(
+                "{file}: {edited} rows were edited after they were sent; no new payment was made"
+            ))
+            .hint(format!(
+                "restore the rows, or add --accept-changes to leave completed payments unchanged and pay the rest as \
+                 the file now specifies; {NEW_ID_HINT}"
+            )));
         }
         if similar > 0 && !self.allow_similar {
             return Err(similar::refusal(&format!(
-                "{file}: {similar} order(s) may have been paid under another spelling"
+                "{file}: {similar} order(s) may already have been paid under a differently spelled run or id"
             )));
         }
         Ok(())
@@ -395,10 +401,12 @@ impl PayFile {
         let uncompared = outcomes.values().filter(|outcome| matches!(outcome, Outcome::Unknown { .. })).count();
         if uncompared > 0 && !self.accept_changes {
             let error = format!(
-                "{uncompared} orders were paid before, and no node says whether as the file says; nothing was paid now"
+                "{uncompared} orders were already paid, but no node can confirm that the payments match the file; no \
+                 new payment was made"
             );
             return Err(Failure::new(Exit::Unreachable, error).hint(
-                "name a node that keeps everything with --node; or --accept-changes leaves these as they are, and pays the rest",
+                "use --node to choose a node that retains the full history, or add --accept-changes to skip these \
+                 orders and pay the rest",
             ));
         }
         let comparison = payments.noted.compare(orders);
@@ -408,7 +416,7 @@ impl PayFile {
         let mut edited: BTreeMap<usize, String> = BTreeMap::new();
         for (place, outcome) in &outcomes {
             if let Outcome::PaidOtherwise { detail, .. } = outcome {
-                edited.insert(*place, format!("the order was paid earlier: {detail}"));
+                edited.insert(*place, format!("the order was already paid: {detail}"));
             }
         }
         for (place, sent) in comparison.changed {
@@ -419,7 +427,7 @@ impl PayFile {
             let Some(sent) = sent else {
                 edited.insert(
                     place,
-                    "the order was sent earlier with another content, and may yet be paid so".to_owned(),
+                    "the order was sent earlier with different details, and that version may still be paid".to_owned(),
                 );
                 continue;
             };
@@ -459,7 +467,7 @@ impl PayFile {
         let mut unprotected = 0;
         for text in &self.operator_key {
             let (code, path) = text.split_once('=').ok_or_else(|| {
-                Failure::usage(format!("--operator-key {text:?}: write CODE=FILE, such as YZ=yz.key"))
+                Failure::usage(format!("--operator-key {text:?}: expected CODE=FILE, such as YZ=yz.key"))
             })?;
             let key = key_file::load(Path::new(path), &mut unprotected)?;
             operators.insert(crate::acting::parse("--operator-key", code)?, key);
@@ -478,7 +486,7 @@ fn note_opened(accounts: &[String], when: &str) {
     let listed: Vec<&str> = accounts.iter().take(FAULTS_SHOWN).map(String::as_str).collect();
     let more = match accounts.len().saturating_sub(FAULTS_SHOWN) {
         0 => String::new(),
-        more => format!(" and {more} more, which --json lists"),
+        more => format!(" and {more} more (--json lists all)"),
     };
     output::note(format_args!("note:  {} account(s) {when}: {}{more}", accounts.len(), listed.join(", ")));
 }
@@ -511,7 +519,7 @@ mod tests {
         let summary = Summary { orders: 2, paid: 2, skipped: 1, ..Summary::default() };
         let failure = verdict(&summary, Path::new("r.csv")).unwrap_err();
         assert_eq!(failure.exit, Exit::Refused);
-        assert!(failure.error.contains("1 bad rows were left out"), "{}", failure.error);
+        assert!(failure.error.contains("1 invalid rows were skipped"), "{}", failure.error);
         assert!(verdict(&Summary { skipped: 0, ..summary }, Path::new("r.csv")).is_ok());
     }
 }

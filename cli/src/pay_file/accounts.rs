@@ -126,8 +126,9 @@ impl Accounts {
 /// The failure for a missing account whose institution's operator key was not given.
 pub(crate) fn no_operator(account: AccountId) -> Failure {
     let code = account.institution;
-    Failure::usage(format!("{account} is missing, and nobody here can open it"))
-        .hint(format!("check the number; if it is right, add --operator-key {code}=FILE, the operator key of {code}"))
+    Failure::usage(format!("account {account} does not exist, and no operator key was given to open it")).hint(format!(
+        "check the number; if it is correct, add --operator-key {code}=FILE with the operator key of {code}"
+    ))
 }
 
 async fn open_some(client: &Client, operator: &SecretKey, accounts: &[(AccountId, KeySet)]) -> Result<(), Failure> {
@@ -144,8 +145,8 @@ async fn open_some(client: &Client, operator: &SecretKey, accounts: &[(AccountId
     let signed = client.build_and_sign(instructions, &signers, fresh_reference(valid_until), valid_until).await?;
     client.submit(&signed, OPENING_PATIENCE).await.map_err(|error| {
         let failure = Failure::from(error);
-        Failure { error: format!("opening accounts: {}", failure.error), ..failure }
-            .hint("no order was paid; give the command again: what is open by now is not opened twice")
+        Failure { error: format!("cannot open the missing accounts: {}", failure.error), ..failure }
+            .hint("no order was paid; run the command again, which skips the accounts that are already open")
     })?;
     Ok(())
 }

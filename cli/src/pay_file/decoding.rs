@@ -6,21 +6,25 @@ use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE};
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
 pub(crate) enum DecodingError {
     #[error(
-        "the encoding {name:?} is not known: utf-8, utf-16, utf-16le, utf-16be, windows-1250, iso-8859-2 and the like are"
+        "unknown encoding {name:?}; supported encodings include utf-8, utf-16, utf-16le, utf-16be, windows-1250 and \
+         iso-8859-2"
     )]
     Unknown { name: String },
     #[error(
-        "the file begins with the mark of {mark}, but the layout says {name:?}: set encoding = {mark:?} in the layout"
+        "the file starts with a {mark} byte order mark, but the layout specifies {name:?}: set encoding = {mark:?} \
+         in the layout"
     )]
     Mark { mark: &'static str, name: String },
     #[error(
-        "the file is UTF-8, but the layout says {name:?}, which would garble its text: set encoding = \"utf-8\" in the layout"
+        "the file is UTF-8, but the layout specifies {name:?}, which would garble its text: set encoding = \"utf-8\" \
+         in the layout"
     )]
     Utf8 { name: String },
     #[error("the file has no byte order mark: set encoding = \"utf-16le\" or \"utf-16be\" in the layout")]
     NoMark,
     #[error(
-        "line {line}: byte {byte} of the file (value {value:#04x}) is no {name}: set the file's encoding in the layout"
+        "line {line}: byte {byte} of the file (value {value:#04x}) is not valid {name}: set the file's encoding in \
+         the layout"
     )]
     Byte { line: usize, byte: usize, value: u8, name: String },
 }
@@ -126,11 +130,11 @@ mod tests {
         check(b"a;b\r\nc;d\r\n\xf8;x", "utf-8", "line 3: byte 11 of the file (value 0xf8)");
         check(b"\xef\xbb\xbfab\n\xff", "utf-8", "line 2: byte 7 of the file (value 0xff)");
         check(b"a\n\xd2", "windows-1253", "line 2: byte 3 of the file (value 0xd2)");
-        check(&utf_16("a", &[0xff, 0xfe], u16::to_le_bytes), "utf-8", "begins with the mark of utf-16");
-        check("\u{feff}a".as_bytes(), "windows-1250", "begins with the mark of utf-8");
+        check(&utf_16("a", &[0xff, 0xfe], u16::to_le_bytes), "utf-8", "a utf-16 byte order mark");
+        check("\u{feff}a".as_bytes(), "windows-1250", "a utf-8 byte order mark");
         check(b"a\0b\0", "utf-16", "no byte order mark");
         check("Müller Straße".as_bytes(), "windows-1252", "the file is UTF-8");
-        check(b"a", "klingon", "is not known");
+        check(b"a", "klingon", "unknown encoding");
     }
 
     #[test]

@@ -84,7 +84,7 @@ fn apply(order: &Order, holdings: &mut Holdings, accounts: &Accounts, assets: &A
             Some((AccountStatus::Closed, _)) => return Err(format!("the {role} {account} is closed")),
             Some((_, grade)) if blocks(*grade) => return Err(format!("the {role} {account} is frozen")),
             _ if blocks(holdings.get(&(account, asset)).and_then(|holding| holding.frozen)) => {
-                return Err(format!("the issuer has frozen the {asset} of the {role} {account}"));
+                return Err(format!("the issuer has frozen the {asset} balance of the {role} {account}"));
             }
             _ => {}
         }
@@ -93,7 +93,7 @@ fn apply(order: &Order, holdings: &mut Holdings, accounts: &Accounts, assets: &A
     let Some(left) = source.available.checked_sub(amount.get()) else {
         source.uncovered = source.uncovered.saturating_add(amount.get());
         let (has, needs) = (assets.text(source.available, asset.as_str()), assets.text(amount.get(), asset.as_str()));
-        return Err(format!("insufficient funds: {payer} has {has} left and would pay {needs}"));
+        return Err(format!("insufficient funds: {payer} would have {has} available, {needs} required"));
     };
     source.available = left;
     let target = holdings.entry((payee, asset)).or_default();

@@ -17,7 +17,8 @@ use std::path::{Path, PathBuf};
 use syndic_types::numbers::Timestamp;
 
 const FORMAT: &str = "syndic pay-file journal 1";
-const ANOTHER_JOURNAL: &str = "with --result a new name starts another journal: what was paid is still not paid again";
+const ANOTHER_JOURNAL: &str =
+    "pass a new file name to --result to start a new journal; paid orders are still not paid again";
 
 #[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -93,14 +94,14 @@ impl Noted {
         if head != *expected {
             let (found, wanted) = (&head, expected);
             return Err(Failure::usage(format!(
-                "journal {} is of run {} on chain {}, not of run {} on chain {}",
+                "journal {} belongs to run {} on chain {}, not to run {} on chain {}",
                 path.display(),
                 found.run,
                 found.chain,
                 wanted.run,
                 wanted.chain
             ))
-            .hint("name another result file with --result"));
+            .hint("choose another result file with --result"));
         }
         for (place, text) in lines.enumerate() {
             let line: Line = serde_json::from_str(text).map_err(|_| damaged(place.saturating_add(2)))?;
@@ -215,8 +216,10 @@ impl Journal {
         let _ = flock(&self.file, FlockOperation::Unlock);
         // Orders may be paid already, which the status for wrong usage denies.
         written.and_then(|()| self.file.sync_data()).map_err(|error| {
-            Failure::new(Exit::Unknown, format!("journal {}: {error}", self.path.display()))
-                .hint("nothing more was sent; mend this and give the same command again, which pays nothing twice")
+            Failure::new(Exit::Unknown, format!("journal {}: {error}", self.path.display())).hint(
+                "no further orders were sent; fix the problem and run the same command again, which pays no order \
+                 twice",
+            )
         })
     }
 }
@@ -308,7 +311,7 @@ mod tests {
     fn a_journal_of_another_run_or_chain_and_a_damaged_one_are_refused() {
         let path = path("other");
         Journal::open(&path, "c", "r").unwrap();
-        assert!(Journal::open(&path, "c", "r2").unwrap_err().error.contains("is of run r "));
+        assert!(Journal::open(&path, "c", "r2").unwrap_err().error.contains("belongs to run r "));
         assert!(Journal::open(&path, "c2", "r").is_err());
         let text = std::fs::read_to_string(&path).unwrap();
         std::fs::write(&path, format!("{text}garbage\n")).unwrap();

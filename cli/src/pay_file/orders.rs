@@ -62,7 +62,7 @@ pub(crate) struct OrderFile {
 /// What is wrong with the headings.
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
 pub(crate) enum HeadingError {
-    #[error("the file is empty: the first line must hold the headings")]
+    #[error("the file is empty: the first line must be a header row")]
     Empty,
     #[error("there is no column {wanted:?}; the file has {found}{}", hint(.delimiter))]
     Missing { wanted: String, found: String, delimiter: Option<char> },
@@ -71,7 +71,9 @@ pub(crate) enum HeadingError {
 }
 
 fn hint(delimiter: &Option<char>) -> String {
-    delimiter.map_or_else(String::new, |found| format!("; is the delimiter {found:?} rather than the layout's?"))
+    delimiter.map_or_else(String::new, |found| {
+        format!("; the file appears to use {found:?} as its delimiter, so check the layout")
+    })
 }
 
 impl Order {
@@ -132,7 +134,10 @@ pub(crate) fn read(rows: &[Row], layout: &Layout, known: &Known<'_>) -> Result<O
                 if first == order.line {
                     file.orders.push(order);
                 } else {
-                    let reason = format!("{} has an order {} on line {first} already", order.payer, order.id);
+                    let reason = format!(
+                        "duplicate order id: {} already has an order {} on line {first}",
+                        order.payer, order.id
+                    );
                     file.faults.push(Fault { line: order.line, column: layout.order.column.clone(), reason });
                 }
             }
@@ -170,7 +175,11 @@ impl<'a> Columns<'a> {
     fn order(&self, row: &Row, known: &Known<'_>) -> Result<Order, Fault> {
         let whole = |reason: String| Fault { line: row.line, column: String::new(), reason };
         if row.cells.len() != self.headings.len() {
-            return Err(whole(format!("{} cells, the headings have {}", row.cells.len(), self.headings.len())));
+            return Err(whole(format!(
+                "the row has {} cells, but the header has {}",
+                row.cells.len(),
+                self.headings.len()
+            )));
         }
         if let Some((cell, heading)) = row.cells.iter().zip(self.headings).find(|(cell, _)| cell.contains('\0')) {
             let place = cell.chars().position(|character| character == '\0').unwrap_or_default();
@@ -195,7 +204,7 @@ impl<'a> Columns<'a> {
         let amount = Amount::from_decimal(self.cell(row, &amount_layout.column), decimals, sign).map_err(|reason| {
             let reason = match reason {
                 DecimalError::NotANumber => {
-                    format!("not an amount: write digits and at most one decimal sign, such as 12{sign}50")
+                    format!("invalid amount: expected digits with at most one decimal separator, such as 12{sign}50")
                 }
                 DecimalError::TooManyDecimals { .. } | DecimalError::TooLarge => reason.to_string(),
             };
@@ -221,7 +230,7 @@ impl<'a> Columns<'a> {
             end_to_end_id: self.optional_text(row, optional(&self.layout.end_to_end_id))?,
         };
         if order.payer == order.payee {
-            return Err(whole(format!("{} would pay itself", order.payer)));
+            return Err(whole(format!("payer and payee are the same account, {}", order.payer)));
         }
         Ok(order)
     }
@@ -273,11 +282,15 @@ impl<'a> Columns<'a> {
             };
         }
         let institution = institution.ok_or_else(|| {
-            self.fault(row, column, format!("{text:?} is no whole account, and the layout names no institution"))
+            self.fault(
+                row,
+                column,
+                format!("{text:?} is not a full account id, and the layout specifies no institution"),
+            )
         })?;
         let number = AccountNumber::parse(text).map_err(|reason| match reason {
             syndic_types::account::AccountIdError::LeadingZeros { .. } => self.fault(row, column, reason),
-            _ => self.fault(row, column, format!("{text:?} is no account number: write 1 to 20 digits")),
+            _ => self.fault(row, column, format!("invalid account number {text:?}: expected 1 to 20 digits")),
         })?;
         Ok(AccountId { institution, number })
     }

@@ -13,7 +13,7 @@ pub(crate) fn check(inputs: &[Named<'_>], outputs: &[Named<'_>]) -> Result<(), F
         let place = place_of(path);
         if let Some((other, _)) = taken.iter().find(|(_, taken)| *taken == place) {
             return Err(Failure::usage(format!("{name} would overwrite {other}, {}", path.display()))
-                .hint("name another file; nothing was written or paid"));
+                .hint("choose another file name; nothing was written or paid"));
         }
         taken.push((*name, place));
     }

@@ -44,7 +44,7 @@ impl Payments<'_> {
             });
             let answer = self.client.orders(&OrdersRequest { orders: queries.collect() }).await?;
             if answer.orders.len() != chunk.len() {
-                return Err(Failure::new(Exit::Unreachable, "the node answered for other orders"));
+                return Err(Failure::new(Exit::Unreachable, "the node's response does not match the orders requested"));
             }
             let paid = chunk.iter().zip(answer.orders).filter(|(_, state)| state.is_paid);
             let judge = async |((place, order), state): (&(usize, &Order), OrderState)| {
@@ -65,14 +65,16 @@ impl Payments<'_> {
             return Outcome::PaidBefore { transaction, height };
         }
         let Some(payment) = self.payment(&transaction, state.instruction.unwrap_or_default()).await else {
-            let detail = format!("it was paid by {transaction}, but no node says whether as the file says");
+            let detail = format!(
+                "already paid in transaction {transaction}, but no node can confirm that the payment matches the file"
+            );
             return Outcome::Unknown { transaction: None, detail };
         };
         let wanted = Payment { payee: order.payee, asset: order.asset, amount: order.amount };
         let detail = if payment != wanted {
-            format!("the file says {}, but {} was paid", wanted.text(self.assets), payment.text(self.assets))
+            format!("the file specifies {}, but {} was paid", wanted.text(self.assets), payment.text(self.assets))
         } else if is_unchanged == Some(false) {
-            "it was paid with another text or end-to-end id than the file says".to_owned()
+            "the payment's remittance text or end-to-end id differs from the file".to_owned()
         } else {
             return Outcome::PaidBefore { transaction, height };
         };
@@ -131,7 +133,7 @@ impl Payments<'_> {
         }
         for place in open {
             let Some(Outcome::PaidBefore { transaction, .. }) = outcomes.get(&place) else { continue };
-            let detail = "it was paid before, but no node says whether as the file says".to_owned();
+            let detail = "already paid, but no node can confirm that the payment matches the file".to_owned();
             outcomes.insert(place, Outcome::Unknown { transaction: Some(transaction.clone()), detail });
         }
     }

@@ -124,7 +124,7 @@ impl Summary {
     pub(crate) fn text(&self) -> String {
         let otherwise = match self.paid_otherwise {
             0 => String::new(),
-            count => format!("{count} paid otherwise, "),
+            count => format!("{count} paid with different details, "),
         };
         let head = if self.is_dry_run {
             let decided = [self.paid_before, self.paid_otherwise, self.refused, self.unknown].into_iter().sum();
@@ -144,7 +144,7 @@ impl Summary {
         };
         let mut lines = vec![head];
         if self.skipped > 0 {
-            lines.push(format!("{} bad rows left out", self.skipped));
+            lines.push(format!("{} invalid rows skipped", self.skipped));
         }
         lines.extend(self.amounts.iter().map(|(name, amount)| format!("  {name:<14} {amount:>20}")));
         lines.push("by payee's institution:".to_owned());
@@ -177,7 +177,7 @@ pub(crate) fn write_result(
     // The orders are paid all the same, which the status for wrong usage denies.
     let fault = |error: &dyn std::fmt::Display| {
         Failure::new(Exit::Unknown, format!("result file {}: {error}", path.display()))
-            .hint("mend this and give the same command again, which writes the file and pays nothing twice")
+            .hint("fix the problem and run the same command again, which writes the file and pays no order twice")
     };
     let mut writer = csv::Writer::from_writer(Vec::new());
     let headings = ["order", "line", "payer", "payee", "amount", "asset", "outcome", "transaction", "block", "detail"];

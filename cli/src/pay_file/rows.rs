@@ -13,7 +13,10 @@ pub(crate) struct Row {
 pub(crate) enum RowsError {
     #[error("line {line}: the quotation mark that opens here is never closed")]
     Unclosed { line: usize },
-    #[error("line {line}: text follows a closing quotation mark: double a mark that belongs to the text")]
+    #[error(
+        "line {line}: unexpected text after a closing quotation mark; write a quotation mark inside a quoted cell \
+         twice"
+    )]
     AfterQuote { line: usize },
 }
 

@@ -125,9 +125,9 @@ impl Sender<'_> {
         let mut node = number;
         let mut pause = PAUSE_MIN;
         let mut last_progress = Instant::now();
-        let mut last_trouble = String::from("no outcome in time");
+        let mut last_trouble = String::from("timed out waiting for the outcome");
         if number >= self.workers() && any_progress.get().elapsed() > self.patience {
-            give_up(&mut items, "not sent: the orders before it had no outcome in time");
+            give_up(&mut items, "not sent: earlier orders timed out");
         }
         while undecided(&items) > 0 {
             let before = undecided(&items);
@@ -177,8 +177,10 @@ impl Sender<'_> {
             refused.extend(item.id().map(|id| (item.order, id)));
             let until = self.noted.open_until(item.order).saturating_add(LATE_MAX);
             if now() < until {
-                let detail =
-                    format!("{detail}; but what an earlier command sent may still pay it, until {}", utc(until));
+                let detail = format!(
+                    "{detail}; however, a transaction sent by an earlier attempt may still pay this order until {}",
+                    utc(until)
+                );
                 item.outcome = Some(Outcome::Unknown { transaction: None, detail });
             }
         }
@@ -189,7 +191,10 @@ impl Sender<'_> {
         if sendings.is_empty() {
             return Ok(());
         }
-        self.journal.lock().map_err(|_| Failure::usage("the journal failed before"))?.note(sendings, until)
+        self.journal
+            .lock()
+            .map_err(|_| Failure::usage("the journal is unusable after an earlier failure"))?
+            .note(sendings, until)
     }
 
     /// Signs what is to be sent, and notes it in the journal before it leaves.
@@ -227,7 +232,10 @@ impl Sender<'_> {
             }
             let answer = answer?;
             if answer.items.len() != bodies.len() {
-                return Err(Trouble { is_nodes: true, reason: "the node answered for other transactions".to_owned() });
+                return Err(Trouble {
+                    is_nodes: true,
+                    reason: "the node's response does not match the transactions sent".to_owned(),
+                });
             }
             for (place, found) in unsent.iter().zip(answer.items) {
                 let Some(item) = items.get_mut(*place) else { continue };
@@ -252,7 +260,7 @@ impl Sender<'_> {
         }
         if trouble.is_none() && items.iter().any(|item| item.outcome.is_none() && item.signed.is_none()) {
             // What is signed anew without a pause expires again at once, where this machine's clock is behind.
-            let reason = "a transaction expired before it was executed: is this machine's clock right?".to_owned();
+            let reason = "a transaction expired before it was executed: check this machine's clock".to_owned();
             trouble = Some(Trouble { is_nodes: false, reason });
         }
         trouble.map_or(Ok(()), Err)

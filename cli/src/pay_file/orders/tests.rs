@@ -41,22 +41,22 @@ fn each_fault_names_line_column_and_reason() {
         assert!(fault.reason.contains(reason), "{fault}");
         assert_eq!(file.orders.len(), 1);
     };
-    check("2;1;YZ;5;1,00;x", "amount", "not an amount");
+    check("2;1;YZ;5;1,00;x", "amount", "invalid amount");
     check("2;1;YZ;5;1.005;x", "amount", "never rounded");
-    check("2;1;YZ;5;-1;x", "amount", "not an amount");
-    check("2;1;YZ;5;1e3;x", "amount", "not an amount");
+    check("2;1;YZ;5;-1;x", "amount", "invalid amount");
+    check("2;1;YZ;5;1e3;x", "amount", "invalid amount");
     check("2;1;YZ;5;0.00;x", "amount", "zero");
-    check("2;1;YZ;5;;x", "amount", "not an amount");
+    check("2;1;YZ;5;;x", "amount", "invalid amount");
     check("2;1;yz;5;1;x", "bank_to", "2 to 8 capital letters");
     check("2;1;XX;5;1;x", "bank_to", "there is no institution XX");
     check("2;1;YZ;05;1;x", "account_to", "leading zeros");
-    check("2;1;YZ;abc;1;x", "account_to", "no account number");
+    check("2;1;YZ;abc;1;x", "account_to", "invalid account number");
     check("2;1;YZ;XX12-1;1;x", "account_to", "check digits");
-    check("2;;YZ;5;1;x", "account_id", "no account number");
+    check("2;;YZ;5;1;x", "account_id", "invalid account number");
     check(";1;YZ;5;1;x", "order_id", "no id");
-    check("1;1;YZ;5;1;x", "order_id", "on line 2 already");
+    check("1;1;YZ;5;1;x", "order_id", "already has an order 1 on line 2");
     check("123456789012345678901234567890123456;1;YZ;5;1;x", "order_id", "at most 35");
-    check("2;1;KA;1;1;x", "", "pay itself");
+    check("2;1;KA;1;1;x", "", "the same account");
     check("2;1;YZ;5;1", "", "5 cells");
     check("2;1;YZ;5;1;x;y", "", "7 cells");
     check("2;1;YZ;5;1;x\0", "k_symbol", "NUL");
@@ -89,7 +89,7 @@ fn columns_are_found_by_name_in_any_order_and_case() {
     check("", "empty");
     check("order_id;account_id;bank_to;account_to;amount\n", "no column \"k_symbol\"");
     check("order_id;order_id;account_id;bank_to;account_to;amount;k_symbol\n", "\"order_id\" occurs twice");
-    check("order_id,account_id,bank_to,account_to,amount,k_symbol\n", "is the delimiter ','");
+    check("order_id,account_id,bank_to,account_to,amount,k_symbol\n", "use ',' as its delimiter");
 }
 
 #[test]

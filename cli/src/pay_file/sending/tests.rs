@@ -380,7 +380,7 @@ async fn no_order_is_called_refused_while_what_a_killed_command_sent_may_pay_it(
     // What the first of these has seen refused is not open to the second.
     for _ in 0..2 {
         let outcomes = send_to(&node, &path, &orders, Duration::from_secs(20)).await;
-        assert!(matches!(&outcomes[&0], Outcome::Unknown { detail, .. } if detail.starts_with("not enough; but")));
+        assert!(matches!(&outcomes[&0], Outcome::Unknown { detail, .. } if detail.starts_with("not enough; however")));
         assert_eq!(count(&outcomes), (0, 0, 2, 1), "{outcomes:?}");
     }
     std::fs::remove_file(&path).unwrap();
