@@ -50,17 +50,17 @@ pub(crate) struct KeyFile {
 /// Why a text is no key file.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum KeyFileError {
-    #[error("this is no key file: line {line} should start with {expected:?}")]
+    #[error("not a key file: line {line} should start with {expected:?}")]
     Shape { line: usize, expected: &'static str },
-    #[error("the public key: {0}")]
+    #[error("invalid public key: {0}")]
     Public(#[from] syndic_types::signature::KeyTextError),
-    #[error("the secret part is damaged")]
+    #[error("the secret key is damaged")]
     Damaged,
-    #[error("the passphrase does not open it: it is another one, or the file is damaged")]
+    #[error("wrong passphrase, or the file is damaged")]
     Passphrase,
-    #[error("it asks for more work than any key file of this program: it is damaged, or made by another")]
+    #[error("the scrypt work factor is too high: the file is damaged or was not written by syndic")]
     Work,
-    #[error("the secret and the public key do not belong together")]
+    #[error("the secret key does not match the public key")]
     Mismatch,
 }
 
@@ -74,7 +74,7 @@ impl KeyFile {
                 let mut recipient = age::scrypt::Recipient::new(normalized(&passphrase));
                 recipient.set_work_factor(work_factor);
                 let sealed = age::encrypt(&recipient, &seed)
-                    .map_err(|error| Failure::usage(format!("the key can't be encrypted: {error}")))?;
+                    .map_err(|error| Failure::usage(format!("cannot encrypt the key: {error}")))?;
                 (Protection::Passphrase, hex::encode(sealed))
             }
         };
@@ -141,13 +141,15 @@ impl KeyFile {
         let fault = |reason: &dyn fmt::Display| Failure::usage(format!("key file {}: {reason}", path.display()));
         let length = fs::metadata(path).map_err(|error| fault(&error))?.len();
         if length > FILE_BYTES_MAX {
-            return Err(fault(&format_args!("{length} bytes, a key file has at most {FILE_BYTES_MAX}")));
+            return Err(fault(&format_args!(
+                "the file has {length} bytes; a key file has at most {FILE_BYTES_MAX} bytes"
+            )));
         }
         let text = fs::read_to_string(path).map_err(|error| fault(&error))?;
         let hint = if text.starts_with(HEADER) || HEADER.starts_with(&text) {
-            "it is damaged: bring it back from where a copy was kept, a new key controls nothing"
+            "the file is damaged: restore it from a backup, because a new key cannot sign in place of the old one"
         } else {
-            "syndic keys new --out FILE makes one"
+            "create a key file with `syndic keys new --out FILE`"
         };
         Self::parse(&text).map_err(|error| fault(&error).hint(hint))
     }
@@ -186,7 +188,8 @@ impl fmt::Display for KeyFile {
 /// Makes a new random key and writes its file.
 pub(crate) fn create(path: &Path, protection: Protection) -> Result<KeyFile, Failure> {
     let mut seed = [0; 32];
-    getrandom::fill(&mut seed).map_err(|error| Failure::usage(format!("no random bytes: {error}")))?;
+    getrandom::fill(&mut seed)
+        .map_err(|error| Failure::usage(format!("cannot get random bytes from the operating system: {error}")))?;
     let passphrase = match protection {
         Protection::None => None,
         Protection::Passphrase => Some(new_passphrase(path)?),
@@ -246,30 +249,31 @@ fn passphrase(path: &Path) -> Result<SecretString, Failure> {
     if let Some(passphrase) = passphrase_from_file() {
         return passphrase;
     }
-    prompt(&format!("Passphrase of {}: ", path.display()))
+    prompt(&format!("Passphrase for {}: ", path.display()))
 }
 
 fn new_passphrase(path: &Path) -> Result<SecretString, Failure> {
     let passphrase = passphrase_from_file().unwrap_or_else(|| prompt_twice(path))?;
     if passphrase.expose_secret().is_empty() {
         return Err(Failure::usage("the passphrase is empty; no file was written")
-            .hint("--unprotected makes a key file without one, for test networks"));
+            .hint("to create a key file without a passphrase (for test networks only), add --unprotected"));
     }
     Ok(passphrase)
 }
 
 fn prompt_twice(path: &Path) -> Result<SecretString, Failure> {
     let first = prompt(&format!("New passphrase for {}: ", path.display()))?;
-    if first.expose_secret() != prompt("The same again: ")?.expose_secret() {
-        return Err(Failure::usage("the two passphrases differ; no file was written"));
+    if first.expose_secret() != prompt("Repeat the passphrase: ")?.expose_secret() {
+        return Err(Failure::usage("the passphrases do not match; no file was written"));
     }
     Ok(first)
 }
 
 fn prompt(text: &str) -> Result<SecretString, Failure> {
     rpassword::prompt_password(text).map(SecretString::from).map_err(|error| {
-        Failure::usage(format!("the passphrase can't be asked for: {error}"))
-            .hint(format!("without a terminal, {PASSPHRASE_FILE} names a file that holds it"))
+        Failure::usage(format!("cannot prompt for the passphrase: {error}")).hint(format!(
+            "without a terminal, set {PASSPHRASE_FILE} to the path of a file that contains the passphrase"
+        ))
     })
 }
 
@@ -336,7 +340,7 @@ mod tests {
         assert!(create(&path, Protection::None).unwrap_err().hint.unwrap().contains("never overwritten"));
         assert_eq!(load(&path, &mut 0).unwrap().public(), KeyFile::read(&path).unwrap().public);
         let text = fs::read_to_string(&path).unwrap();
-        for (content, hint) in [("", "bring it back"), (&text[..40], "bring it back"), ("a letter", "keys new")] {
+        for (content, hint) in [("", "from a backup"), (&text[..40], "from a backup"), ("a letter", "keys new")] {
             fs::write(&path, content).unwrap();
             assert!(KeyFile::read(&path).unwrap_err().hint.unwrap().contains(hint), "{content}");
         }

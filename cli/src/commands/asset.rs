@@ -11,67 +11,67 @@ use syndic_types::asset::{AssetKind, DECIMALS_MAX, Power, Powers};
 use syndic_types::instruction::Instruction;
 use syndic_types::numbers::Amount;
 
-/// Create, mint, burn and look at assets.
+/// Create, mint, burn and inspect assets.
 #[derive(Debug, Subcommand)]
 pub(crate) enum Asset {
     /// Create an asset; the issuer's operator key signs
     Create {
-        /// Its code, such as CZK
+        /// Asset code, such as CZK
         asset: String,
-        /// The institution to which it belongs
+        /// Issuing institution
         #[arg(long, value_name = "CODE")]
         issuer: String,
-        /// What kind of thing it is
+        /// Kind of asset
         #[arg(long, value_enum, default_value_t = Kind::Currency)]
         kind: Kind,
-        /// Digits after the decimal sign
+        /// Number of decimal places
         #[arg(long, default_value_t = 2, value_parser = clap::value_parser!(u8).range(..=i64::from(DECIMALS_MAX)))]
         decimals: u8,
-        /// A name for people
+        /// Display name
         #[arg(long)]
         name: String,
-        /// The most there may ever be at a time
+        /// Maximum supply in circulation at any time
         #[arg(long, value_name = "AMOUNT")]
         supply_max: Option<String>,
-        /// Let the issuer freeze a holder's holding
+        /// Allow the issuer to freeze a holder's balance
         #[arg(long)]
         can_freeze: bool,
         #[command(flatten)]
         signing: SigningArguments,
     },
-    /// Create units; the issuer's operator key signs
+    /// Mint new units; the issuer's operator key signs
     Mint {
-        /// The asset
+        /// Asset code
         asset: String,
-        /// How much
+        /// Amount to mint
         #[arg(allow_negative_numbers = true, value_parser = amount_text)]
         amount: String,
-        /// Who receives them
+        /// Account to credit
         #[arg(long, value_name = "ACCOUNT")]
         to: String,
         #[command(flatten)]
         signing: SigningArguments,
     },
-    /// Destroy units; the holder's keys sign
+    /// Burn units; the holder's keys sign
     Burn {
-        /// The asset
+        /// Asset code
         asset: String,
-        /// How much
+        /// Amount to burn
         #[arg(allow_negative_numbers = true, value_parser = amount_text)]
         amount: String,
-        /// Who holds them
+        /// Account to debit
         #[arg(long, value_name = "ACCOUNT")]
         from: String,
         #[command(flatten)]
         signing: SigningArguments,
     },
-    /// Freeze one holder's holding, or lift that; the issuer's operator key signs
+    /// Freeze or unfreeze one holder's balance of an asset; the issuer's operator key signs
     FreezeHolder {
-        /// The asset
+        /// Asset code
         asset: String,
-        /// The holder
+        /// Holder's account
         account: String,
-        /// How far
+        /// Which movements the freeze blocks
         #[arg(long, value_enum, default_value_t = Grade::HoldNew, conflicts_with = "lift")]
         grade: Grade,
         /// Lift the freeze
@@ -82,7 +82,7 @@ pub(crate) enum Asset {
     },
     /// Show an asset
     Show {
-        /// The asset
+        /// Asset code
         asset: String,
     },
     /// List all assets
@@ -157,7 +157,7 @@ fn create(command: &Asset) -> Result<Instruction, Failure> {
 }
 
 fn rows(assets: &[asset::Asset]) -> String {
-    let mut rows = table(["asset", "issuer", "kind", "supply", "at most", "can freeze", "name"]);
+    let mut rows = table(["asset", "issuer", "kind", "supply", "max supply", "can freeze", "name"]);
     for asset in assets {
         let amount = |units: u64| Amount::new(units).to_decimal(asset.decimals);
         let kind = match asset.kind {

@@ -18,135 +18,136 @@ use syndic_types::hash::{self, parse_hex};
 use syndic_types::instruction::{Instruction, PaymentId};
 use syndic_types::numbers::{Amount, Timestamp};
 
-/// Sell to whoever bids most
+/// Sell assets by auction, and place bids
 #[derive(Debug, Subcommand)]
 pub(crate) enum AuctionCommand {
-    /// Set something aside for whoever bids most by the end
+    /// Create an auction; the lot is reserved until the auction ends
     Create(Create),
-    /// What can be bid for now; what ends first comes first
+    /// List open auctions, ending soonest first
     List,
-    /// One auction
+    /// Show an auction
     Show {
-        /// Its id
+        /// Auction id
         auction: String,
     },
-    /// Bid; the amount is set aside until somebody bids more. In a Dutch auction: buy, at the price of that moment
+    /// Place a bid; the amount is reserved until you are outbid. In a Dutch auction, buy the lot at the current price
     Bid(Bid),
-    /// Bid where nobody sees it before all bids are made
+    /// Place a sealed bid, which stays hidden until bidding closes
     Seal(Seal),
-    /// Make a sealed bid known, when all are made
+    /// Reveal a sealed bid after bidding has closed
     Reveal(Reveal),
-    /// Take back what nobody has bid for
+    /// Take back the lot of an auction that has no bids
     Return {
-        /// Its id
+        /// Auction id
         auction: String,
         #[command(flatten)]
         signing: SigningArguments,
     },
 }
 
-/// How bids are made
+/// Auction type
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub(crate) enum Kind {
-    /// The price rises: everybody sees the highest bid and can exceed it
+    /// Ascending price: the highest bid is public and anyone can outbid it
     English,
-    /// The price falls until somebody takes the lot
+    /// Descending price: the first bidder buys the lot
     Dutch,
-    /// Nobody sees a bid before all are made
+    /// Bids stay hidden until bidding closes
     Sealed,
 }
 
-/// Set something aside for whoever bids most by the end
+/// Create an auction; the lot is reserved until the auction ends
 #[derive(Debug, Args)]
 pub(crate) struct Create {
-    /// Who sells
+    /// Seller's account
     #[arg(long, value_name = "ACCOUNT")]
     from: String,
-    /// What, such as '1 PAINTING'
+    /// Lot to sell, such as '1 PAINTING'
     #[arg(long, value_name = "AMOUNT ASSET")]
     lot: String,
-    /// The least price, such as '100 EUR'
+    /// Minimum (reserve) price, such as '100 EUR'
+    #[arg(visible_alias = "reserve-price")]
     #[arg(long, value_name = "AMOUNT ASSET")]
     least: String,
-    /// How bids are made
+    /// Auction type
     #[arg(long, value_enum, default_value = "english")]
     kind: Kind,
-    /// English: by how much each bid has to exceed the one before. Dutch: by how much the price falls each time
+    /// English: minimum bid increment. Dutch: size of each price drop
     #[arg(long, value_name = "AMOUNT", value_parser = amount_text, required_if_eq_any([("kind", "english"), ("kind", "dutch")]))]
     step: Option<String>,
-    /// For how long bids are made: 30m, 12h or 7d
+    /// Bidding period, such as 30m, 12h or 7d
     #[arg(long = "for", default_value = "1d", value_name = "TIME", value_parser = duration)]
     lasts: u64,
-    /// English: a bid just before the end leaves the others so long to answer, at most 1h
+    /// English: a late bid extends the auction so that others have this long to respond, at most 1h
     #[arg(long, default_value = "5m", value_name = "TIME", value_parser = duration)]
     extension: u64,
-    /// Dutch: the price with which it begins
+    /// Dutch: starting price
     #[arg(long, value_name = "AMOUNT", value_parser = amount_text, required_if_eq("kind", "dutch"))]
     start: Option<String>,
-    /// Dutch: how often the price falls
+    /// Dutch: interval between price drops
     #[arg(long, default_value = "1m", value_name = "TIME", value_parser = duration)]
     every: u64,
-    /// Sealed: what every bidder sets aside, and loses if the bid is not revealed
+    /// Sealed: deposit reserved from each bidder, forfeited if the bid is not revealed
     #[arg(long, value_name = "AMOUNT", value_parser = amount_text, required_if_eq("kind", "sealed"))]
     deposit: Option<String>,
-    /// Sealed: for how long bids are revealed afterwards, as long as they are made or an hour at least
+    /// Sealed: reveal period after bidding closes; at least 1h or the bidding period, whichever is shorter
     #[arg(long, default_value = "1h", value_name = "TIME", value_parser = duration)]
     reveal: u64,
-    /// Sealed: the winner pays only what the second bid was
+    /// Sealed: the winner pays the second-highest bid
     #[arg(long)]
     second_price: bool,
-    /// A line for those who read it
+    /// Note shown to bidders
     #[arg(long, default_value = "", hide_default_value = true)]
     note: String,
     #[command(flatten)]
     signing: SigningArguments,
 }
 
-/// Bid; the amount is set aside until somebody bids more. In a Dutch auction: buy, at the price of that moment
+/// Place a bid; the amount is reserved until you are outbid. In a Dutch auction, buy the lot at the current price
 #[derive(Debug, Args)]
 pub(crate) struct Bid {
-    /// The auction's id
+    /// Auction id
     auction: String,
-    /// How much; in a Dutch auction at most so much
+    /// Bid amount; in a Dutch auction, the maximum price to pay
     #[arg(value_parser = amount_text)]
     amount: String,
-    /// Who bids
+    /// Bidder's account
     #[arg(long, value_name = "ACCOUNT")]
     by: String,
     #[command(flatten)]
     signing: SigningArguments,
 }
 
-/// Bid where nobody sees it before all bids are made
+/// Place a sealed bid, which stays hidden until bidding closes
 #[derive(Debug, Args)]
 pub(crate) struct Seal {
-    /// The auction's id
+    /// Auction id
     auction: String,
-    /// How much
+    /// Bid amount
     #[arg(value_parser = amount_text)]
     amount: String,
-    /// Who bids
+    /// Bidder's account
     #[arg(long, value_name = "ACCOUNT")]
     by: String,
-    /// A secret salt of 64 hexadecimal digits; otherwise it follows from the key and the reference
+    /// Secret salt of 64 hexadecimal digits; derived from the key and the reference by default
     #[arg(long, value_name = "HEX")]
     salt: Option<String>,
     #[command(flatten)]
     signing: SigningArguments,
 }
 
-/// Make a sealed bid known, when all are made
+/// Reveal a sealed bid after bidding has closed
 #[derive(Debug, Args)]
 pub(crate) struct Reveal {
-    /// The auction's id
+    /// Auction id
     auction: String,
-    /// How much was bid
+    /// Amount of the sealed bid
     #[arg(value_parser = amount_text)]
     amount: String,
-    /// Who bid; whoever has the salt can reveal it
+    /// Bidder's account; anyone who has the salt can reveal the bid
     #[arg(long, value_name = "ACCOUNT")]
     by: String,
-    /// The salt that was printed when it was sealed
+    /// Salt printed by `syndic auction seal`
     #[arg(long, value_name = "HEX")]
     salt: String,
     #[command(flatten)]
@@ -161,14 +162,14 @@ pub(crate) async fn run(global: &GlobalArguments, command: &AuctionCommand) -> R
         AuctionCommand::List => {
             let list = client.auctions().await?;
             global.answer(&list, || {
-                let mut rows = table(["auction", "from", "lot", "price", "until"]);
+                let mut rows = table(["auction", "seller", "lot", "price", "ends"]);
                 for auction in &list.auctions {
                     let lot = book.text(auction.lot.amount.0, &auction.lot.asset);
                     let least = book.text(auction.least.amount.0, &auction.least.asset);
                     let until = time_text::utc(Timestamp::new(auction.until.0));
                     rows.add_row([auction.auction.clone(), auction.from.clone(), lot, least, until]);
                 }
-                if list.auctions.is_empty() { "nothing is auctioned now".to_owned() } else { text(&rows) }
+                if list.auctions.is_empty() { "no open auctions".to_owned() } else { text(&rows) }
             });
             Ok(())
         }
@@ -197,7 +198,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &AuctionCommand) -> R
 }
 
 fn id_of(text: &str) -> Result<PaymentId, Failure> {
-    parse_id(text).map_err(|reason| Failure::usage(reason).hint("syndic auction list shows those that are open"))
+    parse_id(text).map_err(|reason| Failure::usage(reason).hint("`syndic auction list` lists the open auctions"))
 }
 
 /// The auction, and an amount of what is bid in.
@@ -214,7 +215,7 @@ async fn bid_in(
 
 fn salt_of(text: &str) -> Result<[u8; 32], Failure> {
     parse_hex(text).ok_or_else(|| {
-        Failure::usage("--salt: this is no salt of a bid").hint("it has 64 letters and digits: copy all of it")
+        Failure::usage("--salt: invalid salt").hint("copy all 64 hexadecimal digits printed by `syndic auction seal`")
     })
 }
 
@@ -229,8 +230,8 @@ async fn seal(global: &GlobalArguments, client: &Client, book: &AssetBook, bid: 
     // Said before it is sent: should the answer be lost, the salt is not.
     if !global.json {
         output::note(format_args!(
-            "salt:  {written}\nnote:  when all bids are made, and before the end, reveal yours or lose the deposit:\n       syndic auction \
-             reveal {} {} --by {by} --salt {written} --key FILE",
+            "salt:  {written}\nnote:  reveal your bid during the reveal period, or you forfeit the deposit:\n       \
+             syndic auction reveal {} {} --by {by} --salt {written} --key FILE",
             bid.auction, bid.amount
         ));
     }
@@ -268,9 +269,7 @@ async fn make(global: &GlobalArguments, client: &Client, book: &AssetBook, creat
     let id = act_for_id(global, client, &signing, book, vec![instruction]).await?;
     if !global.json {
         let how = if create.kind == Kind::Sealed { "seal" } else { "bid" };
-        output::note(format_args!(
-            "note:  bids are made with: syndic auction {how} {id} AMOUNT --by ACCOUNT --key FILE"
-        ));
+        output::note(format_args!("note:  to bid, run: syndic auction {how} {id} AMOUNT --by ACCOUNT --key FILE"));
     }
     Ok(())
 }
@@ -282,30 +281,30 @@ fn describe(auction: &Auction, book: &AssetBook) -> String {
     let by = auction.best_by.as_deref().unwrap_or_default();
     let status = match (auction.status, auction.kind, auction.best) {
         (AuctionStatus::Open, ListedKind::Dutch, _) => {
-            let falls = auction.falls_at.map(|at| format!(", less from {} on", time(at))).unwrap_or_default();
-            format!("{least} now{falls}, until {until}")
+            let falls = auction.falls_at.map(|at| format!(", next price drop at {}", time(at))).unwrap_or_default();
+            format!("current price {least}{falls}, ends {until}")
         }
         (AuctionStatus::Open, ListedKind::Sealed | ListedKind::SealedSecondPrice, _) => format!(
-            "{} sealed bids, {least} at least, {} as a deposit, until {until}; then they are revealed until {}",
+            "{} sealed bids, minimum bid {least}, deposit {}; bidding ends {until}, reveal period ends {}",
             auction.sealed.unwrap_or_default(),
             money(auction.deposit.unwrap_or_default()),
             time(auction.reveal_until.unwrap_or_default())
         ),
         (AuctionStatus::Open, ListedKind::English, Some(best)) => {
-            format!("{} by {by}, the next bid {least} at least, until {until}", money(best))
+            format!("highest bid {} by {by}, minimum next bid {least}, ends {until}", money(best))
         }
-        (AuctionStatus::Open, ListedKind::English, None) => format!("no bid yet, {least} at least, until {until}"),
+        (AuctionStatus::Open, ListedKind::English, None) => format!("no bids yet, minimum bid {least}, ends {until}"),
         (AuctionStatus::Revealing, _, _) => format!(
-            "{} of {} sealed bids are revealed, {}, until {}",
+            "{} of {} sealed bids revealed, {}, reveal period ends {}",
             auction.revealed.unwrap_or_default(),
             auction.sealed.unwrap_or_default(),
             auction
                 .best
-                .map_or_else(|| "none counts yet".to_owned(), |best| format!("the highest {} by {by}", money(best))),
+                .map_or_else(|| "no valid bid yet".to_owned(), |best| format!("highest bid {} by {by}", money(best))),
             time(auction.reveal_until.unwrap_or_default())
         ),
         (AuctionStatus::Sold, _, _) => format!("sold for {} to {by}", money(auction.price.unwrap_or_default())),
-        (AuctionStatus::Unsold, _, _) => "over, and nobody bought it".to_owned(),
+        (AuctionStatus::Unsold, _, _) => "ended without a sale".to_owned(),
     };
     let note = auction.note.as_ref().map(|note| format!("\n  {note}")).unwrap_or_default();
     format!("{} sells {}: {status}{note}", auction.from, book.text(auction.lot.amount.0, &auction.lot.asset))

@@ -12,10 +12,10 @@ use syndic_types::numbers::Amount;
 /// How often it is said that the node is still at it.
 const SAY_EVERY: Duration = Duration::from_secs(15);
 
-/// Have the node add up its whole state, and read its whole history again
+/// Ask the node to audit its entire state and history
 #[derive(Debug, Args)]
 pub(crate) struct AuditCommand {
-    /// Leave the history out, which on a long chain takes long
+    /// Audit only the current state and skip the history, which is slow on a long chain
     #[arg(long)]
     state_only: bool,
 }
@@ -27,7 +27,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &AuditCommand) -> Res
     let audit = loop {
         match tokio::time::timeout(patience, &mut audit).await {
             Ok(audit) => break audit?,
-            Err(_) => output::note(format_args!("note:  the node is reading, for {} s now", begun.elapsed().as_secs())),
+            Err(_) => output::note(format_args!("note:  audit still running after {} s", begun.elapsed().as_secs())),
         }
         patience = SAY_EVERY;
     };
@@ -38,7 +38,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &AuditCommand) -> Res
 fn describe(audit: &Audit) -> String {
     let mut lines = vec![
         format!(
-            "{}: {} entries, {} accounts after block {}",
+            "{}: {} state entries, {} accounts at block {}",
             if audit.is_sound { "sound" } else { "NOT SOUND" },
             audit.entries,
             audit.accounts,
@@ -48,20 +48,20 @@ fn describe(audit: &Audit) -> String {
     ];
     if let Some(history) = &audit.history {
         lines.push(format!(
-            "history: {} blocks, {} receipts, {} postings and {} orders, read again from the genesis",
+            "history: {} blocks, {} receipts, {} postings and {} orders checked from genesis",
             history.blocks, history.receipts, history.postings, history.orders
         ));
     }
     for asset in &audit.assets {
         let amount = |units: u64| Amount::new(units).to_decimal(asset.decimals);
         lines.push(format!(
-            "\n{}: supply {}, {} holders hold {}",
+            "\n{0}: supply {1} {0}, {2} holders hold {3} {0}",
             asset.asset,
             amount(asset.supply.0),
             asset.holders,
             amount(asset.holdings.0)
         ));
-        let mut rows = table(["institution", "holds"]);
+        let mut rows = table(["institution", "balance"]);
         for total in &asset.institutions {
             rows.add_row([total.institution.clone(), amount(total.amount.0)]);
         }

@@ -41,28 +41,28 @@ const PAUSE: Duration = Duration::from_millis(50);
 /// What each account gets, more than it can ever send.
 const FUNDS: u64 = 1_000_000_000;
 
-/// Measure signed transfers per second and latency to final
+/// Measure throughput and time to finality with signed transfers
 #[derive(Debug, Args)]
 pub(crate) struct Bench {
-    /// The institution whose accounts pay
+    /// Institution at which the benchmark accounts are opened
     #[arg(long, value_name = "CODE")]
     institution: String,
-    /// Its operator key
+    /// Key file with the institution's operator key
     #[arg(long, value_name = "FILE")]
     operator_key: PathBuf,
-    /// How many accounts to open
+    /// Number of accounts to open
     #[arg(long, default_value_t = 200, value_parser = clap::value_parser!(u32).range(2..=1_000_000))]
     accounts: u32,
-    /// How many transfers to make
+    /// Number of transfers to send
     #[arg(long, default_value_t = 10_000, value_parser = clap::value_parser!(u32).range(1..=10_000_000))]
     transfers: u32,
-    /// Transfers in one request
+    /// Transfers per HTTP request
     #[arg(long, default_value_t = 250, value_parser = clap::value_parser!(u32).range(1..=1000))]
     batch: u32,
-    /// Requests on their way at once
+    /// Number of concurrent HTTP requests
     #[arg(long, default_value_t = 8, value_parser = clap::value_parser!(u32).range(1..=1024))]
     requests: u32,
-    /// Transfers per second to offer; as many as possible if missing
+    /// Target rate in transfers per second; unlimited by default
     #[arg(long, value_name = "PER-SECOND")]
     rate: Option<u32>,
     /// Seconds to wait for the last outcomes
@@ -109,7 +109,7 @@ pub(crate) async fn run(global: &GlobalArguments, bench: &Bench) -> Result<(), F
     let client = global.client()?;
     let chain = client.chain().await?;
     let operator = key_file::load_all(&[&bench.operator_key])?.into_iter().next();
-    let operator = operator.ok_or_else(|| Failure::usage("--operator-key holds no key"))?;
+    let operator = operator.ok_or_else(|| Failure::usage("--operator-key contains no key"))?;
     let institution: InstitutionCode = crate::acting::parse("--institution", &bench.institution)?;
     let asset = prepare_asset(&client, institution, &operator).await?;
     let accounts = bench.prepare_accounts(&client, institution, asset, &operator).await?;
@@ -119,7 +119,7 @@ pub(crate) async fn run(global: &GlobalArguments, bench: &Bench) -> Result<(), F
     if report.is_balanced {
         return Ok(());
     }
-    Err(Failure::new(Exit::Unknown, format!("the outcome of {} transfers is not known", report.unknown)).answered())
+    Err(Failure::new(Exit::Unknown, format!("the outcome of {} transfers is unknown", report.unknown)).answered())
 }
 
 /// Acts as an institution and waits for the outcome.
@@ -161,7 +161,8 @@ impl Bench {
         operator: &SecretKey,
     ) -> Result<Vec<(AccountId, SecretKey)>, Failure> {
         let mut random = [0; 32];
-        getrandom::fill(&mut random).map_err(|error| Failure::usage(format!("no random bytes: {error}")))?;
+        getrandom::fill(&mut random)
+            .map_err(|error| Failure::usage(format!("cannot get random bytes from the operating system: {error}")))?;
         let base = random.iter().take(6).fold(1u64, |base, byte| base << 8 | u64::from(*byte));
         let account = |place: u32| {
             let mut seed = random;
@@ -223,7 +224,7 @@ impl Bench {
 
     async fn measure(&self, client: &Client, transfers: &[(String, Vec<u8>)]) -> Result<Report, Failure> {
         let sendings = Mutex::new(Sendings::default());
-        let progress = Progress::start(u64::try_from(transfers.len()).unwrap_or(u64::MAX), "transfers final");
+        let progress = Progress::start(u64::try_from(transfers.len()).unwrap_or(u64::MAX), "transfers finalized");
         let mut watches = Vec::new();
         for node in client.nodes() {
             let mut events = client.events_of(node, &EventsQuery::default());
@@ -241,7 +242,8 @@ impl Bench {
         let ((), seen) = futures::future::join(sending, watching).await;
         progress.finish();
         let seen = seen?;
-        let sendings = sendings.into_inner().map_err(|_| Failure::usage("the measurement failed"))?;
+        let sendings =
+            sendings.into_inner().map_err(|_| Failure::usage("the benchmark failed with an internal error"))?;
         self.report(client, started, transfers, &sendings, &seen).await
     }
 

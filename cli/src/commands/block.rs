@@ -8,17 +8,17 @@ use syndic_client::api::transaction::TransactionState;
 use syndic_client::time_text::utc;
 use syndic_types::numbers::Timestamp;
 
-/// A block and its transactions
+/// Show a block and its transactions
 #[derive(Debug, Args)]
 pub(crate) struct Block {
-    /// Its height, or latest
+    /// Block height, or `latest`
     #[arg(default_value = "latest")]
     height: String,
 }
 
 pub(crate) async fn run(global: &GlobalArguments, block: &Block) -> Result<(), Failure> {
     if block.height != "latest" && block.height.parse::<u64>().is_err() {
-        return Err(Failure::usage(format!("{:?} is no height: write a number, or latest", block.height)));
+        return Err(Failure::usage(format!("invalid block height {:?}: expected a number or `latest`", block.height)));
     }
     let detail = global.client()?.block(&block.height).await?;
     global.answer(&detail, || describe(&detail));
@@ -27,17 +27,12 @@ pub(crate) async fn run(global: &GlobalArguments, block: &Block) -> Result<(), F
 
 fn describe(detail: &BlockDetail) -> String {
     let block = &detail.block;
-    let attested = if block.is_attested { "a quorum" } else { "no quorum yet" };
+    let attested = if block.is_attested { "quorum reached" } else { "no quorum yet" };
     let mut lines = vec![
         format!("block {} {}", block.height, block.digest),
         format!("time          {}", utc(Timestamp::new(block.time.0))),
         format!("parent        {}", block.parent),
-        format!(
-            "epoch, view   {}, {}; led by {}",
-            block.epoch,
-            block.view,
-            block.leader.as_deref().unwrap_or("nobody")
-        ),
+        format!("epoch, view   {}, {}; leader {}", block.epoch, block.view, block.leader.as_deref().unwrap_or("none")),
         format!("state root    {}", block.state_root),
         format!("receipts root {}", block.receipts_root),
         format!("attested by   {} ({attested})", block.attested_by.join(" ")),
@@ -49,7 +44,7 @@ fn describe(detail: &BlockDetail) -> String {
         lines.push(format!("  {:>5} {} {state}", transaction.position, transaction.id));
     }
     if detail.next.is_some() {
-        lines.push("  and more".to_owned());
+        lines.push("  (further transactions not shown)".to_owned());
     }
     lines.join("\n")
 }

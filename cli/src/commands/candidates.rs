@@ -69,22 +69,25 @@ fn candidates<'a>(
 }
 
 fn describe(candidates: &[Candidate<'_>], election: &TrialElection, epoch: Whole) -> String {
-    let mut rows = table(["institution", "name", "stake behind it", "approved by", "weight now", "next"]);
+    let mut rows = table(["institution", "name", "backing stake", "delegators", "current weight", "next weight"]);
     let weight = |weight: Option<Whole>| weight.map_or_else(|| "-".to_owned(), |weight| weight.to_string());
     for candidate in candidates {
         rows.add_row([
             candidate.institution.to_owned(),
             candidate.name.to_owned(),
             candidate.standing.to_string(),
-            if candidate.approved_by.is_empty() { "nobody".to_owned() } else { candidate.approved_by.join(", ") },
+            if candidate.approved_by.is_empty() { "none".to_owned() } else { candidate.approved_by.join(", ") },
             weight(candidate.weight),
             weight(candidate.next_weight),
         ]);
     }
-    let mut lines = vec![format!("epoch {epoch}; the next election counts what stands here then"), text(&rows)];
+    let mut lines = vec![
+        format!("epoch {epoch}; the next election uses the stakes and delegations in effect when it is held"),
+        text(&rows),
+    ];
     if election.sitting_go_on {
         lines.push(format!(
-            "an election now would fail, and the sitting validators would go on: {}",
+            "an election held now would fail, and the current validator set would remain: {}",
             election.failure_reason()
         ));
     }

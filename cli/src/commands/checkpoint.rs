@@ -12,15 +12,15 @@ use syndic_client::checkpoint::Checkpoint;
 use syndic_client::client::FollowError;
 use syndic_client::proof_file;
 
-/// Follow the validators from those that you trust to the present ones
+/// Verify the validator set changes since a trusted epoch and save the current set as a checkpoint
 #[derive(Debug, Args)]
 pub(crate) struct CheckpointCommand {
-    /// Where to write the present validators
+    /// Checkpoint file to write, with the current validator set
     out: PathBuf,
-    /// The genesis file that you trust
+    /// Trusted genesis file
     #[arg(long, value_name = "FILE", required_unless_present = "checkpoint")]
     genesis: Option<PathBuf>,
-    /// The checkpoint that you trust instead: the validators of a later epoch
+    /// Trusted checkpoint to use instead of the genesis file (the validator set of a later epoch)
     #[arg(long, value_name = "FILE", conflicts_with = "genesis")]
     checkpoint: Option<PathBuf>,
 }
@@ -37,23 +37,22 @@ pub(crate) async fn run(global: &GlobalArguments, command: &CheckpointCommand) -
             proof_file::founding_set(&read_genesis(path)?).map_err(|error| Failure::usage(error.to_string()))?
         }
         (None, Some(path)) => read_checkpoint(path)?,
-        (None, None) => return Err(Failure::usage("say whom you trust: --genesis or --checkpoint")),
+        (None, None) => return Err(Failure::usage("specify a trust anchor with --genesis or --checkpoint")),
     };
     let first = trusted.epoch();
     let set = global.client()?.follow(trusted).await.map_err(|error| match error {
         FollowError::Client(error) => Failure::from(error),
         FollowError::OtherChain { .. } => Failure::usage(error),
         // Whoever serves this wants to be believed: nothing is written.
-        FollowError::NoStep(_) | FollowError::Step(_) => {
-            Failure::new(Exit::Refused, error).hint("ask another node (--node), and tell the operator of this one")
-        }
+        FollowError::NoStep(_) | FollowError::Step(_) => Failure::new(Exit::Refused, error)
+            .hint("try another node with --node, and report the problem to this node's operator"),
     })?;
     fs::write(&command.out, Checkpoint::of(&set).to_text())
         .map_err(|error| Failure::usage(format!("{}: {error}", command.out.display())))?;
     let followed = Followed { epoch: Whole(set.epoch().get()), fingerprint: set.digest().to_string() };
     global.answer(&followed, || {
         format!(
-            "the validators of epoch {first} lead to those of epoch {}: they are in {}, fingerprint {}",
+            "verified the validator set from epoch {first} to epoch {}; checkpoint written to {}, fingerprint {}",
             followed.epoch,
             command.out.display(),
             followed.fingerprint

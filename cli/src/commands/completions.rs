@@ -6,10 +6,10 @@ use crate::output;
 use clap::{Args, CommandFactory};
 use clap_complete::Shell;
 
-/// Print completions for a shell
+/// Print a shell completion script
 #[derive(Debug, Args)]
 pub(crate) struct Completions {
-    /// The shell
+    /// Shell to generate the script for
     shell: Shell,
 }
 
@@ -17,6 +17,6 @@ pub(crate) fn run(completions: &Completions) -> Result<(), Failure> {
     let mut script = Vec::new();
     clap_complete::generate(completions.shell, &mut CommandLine::command(), "syndic", &mut script);
     output::print(&String::from_utf8_lossy(&script))
-        .map_err(|error| Failure::usage(format!("the completions can't be written: {error}")))?;
+        .map_err(|error| Failure::usage(format!("cannot write the completion script: {error}")))?;
     Ok(())
 }

@@ -11,15 +11,15 @@ use syndic_types::codec::List;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::Instruction;
 
-/// Say which candidates an institution's stake elects, from the next epoch on
+/// Delegate an institution's stake to validator candidates, starting with the next epoch
 #[derive(Debug, Args)]
 pub(crate) struct Delegate {
-    /// The institution; its operator key signs
+    /// Institution code; its operator key signs
     institution: String,
-    /// The candidates, which share its stake; all others lose it
+    /// Candidates that share the institution's stake; replaces the previous delegation
     #[arg(long, value_name = "CODES", value_delimiter = ',', required_unless_present = "nobody")]
     to: Vec<String>,
-    /// Let its stake elect nobody
+    /// Delegate the stake to no candidate
     #[arg(long, conflicts_with = "to")]
     nobody: bool,
     #[command(flatten)]
@@ -40,7 +40,7 @@ pub(crate) async fn run(global: &GlobalArguments, delegate: &Delegate) -> Result
         && let Some(reason) = election.failure
     {
         output::note(format_args!(
-            "warning: with this delegation elections fail, and the sitting validators stay: {reason}"
+            "warning: with this delegation, elections will fail and the current validator set will remain: {reason}"
         ));
     }
     let instruction = Instruction::Delegate { by, approvals };

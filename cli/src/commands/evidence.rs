@@ -15,19 +15,19 @@ use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::Instruction;
 use syndic_types::signature::PublicKey;
 
-/// Look at the evidence against validators and nodes
+/// Inspect evidence of misbehaviour by validators and nodes
 #[derive(Debug, Subcommand)]
 pub(crate) enum EvidenceCommand {
-    /// Who is barred, by which two messages, and how it comes back
+    /// Show the validators banned for equivocation, their conflicting messages, and how to reinstate them
     Show {
-        /// Only this institution
+        /// Show only this institution
         institution: Option<String>,
     },
-    /// Whether an invalid batch that a node has kept proves its author's node to be at fault
+    /// Check whether a stored invalid batch proves that its author's node misbehaved
     Check {
-        /// The file, from `invalid-batches` in a node's data directory
+        /// Batch file from `invalid-batches` in a node's data directory
         file: PathBuf,
-        /// The key of the author's node in the batch's epoch, if it has another one now
+        /// The author's node key in the batch's epoch, if the key has been rotated since
         #[arg(long, value_name = "KEY")]
         node_key: Option<String>,
     },
@@ -61,7 +61,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &EvidenceCommand) -> 
 async fn check(global: &GlobalArguments, file: &Path, node_key: Option<String>) -> Result<(), Failure> {
     let unusable = |reason: String| Failure::usage(format!("{}: {reason}", file.display()));
     let bytes = fs::read(file).map_err(|error| unusable(error.to_string()))?;
-    let batch = Batch::decode(&bytes).map_err(|error| unusable(format!("this is no batch: {error}")))?;
+    let batch = Batch::decode(&bytes).map_err(|error| unusable(format!("not a batch file: {error}")))?;
     let (author, epoch, digest) = (batch.content.author, batch.content.epoch, batch.content.digest());
     let client = global.client()?;
     let chain = ChainId(parse("chain", &client.status().await?.chain)?);
@@ -69,11 +69,12 @@ async fn check(global: &GlobalArguments, file: &Path, node_key: Option<String>) 
     let signer = signer(author, node_key.as_deref());
     let key = node_key.or_else(|| present?.node_key);
     let key: Option<PublicKey> = key.map(|key| parse("node key", &key)).transpose()?;
-    let nothing = |why: String| Failure::new(Exit::Refused, format!("this proves nothing against {author}: {why}"));
+    let nothing =
+        |why: String| Failure::new(Exit::Refused, format!("the file is not evidence against {author}: {why}"));
     let fault = match batch.verify(chain, |_| key) {
         Ok(_) => return Err(nothing("the batch is valid".to_owned())),
         Err(invalid) if !invalid.accuses_author() => {
-            let hint = format!("if its node had another key in epoch {epoch}, --node-key names it");
+            let hint = format!("if the node used a different key in epoch {epoch}, pass that key with --node-key");
             return Err(nothing(invalid.to_string()).hint(hint));
         }
         Err(invalid) => invalid.to_string(),
@@ -81,9 +82,9 @@ async fn check(global: &GlobalArguments, file: &Path, node_key: Option<String>) 
     let proven = Proven { institution: author.to_string(), batch: digest.to_string(), epoch: epoch.to_string(), fault };
     global.answer(&proven, || {
         format!(
-            "{signer} signed batch {digest} in epoch {epoch}, which no honest node does: {}\n  \
-             Nobody counts it. Its program may be faulty, or somebody else has its key: call its operator. The others can give it another \
-             key, or suspend it: syndic proposal new --node-key {author}=KEY, or --suspend {author}",
+            "{signer} signed the invalid batch {digest} in epoch {epoch}: {}\n  All nodes ignore this batch. The \
+             node's software may be faulty or its key compromised, so contact its operator. The other members can \
+             replace its key or suspend it: syndic proposal new --node-key {author}=KEY, or --suspend {author}",
             proven.fault
         )
     });
@@ -94,7 +95,7 @@ async fn check(global: &GlobalArguments, file: &Path, node_key: Option<String>) 
 fn signer(author: InstitutionCode, named_key: Option<&str>) -> String {
     match named_key {
         None => format!("the node of {author}"),
-        Some(key) => format!("the node of {author}, if {key} was its key then, which the file does not prove,"),
+        Some(key) => format!("the node of {author} (if {key} was its key at the time, which the file does not prove)"),
     }
 }
 
@@ -117,15 +118,19 @@ async fn show(global: &GlobalArguments, institution: Option<&str>) -> Result<(),
     global.answer(&shown, || {
         let describe = |each: &Shown| {
             let code = &each.institution;
-            let meaning = each.meaning.clone().unwrap_or_else(|| "this node no longer has the messages".to_owned());
+            let meaning = each
+                .meaning
+                .clone()
+                .unwrap_or_else(|| "this node no longer stores the conflicting messages".to_owned());
             format!(
-                "{meaning}\n  Both messages carry the signature of its vote key, which no honest node gives twice: see `syndic tx {}`.\n  \
-                 It is not elected until the others reinstate it: syndic proposal new --reinstate {code} --by CODE --key FILE",
+                "{meaning}\n  Both messages are signed with the validator's vote key, which proves equivocation: see \
+                 `syndic tx {}`.\n  The validator cannot be elected until the other members reinstate it: syndic \
+                 proposal new --reinstate {code} --by CODE --key FILE",
                 each.transaction
             )
         };
         if shown.is_empty() {
-            "no validator is barred by evidence".to_owned()
+            "no validator is banned for equivocation".to_owned()
         } else {
             shown.iter().map(describe).collect::<Vec<_>>().join("\n")
         }
@@ -141,6 +146,6 @@ mod tests {
     fn a_key_that_was_named_accuses_nobody_by_itself() {
         let author = "GH".parse().unwrap();
         assert_eq!(signer(author, None), "the node of GH");
-        assert!(signer(author, Some("ed25519:aa")).starts_with("the node of GH, if ed25519:aa was its key then"));
+        assert!(signer(author, Some("ed25519:aa")).starts_with("the node of GH (if ed25519:aa was its key"));
     }
 }

@@ -18,51 +18,51 @@ use syndic_types::instruction::Instruction;
 use syndic_types::numbers::Timestamp;
 use syndic_types::signature::{PublicKey, SecretKey};
 
-/// Give to whoever has a link, or to many at once
+/// Send a gift that one or more recipients claim through a link
 #[derive(Debug, Subcommand)]
 pub(crate) enum GiftCommand {
-    /// Set something aside, and get the link for it: whoever opens it first has it
+    /// Reserve an amount as a gift and print its link; anyone who has the link can claim it
     Create(Create),
-    /// What a gift holds, and who got what
+    /// Show a gift and its claims
     Show {
-        /// The link, or the gift's public key
+        /// Gift link, or the gift's public key
         link: String,
     },
     /// Claim a share of a gift
     Claim(Claim),
-    /// Take back what nobody has claimed
+    /// Return the unclaimed remainder of a gift to the sender
     Return {
-        /// The link, or the gift's public key
+        /// Gift link, or the gift's public key
         link: String,
         #[command(flatten)]
         signing: SigningArguments,
     },
 }
 
-/// Set something aside, and get the link for it: whoever opens it first has it
+/// Reserve an amount as a gift and print its link; anyone who has the link can claim it
 #[derive(Debug, Args)]
 pub(crate) struct Create {
-    /// How much in all, such as 12.50
+    /// Total amount, such as 12.50
     #[arg(allow_negative_numbers = true, value_parser = amount_text)]
     amount: String,
-    /// Of what
+    /// Asset code
     asset: String,
-    /// Who gives
+    /// Sender's account
     #[arg(long, value_name = "ACCOUNT")]
     from: String,
-    /// For how many people, up to 100; each account gets one share
+    /// Number of shares, up to 100; each account can claim one
     #[arg(long, default_value_t = 1, value_name = "NUMBER")]
     shares: u16,
-    /// Divide it by chance: a red packet
+    /// Split the amount into random shares (a red packet)
     #[arg(long)]
     random: bool,
-    /// For how long: 30m, 12h or 7d; what is left then comes back by itself
+    /// Validity period, such as 30m, 12h or 7d; the remainder is then returned automatically
     #[arg(long = "for", default_value = "3d", value_name = "TIME", value_parser = duration)]
     lasts: u64,
-    /// A line for those who open it
+    /// Note shown to recipients
     #[arg(long, default_value = "", hide_default_value = true)]
     note: String,
-    /// The address of the page that the link opens; the node's own if it is not given
+    /// Base URL of the web pages used in the link; defaults to the node's URL
     #[arg(long, env = "SYNDIC_PAGES", value_name = "URL")]
     pages: Option<String>,
     #[command(flatten)]
@@ -72,12 +72,12 @@ pub(crate) struct Create {
 /// Claim a share of a gift
 #[derive(Debug, Args)]
 pub(crate) struct Claim {
-    /// The link
+    /// Gift link
     link: String,
-    /// The account that receives it
+    /// Account to credit
     #[arg(long, value_name = "ACCOUNT", required_unless_present = "open_for")]
     to: Option<String>,
-    /// Open a new account at the giver's institution for this public key, instead
+    /// Instead of --to, open a new account for this public key at the sender's institution
     #[arg(long, value_name = "PUBLIC KEY", conflicts_with = "to")]
     open_for: Option<String>,
     /// Seconds to wait for the outcome
@@ -106,8 +106,8 @@ pub(crate) async fn run(global: &GlobalArguments, command: &GiftCommand) -> Resu
 pub(crate) fn secret_of(link: &str) -> Result<SecretKey, Failure> {
     let secret = link.rsplit_once('#').map_or(link, |(_, secret)| secret);
     let seed = parse_hex::<32>(secret).ok_or_else(|| {
-        Failure::usage("this is no link of a gift: it ends in # and 64 letters and digits")
-            .hint("copy the whole link; some programs cut it off at #")
+        Failure::usage("invalid gift link: it must end in # followed by 64 hexadecimal digits")
+            .hint("copy the whole link; some applications cut it off at the #")
     })?;
     Ok(SecretKey::from_seed(&seed))
 }
@@ -144,7 +144,9 @@ async fn make(global: &GlobalArguments, client: &Client, create: &Create) -> Res
         if let Ok(code) = QrCode::new(link.as_bytes()) {
             output::note(format_args!("{}", code.render::<Dense1x2>().build()));
         }
-        output::note(format_args!("Send the link to whom it is for: whoever opens it can claim it, until it is over."));
+        output::note(format_args!(
+            "Send the link only to the intended recipients: anyone who has it can claim the gift until it expires."
+        ));
     }
     Ok(())
 }
@@ -158,7 +160,7 @@ async fn claim(global: &GlobalArguments, client: &Client, claim: &Claim) -> Resu
             let keys = KeySet::single(parse("--open-for", key)?);
             Receiver::New { institution: giver.institution, keys }
         }
-        (None, None) => return Err(Failure::usage("say where it goes: --to or --open-for")),
+        (None, None) => return Err(Failure::usage("specify the receiving account with --to or --open-for")),
     };
     let account = to.account();
     let instruction = Instruction::GiftClaim { gift: secret.public(), to };
@@ -167,7 +169,7 @@ async fn claim(global: &GlobalArguments, client: &Client, claim: &Claim) -> Resu
     let signed = Signed { signing: &signing, keys: vec![secret], secret: None };
     act_signed(global, client, &signed, &book, vec![instruction]).await?;
     if claim.open_for.is_some() && !global.json {
-        output::note(format_args!("note:  it is in the new account {account}"));
+        output::note(format_args!("note:  the gift was credited to the new account {account}"));
     }
     Ok(())
 }
@@ -175,12 +177,12 @@ async fn claim(global: &GlobalArguments, client: &Client, claim: &Claim) -> Resu
 fn describe(gift: &Gift, book: &AssetBook) -> String {
     let until = time_text::utc(Timestamp::new(gift.until.0));
     let status = match gift.status {
-        GiftStatus::Open => format!("{} of {} shares left, until {until}", gift.shares_left, gift.shares),
-        GiftStatus::Claimed => "all claimed".to_owned(),
+        GiftStatus::Open => format!("{} of {} shares left, expires {until}", gift.shares_left, gift.shares),
+        GiftStatus::Claimed => "fully claimed".to_owned(),
         GiftStatus::Over if gift.returned.0 > 0 => {
-            format!("over; {} went back to the giver", book.text(gift.returned.0, &gift.asset))
+            format!("ended; {} returned to the sender", book.text(gift.returned.0, &gift.asset))
         }
-        GiftStatus::Over => format!("over since {until}; what is left goes back to the giver"),
+        GiftStatus::Over => format!("ended (expiry time {until}); any remainder is returned to the sender"),
     };
     let by = gift.from_label.as_ref().map(|label| format!(" \"{label}\"")).unwrap_or_default();
     let mut lines = vec![format!("{} from {}{by}: {status}", book.text(gift.amount.0, &gift.asset), gift.from)];

@@ -7,21 +7,21 @@ use clap::Subcommand;
 use serde::Serialize;
 use std::path::{Path, PathBuf};
 
-/// Make and look at key files.
+/// Create and inspect key files.
 #[derive(Debug, Subcommand)]
 pub(crate) enum Keys {
-    /// Make a new random key
+    /// Generate a new key
     New {
-        /// The file to write; never one that exists
+        /// Key file to write; an existing file is never overwritten
         #[arg(long, value_name = "FILE")]
         out: PathBuf,
-        /// Write it without a passphrase, for test networks only
+        /// Store the key without a passphrase (for test networks only)
         #[arg(long)]
         unprotected: bool,
     },
-    /// Show the public half of a key file
+    /// Print the public key of a key file
     Show {
-        /// The file
+        /// Key file
         file: PathBuf,
     },
 }

@@ -12,25 +12,25 @@ use syndic_client::time_text::utc;
 use syndic_types::instruction::{DocumentHash, Instruction};
 use syndic_types::numbers::Timestamp;
 
-/// Record a document's hash with time and author, or check one
+/// Record a document's hash with its author and a timestamp, or look up such a record
 #[derive(Debug, Args)]
 pub(crate) struct Notarise {
-    /// The document; only its hash leaves this machine
+    /// Document to record; only its hash leaves this machine
     #[arg(required_unless_present = "hash", conflicts_with = "hash")]
     file: Option<PathBuf>,
-    /// A hash instead of a file: sha256:HEX or blake3:HEX
+    /// Hash to use instead of a file: sha256:HEX or blake3:HEX
     #[arg(long, value_name = "HASH")]
     hash: Option<String>,
-    /// The author: an account, or an institution's code
+    /// Author: an account id or an institution code
     #[arg(long, value_name = "AUTHOR")]
     by: String,
-    /// What it is about, at most 70 bytes
+    /// Topic of the document, at most 70 bytes
     #[arg(long, default_value = "")]
     topic: String,
-    /// The hash of an earlier document that this one replaces
+    /// Hash of an earlier document that this one replaces
     #[arg(long, value_name = "HASH")]
     supersedes: Option<String>,
-    /// Only check whether the author recorded it, and when
+    /// Only check whether and when the author recorded the document
     #[arg(long, conflicts_with_all = ["topic", "supersedes", "reference"])]
     check: bool,
     #[command(flatten)]
@@ -40,16 +40,16 @@ pub(crate) struct Notarise {
 /// As [`SigningArguments`], but a check needs no key.
 #[derive(Debug, Args)]
 struct OptionalSigning {
-    /// A key file that signs; may be given several times
+    /// Key file to sign with; repeat for several keys
     #[arg(long, env = "SYNDIC_KEY", value_name = "FILE", value_delimiter = ',', required_unless_present = "check")]
     key: Vec<PathBuf>,
-    /// The reference that an earlier attempt printed: repeats exactly that transaction, and never a second one
+    /// Retry reference printed by an earlier attempt; a retry with the same arguments and keys is idempotent
     #[arg(long, value_name = "HEX")]
     reference: Option<String>,
     /// Seconds to wait for the outcome
     #[arg(long, value_name = "SECONDS", default_value_t = 30)]
     timeout: u64,
-    /// Seconds for which the transaction is valid, at most 3600
+    /// Validity period of the transaction in seconds, at most 3600
     #[arg(long, value_name = "SECONDS", default_value_t = 300, value_parser = clap::value_parser!(u64).range(1..=3600))]
     valid_for: u64,
 }
@@ -101,7 +101,7 @@ fn document(notarise: &Notarise) -> Result<DocumentHash, Failure> {
     match (&notarise.file, &notarise.hash) {
         (Some(path), _) => hash_of_file(path),
         (None, Some(hash)) => parse_document(hash).map_err(|error| Failure::usage(format!("--hash: {error}"))),
-        (None, None) => Err(Failure::usage("give a file, or --hash")),
+        (None, None) => Err(Failure::usage("specify a file or --hash")),
     }
 }
 

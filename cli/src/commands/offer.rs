@@ -14,66 +14,66 @@ use syndic_types::instruction::{Instruction, PaymentId};
 use syndic_types::numbers::Timestamp;
 use syndic_types::offer as types;
 
-/// Swap one thing for another, or exchange at a rate
+/// Swap assets, or exchange them at a fixed rate
 #[derive(Debug, Subcommand)]
 pub(crate) enum OfferCommand {
-    /// Set something aside for whoever gives what you want for it
+    /// Create an offer; the offered assets are reserved until it is taken or expires
     Create(Create),
-    /// What can be had now, newest first
+    /// List open offers, newest first
     List,
-    /// One offer
+    /// Show an offer
     Show {
-        /// Its id
+        /// Offer id
         offer: String,
     },
-    /// Take an offer, or a part of it
+    /// Take an offer in full or in part
     Take(Take),
-    /// Take back what nobody has taken
+    /// Cancel an offer and release its remaining assets
     Return {
-        /// Its id
+        /// Offer id
         offer: String,
         #[command(flatten)]
         signing: SigningArguments,
     },
 }
 
-/// Set something aside for whoever gives what you want for it
+/// Create an offer; the offered assets are reserved until it is taken or expires
 #[derive(Debug, Args)]
 pub(crate) struct Create {
-    /// Who offers
+    /// Account that makes the offer
     #[arg(long, value_name = "ACCOUNT")]
     from: String,
-    /// What it gives, such as '10 PTS'; repeat it for several assets
+    /// Amount offered, such as '10 PTS'; repeat for several assets
     #[arg(long, value_name = "AMOUNT ASSET", required = true)]
     give: Vec<String>,
-    /// What it wants for that; repeat it for several assets
+    /// Amount wanted in return; repeat for several assets
     #[arg(long, value_name = "AMOUNT ASSET", required = true)]
     want: Vec<String>,
-    /// Let parts of it be taken, at the rate of the two amounts: an exchange
+    /// Allow partial fills at the rate implied by the two amounts
     #[arg(long)]
     parts: bool,
-    /// Only this account may take it
+    /// Allow only this account to take the offer
     #[arg(long, value_name = "ACCOUNT")]
     to: Option<String>,
-    /// For how long: 30m, 12h or 7d; what is left then comes back by itself
+    /// Validity period, such as 30m, 12h or 7d; the remainder is then released automatically
     #[arg(long = "for", default_value = "7d", value_name = "TIME", value_parser = duration)]
     lasts: u64,
-    /// A line for those who read it
+    /// Note shown with the offer
     #[arg(long, default_value = "", hide_default_value = true)]
     note: String,
     #[command(flatten)]
     signing: SigningArguments,
 }
 
-/// Take an offer, or a part of it
+/// Take an offer in full or in part
 #[derive(Debug, Args)]
 pub(crate) struct Take {
-    /// Its id
+    /// Offer id
     offer: String,
-    /// Who takes it
+    /// Account that takes the offer
     #[arg(long, value_name = "ACCOUNT")]
     by: String,
-    /// How much to pay, where parts can be taken; what you get for it is rounded down
+    /// Amount to pay for a partial fill; the amount you receive is rounded down
     #[arg(long, value_name = "AMOUNT", value_parser = amount_text)]
     pay: Option<String>,
     #[command(flatten)]
@@ -88,14 +88,14 @@ pub(crate) async fn run(global: &GlobalArguments, command: &OfferCommand) -> Res
         OfferCommand::List => {
             let list = client.offers().await?;
             global.answer(&list, || {
-                let mut rows = table(["offer", "from", "gives", "for", "until"]);
+                let mut rows = table(["offer", "from", "gives", "wants", "expires"]);
                 for offer in &list.offers {
                     let until = time_text::utc(Timestamp::new(offer.until.0));
-                    let parts = if offer.is_divisible { " (in parts)" } else { "" };
+                    let parts = if offer.is_divisible { " (partial fills allowed)" } else { "" };
                     let (left, want) = (legs_text(&offer.left, &book), legs_text(&rest_wanted(offer), &book));
                     rows.add_row([offer.offer.clone(), offer.from.clone(), format!("{left}{parts}"), want, until]);
                 }
-                if list.offers.is_empty() { "nothing is offered now".to_owned() } else { text(&rows) }
+                if list.offers.is_empty() { "no open offers".to_owned() } else { text(&rows) }
             });
             Ok(())
         }
@@ -125,12 +125,12 @@ pub(crate) async fn run(global: &GlobalArguments, command: &OfferCommand) -> Res
 }
 
 fn id_of(text: &str) -> Result<PaymentId, Failure> {
-    parse_id(text).map_err(|reason| Failure::usage(reason).hint("syndic offer list shows those that are open"))
+    parse_id(text).map_err(|reason| Failure::usage(reason).hint("`syndic offer list` lists the open offers"))
 }
 
 /// An amount and an asset, such as `10 PTS`.
 pub(crate) fn leg(option: &str, text: &str, book: &AssetBook) -> Result<types::Leg, Failure> {
-    let fault = || Failure::usage(format!("{option} {text:?}: write an amount and an asset, such as '10 PTS'"));
+    let fault = || Failure::usage(format!("{option} {text:?}: expected an amount and an asset, such as '10 PTS'"));
     let (amount, asset) = text.trim().split_once(' ').ok_or_else(fault)?;
     let asset = asset.trim();
     Ok(types::Leg { asset: parse(option, asset)?, amount: book.amount(amount, asset)? })
@@ -155,7 +155,7 @@ async fn make(global: &GlobalArguments, client: &Client, book: &AssetBook, creat
     let instruction = Instruction::OfferCreate(Box::new(offer));
     let id = act_for_id(global, client, &signing, book, vec![instruction]).await?;
     if !global.json {
-        output::note(format_args!("note:  it is taken with: syndic offer take {id} --by ACCOUNT --key FILE"));
+        output::note(format_args!("note:  to take the offer, run: syndic offer take {id} --by ACCOUNT --key FILE"));
     }
     Ok(())
 }
@@ -179,14 +179,14 @@ fn rest_wanted(offer: &Offer) -> Vec<Leg> {
 fn describe(offer: &Offer, book: &AssetBook) -> String {
     let until = time_text::utc(Timestamp::new(offer.until.0));
     let status = match offer.status {
-        OfferStatus::Open if offer.is_divisible => format!("{} left, until {until}", legs_text(&offer.left, book)),
+        OfferStatus::Open if offer.is_divisible => format!("{} left, expires {until}", legs_text(&offer.left, book)),
         OfferStatus::Open => format!("open until {until}"),
         OfferStatus::Taken => format!("taken by {}", offer.taken_by.as_deref().unwrap_or_default()),
-        OfferStatus::Over => "over".to_owned(),
+        OfferStatus::Over => "expired or cancelled".to_owned(),
     };
-    let parts = if offer.is_divisible { ", also in parts" } else { "" };
+    let parts = if offer.is_divisible { ", partial fills allowed" } else { "" };
     let to = offer.to.as_ref().map(|to| format!(", for {to} only")).unwrap_or_default();
     let (give, want) = (legs_text(&offer.give, book), legs_text(&offer.want, book));
     let note = offer.note.as_ref().map(|note| format!("\n  {note}")).unwrap_or_default();
-    format!("{} gives {give} for {want}{parts}{to}: {status}{note}", offer.from)
+    format!("{} offers {give} for {want}{parts}{to}: {status}{note}", offer.from)
 }

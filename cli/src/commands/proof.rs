@@ -20,24 +20,24 @@ use syndic_types::transaction::TransactionId;
 const PATIENCE: Duration = Duration::from_secs(15);
 const PAUSE: Duration = Duration::from_millis(200);
 
-/// Get a proof that verifies without a network.
+/// Fetch a Merkle proof that can be verified offline.
 #[derive(Debug, Subcommand)]
 pub(crate) enum Proof {
-    /// Of what an account holds
+    /// Prove an account's balance of one asset
     Balance {
-        /// The account
+        /// Account id
         account: String,
-        /// The asset
+        /// Asset code
         asset: String,
-        /// The checkpoint from which it will be checked, if that is not the genesis
+        /// Checkpoint that the proof will be verified against; defaults to the genesis
         #[arg(long, value_name = "FILE")]
         checkpoint: Option<PathBuf>,
     },
-    /// Of a transaction's receipt
+    /// Prove a transaction's receipt
     Receipt {
-        /// The transaction's id
+        /// Transaction id
         transaction: String,
-        /// The checkpoint from which it will be checked, if that is not the genesis
+        /// Checkpoint that the proof will be verified against; defaults to the genesis
         #[arg(long, value_name = "FILE")]
         checkpoint: Option<PathBuf>,
     },
@@ -69,8 +69,7 @@ pub(crate) async fn run(global: &GlobalArguments, proof: &Proof) -> Result<(), F
         }
     };
     // A proof that is cut off is none.
-    output::print(&document.to_text())
-        .map_err(|error| Failure::usage(format!("the proof can't be written: {error}")))?;
+    output::print(&document.to_text()).map_err(|error| Failure::usage(format!("cannot write the proof: {error}")))?;
     Ok(())
 }
 

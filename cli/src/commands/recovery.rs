@@ -22,40 +22,44 @@ use syndic_types::numbers::{Epoch, Height};
 use syndic_types::recovery::{Recovery, SignedRecovery};
 use syndic_types::signature::PublicKey;
 
-/// Go on though a quorum of the validators is lost for good: disks gone, keys lost
+/// Restart the chain after the permanent loss of a validator quorum (disaster recovery)
 #[derive(Debug, Subcommand)]
 pub(crate) enum RecoveryCommand {
-    /// Write the file that the operators sign: from this node's last final block on, with these validators
+    /// Create a recovery file for the operators to sign; it restarts the chain from this node's last finalized block
+    /// with a new validator set
     New(New),
-    /// Add an institution's signature to the file
+    /// Add an institution's signature to a recovery file
     Sign(Sign),
-    /// Who validates by a file, who has signed it, and what is missing
+    /// Show a recovery file's validator set, its signatures, and the signatures still needed
     Show {
-        /// The recovery file
+        /// Recovery file
         file: PathBuf,
     },
 }
 
-/// Write the file that the operators sign: from this node's last final block on, with these validators
+/// Create a recovery file for the operators to sign; it restarts the chain from this node's last finalized block with a
+/// new validator set
 #[derive(Debug, Args)]
 pub(crate) struct New {
-    /// The institution.json of a node that is there, from `syndic-node init` or `new-vote-key`; repeat it, at least 4 are needed
+    /// The institution.json of a working node, written by `syndic-node init` or `new-vote-key`; repeat for each
+    /// validator (at least 4)
     #[arg(long, value_name = "FILE", required = true)]
     validator: Vec<PathBuf>,
-    /// Its number, if it is to replace one that others follow already and by which no block was made [default: the next]
+    /// Sequence number of the recovery. Set it to supersede a recovery that nodes have applied but that produced no
+    /// block [default: the next number]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..1 << 24))]
     number: Option<u32>,
-    /// Where the file goes
+    /// Recovery file to write
     #[arg(long, value_name = "FILE", default_value = "recovery.json")]
     out: PathBuf,
 }
 
-/// Add an institution's signature to the file
+/// Add an institution's signature to a recovery file
 #[derive(Debug, Args)]
 pub(crate) struct Sign {
-    /// The recovery file; the signature is added to it
+    /// Recovery file to add the signature to
     file: PathBuf,
-    /// A key file that signs; may be given several times
+    /// Key file to sign with; repeat for several keys
     #[arg(long, env = "SYNDIC_KEY", value_name = "FILE", value_delimiter = ',', required = true)]
     key: Vec<PathBuf>,
 }
@@ -85,18 +89,18 @@ fn write(file: &Path, recovery: &SignedRecovery) -> Result<(), Failure> {
 fn candidate(file: &Path) -> Result<(InstitutionCode, Candidate), Failure> {
     let fault = |reason: String| Failure::usage(format!("{}: {reason}", file.display()));
     let text = std::fs::read_to_string(file).map_err(|error| fault(error.to_string()))?;
-    let entry: InstitutionEntry = serde_json::from_str(&text).map_err(|error| {
-        fault(error.to_string()).hint("the file is the institution.json that `syndic-node init` made")
-    })?;
+    let entry: InstitutionEntry = serde_json::from_str(&text)
+        .map_err(|error| fault(error.to_string()).hint("expected an institution.json written by `syndic-node init`"))?;
     let entry = entry.admission().map_err(|error| fault(error.to_string()))?;
-    let candidate = entry.candidate.ok_or_else(|| fault("its node has no vote key".to_owned()))?;
+    let candidate =
+        entry.candidate.ok_or_else(|| fault("no vote key: this file belongs to an observer node".to_owned()))?;
     Ok((entry.institution, candidate))
 }
 
 async fn make(global: &GlobalArguments, new: &New) -> Result<(), Failure> {
     if new.out.exists() {
-        let failure = Failure::usage(format!("{} is there already", new.out.display()));
-        return Err(failure.hint("it may have signatures: move it away, or choose another place with --out"));
+        let failure = Failure::usage(format!("{} already exists", new.out.display()));
+        return Err(failure.hint("it may contain signatures: move it, or choose another path with --out"));
     }
     let client = global.client()?;
     let status = client.status().await?;
@@ -105,11 +109,11 @@ async fn make(global: &GlobalArguments, new: &New) -> Result<(), Failure> {
     if let Some([(code, _), _]) =
         validators.windows(2).find(|pair| matches!(pair, [(left, _), (right, _)] if left == right))
     {
-        return Err(Failure::usage(format!("--validator: {code} is there twice")));
+        return Err(Failure::usage(format!("--validator: {code} is given twice")));
     }
     let next = Recovery::count_until(Epoch::new(status.epoch.0)).saturating_add(1);
     if new.number.is_some_and(|number| number < next) {
-        return Err(Failure::usage(format!("--number: at this node the next one is {next}")));
+        return Err(Failure::usage(format!("--number must be at least {next}, the next recovery number on this node")));
     }
     let content = Recovery {
         version: Version,
@@ -124,7 +128,8 @@ async fn make(global: &GlobalArguments, new: &New) -> Result<(), Failure> {
     let recovery = SignedRecovery { content, signatures: Vec::new() };
     write(&new.out, &recovery)?;
     output::note(format_args!(
-        "note:  compare with the others that nobody has a later final block than {} (`syndic status`): what it holds would be lost",
+        "note:  confirm with the other operators (`syndic status`) that no node has finalized a block after {}: \
+         transactions in later blocks would be lost",
         status.height
     ));
     show(global, &client, &new.out, &recovery).await
@@ -139,10 +144,11 @@ async fn add_signature(global: &GlobalArguments, sign: &Sign) -> Result<(), Fail
         || status.height.0 == content.height.get() && status.block != content.block.to_string()
     {
         let failure = Failure::usage(format!(
-            "this node's last final block is {}, the recovery goes on after block {}: what lies between would be lost",
+            "this node's last finalized block is {}, but the recovery restarts after block {}: the blocks that it \
+             does not include would be lost",
             status.height, content.height
         ));
-        return Err(failure.hint("make another one with this node: syndic recovery new"));
+        return Err(failure.hint("create a new recovery file from this node with `syndic recovery new`"));
     }
     let digest = content.digest();
     for key in key_file::load_all(&sign.key)? {
@@ -169,8 +175,8 @@ async fn show(
     recovery: &SignedRecovery,
 ) -> Result<(), Failure> {
     let signers = recovery.signers().map_err(|key| {
-        let failure = Failure::usage(format!("{}: the signature of {key} does not hold", file.display()));
-        failure.hint("the file was changed after it was signed: get it from whoever signed last")
+        let failure = Failure::usage(format!("{}: the signature of {key} is invalid", file.display()));
+        failure.hint("the file was modified after it was signed: get a fresh copy from the last signer")
     })?;
     let institutions = client.institutions().await?.institutions;
     let members = || institutions.iter().filter(|each| each.status == InstitutionStatus::Active);
@@ -180,7 +186,7 @@ async fn show(
     let (signed, total) = (stake(&|each| has_signed(each, &signers)), stake(&|_| true));
     global.answer(&RecoveryFile::of(recovery), || {
         let content = &recovery.content;
-        let mut rows = table(["institution", "stake", "validates with", "signed"]);
+        let mut rows = table(["institution", "stake", "vote key", "signed"]);
         for institution in members() {
             let listed = content.validators.iter().find(|(code, _)| code.to_string() == institution.code);
             rows.add_row([
@@ -192,14 +198,19 @@ async fn show(
         }
         let place = file.display();
         let next = if signed * 3 > total * 2 {
-            format!("that is enough: stop each node, run `syndic-node recover {place}` beside its node.toml, and start it")
+            format!(
+                "the threshold is reached. Every operator stops their node, runs `syndic-node recover {place}` in \
+                 the directory of its node.toml, and starts it again"
+            )
         } else {
             format!(
-                "more than two thirds are needed: compare the keys by telephone, then sign: syndic recovery sign {place} --key FILE"
+                "more than two thirds are required. Confirm the keys by phone, then sign: syndic recovery sign \
+                 {place} --key FILE"
             )
         };
         format!(
-            "recovery {} of {}: the chain goes on after block {} ({})\n{}\nsigned by a stake of {signed} of {total}; {next}",
+            "recovery {}, created {}: the chain restarts after block {} ({})\n{}\nsigned stake: {signed} of {total}; \
+             {next}",
             content.number,
             time_text::utc(content.made),
             content.height,

@@ -9,21 +9,21 @@ use syndic_client::api::instruction::InstructionKind;
 use syndic_types::instruction::{Instruction, PaymentId};
 use syndic_types::transaction::TransactionId;
 
-/// Give back a payment or a part of it; the payee's keys sign
+/// Refund a payment in full or in part; the payee's keys sign
 #[derive(Debug, Args)]
 pub(crate) struct Refund {
-    /// The transaction that paid
+    /// Transaction id of the original payment
     transaction: String,
-    /// How much to give back, such as 12.50
+    /// Amount to refund, such as 12.50
     #[arg(allow_negative_numbers = true, value_parser = amount_text)]
     amount: String,
-    /// The place of the transfer in its transaction, from 0
+    /// Index of the transfer within its transaction, starting at 0
     #[arg(long, default_value_t = 0)]
     instruction: u8,
-    /// The number of this refund of the payment, from 1: a repeated one is recognised by it
+    /// Sequence number of this refund of the payment, starting at 1; the ledger uses it to detect duplicates
     #[arg(long, value_name = "NUMBER", default_value_t = 1)]
     sequence: u32,
-    /// Why
+    /// Reason for the refund
     #[arg(long, default_value = "")]
     reason: String,
     #[command(flatten)]
@@ -44,7 +44,7 @@ pub(crate) async fn run(global: &GlobalArguments, refund: &Refund) -> Result<(),
     });
     let asset = transfer.and_then(|transfer| transfer.asset).ok_or_else(|| {
         Failure::usage(format!(
-            "instruction {} of transaction {id} is no transfer that this node knows",
+            "instruction {} of transaction {id} is not a transfer, or is unknown to this node",
             refund.instruction
         ))
     })?;

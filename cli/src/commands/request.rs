@@ -16,74 +16,74 @@ use syndic_types::instruction::{Instruction, PaymentId};
 use syndic_types::numbers::Timestamp;
 use syndic_types::request as types;
 
-/// Ask for a payment by a link, and pay what is asked for
+/// Create and pay payment requests
 #[derive(Debug, Subcommand)]
 pub(crate) enum RequestCommand {
-    /// Ask for a payment, and get the link for it: whoever opens it can pay
+    /// Create a payment request and print the link for paying it
     Create(Create),
-    /// What an account asks for, and is asked for
+    /// List the payment requests that an account has sent or received
     List {
-        /// Whose
+        /// Account id
         account: String,
     },
-    /// One request, and who paid it
+    /// Show a payment request and who paid it
     Show {
-        /// The link, or its id
+        /// Request link or id
         request: String,
     },
-    /// Pay what is asked for
+    /// Pay a payment request
     Pay(Pay),
-    /// Take a request back
+    /// Cancel a payment request
     Cancel {
-        /// The link, or its id
+        /// Request link or id
         request: String,
         #[command(flatten)]
         signing: SigningArguments,
     },
 }
 
-/// Ask for a payment, and get the link for it: whoever opens it can pay
+/// Create a payment request and print the link for paying it
 #[derive(Debug, Args)]
 pub(crate) struct Create {
-    /// In what, such as EUR
+    /// Asset code, such as EUR
     asset: String,
-    /// How much; the payer decides if it is not given
+    /// Amount requested; if omitted, the payer chooses the amount
     #[arg(value_parser = amount_text)]
     amount: Option<String>,
-    /// Who is paid
+    /// Payee's account
     #[arg(long, value_name = "ACCOUNT")]
     to: String,
-    /// Only this account can pay it
+    /// Allow only this account to pay the request
     #[arg(long, value_name = "ACCOUNT")]
     from: Option<String>,
-    /// How often it can be paid; 0 for as often as anybody wants
+    /// Number of times the request can be paid; 0 for unlimited
     #[arg(long, value_name = "NUMBER", default_value_t = 1)]
     times: u32,
-    /// For how long: 30m, 12h or 7d
+    /// Validity period, such as 30m, 12h or 7d
     #[arg(long = "for", default_value = "7d", value_name = "TIME", value_parser = duration)]
     lasts: u64,
-    /// The number of the invoice
+    /// Invoice number
     #[arg(long, value_name = "NUMBER", default_value = "", hide_default_value = true)]
     invoice: String,
-    /// What it is for
+    /// Note shown to the payer
     #[arg(long, default_value = "", hide_default_value = true)]
     note: String,
-    /// The address of the page that the link opens; the node's own if it is not given
+    /// Base URL of the web pages used in the link; defaults to the node's URL
     #[arg(long, env = "SYNDIC_PAGES", value_name = "URL")]
     pages: Option<String>,
     #[command(flatten)]
     signing: SigningArguments,
 }
 
-/// Pay what is asked for
+/// Pay a payment request
 #[derive(Debug, Args)]
 pub(crate) struct Pay {
-    /// The link, or the request's id
+    /// Request link or id
     request: String,
-    /// Who pays
+    /// Payer's account
     #[arg(long, value_name = "ACCOUNT")]
     by: String,
-    /// How much, where the payer decides
+    /// Amount to pay, if the request has no fixed amount
     #[arg(long, value_name = "AMOUNT", value_parser = amount_text)]
     amount: Option<String>,
     #[command(flatten)]
@@ -98,13 +98,13 @@ pub(crate) async fn run(global: &GlobalArguments, command: &RequestCommand) -> R
         RequestCommand::List { account } => {
             let list = client.requests(account).await?;
             global.answer(&list, || {
-                let mut rows = table(["request", "to", "amount", "for", "until"]);
+                let mut rows = table(["request", "payee", "amount", "note", "expires"]);
                 for request in &list.requests {
                     let until = time_text::utc(Timestamp::new(request.until.0));
                     let (to, note) = (request.to.clone(), request.note.clone().unwrap_or_default());
                     rows.add_row([request.request.clone(), to, amount_of(request, &book), note, until]);
                 }
-                if list.requests.is_empty() { "nobody asks for anything now".to_owned() } else { text(&rows) }
+                if list.requests.is_empty() { "no open payment requests".to_owned() } else { text(&rows) }
             });
             Ok(())
         }
@@ -119,7 +119,9 @@ pub(crate) async fn run(global: &GlobalArguments, command: &RequestCommand) -> R
             let amount = match (&pay.amount, request.amount) {
                 (Some(amount), _) => book.amount(amount, &request.asset)?,
                 (None, Some(amount)) => syndic_types::numbers::Amount::new(amount.0),
-                (None, None) => return Err(Failure::usage("the payer decides how much: say it with --amount")),
+                (None, None) => {
+                    return Err(Failure::usage("this request has no fixed amount: specify one with --amount"));
+                }
             };
             let instruction = Instruction::RequestPay { request: id, by: parse("--by", &pay.by)?, amount };
             act(global, &client, &pay.signing, &book, vec![instruction]).await
@@ -134,7 +136,8 @@ pub(crate) async fn run(global: &GlobalArguments, command: &RequestCommand) -> R
 /// The id, which stands in a link behind `#pay=`.
 fn id_of(text: &str) -> Result<PaymentId, Failure> {
     let id = text.rsplit_once("#pay=").map_or(text, |(_, id)| id);
-    parse_id(id).map_err(|reason| Failure::usage(reason).hint("copy the whole link; some programs cut it off at #"))
+    parse_id(id)
+        .map_err(|reason| Failure::usage(reason).hint("copy the whole link; some applications cut it off at the #"))
 }
 
 async fn make(global: &GlobalArguments, client: &Client, book: &AssetBook, create: &Create) -> Result<(), Failure> {
@@ -165,7 +168,7 @@ async fn make(global: &GlobalArguments, client: &Client, book: &AssetBook, creat
 fn amount_of(request: &PaymentRequest, book: &AssetBook) -> String {
     match request.amount {
         Some(amount) => book.text(amount.0, &request.asset),
-        None => format!("any {}", request.asset),
+        None => format!("any amount of {}", request.asset),
     }
 }
 
@@ -176,13 +179,13 @@ fn describe(request: &PaymentRequest, book: &AssetBook) -> String {
     let status = match request.status {
         RequestStatus::Open => format!("open until {}", time(request.until.0)),
         RequestStatus::Paid => "paid".to_owned(),
-        RequestStatus::Over => "over".to_owned(),
+        RequestStatus::Over => "expired or cancelled".to_owned(),
     };
     let invoice = request.reference.as_ref().map(|number| format!("\n  invoice {number}")).unwrap_or_default();
     let note = request.note.as_ref().map(|note| format!("\n  {note}")).unwrap_or_default();
     let paid = match (&request.paid_by, request.paid_at) {
-        (Some(by), Some(at)) => format!("\n  paid {} times, last by {by} at {}", request.paid, time(at.0)),
+        (Some(by), Some(at)) => format!("\n  paid {} time(s), most recently by {by} at {}", request.paid, time(at.0)),
         _ => String::new(),
     };
-    format!("{}{label} asks for {}{from}: {status}{invoice}{note}{paid}", request.to, amount_of(request, book))
+    format!("{}{label} requests {}{from}: {status}{invoice}{note}{paid}", request.to, amount_of(request, book))
 }

@@ -8,18 +8,18 @@ use syndic_types::codec::List;
 use syndic_types::instruction::{Instruction, Share, SplitPart};
 use syndic_types::numbers::Amount;
 
-/// Pay several accounts at once
+/// Pay several accounts in one transaction
 #[derive(Debug, Args)]
 pub(crate) struct Split {
-    /// How much in all
+    /// Total amount
     #[arg(allow_negative_numbers = true, value_parser = amount_text)]
     amount: String,
-    /// The asset
+    /// Asset code
     asset: String,
-    /// Who pays
+    /// Payer's account
     #[arg(long, value_name = "ACCOUNT")]
     from: String,
-    /// Who receives what: ACCOUNT=12.50, ACCOUNT=2.5% or ACCOUNT=rest; may be given several times
+    /// A payee and its share: ACCOUNT=12.50, ACCOUNT=2.5% or ACCOUNT=rest; repeat for each payee
     #[arg(long = "part", value_name = "ACCOUNT=SHARE", required = true)]
     parts: Vec<String>,
     #[command(flatten)]
@@ -40,9 +40,9 @@ pub(crate) async fn run(global: &GlobalArguments, split: &Split) -> Result<(), F
 }
 
 fn part(text: &str, split: &Split, book: &AssetBook) -> Result<SplitPart, Failure> {
-    let (to, share) = text
-        .split_once('=')
-        .ok_or_else(|| Failure::usage(format!("--part {text:?}: write ACCOUNT=12.50, ACCOUNT=2.5% or ACCOUNT=rest")))?;
+    let (to, share) = text.split_once('=').ok_or_else(|| {
+        Failure::usage(format!("--part {text:?}: expected ACCOUNT=12.50, ACCOUNT=2.5% or ACCOUNT=rest"))
+    })?;
     let share = match share.strip_suffix('%') {
         Some(percent) => Share::BasisPoints(basis_points(percent)?),
         None if share == "rest" => Share::Rest,

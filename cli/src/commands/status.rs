@@ -12,10 +12,10 @@ use syndic_client::api::status::{ProtocolReport, Status, ViewOutcome, VotingStat
 use syndic_client::time_text::utc;
 use syndic_types::numbers::Timestamp;
 
-/// State of a node, and why it votes or does not
+/// Show a node's status, including whether it is voting and why
 #[derive(Debug, Args)]
 pub(crate) struct StatusCommand {
-    /// Say only whether the others have a quorum without it; exit status 1 if not
+    /// Only report whether the other validators keep a quorum if this node stops; exit status 1 if they do not
     #[arg(long)]
     if_stopped: bool,
 }
@@ -40,7 +40,7 @@ fn screen(status: &Status, node: &str) -> String {
             "height     {} executed, {} final, {} attested; epoch {}, view {}",
             status.height, status.final_height, status.attested_height, status.epoch, status.view
         ),
-        format!("block      {} of {}", status.block, utc(Timestamp::new(status.block_time.0))),
+        format!("block      {} at {}", status.block, utc(Timestamp::new(status.block_time.0))),
         format!("state root {}", status.state_root),
         format!("protocol   {}", protocol_text(&status.protocol)),
         format!("voting     {}: {}", voting_text(status.voting.state), status.voting.reason),
@@ -52,15 +52,15 @@ fn screen(status: &Status, node: &str) -> String {
             or_dash(status.voting.last_vote_view)
         ),
         format!(
-            "weight     {} of {} heard, itself included; more than two thirds are needed",
+            "weight     {} of {} reachable, including this node; a quorum needs more than two thirds",
             status.voting.weight_heard, status.voting.weight_total
         ),
     ];
     lines.extend(status.warnings.iter().map(|warning| format!("warning    {warning}")));
     for code in &status.invalid_batches_of {
         lines.push(format!(
-            "evidence   the node of {code} signed an invalid batch: syndic evidence check invalid-batches/{code}.batch, in this node's \
-             data directory"
+            "evidence   the node of {code} signed an invalid batch; in this node's data directory, run: syndic \
+             evidence check invalid-batches/{code}.batch"
         ));
     }
     lines.push(String::new());
@@ -85,7 +85,8 @@ fn screen(status: &Status, node: &str) -> String {
 fn state_text(entries: u64, most: u64) -> String {
     let is_nearly_full = entries >= most.saturating_sub(most / 10);
     let advice = if is_nearly_full {
-        " - NEARLY FULL: have the consortium vote for a larger `state_entries_max` once all nodes have the memory for it (syndic proposal new --set)"
+        " - NEARLY FULL: make sure that all nodes have enough memory, then propose a larger `state_entries_max` \
+         (syndic proposal new --set)"
     } else {
         ""
     };
@@ -95,14 +96,17 @@ fn state_text(entries: u64, most: u64) -> String {
 fn protocol_text(protocol: &ProtocolReport) -> String {
     let mut text = format!("version {}", protocol.in_force);
     if let Some(wanted) = protocol.wanted {
-        let time = protocol.wanted_time.map(|time| format!(", {} at the earliest", utc(Timestamp::new(time.0))));
-        let epoch = protocol.wanted_from.map(|epoch| format!(" from epoch {epoch} on{}", time.unwrap_or_default()));
-        text += &format!("; {wanted} follows{}, once enough validators know it", epoch.unwrap_or_default());
+        let time = protocol.wanted_time.map(|time| format!(", not before {}", utc(Timestamp::new(time.0))));
+        let epoch = protocol.wanted_from.map(|epoch| format!(" from epoch {epoch}{}", time.unwrap_or_default()));
+        text += &format!(
+            "; upgrade to version {wanted} scheduled{}, once enough validators support it",
+            epoch.unwrap_or_default()
+        );
         if wanted > protocol.known {
-            text += &format!(" - THIS PROGRAM KNOWS UP TO {}: INSTALL A NEWER ONE", protocol.known);
+            text += &format!(" - THIS NODE ONLY SUPPORTS VERSIONS UP TO {}: INSTALL A NEWER RELEASE", protocol.known);
         }
         if !protocol.lacking.is_empty() {
-            text += &format!("; not ready for it: {}", protocol.lacking.join(", "));
+            text += &format!("; not yet upgraded: {}", protocol.lacking.join(", "));
         }
     }
     text
@@ -112,7 +116,7 @@ const fn voting_text(state: VotingState) -> &'static str {
     match state {
         VotingState::Voting => "yes",
         VotingState::NotVoting => "NO",
-        VotingState::Observer => "no, an observer",
+        VotingState::Observer => "no (observer)",
     }
 }
 
@@ -133,7 +137,7 @@ fn clock_text(offset: Option<i32>) -> String {
 }
 
 fn peers_text(status: &Status) -> String {
-    let mut rows = table(["peer", "connected", "validator", "height", "clock ms", "address"]);
+    let mut rows = table(["peer", "connected", "validator", "height", "clock offset ms", "address"]);
     for peer in &status.peers {
         rows.add_row([
             peer.institution.clone(),
@@ -148,7 +152,7 @@ fn peers_text(status: &Status) -> String {
 }
 
 fn views_text(status: &Status) -> String {
-    let mut rows = table(["view", "leader", "outcome", "missing"]);
+    let mut rows = table(["view", "leader", "outcome", "missing votes"]);
     for view in status.views.iter().take(8) {
         let outcome = match view.outcome {
             ViewOutcome::Open => "open",
@@ -156,7 +160,7 @@ fn views_text(status: &Status) -> String {
             ViewOutcome::Finalized => "finalized",
             ViewOutcome::Nullified => "NULLIFIED",
         };
-        let missing = if view.missing.is_empty() { "nobody".to_owned() } else { view.missing.join(" ") };
+        let missing = if view.missing.is_empty() { "none".to_owned() } else { view.missing.join(" ") };
         rows.add_row([view.view.to_string(), view.leader.clone(), outcome.to_owned(), missing]);
     }
     text(&rows)

@@ -24,17 +24,17 @@ use syndic_types::institution::InstitutionCode;
 const NODES_MIN: usize = 4;
 const NEW_NETWORK: &str = "Options for a new network";
 
-/// Run a network of real nodes on this machine
+/// Run a test network of real nodes on this machine
 #[derive(Debug, Args)]
-#[command(args_override_self = true, after_help = "Exit status: 0 done, 1 failed, 2 wrong usage.")]
+#[command(args_override_self = true, after_help = "Exit status: 0 success, 1 failure, 2 usage error.")]
 pub(crate) struct TestnetCommand {
     #[command(subcommand)]
     action: Action,
 
-    /// The network's directory
+    /// Directory of the network
     #[arg(long, global = true, value_name = "DIR", default_value = DEFAULT_DIRECTORY)]
     dir: PathBuf,
-    /// With `up`: make no demonstration payment
+    /// With `up`: skip the demo payment
     #[arg(long, global = true)]
     no_payment: bool,
     /// With `logs`: print this many lines and exit; +N prints from line N on
@@ -44,20 +44,20 @@ pub(crate) struct TestnetCommand {
     #[arg(long, global = true)]
     yes: bool,
 
-    /// How many institutions run a node, at least 4 [default: 4]
+    /// Number of institutions that run a node, at least 4 [default: 4]
     #[arg(long, global = true, value_name = "COUNT", help_heading = NEW_NETWORK)]
     nodes: Option<usize>,
-    /// Their codes, in the order of the nodes [default: AB,CD,EF,GH,...]
+    /// Institution codes, in node order [default: AB,CD,EF,GH,...]
     #[arg(long, global = true, value_name = "CODES", help_heading = NEW_NETWORK)]
     institutions: Vec<String>,
-    /// Further institutions that run no node
+    /// Additional institutions that have accounts but no node
     #[arg(long, global = true, value_name = "CODES", help_heading = NEW_NETWORK)]
     accounts_only: Vec<String>,
     /// Node N listens for peers on PORT+N-1, and serves its API 100 ports above that
     #[arg(long, global = true, value_name = "PORT", env = "SYNDIC_TESTNET_BASE_PORT", default_value_t = 7000)]
     #[arg(value_parser = clap::value_parser!(u16).range(1024..=65_000), help_heading = NEW_NETWORK)]
     base_port: u16,
-    /// The length of an epoch; 0 for a single epoch without elections
+    /// Epoch length; 0 for a single epoch without elections
     #[arg(long, global = true, value_name = "SECONDS", env = "SYNDIC_TESTNET_EPOCH", default_value_t = 60)]
     #[arg(help_heading = NEW_NETWORK)]
     epoch: u32,
@@ -65,7 +65,7 @@ pub(crate) struct TestnetCommand {
 
 #[derive(Debug, Subcommand)]
 enum Action {
-    /// Create the network if it is new, start all nodes, and make a first payment
+    /// Create the network if it does not exist, start all nodes, and make a demo payment
     Up,
     /// Show the table of nodes
     Status,
@@ -73,18 +73,18 @@ enum Action {
     Down,
     /// Start one node
     Start(NodeNumber),
-    /// Say whether the other nodes keep a quorum, then stop one node cleanly (SIGTERM)
+    /// Report whether the other nodes keep a quorum, then stop one node cleanly (SIGTERM)
     Stop(NodeNumber),
     /// Kill one node (SIGKILL)
     Kill(NodeNumber),
-    /// Admit a new institution by vote and wait until its node is elected, while payments go on
+    /// Admit a new institution by vote and wait until its node is elected, under payment load
     Add {
-        /// Its code [default: the next unused one of AB,CD,EF,GH,...]
+        /// Institution code [default: the next unused one of AB,CD,EF,GH,...]
         code: Option<InstitutionCode>,
     },
-    /// Vote an institution out and stop its node when the epoch ends, while payments go on
+    /// Remove an institution by vote and stop its node when the epoch ends, under payment load
     Remove(NodeNumber),
-    /// Replace a running node's vote key and node key, while payments go on
+    /// Rotate a running node's vote key and node key, under payment load
     Rotate(NodeNumber),
     /// Show the end of a node's log and follow it
     Logs(NodeNumber),
@@ -94,7 +94,7 @@ enum Action {
 
 #[derive(Debug, Args)]
 struct NodeNumber {
-    /// The node's number in the table of nodes
+    /// Node number, as shown by `syndic testnet status`
     #[arg(id = "N")]
     number: u16,
 }
@@ -135,7 +135,7 @@ fn change(global: &GlobalArguments, action: &Action, testnet: &Testnet) -> Resul
             let node = testnet.node(*number)?;
             process::id(testnet, &node).ok_or_else(|| failed(format!("node {number} is not running")))?;
             process::end(testnet, &[node], Signal::KILL)?;
-            output::note(format_args!("node {number} is killed"));
+            output::note(format_args!("node {number} was killed"));
         }
         Action::Rotate(NodeNumber { number }) => {
             text = Change::begin(testnet, global.json)?.rotate(&testnet.node(*number)?)?
@@ -187,7 +187,7 @@ fn up(global: &GlobalArguments, command: &TestnetCommand, testnet: &Testnet) -> 
     if let Some(wanted) = command.nodes.filter(|wanted| *wanted != members.nodes.len()) {
         let (shown, count) = (testnet.shown.display(), members.nodes.len());
         return Err(failed(format!("the network in {shown} has {count} nodes, not {wanted}"))
-            .hint(format!("name another --dir, or delete this network: {}", testnet.command("reset"))));
+            .hint(format!("choose another --dir, or delete this network: {}", testnet.command("reset"))));
     }
     members.nodes.iter().try_for_each(|node| process::start(testnet, &programs, node))?;
     status::wait_ready(testnet, &members.nodes)?;
@@ -223,12 +223,12 @@ fn new_members(command: &TestnetCommand) -> Result<Members, Failure> {
         )));
     }
     if codes.len() != count {
-        let error = format!("--nodes is {count}, but there are codes for {} institutions", codes.len());
-        return Err(Failure::usage(error).hint("name one for each node with --institutions"));
+        let error = format!("--nodes is {count}, but {} institution codes are available", codes.len());
+        return Err(Failure::usage(error).hint("give one code per node with --institutions"));
     }
     let mut seen = BTreeSet::new();
     if let Some(code) = codes.iter().chain(&accounts_only).find(|code| !seen.insert(*code)) {
-        return Err(Failure::usage(format!("the institution {code} is named twice")));
+        return Err(Failure::usage(format!("institution {code} is given twice")));
     }
     let nodes = (1..).zip(&codes).map(|(number, code)| Node::new(number, code, command.base_port));
     Ok(Members { nodes: nodes.collect::<Result<_, _>>()?, accounts_only })

@@ -10,10 +10,10 @@ use syndic_client::api::transaction::{TransactionState, TransactionStatus};
 use syndic_client::time_text::utc;
 use syndic_types::numbers::Timestamp;
 
-/// What became of a transaction; the exit status says it too
+/// Show the outcome of a transaction; the exit status also reflects it
 #[derive(Debug, Args)]
 pub(crate) struct Tx {
-    /// The transaction's id
+    /// Transaction id
     id: String,
     /// Seconds to wait for the outcome
     #[arg(long, value_name = "SECONDS", default_value_t = 0)]
@@ -38,7 +38,7 @@ fn describe(status: &TransactionStatus, book: &AssetBook) -> String {
         TransactionState::Applied => "applied; final",
         TransactionState::Refused => "refused by the ledger; final",
         TransactionState::Expired => "expired without being executed; final",
-        TransactionState::Unknown => "not known yet; sending it again is safe",
+        TransactionState::Unknown => "outcome not known yet; resending the same transaction is safe",
     };
     let mut lines = vec![format!("transaction {}: {head}", status.id)];
     if let (Some(height), Some(time)) = (status.height, status.time) {
@@ -55,7 +55,7 @@ fn describe(status: &TransactionStatus, book: &AssetBook) -> String {
     for posting in &status.postings {
         let place = posting.account.as_deref().unwrap_or("the issuer");
         lines.push(format!(
-            "posting     {} {place}, then {}",
+            "posting     {} {place}, balance {}",
             moved(posting, book),
             book.text(posting.after.0, &posting.asset)
         ));

@@ -13,8 +13,16 @@ pub(crate) async fn run(global: &GlobalArguments) -> Result<(), Failure> {
 }
 
 fn describe(list: &ValidatorList) -> String {
-    let mut rows =
-        table(["index", "institution", "weight", "by the stake of", "led", "missed", "of the last 16", "vote key"]);
+    let mut rows = table([
+        "index",
+        "institution",
+        "weight",
+        "backing stake",
+        "views led",
+        "missed",
+        "missed of last 16",
+        "vote key",
+    ]);
     for validator in &list.validators {
         let number = |count: Option<Whole>| count.map_or_else(|| "-".to_owned(), |count| count.to_string());
         let behind: Vec<String> =
@@ -23,26 +31,27 @@ fn describe(list: &ValidatorList) -> String {
             validator.index.to_string(),
             validator.institution.clone(),
             validator.weight.to_string(),
-            if behind.is_empty() { "nobody now".to_owned() } else { behind.join(", ") },
+            if behind.is_empty() { "none".to_owned() } else { behind.join(", ") },
             number(validator.views_led),
             number(validator.views_missed),
             number(validator.recent_missed),
             validator.vote_key.clone(),
         ]);
     }
-    let mut lines = vec![format!("epoch {}, total weight {}, set {}", list.epoch, list.weight_total, list.digest)];
+    let mut lines =
+        vec![format!("epoch {}, total weight {}, validator set {}", list.epoch, list.weight_total, list.digest)];
     if let Some((now, next)) = list.next_leaders.split_first() {
-        lines.push(format!("{now} leads now, then {}", next.join(", ")));
+        lines.push(format!("current leader {now}, followed by {}", next.join(", ")));
     }
     lines.push(text(&rows));
     if !list.is_explained {
         lines.push(
-            "stakes or delegations have changed since these were elected, or too few others could be: the next \
-             election counts what stands here"
+            "the weights differ from the stakes shown: stakes or delegations have changed since the last election, \
+             or it found too few eligible candidates. The next election uses the stakes shown"
                 .to_owned(),
         );
     } else if list.validators.iter().any(is_cut) {
-        lines.push("no weight may reach a third of all: what is above that is cut off".to_owned());
+        lines.push("some weights are capped: each validator must stay below a third of the total weight".to_owned());
     }
     lines.join("\n")
 }
@@ -78,7 +87,7 @@ mod tests {
             }],
         };
         let said = describe(&list);
-        assert!(said.contains("CD leads now, then EF, AB") && said.contains("is cut off"), "{said}");
+        assert!(said.contains("current leader CD, followed by EF, AB") && said.contains("are capped"), "{said}");
         let row: Vec<&str> = said.lines().find(|line| line.contains("key")).unwrap().split_whitespace().collect();
         assert_eq!(row, ["0", "AB", "10", "AB", "8,", "GH", "7", "40", "5", "2", "key"]);
         list.is_explained = false;

@@ -15,18 +15,18 @@ use syndic_client::{genesis_file, proof_file};
 use syndic_types::genesis::Genesis;
 use syndic_types::validator_set::ValidatorSet;
 
-/// Check a proof file against a genesis or a checkpoint, without a network
+/// Verify a proof file offline against a genesis file or a checkpoint
 #[derive(Debug, Args)]
 pub(crate) struct Verify {
-    /// The proof file
+    /// Proof file
     proof: PathBuf,
-    /// The genesis file that you trust
+    /// Trusted genesis file
     #[arg(long, value_name = "FILE", required_unless_present = "checkpoint")]
     genesis: Option<PathBuf>,
-    /// The checkpoint that you trust instead: the validators of a later epoch
+    /// Trusted checkpoint to use instead of the genesis file (the validator set of a later epoch)
     #[arg(long, value_name = "FILE", conflicts_with = "genesis")]
     checkpoint: Option<PathBuf>,
-    /// If the proof holds, write its epoch's validators there: a checkpoint for later proofs
+    /// If the proof is valid, save its epoch's validator set to this file as a checkpoint for later proofs
     #[arg(long, value_name = "FILE")]
     save_checkpoint: Option<PathBuf>,
 }
@@ -45,11 +45,11 @@ pub(crate) fn run(global: &GlobalArguments, verify: &Verify) -> Result<(), Failu
     let trusted = match (&genesis, &verify.checkpoint) {
         (Some(genesis), _) => proof_file::founding_set(genesis).map_err(|error| Failure::usage(error.to_string()))?,
         (None, Some(path)) => read_checkpoint(path)?,
-        (None, None) => return Err(Failure::usage("say whom you trust: --genesis or --checkpoint")),
+        (None, None) => return Err(Failure::usage("specify a trust anchor with --genesis or --checkpoint")),
     };
     let result = match read_text(&verify.proof)? {
         Some(text) => proof_file::verify_from(&text, &trusted).map_err(|error| error.to_string()),
-        None => Err("the file is no UTF-8 text".to_owned()),
+        None => Err("the file is not valid UTF-8".to_owned()),
     };
     match result {
         Ok((proven, validators)) => {
@@ -62,7 +62,7 @@ pub(crate) fn run(global: &GlobalArguments, verify: &Verify) -> Result<(), Failu
             global.answer(&report, || {
                 let saved = verify.save_checkpoint.as_ref().map(|path| {
                     format!(
-                        "\ncheckpoint of epoch {} in {}, fingerprint {}",
+                        "\ncheckpoint of epoch {} written to {}, fingerprint {}",
                         validators.epoch(),
                         path.display(),
                         validators.digest()
@@ -96,7 +96,8 @@ pub(crate) fn read_genesis(path: &Path) -> Result<Genesis, Failure> {
 
 /// Reads a checkpoint file: the validators to trust.
 pub(crate) fn read_checkpoint(path: &Path) -> Result<ValidatorSet, Failure> {
-    let text = read_text(path)?.ok_or_else(|| Failure::usage(format!("{}: it is no UTF-8 text", path.display())))?;
+    let text =
+        read_text(path)?.ok_or_else(|| Failure::usage(format!("{}: the file is not valid UTF-8", path.display())))?;
     Checkpoint::read(&text).map_err(|error| Failure::usage(format!("{}: {error}", path.display())))
 }
 
@@ -126,7 +127,7 @@ fn sentence(proven: &ProofDocument, book: &AssetBook) -> String {
             let postings = proven.postings.as_deref().unwrap_or_default();
             let outcome = match &proven.refusal {
                 Some(refusal) => format!("was refused ({})", refusal.message),
-                None if postings.is_empty() => "was applied, and moved nothing,".to_owned(),
+                None if postings.is_empty() => "was applied without moving any funds".to_owned(),
                 None => "was applied".to_owned(),
             };
             let mut lines = vec![format!("transaction {transaction} {outcome} {place}")];
@@ -136,7 +137,7 @@ fn sentence(proven: &ProofDocument, book: &AssetBook) -> String {
             }));
             lines.join("\n")
         }
-        ProofSubject::State => format!("an entry of the state is as the file says {place}"),
+        ProofSubject::State => format!("the state entry in the file is proven {place}"),
     }
 }
 
@@ -173,7 +174,7 @@ mod tests {
         );
         check(
             &json!({ "subject": "receipt", "transaction": "1f", "postings": [] }),
-            "transaction 1f was applied, and moved nothing, after block 7 of chain c0, attested by 3 validators",
+            "transaction 1f was applied without moving any funds after block 7 of chain c0, attested by 3 validators",
         );
         check(
             &json!({ "subject": "balance", "account": "AA1", "asset": "CZK", "available": "5", "frozen": "hold-all" }),

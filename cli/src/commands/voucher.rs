@@ -22,153 +22,156 @@ use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::signature::{PublicKey, SecretKey};
 use syndic_types::voucher::{self as types, SHOWN_MILLISECONDS_MAX, Worth};
 
-/// Issue vouchers and coupons, and redeem them
+/// Issue and redeem vouchers and coupons
 #[derive(Debug, Subcommand)]
 pub(crate) enum VoucherCommand {
-    /// Create a kind of voucher; then mint some, and give them away like any asset
+    /// Create a voucher type; its vouchers are then minted and transferred like any other asset
     Create(Box<Create>),
-    /// All kinds of vouchers, and what became of them
+    /// List all voucher types with their redemption totals
     List,
-    /// What a kind of voucher is worth, where and until when, and what became of it
+    /// Show a voucher type's value, merchants, validity period and redemption totals
     Terms {
-        /// The voucher's code
+        /// Asset code of the voucher type
         asset: String,
     },
-    /// Show a voucher to a cashier: prints the code that redeems it, for a few minutes
+    /// Present a voucher to a cashier: print a redemption code that is valid for a few minutes
+    #[command(visible_alias = "present")]
     Show(Show),
-    /// Accept a voucher that somebody shows
+    /// Accept a presented voucher as a merchant
     Accept(Accept),
-    /// Show a voucher and accept it in one step, where the keys of both are at hand
+    /// Present and accept a voucher in one step, with both the holder's and the merchant's keys
     Redeem(Redeem),
-    /// What became of a voucher that was shown
+    /// Show the status of a presented voucher
+    #[command(visible_alias = "status")]
     Look {
-        /// The code that was shown
+        /// Redemption code
         code: String,
     },
-    /// Reverse a redemption: goods were returned
+    /// Reverse a redemption, for example when goods are returned
     Reverse {
-        /// The code that was shown
+        /// Redemption code
         code: String,
         #[command(flatten)]
         signing: SigningArguments,
     },
-    /// Take back a voucher that nobody has accepted
+    /// Withdraw a presented voucher that has not been accepted
     Withdraw {
-        /// The code that was shown
+        /// Redemption code
         code: String,
         #[command(flatten)]
         signing: SigningArguments,
     },
 }
 
-/// Create a kind of voucher; then mint some, and give them away like any asset
+/// Create a voucher type; its vouchers are then minted and transferred like any other asset
 #[derive(Debug, Args)]
 pub(crate) struct Create {
-    /// The voucher's code, such as SPRING
+    /// Asset code of the voucher type, such as SPRING
     asset: String,
-    /// The institution to which it belongs
+    /// Issuing institution
     #[arg(long, value_name = "CODE")]
     issuer: String,
-    /// A name for people
+    /// Display name
     #[arg(long)]
     name: String,
-    /// How many there may be at a time; unbounded if it is not given
+    /// Maximum supply in circulation at any time; unlimited by default
     #[arg(long, value_name = "NUMBER")]
     supply_max: Option<String>,
-    /// What one is worth, such as '5 EUR'; with --percent at most so much
+    /// Face value of one voucher, such as '5 EUR'; with --percent, the maximum discount
     #[arg(long, value_name = "AMOUNT ASSET", required_unless_present = "balance")]
     worth: Option<String>,
-    /// It has a balance in this asset instead, of which each purchase takes what it needs: a gift card
+    /// Create a gift card instead: it holds a balance in this asset that purchases draw down
     #[arg(long, value_name = "ASSET", conflicts_with_all = ["worth", "percent"])]
     balance: Option<String>,
-    /// The part of a purchase that it is worth
+    /// Discount as a percentage of the purchase
     #[arg(long, value_name = "PERCENT", value_parser = clap::value_parser!(u16).range(1..=100))]
     percent: Option<u16>,
-    /// What has to be bought for at least
+    /// Minimum purchase amount
     #[arg(long, value_name = "AMOUNT", default_value = "0", value_parser = amount_text)]
     spend_min: String,
-    /// From when it can be redeemed, such as 2027-03-01 or 2027-03-01T08:00Z; from now on if it is not given
+    /// Start of the redemption period, such as 2027-03-01 or 2027-03-01T08:00Z; defaults to now
     #[arg(long, value_name = "TIME", value_parser = time)]
     starts: Option<Timestamp>,
-    /// For how long it can be redeemed, such as 90d
+    /// Length of the redemption period, such as 90d
     #[arg(long = "for", value_name = "TIME", value_parser = duration)]
     lasts: u64,
-    /// The accounts of the merchants who redeem it
+    /// Accounts of the merchants that accept the voucher
     #[arg(long, value_name = "ACCOUNTS", value_delimiter = ',', required = true)]
     redeemers: Vec<String>,
-    /// The account that pays them; its keys sign too
+    /// Funding account that reimburses the merchants; its keys must also sign
     #[arg(long, value_name = "ACCOUNT")]
     fund: String,
-    /// For how long a redemption can be reversed
+    /// Period during which a redemption can be reversed
     #[arg(long, value_name = "TIME", default_value = "14d", value_parser = duration)]
     reversible: u64,
-    /// How often one can be passed on from holder to holder, up to 8; as often as anybody wants if it is not given
+    /// Maximum number of times a voucher can be transferred between holders, up to 8; unlimited by default
+    #[arg(visible_alias = "transfer-limit")]
     #[arg(long, value_name = "NUMBER", value_parser = clap::value_parser!(u8).range(0..=8))]
     passes: Option<u8>,
-    /// How many one holder can redeem; any number if it is not given
+    /// Maximum number of redemptions per holder; unlimited by default
     #[arg(long, value_name = "NUMBER", value_parser = clap::value_parser!(u32).range(1..))]
     per_holder: Option<u32>,
-    /// A name for vouchers of which a sale takes only one
+    /// Exclusivity group: only one voucher of a group can be used per sale
     #[arg(long, value_name = "NAME", default_value = "", hide_default_value = true)]
     group: String,
-    /// The most that the fund pays in all
+    /// Maximum total that the funding account pays out
     #[arg(long, value_name = "AMOUNT", value_parser = amount_text)]
     budget: Option<String>,
     #[command(flatten)]
     signing: SigningArguments,
 }
 
-/// Show a voucher to a cashier: prints the code that redeems it, for a few minutes
+/// Present a voucher to a cashier: print a redemption code that is valid for a few minutes
 #[derive(Debug, Args)]
 pub(crate) struct Show {
-    /// Which kind
+    /// Asset code of the voucher type
     asset: String,
-    /// Whose
+    /// Holder's account
     #[arg(long, value_name = "ACCOUNT")]
     from: String,
-    /// For how long, at most 15m; then it is free again by itself
+    /// Validity period of the code, at most 15m; the voucher is then released automatically
     #[arg(long = "for", default_value = "5m", value_name = "TIME", value_parser = duration)]
     lasts: u64,
-    /// Of one with a balance: how much of it can be taken; all of it if it is not given
+    /// For a gift card: maximum amount that the merchant can redeem; defaults to the whole balance
     #[arg(long, value_name = "AMOUNT", value_parser = amount_text)]
     amount: Option<String>,
     #[command(flatten)]
     signing: SigningArguments,
 }
 
-/// Accept a voucher that somebody shows
+/// Accept a presented voucher as a merchant
 #[derive(Debug, Args)]
 pub(crate) struct Accept {
-    /// The code that is shown
+    /// Redemption code
     code: String,
-    /// The merchant's account
+    /// Merchant's account
     #[arg(long, value_name = "ACCOUNT")]
     by: String,
-    /// What is bought for
+    /// Purchase amount
     #[arg(long, value_name = "AMOUNT", value_parser = amount_text)]
     spend: String,
-    /// The number of the sale
+    /// Sale or receipt number
     #[arg(long, default_value = "", hide_default_value = true)]
     sale: String,
     #[command(flatten)]
     signing: SigningArguments,
 }
 
-/// Show a voucher and accept it in one step, where the keys of both are at hand
+/// Present and accept a voucher in one step, with both the holder's and the merchant's keys
 #[derive(Debug, Args)]
 pub(crate) struct Redeem {
-    /// Which kind
+    /// Asset code of the voucher type
     asset: String,
-    /// Whose
+    /// Holder's account
     #[arg(long, value_name = "ACCOUNT")]
     from: String,
-    /// The merchant's account
+    /// Merchant's account
     #[arg(long, value_name = "ACCOUNT")]
     by: String,
-    /// What is bought for
+    /// Purchase amount
     #[arg(long, value_name = "AMOUNT", value_parser = amount_text)]
     spend: String,
-    /// The number of the sale
+    /// Sale or receipt number
     #[arg(long, default_value = "", hide_default_value = true)]
     sale: String,
     #[command(flatten)]
@@ -183,7 +186,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &VoucherCommand) -> R
         VoucherCommand::List => {
             let list = client.vouchers().await?;
             global.answer(&list, || {
-                let mut rows = table(["voucher", "name", "there are", "redeemed", "merchants were paid", "until"]);
+                let mut rows = table(["voucher", "name", "supply", "redeemed", "paid to merchants", "expires"]);
                 for voucher in &list.vouchers {
                     let (supply, paid) = (voucher.supply.0, book.text(voucher.paid.0, &voucher.terms.currency));
                     let supply = Amount::new(supply).to_decimal(voucher.decimals);
@@ -191,7 +194,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &VoucherCommand) -> R
                     let (asset, name) = (voucher.asset.clone(), voucher.name.clone());
                     rows.add_row([asset, name, supply, voucher.redeemed.to_string(), paid, until]);
                 }
-                if list.vouchers.is_empty() { "there are no vouchers yet".to_owned() } else { text(&rows) }
+                if list.vouchers.is_empty() { "no voucher types".to_owned() } else { text(&rows) }
             });
             Ok(())
         }
@@ -199,7 +202,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &VoucherCommand) -> R
             let voucher = client.voucher(&parse("the voucher", asset)?).await?;
             global.answer(&voucher, || {
                 let (count, paid) = (voucher.redeemed, book.text(voucher.paid.0, &voucher.terms.currency));
-                format!("{}\n{count} redeemed, for {paid}", describe(&voucher.terms, &book))
+                format!("{}\n{count} redeemed, {paid} paid to merchants", describe(&voucher.terms, &book))
             });
             Ok(())
         }
@@ -237,7 +240,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &VoucherCommand) -> R
 
 fn secret_of(code: &str) -> Result<SecretKey, Failure> {
     let seed = parse_hex::<32>(code.trim()).ok_or_else(|| {
-        Failure::usage("this is no code of a voucher: it has 64 letters and digits").hint("scan or copy all of it")
+        Failure::usage("invalid redemption code: expected 64 hexadecimal digits").hint("scan or copy the whole code")
     })?;
     Ok(SecretKey::from_seed(&seed))
 }
@@ -297,7 +300,9 @@ async fn make(global: &GlobalArguments, client: &Client, book: &AssetBook, creat
     let fixed = Instruction::VoucherTerms { asset, terms: Box::new(terms) };
     act(global, client, &signing, book, vec![created, fixed]).await?;
     if !global.json {
-        output::note(format_args!("note:  issue some with: syndic asset mint {asset} NUMBER --to ACCOUNT --key FILE"));
+        output::note(format_args!(
+            "note:  to issue vouchers, run: syndic asset mint {asset} NUMBER --to ACCOUNT --key FILE"
+        ));
     }
     Ok(())
 }
@@ -363,7 +368,7 @@ async fn present(global: &GlobalArguments, client: &Client, book: &AssetBook, sh
 fn describe(terms: &VoucherTerms, book: &AssetBook) -> String {
     let most = terms.worth.map(|worth| book.text(worth.0, &terms.currency));
     let worth = match (most, terms.basis_points) {
-        (None, _) => format!("what is on it in {}", terms.currency),
+        (None, _) => format!("its remaining balance in {}", terms.currency),
         (Some(most), None) => most,
         (Some(most), Some(points)) => {
             format!("{}% of the purchase, at most {most}", Amount::new(u64::from(points)).to_decimal(2))
@@ -371,18 +376,18 @@ fn describe(terms: &VoucherTerms, book: &AssetBook) -> String {
     };
     let least = match terms.spend_min.0 {
         0 => String::new(),
-        least => format!(", from {} on", book.text(least, &terms.currency)),
+        least => format!(", minimum purchase {}", book.text(least, &terms.currency)),
     };
     let time = |time: u64| time_text::utc(Timestamp::new(time));
-    let budget = terms.budget.map(|budget| format!(", {} in all", book.text(budget.0, &terms.currency)));
+    let budget = terms.budget.map(|budget| format!(", total budget {}", book.text(budget.0, &terms.currency)));
     let mut lines = vec![
-        format!("worth {worth}{least}, from {} until {}", time(terms.from.0), time(terms.until.0)),
-        format!("redeemed by {}", terms.redeemers.join(", ")),
-        format!("paid by {}{}", terms.fund, budget.unwrap_or_default()),
+        format!("worth {worth}{least}, valid from {} until {}", time(terms.from.0), time(terms.until.0)),
+        format!("accepted by {}", terms.redeemers.join(", ")),
+        format!("funded by {}{}", terms.fund, budget.unwrap_or_default()),
     ];
-    lines.extend(terms.passes.map(|passes| format!("passed on {passes} times at most")));
-    lines.extend(terms.per_holder.map(|most| format!("{most} for each holder")));
-    lines.extend(terms.group.as_ref().map(|group| format!("one of {group} for a sale")));
+    lines.extend(terms.passes.map(|passes| format!("transferable at most {passes} time(s)")));
+    lines.extend(terms.per_holder.map(|most| format!("at most {most} redemption(s) per holder")));
+    lines.extend(terms.group.as_ref().map(|group| format!("at most one voucher of group {group} per sale")));
     lines.join("\n")
 }
 
@@ -397,8 +402,8 @@ fn describe_shown(shown: &ShownVoucher, book: &AssetBook) -> String {
     let status = match shown.status {
         ShownStatus::Open => format!("can be accepted until {}", time(shown.until.0)),
         ShownStatus::Redeemed => redeemed(),
-        ShownStatus::Reversed => format!("{}, and reversed since", redeemed()),
-        ShownStatus::Withdrawn => "not accepted, and free again".to_owned(),
+        ShownStatus::Reversed => format!("{}, later reversed", redeemed()),
+        ShownStatus::Withdrawn => "not accepted; released to the holder".to_owned(),
     };
-    format!("a {} of {}: {status}", shown.asset, shown.from)
+    format!("{} voucher of {}: {status}", shown.asset, shown.from)
 }

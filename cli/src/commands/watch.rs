@@ -14,19 +14,19 @@ use syndic_types::numbers::Timestamp;
 /// How long to wait before connecting again.
 const PAUSE: Duration = Duration::from_secs(1);
 
-/// Follow blocks, and transactions if wanted, as they become final
+/// Stream blocks, and optionally transactions, as they are finalized
 #[derive(Debug, Args)]
 pub(crate) struct Watch {
-    /// Show each transaction too
+    /// Also show each transaction
     #[arg(long)]
     transactions: bool,
-    /// Show the transactions that touch this account
+    /// Show the transactions that affect this account
     #[arg(long, value_name = "ACCOUNT")]
     account: Option<String>,
-    /// Begin after this cursor, as an earlier watch printed it, such as 17:3
+    /// Resume after this cursor from an earlier watch, such as 17:3
     #[arg(long, value_name = "HEIGHT:POSITION")]
     after: Option<String>,
-    /// Stop after so many events
+    /// Stop after this many events
     #[arg(long, value_name = "COUNT")]
     count: Option<u64>,
 }
@@ -51,7 +51,7 @@ pub(crate) async fn run(global: &GlobalArguments, watch: &Watch) -> Result<(), F
                 left = left.saturating_sub(1);
             }
             Err(ClientError::Interrupted { reason, .. } | ClientError::Unreachable { reason, .. }) => {
-                output::note(format_args!("note:  {reason}; connecting again, nothing is missed"));
+                output::note(format_args!("note:  {reason}; reconnecting and resuming from the last event"));
                 tokio::time::sleep(PAUSE).await;
             }
             Err(other) => return Err(other.into()),
@@ -67,7 +67,10 @@ fn line(event: &Event) -> String {
             let (all, applied) = (event.transactions.unwrap_or_default(), event.applied.unwrap_or_default());
             let leader = event.leader.as_deref().unwrap_or("-");
             let digest: String = event.block.as_deref().unwrap_or_default().chars().take(8).collect();
-            format!("{time}  block {} {digest} led by {leader}: {all} transactions, {applied} applied", event.height)
+            format!(
+                "{time}  block {} {digest} proposed by {leader}: {all} transactions, {applied} applied",
+                event.height
+            )
         }
         EventKind::Transaction => {
             let state = match event.state {

@@ -228,7 +228,7 @@ impl Testnet {
         let entries: Vec<PathBuf> = entries.flatten().map(|entry| entry.path()).collect();
         if !entries.is_empty() && !self.is_marked() {
             let error = format!("{} is not empty and is not a test network", self.shown.display());
-            return Err(failed(error).hint("name another directory with --dir"));
+            return Err(failed(error).hint("choose another directory with --dir"));
         }
         let marker = self.path(MARKER);
         for path in entries.iter().filter(|path| **path != marker) {

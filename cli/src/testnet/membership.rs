@@ -33,7 +33,8 @@ impl<'a> Change<'a> {
         let parameters = change.query(async |client| client.parameters().await)?;
         change.epoch = Duration::from_millis(parameters.epoch_length.0);
         if change.epoch.is_zero() {
-            let error = "this network has a single epoch, and validators and keys change only when an epoch ends";
+            let error =
+                "this network has a single epoch, but validators and keys can only change at the end of an epoch";
             return Err(failed(error).hint("create another network with --epoch SECONDS"));
         }
         Ok(change)
@@ -51,7 +52,7 @@ impl<'a> Change<'a> {
         };
         let peers: Vec<String> = self.members.nodes.iter().filter_map(peer).collect();
         testnet.bootstrap(&self.programs).newcomer(&testnet.plan(&node), &peers)?;
-        output::note(format_args!("{code} made its node; the members vote on its admission"));
+        output::note(format_args!("created the node of {code}; the members are voting on its admission"));
         let (traffic, application) = (self.traffic(None), testnet.node_file(&node, "institution.json"));
         let reason = format!("{code} joins the test network");
         traffic.during(|| self.decide("--admit", application.as_os_str(), &reason, None))?;
@@ -62,7 +63,7 @@ impl<'a> Change<'a> {
         traffic.during(|| status::wait_ready(testnet, std::slice::from_ref(&node)))?;
         let seconds = self.epoch.as_secs();
         output::note(format_args!(
-            "node {number} follows the chain and can be elected in two epochs (an epoch lasts {seconds} s)"
+            "node {number} is in sync and can be elected in two epochs (an epoch lasts {seconds} s)"
         ));
         let is_voting = || status::of(&node).is_some_and(|status| status.voting.state == VotingState::Voting);
         if !traffic.until(self.timeout(3), is_voting)? {
@@ -76,14 +77,15 @@ impl<'a> Change<'a> {
     pub(crate) fn remove(&self, node: &Node) -> Result<(), Failure> {
         if node == self.members.first() {
             return Err(
-                failed("node 1 cannot be removed: the commands of the test network use it").hint("remove another node")
+                failed("node 1 cannot be removed: the testnet commands depend on it").hint("remove another node")
             );
         }
         let (code, traffic) = (&node.code, self.traffic(Some(node.number)));
         let reason = format!("{code} leaves the test network");
         traffic.during(|| self.decide("--remove", code.as_ref(), &reason, Some(node)))?;
         output::note(format_args!(
-            "{code} is out: its new transactions are refused; it validates until the epoch ends"
+            "{code} is out of the consortium: its new transactions are refused, but it remains a validator until the \
+             epoch ends"
         ));
         let is_out = || {
             let list = self.query(async |client| client.validators().await);
@@ -97,7 +99,7 @@ impl<'a> Change<'a> {
         members.nodes.retain(|member| member != node);
         self.testnet.save(&members)?;
         let kept = self.testnet.shown.join(format!("node-{}", node.number));
-        output::note(format_args!("its node is stopped; its keys and data stay in {}", kept.display()));
+        output::note(format_args!("the node is stopped; its keys and data remain in {}", kept.display()));
         Ok(())
     }
 
@@ -120,7 +122,7 @@ impl<'a> Change<'a> {
         traffic.during(|| Ok(run(&mut register).map(|text| self.show(&text))?))?;
         let made = run(self.programs.node().args(["new-node-key", "--config"]).arg(&configuration))?;
         let key = made.split([' ', ',']).find_map(|word| word.parse::<PublicKey>().ok());
-        let key = key.ok_or_else(|| failed(format!("syndic-node new-node-key named no key: {made}")))?;
+        let key = key.ok_or_else(|| failed(format!("`syndic-node new-node-key` printed no key: {made}")))?;
         let (change, reason) = (format!("{code}={key}"), format!("{code} replaces its keys"));
         traffic.during(|| self.decide("--node-key", change.as_ref(), &reason, None))?;
         let seconds = self.epoch.as_secs();
@@ -142,7 +144,7 @@ impl<'a> Change<'a> {
         let code = code.ok_or_else(|| failed("all default codes are in use").hint(self.testnet.command("add CODE")))?;
         if is_used(&code) {
             let error = format!("{code} is or was a member of the network in {}", self.testnet.shown.display());
-            return Err(failed(error).hint("name another code"));
+            return Err(failed(error).hint("choose another code"));
         }
         let number = (1..u16::MAX).find(|number| !self.testnet.node_directory(*number).exists()).unwrap_or(u16::MAX);
         let node = Node::new(number, &code, self.members.first().listen.port())?;
@@ -164,7 +166,7 @@ impl<'a> Change<'a> {
         let mut voters = self.members.nodes.iter().skip(1).filter(|node| Some(*node) != leaving);
         while self.query(async |client| client.proposal(number.0).await)?.status != ProposalStatus::Enacted {
             let Some(voter) = voters.next() else {
-                let error = format!("too little stake approved proposal {number}");
+                let error = format!("proposal {number} was not approved by enough stake");
                 return Err(failed(error).hint(self.hint(&format!("proposal show {number}"))));
             };
             self.show(
@@ -195,7 +197,7 @@ impl<'a> Change<'a> {
 
     fn query<T>(&self, ask: impl AsyncFnOnce(&Client) -> Result<T, ClientError>) -> Result<T, Failure> {
         let first = self.members.first();
-        let silent = || failed(format!("node {} does not answer at {}", first.number, first.url()));
+        let silent = || failed(format!("node {} does not respond at {}", first.number, first.url()));
         status::query(first, ask).ok_or_else(|| silent().hint(self.testnet.command("up")))
     }
 

@@ -102,7 +102,7 @@ pub(crate) fn check_ports(node: &Node) -> Result<(), Failure> {
         if TcpListener::bind(address).is_err_and(|error| error.kind() == std::io::ErrorKind::AddrInUse) {
             let (port, number) = (address.port(), node.number);
             let owner = listener(port).unwrap_or_else(|| "another process".to_owned());
-            let error = format!("port {port}, which node {number} needs, is taken by {owner}");
+            let error = format!("port {port}, which node {number} needs, is in use by {owner}");
             return Err(failed(error).hint("stop that process, or create a new network with another --base-port"));
         }
     }

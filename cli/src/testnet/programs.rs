@@ -14,7 +14,7 @@ pub struct Programs {
 #[derive(Debug, thiserror::Error)]
 pub enum ProgramError {
     /// The node's program was not found.
-    #[error("syndic-node is neither in {} nor on the PATH: install it as you installed syndic", .0.display())]
+    #[error("syndic-node was not found in {} or on the PATH: install it the same way as syndic", .0.display())]
     NodeMissing(PathBuf),
     /// A program could not be started, or a file could not be written.
     #[error("{}: {error}", path.display())]

@@ -39,7 +39,7 @@ pub(crate) fn wait_ready(testnet: &Testnet, nodes: &[Node]) -> Result<(), Failur
 pub(crate) fn wait_in_sync(testnet: &Testnet, nodes: &[Node]) -> Result<(), Failure> {
     let height = |node| of(node).map_or(0, |status| status.height.0);
     let newest = nodes.iter().map(height).max().unwrap_or_default();
-    let late = format!("has finalized nothing after block {newest}");
+    let late = format!("has not finalized a block beyond {newest}");
     nodes.iter().try_for_each(|node| wait(testnet, node, &late, || height(node) > newest))
 }
 

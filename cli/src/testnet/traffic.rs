@@ -78,10 +78,10 @@ fn pay(command: &mut Command) -> Result<(), Failure> {
         "{applied} payments were finalized at {RATE} per second; the slowest took {slowest} ms{mark}"
     ));
     if applied != PAYMENTS {
-        return Err(failed(format!("only {applied} of {PAYMENTS} payments became final")));
+        return Err(failed(format!("only {applied} of {PAYMENTS} payments were finalized")));
     }
     if is_late && std::env::var_os("SYNDIC_QUIET_MACHINE").is_some_and(|value| !value.is_empty()) {
-        return Err(failed(format!("a payment took {slowest} ms, and the limit is {LATE_MILLISECONDS} ms")));
+        return Err(failed(format!("a payment took {slowest} ms; the limit is {LATE_MILLISECONDS} ms")));
     }
     Ok(())
 }

@@ -82,7 +82,7 @@ impl Bench {
         seen: &Seen,
     ) -> Result<Report, Failure> {
         let mut latencies: Histogram<u64> = Histogram::new_with_bounds(1, LATENCY_MAX_MILLISECONDS, 3)
-            .map_err(|error| Failure::usage(format!("the histogram: {error}")))?;
+            .map_err(|error| Failure::usage(format!("cannot create the latency histogram: {error}")))?;
         let (mut applied, mut refused, mut expired, mut unknown) = (0u64, 0u64, 0u64, 0u64);
         let mut last = started;
         for (id, sent) in &sendings.sent {
@@ -201,8 +201,8 @@ impl Seen {
 /// The report for people.
 pub(super) fn text(report: &Report) -> String {
     format!(
-        "{} transfers/s final on {} nodes ({} in {} ms)\nlatency p50 {} ms, p99 {} ms, longest {} ms\n\
-         {} accepted = {} final + {} refused + {} expired{}; {} not taken",
+        "{} transfers/s finalized on {} nodes ({} in {} ms)\nlatency p50 {} ms, p99 {} ms, max {} ms\n{} accepted = \
+         {} final + {} refused + {} expired{}; {} not accepted",
         report.transfers_per_second,
         report.nodes,
         report.applied,

@@ -51,15 +51,17 @@ impl IfStopped {
     /// The same for people.
     pub(crate) fn text(&self) -> String {
         let Self { institution, weight_left, weight_total, is_quorum, away, unlinked } = self;
-        let end = if *is_quorum { "a quorum: the chain goes on" } else { "NO quorum: the chain stands still" };
-        let away = if away.is_empty() { String::new() } else { format!("; away already: {}", away.join(", ")) };
+        let end = if *is_quorum { "a quorum: the chain continues" } else { "NO quorum: the chain halts" };
+        let away = if away.is_empty() { String::new() } else { format!("; already unavailable: {}", away.join(", ")) };
         let away = match unlinked.is_empty() {
             true => away,
-            false => format!("{away}; not connected with all of the others: {}", unlinked.join(", ")),
+            false => format!("{away}; not connected to all other validators: {}", unlinked.join(", ")),
         };
-        let left =
-            format!("without {institution} the others have a weight of {weight_left} of {weight_total}, {end}{away}");
-        format!("{left}\nto undo it, start the node again: it catches up and votes by itself")
+        let left = format!(
+            "without {institution}, the other validators have a weight of {weight_left} of {weight_total}, \
+             {end}{away}"
+        );
+        format!("{left}\nwhen the node is started again, it catches up and resumes voting automatically")
     }
 }
 
@@ -186,14 +188,14 @@ mod tests {
         };
         let said = IfStopped::of(&status, &list).text();
         let (left, undo) = said.split_once('\n').unwrap();
-        assert_eq!(left, format!("without AB the others have a weight of {expected}"));
-        assert!(undo.starts_with("to undo it, start the node again"), "{undo}");
+        assert_eq!(left, format!("without AB, the other validators have a weight of {expected}"));
+        assert!(undo.starts_with("when the node is started again"), "{undo}");
     }
 
     #[test]
     fn a_node_may_stop_if_the_others_are_there_and_vote() {
-        check(&["CD", "EF", "GH"], &[], "3 of 4, a quorum: the chain goes on");
-        check(&["CD", "GH"], &[], "2 of 4, NO quorum: the chain stands still; away already: EF");
-        check(&["CD", "EF", "GH"], &["GH"], "2 of 4, NO quorum: the chain stands still; away already: GH");
+        check(&["CD", "EF", "GH"], &[], "3 of 4, a quorum: the chain continues");
+        check(&["CD", "GH"], &[], "2 of 4, NO quorum: the chain halts; already unavailable: EF");
+        check(&["CD", "EF", "GH"], &["GH"], "2 of 4, NO quorum: the chain halts; already unavailable: GH");
     }
 }
