@@ -35,9 +35,115 @@ pub(crate) mod verify;
 pub(crate) mod voucher;
 pub(crate) mod watch;
 
-use crate::arguments::{Command, CommandLine};
 use crate::context::GlobalArguments;
 use crate::failure::Failure;
+use clap::{Parser, Subcommand};
+
+/// The command line.
+#[derive(Debug, Parser)]
+#[command(
+    name = "syndic",
+    version,
+    about = "Command-line client for a Syndic consortium: accounts, payments, payment files and proofs",
+    after_help = "Exit status: 0 success, 1 refused by the ledger (final), 2 usage error or refused before sending, \
+                  3 node unreachable, 4 outcome unknown (safe to retry with the same --reference or order id), 5 \
+                  expired.",
+    max_term_width = 100
+)]
+pub(crate) struct CommandLine {
+    #[command(flatten)]
+    pub(crate) global: GlobalArguments,
+
+    #[command(subcommand)]
+    pub(crate) command: Command,
+}
+
+/// The commands.
+#[derive(Debug, Subcommand)]
+pub(crate) enum Command {
+    /// Run a test network of real nodes on this machine
+    Testnet(testnet::TestnetCommand),
+    /// Create and inspect key files
+    #[command(subcommand)]
+    Keys(keys::Keys),
+    /// Create, inspect and validate genesis files
+    #[command(subcommand)]
+    Genesis(genesis::Genesis),
+    /// Show a node's status, including whether it is voting and why
+    Status(status::StatusCommand),
+    /// Stream blocks, and optionally transactions, as they are finalized
+    Watch(watch::Watch),
+    /// Open, manage and inspect accounts
+    #[command(subcommand)]
+    Account(account::Account),
+    /// Create, mint, burn and inspect assets
+    #[command(subcommand)]
+    Asset(asset::Asset),
+    /// Pay one account
+    Transfer(transfer::Transfer),
+    /// Pay several accounts in one transaction
+    Split(split::Split),
+    /// Refund a payment in full or in part
+    Refund(refund::Refund),
+    /// Send a gift that one or more recipients claim through a link
+    #[command(subcommand)]
+    Gift(gift::GiftCommand),
+    /// Swap assets, or exchange them at a fixed rate
+    #[command(subcommand)]
+    Offer(offer::OfferCommand),
+    /// Sell assets by auction, and place bids
+    #[command(subcommand)]
+    Auction(auction::AuctionCommand),
+    /// Issue and redeem vouchers and coupons
+    #[command(subcommand)]
+    Voucher(voucher::VoucherCommand),
+    /// Create and pay payment requests
+    #[command(subcommand)]
+    Request(request::RequestCommand),
+    /// Pay the orders in a payment file, each exactly once
+    PayFile(pay_file::PayFile),
+    /// Show an account's balances
+    Balance(balance::Balance),
+    /// List an account's transactions, newest first
+    History(history::History),
+    /// Show the outcome of a transaction
+    Tx(tx::Tx),
+    /// Show a block and its transactions
+    Block(block::Block),
+    /// Show the current validator set: weights, next leaders and missed proposals
+    Validators,
+    /// List the validator candidates, the stake that backs them, and why any would not be elected
+    Candidates,
+    /// Delegate an institution's stake to validator candidates, starting with the next epoch
+    Delegate(delegate::Delegate),
+    /// Inspect institutions and manage their validator candidacy
+    #[command(subcommand)]
+    Institution(institution::InstitutionCommand),
+    /// Propose and vote on changes to membership, stakes, keys and parameters
+    #[command(subcommand)]
+    Proposal(proposal::ProposalCommand),
+    /// Inspect evidence of misbehaviour by validators and nodes
+    #[command(subcommand)]
+    Evidence(evidence::EvidenceCommand),
+    /// Restart the chain after the permanent loss of a validator quorum (disaster recovery)
+    #[command(subcommand)]
+    Recovery(recovery::RecoveryCommand),
+    /// Fetch a Merkle proof that can be verified offline
+    #[command(subcommand)]
+    Proof(proof::Proof),
+    /// Verify a proof file offline against a genesis file or a checkpoint
+    Verify(verify::Verify),
+    /// Verify the validator set changes since a trusted epoch and save the current set as a checkpoint
+    Checkpoint(checkpoint::CheckpointCommand),
+    /// Ask the node to audit its entire state and history
+    Audit(audit::AuditCommand),
+    /// Record a document's hash with its author and a timestamp, or look up such a record
+    Notarise(notarise::Notarise),
+    /// Measure throughput and time to finality with signed transfers
+    Bench(bench::Bench),
+    /// Print a shell completion script
+    Completions(completions::Completions),
+}
 
 /// Runs the command of a command line.
 pub(crate) async fn run(line: CommandLine) -> Result<(), Failure> {

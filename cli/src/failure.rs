@@ -1,6 +1,5 @@
 //! What a command that did not do its work says: `error:`, `hint:`, and an exit status that programs act upon.
 
-use crate::ordering::NEW_ID_HINT;
 use crate::output;
 use serde::Serialize;
 use std::fmt;
@@ -9,6 +8,9 @@ use syndic_client::api::problem::ProblemKind;
 use syndic_client::api::refusal::{ORDER_REPEATED, REFERENCE_REUSED};
 use syndic_client::client::ClientError;
 use syndic_client::submission::SubmitError;
+
+/// What to know before giving a paid order another id.
+pub(crate) const NEW_ID_HINT: &str = "using a new order id would make a second payment";
 
 /// The name of the refusal that a signature is missing.
 const UNAUTHORISED: &str = "unauthorised";

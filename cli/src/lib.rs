@@ -22,8 +22,8 @@ pub mod decoders;
 #[doc(hidden)]
 pub mod testnet;
 
-use arguments::CommandLine;
 use clap::Parser;
+use commands::CommandLine;
 use std::pin::Pin;
 use std::process::ExitCode;
 

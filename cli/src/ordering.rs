@@ -4,7 +4,7 @@
 //! content is told what was paid, and is never led to pay a second time.
 
 use crate::context::AssetBook;
-use crate::failure::{Exit, Failure};
+use crate::failure::{Exit, Failure, NEW_ID_HINT};
 use std::time::Duration;
 use syndic_client::api::instruction::InstructionFields;
 use syndic_client::api::number::Whole;
@@ -16,9 +16,6 @@ use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::instruction::{Instruction, Transfer, TransferAmount};
 use syndic_types::numbers::Amount;
-
-/// What to know before giving a paid order another id.
-pub(crate) const NEW_ID_HINT: &str = "using a new order id would make a second payment";
 
 /// What the ledger moved for an order.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -1,9 +1,9 @@
 //! Checkpoints: whom to trust instead of the genesis, from a proof that was checked. A checkpoint file names the validators of
 //! one epoch; its fingerprint can be compared with others' by telephone.
 
-use crate::api::number::Whole;
 use crate::proof_file::{ProofFileError, check_text, without_mark};
 use serde::{Deserialize, Serialize};
+use syndic_api_schema::number::Whole;
 use syndic_types::codec;
 use syndic_types::proof::PROOF_BYTES_MAX;
 use syndic_types::validator_set::{ValidatorSet, ValidatorSetContent};

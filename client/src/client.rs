@@ -14,28 +14,26 @@ mod set_aside;
 pub(crate) use address::base;
 pub use following::FollowError;
 
-use crate::api::number::Whole;
-use crate::api::problem::Problem;
-use crate::api::routes::{self, escape, path};
-use crate::api::{
-    account::{Account, AccountPage, AccountsQuery, HistoryPage},
-    asset::Asset,
-    audit::Audit,
-    block::{BlockDetail, BlockPage},
-    order::{OrdersAnswer, OrdersRequest, PaidOrderPage},
-    page::BeforeQuery,
-    prepare::{PrepareAnswer, PrepareRequest},
-    proof::ProofDocument,
-    record::Record,
-    status::Status,
-    transaction::{BatchAnswer, StatusesAnswer, StatusesRequest, TransactionStatus},
-};
-use crate::genesis_file::GenesisFile;
 use crate::proof_file::PROOF_FILE_BYTES_MAX;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
+use syndic_api_schema::account::{Account, AccountPage, AccountsQuery, HistoryPage};
+use syndic_api_schema::asset::Asset;
+use syndic_api_schema::audit::Audit;
+use syndic_api_schema::block::{BlockDetail, BlockPage};
+use syndic_api_schema::genesis_file::GenesisFile;
+use syndic_api_schema::number::Whole;
+use syndic_api_schema::order::{OrdersAnswer, OrdersRequest, PaidOrderPage};
+use syndic_api_schema::page::BeforeQuery;
+use syndic_api_schema::prepare::{PrepareAnswer, PrepareRequest};
+use syndic_api_schema::problem::Problem;
+use syndic_api_schema::proof::ProofDocument;
+use syndic_api_schema::record::Record;
+use syndic_api_schema::routes::{self, escape, path};
+use syndic_api_schema::status::Status;
+use syndic_api_schema::transaction::{BatchAnswer, StatusesAnswer, StatusesRequest, TransactionStatus};
 use syndic_types::codec;
 use syndic_types::genesis::ChainId;
 use syndic_types::numbers::{Epoch, Timestamp};
@@ -197,7 +195,7 @@ impl Client {
         self.ask(self.node(), "POST", &url, Body::Bytes(codec::encode(signed)), wait).await
     }
 
-    /// Hands in many transactions, at most [`crate::api::transaction::BATCH_SUBMIT_MAX`], once. Does not wait for
+    /// Hands in many transactions, at most [`syndic_api_schema::transaction::BATCH_SUBMIT_MAX`], once. Does not wait for
     /// their outcomes.
     ///
     /// # Errors

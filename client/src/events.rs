@@ -1,10 +1,10 @@
 //! A node's events, in order and each once: a lost connection is taken up where it broke.
 
-use crate::api::event::{CHAIN_HEADER, CURSOR_HEADER, Event, EventsQuery};
-use crate::api::routes;
 use crate::client::{Client, ClientError, chain_of, with_query};
 use std::collections::VecDeque;
 use std::time::Duration;
+use syndic_api_schema::event::{CHAIN_HEADER, CURSOR_HEADER, Event, EventsQuery};
+use syndic_api_schema::routes;
 
 /// The longest event that is read, in bytes.
 const EVENT_BYTES_MAX: usize = 4 * 1024 * 1024;

@@ -4,7 +4,7 @@
 //! - repeating is always safe: a transaction is signed once and resent unchanged until its outcome is known;
 //! - what cannot be known is said as such, and never taken for a refusal.
 
-pub mod api;
+pub use syndic_api_schema::{self as api, genesis_file, recovery_file, time_text};
 
 pub mod client;
 pub mod events;
@@ -12,12 +12,11 @@ pub mod signer;
 pub mod submission;
 
 pub mod checkpoint;
-pub mod genesis_file;
 pub mod proof_file;
-pub mod recovery_file;
-pub mod time_text;
 
 pub mod decoders;
 
+#[cfg(test)]
+mod genesis_file_tests;
 #[cfg(test)]
 mod test_chain;

@@ -3,7 +3,7 @@
 //! A proof file is the text of a [`ProofDocument`]. Everything readable in it is made from the canonical bytes,
 //! so the check makes it again and requires the same JSON value. Spacing, line ends and the order of fields are free.
 
-use crate::api::proof::ProofDocument;
+use syndic_api_schema::proof::ProofDocument;
 use syndic_consensus::election::{self, ElectionError};
 use syndic_types::genesis::Genesis;
 use syndic_types::proof::{PROOF_BYTES_MAX, Proof, ProofError};

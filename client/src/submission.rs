@@ -3,13 +3,13 @@
 //! - a transaction is signed once; every repetition sends the very same bytes, which is always safe;
 //! - a lost answer is never taken for a refusal: an outcome is final, expired, or not known.
 
-use crate::api::problem::{Problem, ProblemKind};
-use crate::api::refusal::{ORDER_REPEATED, REFERENCE_REUSED};
-use crate::api::transaction::{TransactionState, TransactionStatus};
 use crate::client::{Client, ClientError, timed_out};
 use crate::signer::{SignError, Signer, sign};
 use std::collections::BTreeSet;
 use std::time::{Duration, Instant, SystemTime};
+use syndic_api_schema::problem::{Problem, ProblemKind};
+use syndic_api_schema::refusal::{ORDER_REPEATED, REFERENCE_REUSED};
+use syndic_api_schema::transaction::{TransactionState, TransactionStatus};
 use syndic_types::codec::{List, Version};
 use syndic_types::genesis::ChainId;
 use syndic_types::instruction::Instruction;

@@ -4,20 +4,44 @@ use crate::bounds::COMMANDS_QUEUED_MAX;
 use crate::config::Peer;
 use crate::error::{PublishError, RequestError, RespondError};
 use crate::outbox::Frame;
-use crate::peers::{PeerTable, Tally};
-use crate::swarm::{Command, Violation};
+use crate::peers::{PeerState, PeerTable, Tally};
+use crate::violation::Violation;
 use libp2p::PeerId;
 use libp2p::gossipsub::MessageId;
 use libp2p::request_response::ResponseChannel;
 use std::future::Future;
 use std::net::SocketAddr;
 use std::sync::{Arc, Mutex, PoisonError, RwLock};
-use std::time::{Duration, SystemTime};
+use std::time::Duration;
 use syndic_types::batch::BATCH_BYTES_MAX;
 use syndic_types::codec;
 use syndic_types::message::{ANSWER_BYTES_MAX, Message, Request, Response};
 use syndic_types::signature::PublicKey;
 use tokio::sync::{OwnedSemaphorePermit, mpsc, oneshot};
+
+/// What the node orders.
+#[derive(Debug)]
+pub(crate) enum Command {
+    Publish { bytes: Vec<u8>, done: oneshot::Sender<Result<(), PublishError>> },
+    Verdict { token: BatchToken, verdict: Verdict },
+    Request { to: PublicKey, request: Request, done: oneshot::Sender<Answer> },
+    Respond { token: ResponseToken, bytes: Vec<u8> },
+    Violation { by: PublicKey, violation: Violation },
+    SetAllowed(Vec<Peer>),
+    LendQueues { done: oneshot::Sender<Queues> },
+    Shutdown { done: oneshot::Sender<()> },
+}
+
+pub(crate) type Answer = Result<Vec<u8>, RequestError>;
+
+/// What comes in leaves through these.
+#[derive(Debug, Clone)]
+pub(crate) struct Queues {
+    pub(crate) messages: mpsc::Sender<InboundMessage>,
+    pub(crate) batches: mpsc::Sender<InboundBatch>,
+    pub(crate) requests: mpsc::Sender<InboundRequest>,
+    pub(crate) changes: mpsc::Sender<PeerChange>,
+}
 
 /// Answers above this size are decoded off the asynchronous threads.
 const DECODE_INLINE_BYTES_MAX: usize = 64 * 1024;
@@ -100,29 +124,6 @@ pub enum Verdict {
     Ignore,
     /// Invalid by its bytes alone, so no honest peer can have forwarded it: the peer it came from is disconnected.
     Reject,
-}
-
-/// What is known of a peer.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct PeerState {
-    /// Its node key.
-    pub key: PublicKey,
-    /// Its name in the configuration.
-    pub name: String,
-    /// Whether a connection stands.
-    pub connected: bool,
-    /// The far end of the connection, or of the last one.
-    pub address: Option<String>,
-    /// Since when it is connected, or was not; `None` if it never was.
-    pub since: Option<SystemTime>,
-    /// The last probe's round trip.
-    pub round_trip: Option<Duration>,
-    /// Bytes of messages, batches, requests and answers that came from it.
-    pub bytes_in: u64,
-    /// The same that were sent to it directly (batches not included: gossip decides who gets them).
-    pub bytes_out: u64,
-    /// Messages that were not sent to it because its queue was full or the connection ended.
-    pub dropped_messages: u64,
 }
 
 macro_rules! counters {

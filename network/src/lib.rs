@@ -26,6 +26,7 @@ mod slot;
 mod streams;
 mod sync;
 mod throttle;
+mod violation;
 
 pub mod decoders;
 
@@ -33,6 +34,7 @@ pub use config::{NetworkConfig, Peer};
 pub use error::{NetworkError, PublishError, RequestError, RespondError};
 pub use handle::{
     BatchToken, Counters, InboundBatch, InboundMessage, InboundRequest, NetworkEvents, NetworkHandle, PeerChange,
-    PeerState, ResponseToken, Verdict,
+    ResponseToken, Verdict,
 };
+pub use peers::PeerState;
 pub use swarm::Network;

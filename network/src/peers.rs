@@ -3,7 +3,6 @@
 
 use crate::bounds::DUPLICATE_REMEMBERED;
 use crate::config::Peer;
-use crate::handle::PeerState;
 use crate::outbox::Outbox;
 use crate::quota::{Charge, Quotas};
 use std::collections::BTreeMap;
@@ -11,6 +10,29 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, RwLock};
 use std::time::{Duration, Instant, SystemTime};
 use syndic_types::signature::PublicKey;
+
+/// What is known of a peer.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct PeerState {
+    /// Its node key.
+    pub key: PublicKey,
+    /// Its name in the configuration.
+    pub name: String,
+    /// Whether a connection stands.
+    pub connected: bool,
+    /// The far end of the connection, or of the last one.
+    pub address: Option<String>,
+    /// Since when it is connected, or was not; `None` if it never was.
+    pub since: Option<SystemTime>,
+    /// The last probe's round trip.
+    pub round_trip: Option<Duration>,
+    /// Bytes of messages, batches, requests and answers that came from it.
+    pub bytes_in: u64,
+    /// The same that were sent to it directly (batches not included: gossip decides who gets them).
+    pub bytes_out: u64,
+    /// Messages that were not sent to it because its queue was full or the connection ended.
+    pub dropped_messages: u64,
+}
 
 /// A count that several tasks add to.
 #[derive(Debug, Default)]

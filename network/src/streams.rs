@@ -8,7 +8,7 @@ use crate::bounds::{FRAME_TIMEOUT, INBOUND_STREAMS_MAX, WRITE_BYTES, WRITE_TIMEO
 use crate::handle::{InboundMessage, Shared};
 use crate::peers::PeerRecord;
 use crate::quota::Charge;
-use crate::swarm::Violation;
+use crate::violation::Violation;
 use futures::io::{AsyncRead, AsyncReadExt, AsyncWriteExt, BufReader};
 use libp2p::core::Endpoint;
 use libp2p::core::transport::PortUse;

@@ -7,8 +7,9 @@
 use crate::bounds::{FAREWELL, SUCCESSION_PATIENCE};
 use crate::config::NetworkConfig;
 use crate::error::NetworkError;
+use crate::handle::Command;
 use crate::handle::{Link, NetworkHandle};
-use crate::swarm::{self, Command};
+use crate::swarm;
 use std::collections::BTreeSet;
 use std::sync::{Arc, PoisonError};
 use std::time::{Duration, Instant};

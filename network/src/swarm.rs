@@ -13,16 +13,15 @@ use crate::behaviour::{self, Behaviour, BehaviourEvent};
 use crate::bounds::{BATCHES_QUEUED_MAX, CHANGES_QUEUED_MAX, MESSAGES_QUEUED_MAX, PEERS_MAX, REQUESTS_QUEUED_MAX};
 use crate::config::{NetworkConfig, Peer};
 use crate::dial::{self, Connection};
-use crate::error::{NetworkError, PublishError, RequestError};
+use crate::error::NetworkError;
 use crate::gossip;
-use crate::handle::{
-    BatchToken, InboundBatch, InboundMessage, InboundRequest, Link, LiveCounters, NetworkEvents, NetworkHandle,
-    PeerChange, ResponseToken, Shared, Verdict, command_queue,
-};
+use crate::handle::{Answer, Command, Queues};
+use crate::handle::{Link, LiveCounters, NetworkEvents, NetworkHandle, PeerChange, Shared, command_queue};
 use crate::quiet::LogLimit;
 use crate::quota::Charge;
 use crate::slot::{Outbound, Slot};
 use crate::streams::{self, Opened, StreamEvent};
+use crate::violation::Violation;
 use futures::StreamExt;
 use libp2p::core::ConnectedPoint;
 use libp2p::gossipsub::IdentTopic;
@@ -32,7 +31,6 @@ use libp2p::{Multiaddr, PeerId, Swarm, ping};
 use std::collections::HashMap;
 use std::sync::{Arc, PoisonError, RwLock};
 use std::time::{Duration, Instant};
-use syndic_types::message::Request;
 use syndic_types::signature::PublicKey;
 use tokio::sync::{mpsc, oneshot};
 use tokio::task::JoinSet;
@@ -41,38 +39,6 @@ use tokio::task::JoinSet;
 const TICK: Duration = Duration::from_millis(50);
 /// How long the system may take to report the addresses that are listened on.
 const LISTEN_TIMEOUT: Duration = Duration::from_secs(5);
-
-/// What the node orders.
-#[derive(Debug)]
-pub(crate) enum Command {
-    Publish { bytes: Vec<u8>, done: oneshot::Sender<Result<(), PublishError>> },
-    Verdict { token: BatchToken, verdict: Verdict },
-    Request { to: PublicKey, request: Request, done: oneshot::Sender<Answer> },
-    Respond { token: ResponseToken, bytes: Vec<u8> },
-    Violation { by: PublicKey, violation: Violation },
-    SetAllowed(Vec<Peer>),
-    LendQueues { done: oneshot::Sender<Queues> },
-    Shutdown { done: oneshot::Sender<()> },
-}
-
-type Answer = Result<Vec<u8>, RequestError>;
-
-/// What no honest peer does.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-pub(crate) enum Violation {
-    #[error("it sent something that does not decode, or that is too large")]
-    Undecodable,
-    #[error("it began a message and did not end it")]
-    HalfFrame,
-    #[error("it sent a multiple of its quota")]
-    Flood,
-    #[error("it forwarded an invalid batch")]
-    InvalidBatch,
-    #[error("it sent a signature that does not hold")]
-    Forgery,
-    #[error("it broke the rules of the gossip protocol again and again")]
-    Gossip,
-}
 
 /// How a task of ours ended.
 enum Ended {
@@ -169,15 +135,6 @@ async fn listen(swarm: &mut Swarm<Behaviour>, config: &NetworkConfig, shared: &S
         listening.extend(dial::socket_address(&bound));
     }
     Ok(())
-}
-
-/// What comes in leaves through these.
-#[derive(Debug, Clone)]
-pub(crate) struct Queues {
-    messages: mpsc::Sender<InboundMessage>,
-    batches: mpsc::Sender<InboundBatch>,
-    requests: mpsc::Sender<InboundRequest>,
-    changes: mpsc::Sender<PeerChange>,
 }
 
 struct Driver {

@@ -12,9 +12,9 @@ pub mod verify;
 
 mod copying;
 
-use crate::config::Config;
-use crate::run::RunError;
 use std::os::unix::fs::MetadataExt;
+use syndic_node_core::config::Config;
+use syndic_node_core::process::run_error::RunError;
 
 /// Refuses to write as root into the stores of a node that another user runs: it could not read them any more.
 ///
@@ -35,8 +35,8 @@ pub fn check_user(config: &Config) -> Result<(), RunError> {
 
 #[cfg(test)]
 mod tests {
-    use super::check_config::tests::{config, found};
     use super::*;
+    use syndic_node_core::testing::{config, found};
 
     #[test]
     fn root_leaves_nothing_in_the_stores_of_another_user() {

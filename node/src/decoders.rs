@@ -1,9 +1,9 @@
 //! The readers of files that a node wrote beside its stores or fetches, without the disk, for tests that feed them garbage.
 
-use crate::backup::manifest::Manifest;
-use crate::join::incoming::{Incoming, UNCOUNTED_BYTES_MAX, is_elsewhere};
-use crate::members::noted_keys;
+use crate::sync::state_sync::incoming::{Incoming, UNCOUNTED_BYTES_MAX, is_elsewhere};
+use crate::tasks::backup::manifest::Manifest;
 use std::path::Path;
+use syndic_node_core::chain::members::noted_keys;
 use syndic_types::genesis::ChainId;
 use syndic_types::numbers::Height;
 use syndic_types::snapshot::Snapshot;

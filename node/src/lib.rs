@@ -1,53 +1,22 @@
 //! The node: wiring, the only clock, the only randomness, every task and queue. Start reading at [`pipeline`].
 
-pub mod pipeline;
-
-pub mod steps;
+pub mod commands;
+pub mod decoders;
 
 pub mod run;
 
-pub mod api;
-pub mod commands;
-pub mod config;
-pub mod decoders;
-pub mod metrics;
-pub mod node_key;
-pub mod recover;
-pub mod shared;
-pub mod stopper;
+pub mod pipeline;
 
-mod abandoned;
-mod arriving;
-mod backup;
-mod board;
-mod cache;
-mod clock;
-mod disk_watch;
-mod divergence;
-mod duties;
-mod entropy;
-mod epoch_path;
-pub mod epochs;
-mod health;
-mod invalid_batches;
-mod join;
-mod known_certificates;
-mod log_queue;
-mod lost_quorum;
-mod members;
-mod next_key;
-mod open_files;
-mod outstanding;
-mod overdue;
-mod own_key;
-mod pending;
-mod protocol;
-mod pruning;
-mod references;
-mod rejoin;
-mod snapshots;
-mod standing;
-mod start_report;
-mod unreadable;
-mod voter;
-mod waiters;
+mod tasks;
+
+mod sync;
+
+pub mod steps;
+
+// The paths of release 0.1.0.
+pub use steps::consensus::restart as recover;
+pub use syndic_api::{self as api, metrics};
+pub use syndic_node_core::chain::epochs;
+pub use syndic_node_core::keys::node_key;
+pub use syndic_node_core::process::supervisor as stopper;
+pub use syndic_node_core::{config, context as shared};

@@ -8,22 +8,22 @@
 //!
 //! The stopper runs them: a step that panics ends the node.
 
-use crate::shared::Shared;
-use crate::steps::agree::{Event, Host};
+use crate::steps::consensus::{Event, Host};
 use crate::steps::execute::{ExecuteError, Executor, ForChain};
 use crate::steps::fetch::{Fetcher, Wanted};
-use crate::steps::greet;
-use crate::steps::keep::{Keep, Keeper};
-use crate::steps::listen;
+use crate::steps::inbound;
+use crate::steps::persist::{Keep, Keeper};
+use crate::steps::resend;
 use crate::steps::seal::Sealer;
 use crate::steps::serve::{self, OpenBlocks};
-use crate::steps::submit::{StateAndWork, Submitter, Waiting};
-use crate::stopper::Stopper;
 use std::sync::Arc;
 use std::sync::mpsc::{Receiver, SyncSender};
 use std::thread::JoinHandle;
 use syndic_consensus::agreement::Output;
 use syndic_network::{InboundBatch, InboundMessage, InboundRequest, PeerChange};
+use syndic_node_core::context::Shared;
+use syndic_node_core::mempool::submit::{StateAndWork, Submitter, Waiting};
+use syndic_node_core::process::supervisor::Stopper;
 use syndic_types::genesis::ChainId;
 use tokio::sync::mpsc;
 
@@ -44,7 +44,7 @@ pub fn seal(sealer: Sealer, waiting: mpsc::Receiver<Waiting>, stopper: &Stopper)
 
 /// Gossip: batches of others are verified in bulk and go to the keeper.
 pub fn gossip(shared: Arc<Shared>, batches: mpsc::Receiver<InboundBatch>, keep: mpsc::Sender<Keep>, stopper: &Stopper) {
-    stopper.task("gossip", listen::batches(shared, batches, keep));
+    stopper.task("gossip", inbound::batches(shared, batches, keep));
 }
 
 /// Keep: own batches are gossiped, all become durable, and the agreement learns that they are held.
@@ -64,12 +64,12 @@ pub fn listen(
     fetcher: mpsc::Sender<Wanted>,
     stopper: &Stopper,
 ) -> std::io::Result<JoinHandle<()>> {
-    stopper.thread("listen", move |_| listen::messages(&shared, messages, &agreement, &fetcher))
+    stopper.thread("listen", move |_| inbound::messages(&shared, messages, &agreement, &fetcher))
 }
 
 /// Greet: a peer that connects is told again what it has missed of the agreement.
 pub fn greet(changes: mpsc::Receiver<PeerChange>, agreement: SyncSender<Event>, stopper: &Stopper) {
-    stopper.task("greet", greet::peers(changes, agreement));
+    stopper.task("greet", resend::peers(changes, agreement));
 }
 
 /// Agree: the core orders batches; its promises are journaled before they leave, and final blocks go on.

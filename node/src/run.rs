@@ -1,49 +1,52 @@
 //! A running node: everything is opened, recovered and wired here, in the order of the pipeline, and closed in order.
 
-use crate::arriving::Arriving;
-use crate::board::Board;
-use crate::cache::BatchCache;
-use crate::config::Config;
-use crate::divergence::{self, Alarm};
-use crate::epochs::{self, EpochInForce, Epochs};
-use crate::lost_quorum::Recoveries;
-use crate::members::{self, Members};
-use crate::next_key::NextKey;
-use crate::node_key::NodeKeys;
-use crate::outstanding::Outstanding;
-use crate::overdue::{self, Overdue};
-use crate::own_key::OwnKey;
-use crate::shared::Shared;
-use crate::snapshots::Snapshots;
-use crate::steps::agree::{EVENTS_MAX, Event, Host, Wiring};
+mod startup_log;
+
+use crate::pipeline;
+use crate::steps::consensus::restart;
+use crate::steps::consensus::{EVENTS_MAX, Event, Host, Wiring};
 use crate::steps::execute::{Ahead, Executor};
 use crate::steps::fetch::{Fetcher, WANTED_MAX};
-use crate::steps::keep::{KEEP_QUEUE_MAX, Keeper};
+use crate::steps::persist::{KEEP_QUEUE_MAX, Keeper};
 use crate::steps::seal::Sealer;
 use crate::steps::serve::OpenBlocks;
-use crate::steps::submit::StateAndWork;
-use crate::stopper::Stopper;
-use crate::unreadable::cure;
-use crate::voter::Voter;
-use crate::waiters::Waiters;
-use crate::{
-    abandoned, api, backup, clock, disk_watch, duties, entropy, health, join, node_key, open_files, pipeline, protocol,
-    pruning, recover, rejoin,
-};
+use crate::sync::divergence;
+use crate::sync::{resync, state_sync};
+use crate::tasks::{backup, batch_gc, disk_monitor, duties, pruning};
+use crate::tasks::{expiry, peer_admission};
 use std::sync::Arc;
 use std::time::Duration;
-use syndic_client::genesis_file::{self, GenesisFileError};
 use syndic_consensus::agreement::Recovered;
 use syndic_network::{Network, NetworkEvents, NetworkHandle};
-use syndic_storage::{BatchStore, ChainStart, ChainStore, JournalContent, StorageError, VoteJournal};
-use syndic_types::epoch::EpochTerms;
-use syndic_types::genesis::{ChainId, Genesis};
+use syndic_node_core::chain::disaster_recovery::Recoveries;
+use syndic_node_core::chain::epochs::{self, EpochInForce, Epochs};
+use syndic_node_core::chain::expiry_index::Overdue;
+use syndic_node_core::chain::members::{self, Members};
+use syndic_node_core::chain::snapshots::Snapshots;
+use syndic_node_core::chain::voter::Voter;
+use syndic_node_core::config::Config;
+use syndic_node_core::context::Shared;
+use syndic_node_core::context::{health, protocol};
+pub use syndic_node_core::keys::identity::read_genesis;
+use syndic_node_core::keys::identity::{Identity, open_genesis};
+use syndic_node_core::keys::next_vote_key::NextKey;
+use syndic_node_core::keys::node_key_rotation::OwnKey;
+use syndic_node_core::mempool::author_quota::Outstanding;
+use syndic_node_core::mempool::batch_cache::BatchCache;
+use syndic_node_core::mempool::in_flight::Arriving;
+use syndic_node_core::mempool::submit::StateAndWork;
+use syndic_node_core::mempool::waiters::Waiters;
+use syndic_node_core::process::alarm::Alarm;
+pub use syndic_node_core::process::run_error::RunError;
+use syndic_node_core::process::run_error::said;
+use syndic_node_core::process::status::Board;
+use syndic_node_core::process::supervisor::Stopper;
+use syndic_node_core::process::{clock, entropy, fd_limit};
+use syndic_storage::{BatchStore, ChainStart, ChainStore, JournalContent, VoteJournal};
 use syndic_types::institution::InstitutionCode;
 use syndic_types::message::{Message, NodeStatus};
 use syndic_types::numbers::Epoch;
-use syndic_types::signature::{PublicKey, SecretKey};
-use syndic_types::validator_set::{ValidatorIndex, ValidatorSet};
-use tokio::net::TcpListener;
+use syndic_types::signature::PublicKey;
 use tokio::sync::{mpsc, watch};
 
 /// How often a node tells its peers where it is.
@@ -53,108 +56,6 @@ const STATUS_EVERY: Duration = Duration::from_secs(1);
 const ADMITTED_MAX: usize = 16;
 /// How long the threads get to end.
 const END_PATIENCE: Duration = Duration::from_secs(20);
-
-/// Why a node does not start, or ended.
-#[derive(Debug, thiserror::Error)]
-pub enum RunError {
-    /// Something that has its own words.
-    #[error("{0}")]
-    Said(String),
-    /// The configuration contradicts the genesis.
-    #[error("{0}")]
-    Contradiction(String),
-}
-
-impl From<StorageError> for RunError {
-    fn from(error: StorageError) -> Self {
-        said(error)
-    }
-}
-
-fn said(error: impl std::fmt::Display) -> RunError {
-    RunError::Said(error.to_string())
-}
-
-/// Reads the genesis file of a configuration.
-///
-/// # Errors
-/// It can't be read, or founds no chain.
-pub fn read_genesis(config: &Config) -> Result<Genesis, RunError> {
-    read_genesis_by(config, genesis_file::read)
-}
-
-/// The chain that the genesis file of a configuration founds.
-///
-/// # Errors
-/// The file can't be read, or founds no chain.
-pub(crate) fn read_chain(config: &Config) -> Result<ChainId, RunError> {
-    read_genesis_by(config, genesis_file::read_founders).map(|(_, chain)| chain)
-}
-
-fn open_genesis(config: &Config) -> Result<std::fs::File, RunError> {
-    let path = config.genesis.display();
-    std::fs::File::open(&config.genesis).map_err(|error| {
-        said(format!("{path}: {error}; {}", cure(&error, "get the genesis file that the founders agreed on")))
-    })
-}
-
-fn read_genesis_by<T>(
-    config: &Config,
-    read: impl FnOnce(std::fs::File) -> Result<T, GenesisFileError>,
-) -> Result<T, RunError> {
-    let path = config.genesis.display();
-    read(open_genesis(config)?)
-        .map_err(|error| said(format!("{path}: {error}: get the genesis file that the founders agreed on")))
-}
-
-/// What is known before anything is opened.
-pub(crate) struct Identity {
-    /// Without its accounts: their state is in the chain store, and there may be millions.
-    pub(crate) genesis: Genesis,
-    /// The terms of the first epoch.
-    pub(crate) terms: EpochTerms,
-    pub(crate) set: ValidatorSet,
-    /// The newest of its node keys.
-    pub(crate) node_key: SecretKey,
-    pub(crate) node_keys: Arc<NodeKeys>,
-    /// Its place among the validators, if it is to vote.
-    pub(crate) me: Option<ValidatorIndex>,
-}
-
-impl Identity {
-    pub(crate) fn read(config: &Config) -> Result<Self, RunError> {
-        let (genesis, chain) = read_genesis_by(config, genesis_file::read_founders)?;
-        let terms = syndic_consensus::election::founders_terms(chain, &genesis).map_err(said)?;
-        let set = terms.set().map_err(said)?;
-        let node_key = node_key::read(&config.node_key).map_err(said)?;
-        let node_keys = Arc::new(NodeKeys::new(config.node_key.clone(), node_key.clone()));
-        if config.founder {
-            check_founder(config, &genesis, &node_key, &node_keys)?;
-        }
-        let me = set.index_of(config.institution).filter(|_| !config.observe);
-        Ok(Self { genesis, terms, set, node_key, node_keys, me })
-    }
-}
-
-/// A founder's node has the keys of the genesis, also where governance replaced them: its key file keeps the old ones.
-fn check_founder(config: &Config, genesis: &Genesis, newest: &SecretKey, all: &NodeKeys) -> Result<(), RunError> {
-    let institution = genesis.institution(config.institution).ok_or_else(|| {
-        RunError::Contradiction(format!(
-            "{} is not in the genesis: check `institution`; one that joins later says `founder = false`",
-            config.institution
-        ))
-    })?;
-    if institution.node_key.is_some_and(|key| all.secret_of(key).is_some()) {
-        return Ok(());
-    }
-    Err(RunError::Contradiction(format!(
-        "{}: its public half is {}, the genesis lists another node key for {}: put the files of one node and one network \
-         together, do not make new keys; if governance replaced the key, say `founder = false`",
-        config.node_key.display(),
-        newest.public(),
-        config.institution,
-    )))
-}
 
 /// The stores of a node.
 struct Stores {
@@ -174,7 +75,7 @@ impl Stores {
     fn open(config: &Config, identity: &Identity) -> Result<Self, RunError> {
         let chain_id = identity.set.chain();
         // Where there is no room even opening fails, half way.
-        disk_watch::check_room(&config.data).map_err(said)?;
+        disk_monitor::check_room(&config.data).map_err(said)?;
         // Checked before anything is bound to its chain for good.
         let founding = if ChainStore::is_there(&config.data)? { None } else { Some(read_genesis(config)?) };
         // The journal is read first: nothing below contradicts it. Whoever is no validator yet may be elected.
@@ -188,7 +89,7 @@ impl Stores {
         let (chain, start) =
             ChainStore::open_or_found(&config.data, chain_id, || founding.map_or_else(|| read_genesis(config), Ok))?;
         let chain = chain.with_runs_of(config.table_every);
-        let has_executed = crate::start_report::report(&chain, &start)?;
+        let has_executed = crate::run::startup_log::report(&chain, &start)?;
         let (batches, is_new) = BatchStore::open_or_begin(&config.data, chain_id).map_err(said)?;
         if is_new && has_executed {
             tracing::warn!(
@@ -254,10 +155,10 @@ pub async fn run(config: Config, api_workers: &tokio::runtime::Handle) -> Result
     // Log rotation and closing terminals send SIGHUP. Once it is registered, it no longer ends the process.
     let _ignored = tokio::signal::unix::signal(tokio::signal::unix::SignalKind::hangup());
     let identity = Identity::read(&config)?;
-    open_files::prepare(identity.genesis.institutions.len() + ADMITTED_MAX).map_err(said)?;
-    join::join(&config, &identity).await?;
+    fd_limit::prepare(syndic_api::HANDLES_MAX, identity.genesis.institutions.len() + ADMITTED_MAX).map_err(said)?;
+    state_sync::join(&config, &identity).await?;
     let stores = Stores::open(&config, &identity)?;
-    let listener = bind_api(&config).await.inspect_err(|_| stores.close_unused())?;
+    let listener = syndic_api::bind(&config).await.inspect_err(|_| stores.close_unused())?;
     let own_key = OwnKey::new(&config, &identity, stores.members.node_key_of(&config.institution));
     let named = members::named_keys(&config, identity.set.chain(), stores.chain.head().height);
     let named_keys = members::unknown_keys(&stores.chain, &named).inspect_err(|_| stores.close_unused())?;
@@ -271,9 +172,9 @@ pub async fn run(config: Config, api_workers: &tokio::runtime::Handle) -> Result
     let (stopper, stopping) = Stopper::new(board.clone());
     tokio::spawn(stop_on_signal(stopper.clone()));
     let running = wire(&config, identity, stores, network.clone(), events, board.clone(), &stopper, stopping.clone())?;
-    tokio::spawn(members::admit(running.shared.clone(), own_key, config.peers.clone(), named_keys));
+    tokio::spawn(peer_admission::admit(running.shared.clone(), own_key, config.peers.clone(), named_keys));
     tracing::info!(api = %config.api, listen = %config.listen, institution = %config.institution, chain = %running.shared.chain, "running");
-    let served = api::serve(api_workers, listener, running.shared.clone(), stopping.clone()).await;
+    let served = syndic_api::serve(api_workers, listener, running.shared.clone(), stopping.clone()).await;
     if let Err(error) = served {
         stopper.fail(format!("the API ended: {error}"));
     }
@@ -286,13 +187,6 @@ pub async fn run(config: Config, api_workers: &tokio::runtime::Handle) -> Result
         None if stopper.starts_again() => closed.map(|()| Ended::ToStartAgain),
         None => closed.map(|()| Ended::Stopped),
     }
-}
-
-/// Takes the address of the API.
-pub(crate) async fn bind_api(config: &Config) -> Result<TcpListener, RunError> {
-    let taken =
-        |error| said(format!("the API address {} can't be used: {error}; is another process there?", config.api));
-    TcpListener::bind(config.api).await.map_err(taken)
 }
 
 async fn stop_on_signal(stopper: Stopper) {
@@ -400,7 +294,7 @@ fn wire(
     };
     let (host, first) = Host::start(&shared, wiring, (voter, journal), recovered);
     let overdue = Arc::new(Overdue::read(&stores.chain)?);
-    tokio::spawn(overdue::run(shared.clone(), overdue.clone(), identity.node_key));
+    tokio::spawn(expiry::run(shared.clone(), overdue.clone(), identity.node_key));
     let sealer = Sealer {
         chain,
         epochs: epochs.clone(),
@@ -458,12 +352,12 @@ fn wire(
     tokio::spawn(tell_status(shared.clone()));
     health::start(shared.clone(), stopper);
     tokio::spawn(protocol::watch(shared.clone()));
-    tokio::spawn(disk_watch::watch(shared.clone(), stopper.clone()));
-    tokio::spawn(abandoned::remove(shared.clone(), stopper.clone()));
+    tokio::spawn(disk_monitor::watch(shared.clone(), stopper.clone()));
+    tokio::spawn(batch_gc::remove(shared.clone(), stopper.clone()));
     tokio::spawn(backup::watch(shared.clone()));
     pruning::warning(config, &identity.terms.parameters).inspect(|warning| tracing::warn!("{warning}"));
     tokio::spawn(pruning::prune(shared.clone(), stopper.clone(), config.keep));
-    tokio::spawn(rejoin::watch(shared.clone(), stopper.clone(), config.clone(), identity.terms));
+    tokio::spawn(resync::watch(shared.clone(), stopper.clone(), config.clone(), identity.terms));
     Ok(Running { shared, events, threads })
 }
 
@@ -480,7 +374,7 @@ fn read_promises(
     }
     let start_counter = content.as_ref().map_or(0, JournalContent::starts);
     let recovered =
-        recover::recover(&shared.genesis, &epoch.set, &shared.store, &shared.batches, content).map_err(said)?;
+        restart::recover(&shared.genesis, &epoch.set, &shared.store, &shared.batches, content).map_err(said)?;
     tracing::info!(
         epoch = epoch.terms.epoch().get(),
         start = start_counter,

@@ -1,12 +1,14 @@
-//! The steps of a transaction's way, one a file; `pipeline` has them in order.
+//! The steps of the pipeline, one a file; `pipeline` has them in order.
 
-pub mod agree;
-mod asked;
+pub mod consensus;
 pub mod execute;
 pub mod fetch;
-pub mod greet;
-pub mod keep;
-pub mod listen;
+pub mod inbound;
+pub mod persist;
+pub mod resend;
 pub mod seal;
 pub mod serve;
-pub mod submit;
+
+// The names of release 0.1.0.
+pub use self::{consensus as agree, inbound as listen, persist as keep, resend as greet};
+pub use syndic_node_core::mempool::submit;

@@ -1,5 +1,5 @@
 //! Deliberate faults in the agreement core: each breaks one rule, and the simulation or a scenario must notice. One
-//! build has them all (`mutated_copy.rs`); the binary `mutate` tries them, and `docs/measurements/mutations.md` says
+//! build has them all (`mutated_copy.rs`); the binary `mutate` tries them, and `docs/internals/testing.md` says
 //! what came of it.
 //!
 //! - each says the rule that it breaks;

@@ -4,12 +4,12 @@
 //!   between: so a copy has the batches of all its blocks, as far as this node had them;
 //! - a copy is a data directory without a vote journal, and nothing here knows where that lies.
 
-use crate::batch_store::BatchStore;
-use crate::chain_store::{ChainStore, Head};
-use crate::database::{check_unlocked, create_directory};
-use crate::error::StorageError;
-use crate::options::Instance;
-use crate::tables::metadata;
+use crate::batches::store::BatchStore;
+use crate::chain::store::{ChainStore, Head};
+use crate::engine::database::{check_unlocked, create_directory};
+use crate::engine::error::StorageError;
+use crate::engine::metadata;
+use crate::engine::options::Instance;
 use std::path::Path;
 
 /// The format of what a data directory holds: it is read by software that knows the same one, and by no other.

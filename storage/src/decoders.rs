@@ -1,23 +1,35 @@
 //! Every reader of what this crate stores, in one shape, for tests that feed them damage: what a reader accepts it
 //! gives back as it would be stored; a refusal is none.
 
-use crate::batch_store::EncodedLookedThrough;
-use crate::chain_store::EncodedHead;
-use crate::log_check::{LogEnd, check_log};
-use crate::snapshot_files::{EncodedOrigin, Manifest};
-use crate::tables::{self, Table};
-use crate::tables::{
-    attestations::Attestations, batch_bodies::BatchBodies, batch_index::BatchIndex, batch_times::BatchTimes,
-    block_heights::BlockHeights, blocks::Blocks, epochs::Epochs, executed_ids::ExecutedIds,
-    finalizations::Finalizations, histories::Histories, journal_groups::JournalGroups, metadata::Metadata,
-    receipts::Receipts, roots::Roots, runs::Runs, state::State, transactions::Transactions,
-};
+use crate::batches::store::EncodedLookedThrough;
+use crate::chain::store::EncodedHead;
+use crate::engine::metadata::Metadata;
+use crate::engine::table::Table;
+use crate::engine::wal_check::{LogEnd, check_log};
+use crate::snapshot::export::{EncodedOrigin, Manifest};
+use crate::tables;
+use crate::tables::attestations::Attestations;
+use crate::tables::batch_bodies::BatchBodies;
+use crate::tables::batch_index::BatchIndex;
+use crate::tables::batch_times::BatchTimes;
+use crate::tables::block_heights::BlockHeights;
+use crate::tables::blocks::Blocks;
+use crate::tables::epochs::Epochs;
+use crate::tables::executed_ids::ExecutedIds;
+use crate::tables::finalizations::Finalizations;
+use crate::tables::histories::Histories;
+use crate::tables::journal_groups::JournalGroups;
+use crate::tables::receipts::Receipts;
+use crate::tables::roots::Roots;
+use crate::tables::runs::Runs;
+use crate::tables::state::State;
+use crate::tables::transactions::Transactions;
 use crate::vote_journal::followed::EncodedFollowed;
 use crate::vote_journal::{EncodedFloor, mark, record};
 use syndic_types::codec;
 use syndic_types::genesis::ChainId;
 
-pub use crate::log_check::with_right_sums;
+pub use crate::engine::wal_check::with_right_sums;
 
 /// Reads bytes, and gives what they say as it would be stored.
 pub type Reader = fn(&[u8]) -> Option<Vec<u8>>;

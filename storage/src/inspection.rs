@@ -4,10 +4,10 @@
 //! - a block has the digest under which it was executed, and its receipts have the root that they had then;
 //! - what the store notes of its last block and of executed ids is what that block and the state say.
 
-use crate::adoption::IdDigests;
-use crate::chain_store::ChainStore;
-use crate::database::KeyRange;
-use crate::error::StorageError;
+use crate::chain::store::ChainStore;
+use crate::engine::database::KeyRange;
+use crate::engine::error::StorageError;
+use crate::snapshot::import::IdDigests;
 use crate::tables::block_heights::BlockHeights;
 use crate::tables::executed_ids::{ExecutedIds, minute_of};
 use crate::tables::receipts::Receipts;

@@ -5,22 +5,23 @@
 //!   attempt left goes with the next one;
 //! - the state stays whole, and so does what proves later epochs from the genesis on.
 
-use crate::batch_store::BatchStore;
-use crate::chain_store::ChainStore;
-use crate::database::{Database, Durability, KeyRange, Writes};
-use crate::error::StorageError;
-use crate::snapshot_files::EncodedOrigin;
+use crate::batches::store::BatchStore;
+use crate::chain::store::ChainStore;
+use crate::engine::database::{Database, Durability, KeyRange, Writes};
+use crate::engine::error::StorageError;
+use crate::engine::metadata::{self, Metadata};
+use crate::engine::table::Table;
+use crate::snapshot::export::EncodedOrigin;
+use crate::tables;
 use crate::tables::attestations::Attestations;
 use crate::tables::block_heights::BlockHeights;
 use crate::tables::blocks::Blocks;
 use crate::tables::epochs::Epochs;
 use crate::tables::finalizations::Finalizations;
 use crate::tables::histories::Histories;
-use crate::tables::metadata::{self, Metadata};
 use crate::tables::receipts::Receipts;
 use crate::tables::roots::Roots;
 use crate::tables::transactions::Transactions;
-use crate::tables::{self, Table};
 use rocksdb::Direction;
 use std::collections::BTreeSet;
 use syndic_types::batch::BATCH_WINDOW_MILLISECONDS;

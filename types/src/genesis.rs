@@ -98,7 +98,7 @@ pub struct Parameters {
 }
 
 impl Parameters {
-    /// What a consortium gets that does not choose: see `docs/operations.md` for what each trades.
+    /// What a consortium gets that does not choose: see `docs/operate/bootstrap.md` for what each trades.
     pub const DEFAULT: Self = Self {
         election: ElectionMethod::Top,
         validators_min: 4,

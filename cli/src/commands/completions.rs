@@ -1,6 +1,6 @@
 //! `syndic completions`: completions for a shell.
 
-use crate::arguments::CommandLine;
+use crate::commands::CommandLine;
 use crate::failure::Failure;
 use crate::output;
 use clap::{Args, CommandFactory};

@@ -1,9 +1,9 @@
 //! `syndic pay-file`: pay a file of orders, each exactly once. `docs/integrate/payment-files.md` says all about it.
 
 use crate::context::{AssetBook, GlobalArguments};
+use crate::failure::NEW_ID_HINT;
 use crate::failure::{Exit, Failure, Report};
 use crate::key_file;
-use crate::ordering::NEW_ID_HINT;
 use crate::output;
 use crate::pay_file::accounts::{Accounts, no_operator};
 use crate::pay_file::decoding::{decode, may_be_utf_8};

@@ -52,7 +52,7 @@ fn an_answer_that_can_t_be_written_is_a_failure() {
     std::fs::remove_file(path).unwrap();
     let said = String::from_utf8_lossy(&output.stderr).into_owned();
     assert_eq!(output.status.code(), Some(2), "{said}");
-    assert!(said.contains("the answer can't be written"), "{said}");
+    assert!(said.contains("cannot write the output"), "{said}");
 }
 
 #[test]
@@ -66,6 +66,6 @@ fn a_negative_amount_is_named_as_such() {
         let output = syndic(arguments).output().unwrap();
         let said = String::from_utf8_lossy(&output.stderr).into_owned();
         assert_eq!(output.status.code(), Some(2), "{said}");
-        assert!(said.contains("an amount is never negative") && !said.contains("tip:"), "{said}");
+        assert!(said.contains("an amount cannot be negative") && !said.contains("tip:"), "{said}");
     }
 }

@@ -1,13 +1,13 @@
 //! The consortium: who belongs to it, who validates now and next, and what is proposed.
 
 use super::{Client, ClientError, json, with_query};
-use crate::api::election::{ElectionQuery, TrialElection};
-use crate::api::governance::{Proposal, TrialAnswer, TrialRequest};
-use crate::api::institution::InstitutionList;
-use crate::api::routes::{self, path};
-use crate::api::validator::ValidatorList;
-use crate::genesis_file::ParametersEntry;
 use std::time::Duration;
+use syndic_api_schema::election::{ElectionQuery, TrialElection};
+use syndic_api_schema::genesis_file::ParametersEntry;
+use syndic_api_schema::governance::{Proposal, TrialAnswer, TrialRequest};
+use syndic_api_schema::institution::InstitutionList;
+use syndic_api_schema::routes::{self, path};
+use syndic_api_schema::validator::ValidatorList;
 
 impl Client {
     /// All institutions.

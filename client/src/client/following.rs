@@ -4,8 +4,8 @@
 //! - it costs what the changes of the set cost, however many epochs passed.
 
 use super::{Client, ClientError, with_query};
-use crate::api::proof::StepList;
-use crate::api::routes;
+use syndic_api_schema::proof::StepList;
+use syndic_api_schema::routes;
 use syndic_types::codec;
 use syndic_types::epoch::{EpochStep, EpochStepError};
 use syndic_types::genesis::ChainId;

@@ -1,12 +1,12 @@
 //! Lists that a node gives in pages, read to their ends.
 
 use super::{Client, ClientError, with_query};
-use crate::api::account::Balances;
-use crate::api::asset::AssetList;
-use crate::api::governance::{Proposal, ProposalList};
-use crate::api::routes::{self, path};
-use crate::api::voucher::VoucherList;
 use serde::de::DeserializeOwned;
+use syndic_api_schema::account::Balances;
+use syndic_api_schema::asset::AssetList;
+use syndic_api_schema::governance::{Proposal, ProposalList};
+use syndic_api_schema::routes::{self, path};
+use syndic_api_schema::voucher::VoucherList;
 
 /// More than any state fills.
 const PAGES_MAX: usize = 100_000;

@@ -1,10 +1,10 @@
 //! Requests that change nothing, and so may be repeated: at the next node, and again when an answer is lost.
 
 use super::{Body, Client, ClientError, TIMED_OUT};
-use crate::api::problem::ProblemKind;
 use serde::de::DeserializeOwned;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
+use syndic_api_schema::problem::ProblemKind;
 
 /// How often a lost answer is asked for again. If three answers in ten are lost, one read in 500,000 fails.
 const RETRIES_MAX: u32 = 10;

@@ -1,12 +1,12 @@
 //! What is set aside for others: gifts, offers, auctions and vouchers; and what is asked for.
 
 use super::{Client, ClientError, with_query};
-use crate::api::auction::{Auction, AuctionList};
-use crate::api::gift::Gift;
-use crate::api::offer::{Offer, OfferList, id_text};
-use crate::api::request::{PaymentRequest, RequestList};
-use crate::api::routes::{self, path};
-use crate::api::voucher::{ShownVoucher, Voucher};
+use syndic_api_schema::auction::{Auction, AuctionList};
+use syndic_api_schema::gift::Gift;
+use syndic_api_schema::offer::{Offer, OfferList, id_text};
+use syndic_api_schema::request::{PaymentRequest, RequestList};
+use syndic_api_schema::routes::{self, path};
+use syndic_api_schema::voucher::{ShownVoucher, Voucher};
 use syndic_types::asset::AssetCode;
 use syndic_types::instruction::PaymentId;
 use syndic_types::signature::PublicKey;

@@ -1,7 +1,7 @@
 use super::*;
-use crate::api::transaction::{Refusal, TransactionStatus};
 use crate::proof_file::PROOF_FILE_BYTES_MAX;
 use std::sync::{Arc, Mutex};
+use syndic_api_schema::transaction::{Refusal, TransactionStatus};
 use syndic_types::signature::SecretKey;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpListener;

@@ -1,9 +1,10 @@
 //! Who is there: what each node publishes of itself, and second processes that come with a peer's key.
 
-use super::{Driver, Violation};
+use super::Driver;
 use crate::bounds::{DIAL_WAIT_FIRST, PRESENCE_EVERY, SILENCE_OF_THE_DEAD};
 use crate::quota::Charge;
 use crate::sync::SyncEvent;
+use crate::violation::Violation;
 use libp2p::request_response::{Message, OutboundFailure};
 use std::sync::PoisonError;
 use std::time::Instant;

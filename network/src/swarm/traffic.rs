@@ -1,11 +1,12 @@
 //! What passes through the swarm's task: batches, questions and answers, each checked against its peer's quota.
 
-use super::{Answer, Driver, Violation};
+use super::{Answer, Driver};
 use crate::bounds::{ANSWERING_PER_PEER_MAX, ASKING_PER_PEER_MAX};
 use crate::error::{PublishError, RequestError};
 use crate::handle::{BatchToken, InboundBatch, InboundRequest, ResponseToken, Verdict};
 use crate::quota::Charge;
 use crate::sync::SyncEvent;
+use crate::violation::Violation;
 use crate::{behaviour, sync};
 use libp2p::PeerId;
 use libp2p::gossipsub::{self, MessageAcceptance, MessageId};

@@ -2,18 +2,15 @@
 //! vote journal nor a key is ever in it.
 
 use super::copying::{self, STORES, at};
-use crate::backup::manifest::Manifest;
-use crate::backup::{self, Request};
-use crate::config::Config;
-use crate::lost_quorum::RECOVERIES;
-use crate::run::{self, RunError};
+use crate::tasks::backup::manifest::Manifest;
+use crate::tasks::backup::{self, Request};
 use std::io::ErrorKind;
 use std::path::Path;
+use syndic_node_core::chain::disaster_recovery::RECOVERIES;
+use syndic_node_core::config::Config;
+use syndic_node_core::process::run_error::RunError;
+use syndic_node_core::process::run_error::said;
 use syndic_storage::{BatchStore, ChainStart, ChainStore};
-
-fn said(error: impl std::fmt::Display) -> RunError {
-    RunError::Said(error.to_string())
-}
 
 /// Makes a backup in a directory that is new or empty.
 ///
@@ -58,7 +55,7 @@ pub fn execute(config: &Config, directory: &Path) -> Result<(), RunError> {
 
 /// No node has the stores open, so this process copies them.
 fn copy_stopped(config: &Config) -> Result<(), RunError> {
-    let chain = run::read_chain(config)?;
+    let chain = syndic_node_core::keys::identity::read_chain(config)?;
     let unfounded = || Err(said("the chain was never founded: start the node first"));
     let (store, start) = ChainStore::open_or_found(&config.data, chain, unfounded)?;
     let made =

@@ -1,8 +1,9 @@
 //! `syndic-node check-config`: says what is in force, where it comes from, and what is wrong.
 
-use crate::config::{Config, KEYS};
-use crate::pruning;
-use crate::run::{self, Identity, RunError};
+use crate::tasks::pruning;
+use syndic_node_core::config::{Config, KEYS};
+use syndic_node_core::keys::identity::Identity;
+use syndic_node_core::process::run_error::RunError;
 
 /// Prints every key, its default and its meaning.
 pub fn print_keys() {
@@ -23,7 +24,7 @@ pub fn execute(config: &Config) -> Result<(), RunError> {
     }
     let identity = Identity::read(config)?;
     // The accounts too, which later starts need not check.
-    run::read_genesis(config)?;
+    syndic_node_core::keys::identity::read_genesis(config)?;
     println!("\nchain        {}", identity.set.chain());
     if let Some(institution) = identity.genesis.institution(config.institution) {
         println!("institution  {} ({})", institution.code, institution.name);
@@ -52,52 +53,11 @@ fn warnings(config: &Config, identity: &Identity) -> Vec<String> {
 }
 
 #[cfg(test)]
-pub(crate) mod tests {
+mod tests {
     use super::*;
-    use crate::commands::init::{self, Init};
-    use std::path::Path;
-    use syndic_client::api::number::Whole;
-    use syndic_client::genesis_file::{self, GENESIS_FORMAT, GenesisFile, InstitutionEntry, ParametersEntry};
+    use syndic_node_core::testing::found;
+
     use syndic_types::genesis::Parameters;
-    use syndic_types::signature::SecretKey;
-
-    /// Makes the nodes of four banks, each in a directory named by its code.
-    pub(crate) fn found(directory: &Path) {
-        let founder = |(seed, code): (u8, &str)| -> InstitutionEntry {
-            let dir = directory.join(code);
-            let init = Init {
-                institution: code.parse().unwrap(),
-                name: None,
-                operator_keys: vec![SecretKey::from_seed(&[seed; 32]).public()],
-                operator_threshold: 1,
-                dir: dir.clone(),
-                listen: "127.0.0.1:7000".to_owned(),
-                api: "127.0.0.1:7100".to_owned(),
-                peers: String::new(),
-                join: None,
-                observer: false,
-                reveal_links: 1024,
-            };
-            init::execute(&init).unwrap();
-            serde_json::from_str(&std::fs::read_to_string(dir.join("institution.json")).unwrap()).unwrap()
-        };
-        let file = GenesisFile {
-            format: GENESIS_FORMAT.to_owned(),
-            name: "Four banks".to_owned(),
-            created: Whole(5),
-            parameters: ParametersEntry::from(&Parameters::DEFAULT),
-            institutions: (1..).zip(["AB", "CD", "EF", "GH"]).map(founder).collect(),
-            assets: Vec::new(),
-            accounts: Vec::new(),
-        };
-        let text = genesis_file::to_text(&file.read().unwrap());
-        ["AB", "CD"].iter().for_each(|code| std::fs::write(directory.join(code).join("genesis.json"), &text).unwrap());
-    }
-
-    /// The configuration of the first of them.
-    pub(crate) fn config(directory: &Path) -> Config {
-        Config::load(&directory.join("AB/node.toml"), std::iter::empty(), &[]).unwrap()
-    }
 
     #[test]
     fn what_a_start_refuses_is_not_usable_and_what_is_hardly_meant_is_said() {

@@ -1,11 +1,11 @@
 //! Copying the directories of a backup from one disk to another: on the disk when it returns.
 
-use crate::run::RunError;
 use std::fs::{DirBuilder, File};
 use std::io::{ErrorKind, IsTerminal};
 use std::os::unix::fs::DirBuilderExt;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
+use syndic_node_core::process::run_error::RunError;
 
 /// What a backup has of a data directory. The chain comes last: where it is, the others are.
 pub(super) const STORES: [&str; 2] = ["batches", "chain"];

@@ -1,11 +1,13 @@
 //! `syndic-node init`: makes the keys and the configuration of a new node, and the file for the founders.
 
-use crate::config::{Config, ConfigError};
-use crate::run::RunError;
-use crate::{entropy, node_key};
 use std::path::{Path, PathBuf};
-use syndic_client::api::account::WeightedKey;
-use syndic_client::genesis_file::{self, CandidateEntry, InstitutionEntry, KeysEntry};
+use syndic_api_schema::account::WeightedKey;
+use syndic_api_schema::genesis_file::{self, CandidateEntry, InstitutionEntry, KeysEntry};
+use syndic_node_core::config::{Config, ConfigError};
+use syndic_node_core::keys::node_key;
+use syndic_node_core::process::entropy;
+use syndic_node_core::process::run_error::RunError;
+use syndic_node_core::process::run_error::said;
 use syndic_storage::VoteJournal;
 use syndic_types::genesis::ChainId;
 use syndic_types::institution::InstitutionCode;
@@ -52,10 +54,6 @@ pub struct Init {
     /// Turns that the reveal chain lasts.
     #[arg(long, default_value_t = REVEAL_LINKS_DEFAULT, value_parser = clap::value_parser!(u32).range(1024..=i64::from(REVEAL_LINKS_MAX)))]
     pub reveal_links: u32,
-}
-
-fn said(error: impl std::fmt::Display) -> RunError {
-    RunError::Said(error.to_string())
 }
 
 /// Makes the files, none of which may exist. Whatever can be refused is refused before the first of them is made.

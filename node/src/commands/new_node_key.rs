@@ -1,14 +1,12 @@
 //! `syndic-node new-node-key`: another node key beside the present one, also while the node runs. The node changes over when the
 //! members have decided on it.
 
-use crate::config::Config;
-use crate::run::RunError;
-use crate::{entropy, node_key};
+use syndic_node_core::config::Config;
+use syndic_node_core::keys::node_key;
+use syndic_node_core::process::entropy;
+use syndic_node_core::process::run_error::RunError;
+use syndic_node_core::process::run_error::said;
 use syndic_types::signature::SecretKey;
-
-fn said(error: impl std::fmt::Display) -> RunError {
-    RunError::Said(error.to_string())
-}
 
 /// Adds the key to the node's key file, and says how to propose it.
 ///

@@ -2,16 +2,13 @@
 //! copy, or whose key is to be replaced. The old journal is moved aside and never used again.
 
 use super::init;
-use crate::config::Config;
-use crate::run::RunError;
 use std::path::PathBuf;
-use syndic_client::api::number::Whole;
-use syndic_client::genesis_file::{InstitutionEntry, KeysEntry};
+use syndic_api_schema::genesis_file::{InstitutionEntry, KeysEntry};
+use syndic_api_schema::number::Whole;
+use syndic_node_core::config::Config;
+use syndic_node_core::process::run_error::RunError;
+use syndic_node_core::process::run_error::said;
 use syndic_storage::{VoteJournal, next_journal_directory};
-
-fn said(error: impl std::fmt::Display) -> RunError {
-    RunError::Said(error.to_string())
-}
 
 /// Makes the journal, and the file by which the institution's operator registers the key. While the node runs, the present journal
 /// stays, and the new one waits beside it.

@@ -1,21 +1,18 @@
 //! `syndic-node recover`: follow a recovery, by which the consortium goes on though a quorum of its validators is lost for good.
 
-use crate::config::Config;
-use crate::epochs::EpochInForce;
-use crate::join;
-use crate::lost_quorum::{self, LostQuorumError, Recoveries};
-use crate::run::{self, RunError};
+use crate::sync::state_sync;
 use std::path::Path;
+use syndic_api_schema::recovery_file::RecoveryFile;
 use syndic_client::checkpoint::Checkpoint;
-use syndic_client::recovery_file::RecoveryFile;
 use syndic_consensus::recovery::RecoveryError;
+use syndic_node_core::chain::disaster_recovery::{self, LostQuorumError, Recoveries};
+use syndic_node_core::chain::epochs::EpochInForce;
+use syndic_node_core::config::Config;
+use syndic_node_core::process::run_error::RunError;
+use syndic_node_core::process::run_error::said;
 use syndic_storage::{ChainStart, ChainStore, VoteJournal};
 use syndic_types::hash::Digest;
 use syndic_types::recovery::{Recovery, SignedRecovery};
-
-fn said(error: impl std::fmt::Display) -> RunError {
-    RunError::Said(error.to_string())
-}
 
 /// Checks a recovery against the chain of a node that does not run, and has the node follow it from its next start on.
 ///
@@ -25,11 +22,11 @@ pub fn execute(config: &Config, file: &Path) -> Result<(), RunError> {
     let fault = |reason: String| said(format!("{}: {reason}", file.display()));
     let text = std::fs::read_to_string(file).map_err(|error| fault(error.to_string()))?;
     let recovery = RecoveryFile::parse(&text).map_err(|error| fault(error.to_string()))?;
-    let genesis = run::read_genesis(config)?;
+    let genesis = syndic_node_core::keys::identity::read_genesis(config)?;
     if recovery.content.chain != genesis.chain() {
         return Err(fault("it is of another chain".to_owned()));
     }
-    join::end_aside(config)?;
+    state_sync::end_aside(config)?;
     let (store, start) = ChainStore::open(&config.data, &genesis).map_err(said)?;
     let result = if is_earlier_and_missing(config, &recovery)? {
         put_back(config, &store, &recovery).map(|()| println!("recovery {} is here again", recovery.content.number))
@@ -99,7 +96,7 @@ fn follow(config: &Config, store: &ChainStore, recovery: &SignedRecovery) -> Res
     if let Some(newest) = newest {
         check_number(content, newest)?;
     }
-    lost_quorum::check_chain(store, recovery).map_err(said)?;
+    disaster_recovery::check_chain(store, recovery).map_err(said)?;
     let head = store.head();
     if head.height < content.height {
         check_ahead(config, store, recovery)?;
@@ -120,7 +117,7 @@ fn follow(config: &Config, store: &ChainStore, recovery: &SignedRecovery) -> Res
     }
     let last = store.block(head.height).map_err(said)?.ok_or_else(|| said("this chain has no block yet"))?;
     let next: EpochInForce =
-        lost_quorum::follow(store, recovery, &last).map_err(|error: LostQuorumError| said(error))?;
+        disaster_recovery::follow(store, recovery, &last).map_err(|error: LostQuorumError| said(error))?;
     Recoveries::keep(&config.data, recovery).map_err(said)?;
     println!("the chain goes on after block {} with epoch {}, validated by", head.height, next.terms.epoch());
     for validator in next.set.validators() {
@@ -150,12 +147,12 @@ fn check_ahead(config: &Config, store: &ChainStore, recovery: &SignedRecovery) -
     if recovery.signatures.is_empty() {
         return Err(said("nobody has signed the recovery: the operators do so with `syndic recovery sign FILE`"));
     }
-    match lost_quorum::vouched(store, recovery) {
+    match disaster_recovery::vouched(store, recovery) {
         Err(LostQuorumError::Recovery(few @ RecoveryError::FewSigned { .. })) => eprintln!(
             "warning: by the state at block {}, {few}. Unless stakes or operator keys have changed since, run this again with a \
              file that enough have signed. This node does not vote meanwhile; to undo that, delete {}",
             store.head().height,
-            lost_quorum::path_of(&config.data, recovery.content.number).display()
+            disaster_recovery::path_of(&config.data, recovery.content.number).display()
         ),
         Err(error) => return Err(said(error)),
         Ok(_) => {}

@@ -2,21 +2,18 @@
 //! stays as it is, and none is made.
 
 use super::copying::{self, STORES, at};
-use crate::backup;
-use crate::backup::manifest::Manifest;
-use crate::config::Config;
-use crate::lost_quorum::RECOVERIES;
-use crate::run::{self, RunError};
+use crate::tasks::backup;
+use crate::tasks::backup::manifest::Manifest;
 use std::path::Path;
+use syndic_node_core::chain::disaster_recovery::RECOVERIES;
+use syndic_node_core::config::Config;
+use syndic_node_core::process::run_error::RunError;
+use syndic_node_core::process::run_error::said;
 use syndic_storage::{BatchStore, ChainStore, Head, StorageError, VoteJournal};
 use syndic_types::genesis::ChainId;
 
 /// Progress is said after so many entries of a store.
 const ENTRIES_BETWEEN_LINES: u64 = 1_000_000;
-
-fn said(error: impl std::fmt::Display) -> RunError {
-    RunError::Said(error.to_string())
-}
 
 /// Puts a backup into a data directory without chain and batches. What came later the node fetches from its peers.
 ///
@@ -25,7 +22,7 @@ fn said(error: impl std::fmt::Display) -> RunError {
 pub fn execute(config: &Config, directory: &Path) -> Result<(), RunError> {
     let data = &config.data;
     let manifest = Manifest::read(directory)?;
-    let chain = run::read_chain(config)?;
+    let chain = syndic_node_core::keys::identity::read_chain(config)?;
     manifest.check(directory, chain)?;
     for store in STORES {
         let place = data.join(store);
@@ -114,8 +111,8 @@ fn open(copied: &Path, chain: ChainId) -> Result<Head, StorageError> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::commands::check_config::tests::{config, found};
     use std::collections::BTreeSet;
+    use syndic_node_core::testing::{config, found};
 
     fn names(directory: &Path) -> BTreeSet<String> {
         let entries = std::fs::read_dir(directory).unwrap();
@@ -126,7 +123,7 @@ mod tests {
     fn backed_up(directory: &Path) -> (Config, Head, std::path::PathBuf) {
         found(directory);
         let config = config(directory);
-        let genesis = run::read_genesis(&config).unwrap();
+        let genesis = syndic_node_core::keys::identity::read_genesis(&config).unwrap();
         let (store, _) = ChainStore::open(&config.data, &genesis).unwrap();
         let head = store.head();
         store.close().unwrap();
@@ -157,13 +154,14 @@ mod tests {
         assert!(again.contains("is not empty"), "{again}");
         check_refused(&config, &backup, "a backup replaces nothing");
 
-        let (journal, content) = VoteJournal::open(&config.data, run::read_chain(&config).unwrap()).unwrap();
+        let (journal, content) =
+            VoteJournal::open(&config.data, syndic_node_core::keys::identity::read_chain(&config).unwrap()).unwrap();
         let (vote_key, starts) = (journal.vote_key().public(), content.starts());
         journal.close().unwrap();
         lose_chain(&config);
         execute(&config, &backup).unwrap();
         assert!(names(&config.data).iter().eq(["batches", "chain", "journal", "vote-journal.mark"]));
-        let genesis = run::read_genesis(&config).unwrap();
+        let genesis = syndic_node_core::keys::identity::read_genesis(&config).unwrap();
         assert_eq!(ChainStore::open(&config.data, &genesis).unwrap().0.head(), head);
         let (journal, content) = VoteJournal::open(&config.data, genesis.chain()).unwrap();
         assert_eq!((journal.vote_key().public(), content.starts()), (vote_key, starts + 1));

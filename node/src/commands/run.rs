@@ -1,11 +1,12 @@
 //! `syndic-node run`: runs the node.
 
-use crate::clock;
-use crate::config::{Config, LogFormat};
-use crate::log_queue::{self, LogQueue};
-use crate::run::{self, Ended, RunError};
+use crate::run::{self, Ended};
 use std::os::unix::process::CommandExt;
 use std::time::{Duration, Instant};
+use syndic_node_core::config::{Config, LogFormat};
+use syndic_node_core::process::clock;
+use syndic_node_core::process::log_queue::{self, LogQueue};
+use syndic_node_core::process::run_error::RunError;
 use tokio::runtime::Runtime;
 use tracing_subscriber::filter::{LevelFilter, Targets};
 use tracing_subscriber::fmt::MakeWriter;

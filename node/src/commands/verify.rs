@@ -9,16 +9,17 @@ mod kept;
 mod replay;
 mod snapshot;
 
-use crate::config::Config;
-use crate::epochs::EpochInForce;
-use crate::join;
-use crate::lost_quorum::{self, Recoveries};
-use crate::run::{self, RunError};
+use crate::sync::state_sync;
 use kept::Kept;
 use replay::Replay;
 use std::io::IsTerminal;
 use std::time::{Duration, Instant};
 use syndic_consensus::election;
+use syndic_node_core::chain::disaster_recovery::{self, Recoveries};
+use syndic_node_core::chain::epochs::EpochInForce;
+use syndic_node_core::config::Config;
+use syndic_node_core::process::run_error::RunError;
+use syndic_node_core::process::run_error::said;
 use syndic_storage::{BatchStore, ChainStart, ChainStore, InspectedBlock, Origin};
 use syndic_types::batch::CheckedBatch;
 use syndic_types::hash::Digest;
@@ -30,10 +31,6 @@ use syndic_types::vote::{Attestation, Subject};
 /// So many entries are read between two looks at the clock.
 const ENTRIES_BETWEEN_LOOKS: u64 = 1024;
 
-fn said(error: impl std::fmt::Display) -> RunError {
-    RunError::Said(error.to_string())
-}
-
 /// Verifies the chain of a node that is not running, and prints what was verified.
 ///
 /// # Errors
@@ -44,8 +41,8 @@ pub fn execute(config: &Config) -> Result<(), RunError> {
 }
 
 fn verify(config: &Config) -> Result<String, RunError> {
-    let genesis = run::read_genesis(config)?;
-    join::end_aside(config)?;
+    let genesis = syndic_node_core::keys::identity::read_genesis(config)?;
+    state_sync::end_aside(config)?;
     // Opening would found one, and a node that has a chain does not join with a snapshot any more.
     if !ChainStore::is_there(&config.data)? {
         return Err(said(format!("{} has no chain yet: start the node first", config.data.display())));
@@ -200,7 +197,7 @@ impl Stored<'_> {
     fn unreached(&self, height: Height, epoch: Epoch) -> RunError {
         let is_recovered = epoch > Epoch::ZERO && Recovery::first_epoch_of(epoch) == epoch;
         if is_recovered && self.recoveries.of_epoch(epoch).is_none() {
-            return said(lost_quorum::missing(&self.config.data, epoch));
+            return said(disaster_recovery::missing(&self.config.data, epoch));
         }
         self.damaged(format!("block {height} is of epoch {epoch}, and nothing here leads to its validators"))
     }

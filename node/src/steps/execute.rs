@@ -1,23 +1,13 @@
 //! Execution: final blocks in order, each executed, stored with all its effects in one write, and told about.
 
-mod ahead;
-mod rule_failed;
+mod panic_report;
+mod speculative;
 
-pub use ahead::Ahead;
-pub use rule_failed::RuleFailed;
+pub use panic_report::RuleFailed;
+pub use speculative::Ahead;
 
-use super::agree::Event;
-use crate::board::{Board, add};
-use crate::cache::BatchCache;
-use crate::epochs::{self, EpochInForce, Epochs};
-use crate::lost_quorum::{LostQuorumError, Recoveries};
-use crate::members::Members;
-use crate::outstanding::Outstanding;
-use crate::overdue::Overdue;
-use crate::pending::Pending;
-use crate::snapshots::Snapshots;
+use super::consensus::Event;
 use crate::steps::fetch::Wanted;
-use crate::waiters::Waiters;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::sync::mpsc::{Receiver, SyncSender, TryRecvError};
@@ -25,6 +15,16 @@ use std::time::{Duration, Instant};
 use syndic_consensus::agreement::{Fetch, Input};
 use syndic_consensus::turns::Turns;
 use syndic_ledger::{Effects, Unreadable};
+use syndic_node_core::chain::disaster_recovery::{LostQuorumError, Recoveries};
+use syndic_node_core::chain::epochs::{self, EpochInForce, Epochs};
+use syndic_node_core::chain::expiry_index::Overdue;
+use syndic_node_core::chain::members::Members;
+use syndic_node_core::chain::snapshots::Snapshots;
+use syndic_node_core::mempool::author_quota::Outstanding;
+use syndic_node_core::mempool::batch_cache::BatchCache;
+use syndic_node_core::mempool::pending::Pending;
+use syndic_node_core::mempool::waiters::Waiters;
+use syndic_node_core::process::status::{Board, add};
 use syndic_storage::{BatchStore, ChainStore, Commit, StorageError};
 use syndic_types::batch::CheckedBatch;
 use syndic_types::block::Block;
@@ -204,7 +204,7 @@ impl Executor {
         let begun = Instant::now();
         let effects = self
             .store
-            .with_state(|state| rule_failed::execute(state, block, protocol, &borrowed))?
+            .with_state(|state| panic_report::execute(state, block, protocol, &borrowed))?
             .map_err(|reason| self.unreadable(block, reason))?;
         add(&self.board.tallies.execute_microseconds, begun.elapsed().as_micros() as u64);
         Ok(effects)

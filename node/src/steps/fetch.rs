@@ -1,21 +1,23 @@
 //! Fetching what this node lacks: batches, blocks, and the final blocks of an absence. One peer is asked after the
 //! other; who could not help is asked last for a while, and nothing is believed that does not verify.
 
-use super::agree::Event;
-use super::asked::{ALONE_MAX, Asked, Cause};
-use super::keep::{Keep, Origin};
-use super::listen::can_be_ordered;
-use crate::board::add;
-use crate::clock;
-use crate::lost_quorum::{self, LostQuorumError, Recoveries};
-use crate::recover::known_batch;
-use crate::shared::Shared;
+mod peer_score;
+
+use super::consensus::Event;
+use super::fetch::peer_score::{ALONE_MAX, Asked, Cause};
+use super::inbound::can_be_ordered;
+use super::persist::{Keep, Origin};
+use crate::steps::consensus::restart::known_batch;
 use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::mpsc::SyncSender;
 use std::sync::{Arc, Once};
 use std::time::Duration;
 use syndic_consensus::agreement::{Fetch, Input, Proven};
+use syndic_node_core::chain::disaster_recovery::{self, LostQuorumError, Recoveries};
+use syndic_node_core::context::Shared;
+use syndic_node_core::process::clock;
+use syndic_node_core::process::status::add;
 use syndic_types::batch::Batch;
 use syndic_types::block::Block;
 use syndic_types::certificate::Finality;
@@ -381,7 +383,7 @@ impl Fetcher {
                 );
             });
         };
-        let vouched = lost_quorum::vouched(&self.shared.store, recovery).inspect_err(warn).ok()?;
+        let vouched = disaster_recovery::vouched(&self.shared.store, recovery).inspect_err(warn).ok()?;
         let mut blocks: Vec<Block> = Vec::new();
         while blocks.len() < lacking {
             blocks.push(self.block(blocks.last().map_or(vouched.block(), |above| above.parent)).await?);

@@ -2,17 +2,17 @@
 //! longer the more was in it, so that under load batches are few and full: a signature among hundreds costs half of one among a
 //! few, and every batch has a price of its own at every node. Who pays alone never waits.
 
-use super::keep::{Keep, Origin};
-use super::submit::Waiting;
-use crate::board::{Board, add};
-use crate::clock;
-use crate::epochs::Epochs;
-use crate::members::Members;
-use crate::node_key::NodeKeys;
-use crate::pending::Pending;
+use super::persist::{Keep, Origin};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
+use syndic_node_core::chain::epochs::Epochs;
+use syndic_node_core::chain::members::Members;
+use syndic_node_core::keys::node_key::NodeKeys;
+use syndic_node_core::mempool::pending::Pending;
+use syndic_node_core::mempool::submit::Waiting;
+use syndic_node_core::process::clock;
+use syndic_node_core::process::status::{Board, add};
 use syndic_types::batch::{BATCH_TRANSACTIONS_MAX, BatchLabel, seal};
 use syndic_types::codec::TooMany;
 use syndic_types::genesis::ChainId;
@@ -166,5 +166,38 @@ mod tests {
             let collected = collect(waiting(), &mut queued, Instant::now(), &AtomicU64::new(taken_in)).now_or_never();
             assert_eq!(collected.is_some(), is_sealed, "of {taken_in} that were taken in one has come");
         }
+    }
+
+    use syndic_node_core::testing::{TestNode, five_banks, key};
+    use syndic_types::numbers::Epoch;
+
+    #[tokio::test]
+    async fn the_sealer_of_a_suspended_institution_drops_what_waits() {
+        let mut node = TestNode::of(five_banks()).await;
+        node.suspend().await;
+        // This arrives just before the node takes notice of the block.
+        let late = node.pay(10, None);
+        node.submit_directly(late.clone()).await;
+        node.shared.members.refresh(&node.shared.store).unwrap();
+        let (keep, mut sealed) = mpsc::channel(1);
+        let pending = node.shared.submitter.pending();
+        let sealer = Sealer {
+            chain: node.shared.chain,
+            epochs: node.shared.epochs.clone(),
+            author: node.shared.institution,
+            members: node.shared.members.clone(),
+            node_keys: Arc::new(NodeKeys::new("node.key".into(), key(50 + b'A'))),
+            keep,
+            pending: pending.clone(),
+            board: node.shared.board.clone(),
+        };
+        let sealing = tokio::spawn(sealer.run(std::mem::replace(&mut node.waiting, mpsc::channel(1).1)));
+        let deadline = Instant::now() + Duration::from_secs(20);
+        while pending.contains(&late.content.id(), Epoch::ZERO) {
+            assert!(Instant::now() < deadline, "a dropped transaction is still reported as pending");
+            tokio::time::sleep(Duration::from_millis(5)).await;
+        }
+        assert!(sealed.try_recv().is_err());
+        sealing.abort();
     }
 }

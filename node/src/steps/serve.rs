@@ -1,8 +1,8 @@
 //! Answering peers that lack something, from what is on disk.
 
-use crate::shared::Shared;
 use std::sync::Arc;
 use syndic_network::InboundRequest;
+use syndic_node_core::context::Shared;
 use syndic_storage::StorageError;
 use syndic_types::batch::Batch;
 use syndic_types::block::Block;
@@ -68,7 +68,7 @@ fn answer(shared: &Shared, open: &OpenBlocks, request: Request) -> Result<Respon
             }
             Ok(Response::Batches(List::try_from(batches).unwrap_or_default()))
         }
-        Request::Snapshot => Ok(Response::Snapshot(shared.snapshots.newest(shared)?.map(Box::new))),
+        Request::Snapshot => Ok(Response::Snapshot(shared.snapshots.newest(&shared.store)?.map(Box::new))),
         Request::SnapshotParts { height, first, count } => {
             let mut parts: Vec<Bytes<PART_BYTES_MAX>> = Vec::new();
             let mut bytes = 0;

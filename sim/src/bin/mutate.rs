@@ -115,7 +115,7 @@ fn failing_scenario(arguments: &Arguments, fault: Option<&str>) -> io::Result<Op
     Ok(Some(log.lines().find_map(failed).unwrap_or_else(|| reason(&log))))
 }
 
-/// Faults that need more than schedules have (`docs/measurements/mutations.md`).
+/// Faults that need more than schedules have (`docs/internals/testing.md`).
 const FOR_SCENARIOS: [&str; 5] = [
     "finalized-view-not-guarded",
     "attests-twice",

@@ -1,7 +1,8 @@
 //! Quorums of attestations by height; a light client needs no other.
 
-use crate::options::Reads;
-use crate::tables::{self, Table};
+use crate::engine::options::Reads;
+use crate::engine::table::Table;
+use crate::tables;
 use syndic_types::certificate::AttestationCertificate;
 use syndic_types::codec;
 use syndic_types::numbers::Height;

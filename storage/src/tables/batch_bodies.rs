@@ -1,8 +1,8 @@
 //! Batches, whole, in the order in which they were made: so old ones lie together, are never rewritten beside new
 //! ones, and go together.
 
-use crate::options::Reads;
-use crate::tables::Table;
+use crate::engine::options::Reads;
+use crate::engine::table::Table;
 use syndic_types::hash::Digest;
 use syndic_types::numbers::Timestamp;
 

@@ -1,7 +1,8 @@
 //! What is known of a batch by its digest: when it was made, author, epoch, size.
 
-use crate::options::Reads;
-use crate::tables::{self, Table};
+use crate::engine::options::Reads;
+use crate::engine::table::Table;
+use crate::tables;
 use syndic_types::codec;
 use syndic_types::hash::Digest;
 use syndic_types::institution::InstitutionCode;

@@ -1,8 +1,9 @@
 //! Which batches were made when, without their bodies; the value is author, epoch and size.
 
-use crate::options::Reads;
+use crate::engine::options::Reads;
+use crate::engine::table::Table;
+use crate::tables;
 use crate::tables::batch_bodies::{decode_time_and_digest, encode_time_and_digest};
-use crate::tables::{self, Table};
 use syndic_types::codec;
 use syndic_types::hash::Digest;
 use syndic_types::institution::InstitutionCode;

@@ -1,7 +1,8 @@
 //! Blocks by height.
 
-use crate::options::Reads;
-use crate::tables::{self, Table};
+use crate::engine::options::Reads;
+use crate::engine::table::Table;
+use crate::tables;
 use syndic_types::block::Block;
 use syndic_types::codec;
 use syndic_types::numbers::Height;

@@ -1,7 +1,8 @@
 //! The terms of every epoch that has been elected.
 
-use crate::options::Reads;
-use crate::tables::{self, Table};
+use crate::engine::options::Reads;
+use crate::engine::table::Table;
+use crate::tables;
 use syndic_types::codec;
 use syndic_types::epoch::EpochTerms;
 use syndic_types::numbers::Epoch;

@@ -1,8 +1,9 @@
 //! The ids that were executed and are not yet expired, by the minute of their end of validity and the block: one
 //! value for each of these, so that a whole minute goes at once.
 
-use crate::options::Reads;
-use crate::tables::{self, Table};
+use crate::engine::options::Reads;
+use crate::engine::table::Table;
+use crate::tables;
 use syndic_types::hash::Digest;
 use syndic_types::numbers::{Height, Timestamp};
 use syndic_types::transaction::TransactionId;

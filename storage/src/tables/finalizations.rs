@@ -1,7 +1,8 @@
 //! Finalizations by the height of the block that they name; not every block has one of its own.
 
-use crate::options::Reads;
-use crate::tables::{self, Table};
+use crate::engine::options::Reads;
+use crate::engine::table::Table;
+use crate::tables;
 use syndic_types::certificate::Certificate;
 use syndic_types::codec;
 use syndic_types::numbers::Height;

@@ -1,8 +1,9 @@
 //! The positions of the receipts that concern an account, one value for each account and block. The encoding of
 //! an account tells its own end, so no account's entries lie between another's.
 
-use crate::options::Reads;
-use crate::tables::{self, Table};
+use crate::engine::options::Reads;
+use crate::engine::table::Table;
+use crate::tables;
 use syndic_types::account::AccountId;
 use syndic_types::codec::{self, List};
 use syndic_types::numbers::Height;

@@ -1,7 +1,8 @@
 //! The groups of records of the vote journal, numbered without gaps in the order in which they were written.
 
-use crate::options::Reads;
-use crate::tables::{self, Table};
+use crate::engine::options::Reads;
+use crate::engine::table::Table;
+use crate::tables;
 
 pub(crate) struct JournalGroups;
 

@@ -1,8 +1,9 @@
 //! The receipts of each block as one value: their number, where each ends, then their encodings, so that one is
 //! read without decoding the others. A block's receipts together may be larger than any single encoding.
 
-use crate::options::Reads;
-use crate::tables::{self, Table};
+use crate::engine::options::Reads;
+use crate::engine::table::Table;
+use crate::tables;
 use syndic_types::codec;
 use syndic_types::hash::{self, Context, Digest};
 use syndic_types::numbers::Height;

@@ -1,7 +1,8 @@
 //! The roots that this node found after each block, by height: so that two nodes can be compared at any height.
 
-use crate::options::Reads;
-use crate::tables::{self, Table};
+use crate::engine::options::Reads;
+use crate::engine::table::Table;
+use crate::tables;
 use syndic_types::codec;
 use syndic_types::hash::Digest;
 use syndic_types::numbers::Height;

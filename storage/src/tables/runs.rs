@@ -1,10 +1,11 @@
 //! What each block changed in the tables whose keys lie scattered, by height, until table files have it: see
-//! `crate::runs`. In the family that every instance has, so that data of before needs no change.
+//! `crate::chain::write_buffer`. In the family that every instance has, so that data of before needs no change.
 
-use crate::database::DEFAULT_FAMILY;
-use crate::options::Reads;
-use crate::runs::Run;
-use crate::tables::{self, Table};
+use crate::engine::database::DEFAULT_FAMILY;
+use crate::engine::options::Reads;
+use crate::engine::sorted_run::Run;
+use crate::engine::table::Table;
+use crate::tables;
 use syndic_types::numbers::Height;
 
 pub(crate) struct Runs;

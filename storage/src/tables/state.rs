@@ -1,7 +1,8 @@
 //! The state: what every state root commits to. Keys are ordered by their encodings.
 
-use crate::options::Reads;
-use crate::tables::{self, Table};
+use crate::engine::options::Reads;
+use crate::engine::table::Table;
+use crate::tables;
 use syndic_types::codec;
 use syndic_types::state::{StateKey, StateValue};
 

@@ -1,8 +1,9 @@
 //! Where each executed transaction is, by its id: height, position of the receipt, batch within the block, place
 //! within the batch. What is derived from these (the batch's digest) is read from the block.
 
-use crate::options::Reads;
-use crate::tables::{self, Table};
+use crate::engine::options::Reads;
+use crate::engine::table::Table;
+use crate::tables;
 use syndic_types::codec;
 use syndic_types::hash::Digest;
 use syndic_types::numbers::Height;

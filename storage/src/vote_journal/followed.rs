@@ -2,9 +2,9 @@
 //! an older epoch any more, so no start may forget it, whatever becomes of its file.
 
 use super::{JournalError, VoteJournal, with_cure};
-use crate::database::{Durability, Writes};
+use crate::engine::database::{Durability, Writes};
+use crate::engine::metadata::{self, Metadata};
 use crate::tables;
-use crate::tables::metadata::{self, Metadata};
 use syndic_types::codec;
 use syndic_types::hash::Digest;
 

@@ -5,8 +5,8 @@
 //! The number is overwritten in place after each confirmed group, without a sync: after a power cut it may lag,
 //! which loses sharpness and never raises a false alarm.
 
-use crate::database::disk_error;
-use crate::error::StorageError;
+use crate::engine::database::disk_error;
+use crate::engine::error::StorageError;
 use std::fs::File;
 use std::io::Read;
 use std::os::unix::fs::{FileExt, OpenOptionsExt};

@@ -3,9 +3,9 @@
 
 use super::mark::{mark_path, sync_directory};
 use super::{JournalError, VoteJournal, disk_error, new_path};
-use crate::database;
-use crate::error::StorageError;
-use crate::options::Instance;
+use crate::engine::database;
+use crate::engine::error::StorageError;
+use crate::engine::options::Instance;
 use std::path::{Path, PathBuf};
 
 /// Where the journal of the next vote key waits: like a data directory of its own, in which it is made and opened.

@@ -2,7 +2,7 @@
 //! was needed to open them.
 #![allow(clippy::unwrap_used, reason = "what this can't do ends the measurement that asked for it")]
 
-use crate::processes::Network;
+use crate::network::processes::Network;
 use rayon::prelude::*;
 use std::fs;
 use std::io::{BufWriter, Write};

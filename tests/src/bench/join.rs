@@ -6,8 +6,8 @@ use super::accounts::found_with;
 use super::cases::{Extent, Running};
 use super::load::Payees;
 use super::report::{Report, rounded};
-use crate::processes::{Node, until};
-use crate::snapshots::{falsify, newest, parts_in};
+use crate::network::processes::{Node, until};
+use crate::network::snapshots::{falsify, newest, parts_in};
 use serde_json::json;
 use std::time::{Duration, Instant};
 

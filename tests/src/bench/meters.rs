@@ -1,6 +1,6 @@
 //! What the system says of processes and directories: processor time, memory, bytes written and stored.
 
-use crate::processes::Node;
+use crate::network::processes::Node;
 use std::path::Path;
 
 /// In what the kernel counts processor time for programs (USER_HZ).

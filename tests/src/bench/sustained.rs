@@ -7,7 +7,7 @@ use super::cases::{Extent, Running};
 use super::load::Payees;
 use super::meters;
 use super::report::{Report, quantile, rounded};
-use crate::processes::Node;
+use crate::network::processes::Node;
 use serde_json::json;
 use std::time::Instant;
 

@@ -3,7 +3,8 @@
 
 use clap::{Parser, ValueEnum};
 use std::process::ExitCode;
-use syndic_tests::bench::cases::{self, Extent};
+use syndic_tests::bench::cases;
+use syndic_tests::bench::cases::Extent;
 use syndic_tests::bench::goals;
 use syndic_tests::bench::report::Report;
 use syndic_tests::bench::{file, join, links, members, sustained};

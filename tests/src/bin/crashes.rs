@@ -3,8 +3,9 @@
 
 use clap::{Parser, Subcommand};
 use std::time::Duration;
-use syndic_tests::crashes::faults::{self, Fault};
-use syndic_tests::crashes::{disks, long, rounds};
+use syndic_tests::faults::crashes::faults;
+use syndic_tests::faults::crashes::faults::Fault;
+use syndic_tests::faults::crashes::{disks, long, rounds};
 
 /// Crashes nodes and checks that nothing that was reported final is lost, changed or contradicted.
 #[derive(Parser)]

@@ -13,7 +13,8 @@ use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 use syndic_tests::fuzz::guard::{Note, limit_memory, noted};
 use syndic_tests::fuzz::run::{Effort, Ran, folder, has_good_kept, run};
-use syndic_tests::fuzz::targets::{self, Target};
+use syndic_tests::fuzz::targets;
+use syndic_tests::fuzz::targets::Target;
 use syndic_types::hash::{Context, hash};
 
 /// Runs the fuzz targets.

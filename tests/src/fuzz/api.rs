@@ -2,7 +2,7 @@
 
 use super::codec::made;
 use super::targets::Target;
-use crate::fixture;
+use crate::network::fixture;
 use serde::Serialize;
 use serde::de::{DeserializeOwned, IgnoredAny};
 use syndic_client::api::event::Event;

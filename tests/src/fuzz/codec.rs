@@ -2,7 +2,7 @@
 //! implementation of its format, which must agree on every input; and what is made of decoded values.
 
 use super::targets::{Target, random_of};
-use crate::fixture;
+use crate::network::fixture;
 use crate::second_codec::{self, Schema};
 use syndic_client::api::instruction::{InstructionFields, meaning};
 use syndic_client::api::proof::ProofDocument;

@@ -2,7 +2,7 @@
 //! orders and their layout.
 
 use super::targets::Target;
-use crate::fixture;
+use crate::network::fixture;
 use serde::Serialize;
 use syndic_cli::decoders::{self, KeyFiles, OrderFiles};
 use syndic_client::api::proof::ProofDocument;

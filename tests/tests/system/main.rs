@@ -49,6 +49,7 @@ mod payments {
 mod repo {
     mod dependencies;
     mod field_cases;
+    mod layers;
     mod tidy;
 }
 

@@ -2,8 +2,8 @@
 //! together, and was proven by validators to whom the genesis leads.
 
 use super::{Progress, Stored, said};
-use crate::epochs::EpochInForce;
-use crate::run::RunError;
+use syndic_node_core::chain::epochs::EpochInForce;
+use syndic_node_core::process::run_error::RunError;
 use syndic_storage::{InspectedBlock, Origin};
 use syndic_types::block::Block;
 use syndic_types::epoch::EpochTerms;

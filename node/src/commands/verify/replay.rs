@@ -1,13 +1,13 @@
 //! Executing a chain again, in memory: each block must have the receipts, roots and next validators that it had.
 
 use super::{Progress, Stored, said};
-use crate::epochs::{self, EpochInForce};
-use crate::protocol;
-use crate::run::RunError;
 use std::collections::{BTreeMap, HashSet};
 use syndic_consensus::turns::Turns;
 use syndic_consensus::{election, recovery};
 use syndic_ledger::{StateRead, Unreadable};
+use syndic_node_core::chain::epochs::{self, EpochInForce};
+use syndic_node_core::context::protocol;
+use syndic_node_core::process::run_error::RunError;
 use syndic_storage::StateTree;
 use syndic_types::batch::CheckedBatch;
 use syndic_types::block::Block;

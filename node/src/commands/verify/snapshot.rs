@@ -2,10 +2,10 @@
 
 use super::replay::Replay;
 use super::{Stored, said};
-use crate::epochs::EpochInForce;
-use crate::run::RunError;
 use std::collections::{BTreeMap, HashSet};
 use std::path::Path;
+use syndic_node_core::chain::epochs::EpochInForce;
+use syndic_node_core::process::run_error::RunError;
 use syndic_storage::{IdDigests, part_path};
 use syndic_types::codec::{self, ENCODED_BYTES_MAX};
 use syndic_types::numbers::Height;
@@ -19,7 +19,7 @@ use syndic_types::transaction::TransactionId;
 /// The disk fails.
 pub(super) fn oldest(stored: &Stored<'_>, begins: Height) -> Result<Option<(Height, Replay)>, RunError> {
     let head = stored.store.head().height;
-    for (height, directory) in crate::snapshots::listed(&stored.config.data) {
+    for (height, directory) in syndic_node_core::chain::snapshots::listed(&stored.config.data) {
         if let Some(height) = height.filter(|height| (begins..head).contains(height))
             && let Some(replay) = read(stored, &directory, height)?
         {

@@ -1,10 +1,10 @@
 //! Chains with real signatures: each epoch has four blocks, and each block repeats a transaction of the one before.
 
 use super::*;
-use crate::epochs;
 use std::path::{Path, PathBuf};
-use syndic_client::genesis_file;
+use syndic_api_schema::genesis_file;
 use syndic_consensus::turns::Turns;
+use syndic_node_core::chain::epochs;
 use syndic_storage::Commit;
 use syndic_types::account::{AccountId, KeySet};
 use syndic_types::asset::{AssetKind, Power, Powers};

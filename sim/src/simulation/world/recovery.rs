@@ -123,7 +123,7 @@ impl World {
             members.filter(|(_, state)| state.status == InstitutionStatus::Active).map(|(code, _)| code).collect()
         };
         let mut listed = taking_part(&block);
-        // As `docs/operations.md` asks, also who went out in blocks that no certificate proves: a node below them still counts it.
+        // As `docs/operate/disaster-recovery.md` asks, also who went out in blocks that no certificate proves: a node below them still counts it.
         let proven = disk.chain.iter().rposition(|found| found.finalization.is_some()).unwrap_or(0);
         let signers: BTreeSet<_> = disk.chain[proven..].iter().flat_map(|found| taking_part(&found.digest)).collect();
         loop {

@@ -4,10 +4,10 @@
 
 use std::time::Duration;
 use syndic_testkit::assert_timing;
-use syndic_tests::hostile::flood::{Background, Held, allow_many_files, head, reading};
-use syndic_tests::hostile::measure::{Watch, metric, open_handles, process_of};
-use syndic_tests::hostile::payments::Payments;
-use syndic_tests::processes::{Network, Node, text};
+use syndic_tests::byzantine::flood::{Background, Held, allow_many_files, head, reading};
+use syndic_tests::byzantine::measure::{Watch, metric, open_handles, process_of};
+use syndic_tests::byzantine::payments::Payments;
+use syndic_tests::network::processes::{Network, Node, text};
 use syndic_types::codec::{List, encode};
 use syndic_types::numbers::Timestamp;
 use syndic_types::signature::{SecretKey, Signature};

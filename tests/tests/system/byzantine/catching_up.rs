@@ -5,11 +5,11 @@
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 use syndic_testkit::assert_timing;
-use syndic_tests::hostile::liar::{Answers, Liar, Link};
-use syndic_tests::hostile::measure::{metric, process_of, resident_bytes};
-use syndic_tests::hostile::payments::Payments;
-use syndic_tests::hostile::scene::{CODES, LIAR, wait_voting};
-use syndic_tests::processes::{Network, Node, number};
+use syndic_tests::byzantine::liar::{Answers, Liar, Link};
+use syndic_tests::byzantine::measure::{metric, process_of, resident_bytes};
+use syndic_tests::byzantine::payments::Payments;
+use syndic_tests::byzantine::scene::{CODES, LIAR, wait_voting};
+use syndic_tests::network::processes::{Network, Node, number};
 use syndic_types::batch::Batch;
 use syndic_types::certificate::Finality;
 use syndic_types::codec::{List, encode};

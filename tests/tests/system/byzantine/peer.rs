@@ -7,12 +7,13 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 use syndic_consensus::leader_schedule::LeaderSchedule;
-use syndic_tests::hostile::gossip::{self, Control};
-use syndic_tests::hostile::liar::{Answers, Echoes, Liar, Link};
-use syndic_tests::hostile::lies::{digest, false_result, false_results, keep_gossiping, keep_saying, lies};
-use syndic_tests::hostile::measure::metric;
-use syndic_tests::hostile::scene::{Attack, LIAR, Scene, peer_of};
-use syndic_tests::processes::{Node, text, until};
+use syndic_tests::byzantine::gossip;
+use syndic_tests::byzantine::gossip::Control;
+use syndic_tests::byzantine::liar::{Answers, Echoes, Liar, Link};
+use syndic_tests::byzantine::lies::{digest, false_result, false_results, keep_gossiping, keep_saying, lies};
+use syndic_tests::byzantine::measure::metric;
+use syndic_tests::byzantine::scene::{Attack, LIAR, Scene, peer_of};
+use syndic_tests::network::processes::{Node, text, until};
 use syndic_types::account::{AccountId, AccountNumber};
 use syndic_types::block::Proposal;
 use syndic_types::certificate::AttestationCertificate;
@@ -260,7 +261,7 @@ fn a_member_that_floods_gossip_slows_nobody_down() {
 }
 
 /// Nothing tells so many valid transactions from a member's large file, and each node checks every signature: once the processors are
-/// full, payments take as long as under any full load (decision 0044).
+/// full, payments take as long as under any full load (decision 0011).
 #[test]
 fn a_member_that_sends_all_the_valid_batches_that_it_may_keeps_no_payment_out() {
     let mut scene = Scene::set();
@@ -346,11 +347,14 @@ fn a_batch_that_breaks_a_rule_is_refused_whole_and_costs_only_its_sender() {
         scene.network.syndic(&["evidence", "check", &file, "--node", &node])
     };
     let said = check(&scene.honest()[0].directory.join("data/invalid-batches/GH.batch")).done().out;
-    assert!(said.contains("the node of GH signed batch") && said.contains("transaction 3 of the batch"), "{said}");
+    assert!(
+        said.contains("the node of GH signed the invalid batch") && said.contains("transaction 3 of the batch"),
+        "{said}"
+    );
     let forged = scene.network.path("forged.batch");
     std::fs::write(&forged, &invalid[2]).unwrap();
     let said = check(&forged);
-    assert!(said.status == 1 && said.err.contains("this proves nothing against AB"), "{}", said.err);
+    assert!(said.status == 1 && said.err.contains("the file is not evidence against AB"), "{}", said.err);
     let applied = metric(&scene.honest()[0], "transactions_applied_total");
     scene.payments.note_paid();
     scene.check_payments("invalid batches");

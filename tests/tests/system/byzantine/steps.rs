@@ -6,10 +6,10 @@ use serde_json::Value;
 use std::sync::Arc;
 use std::time::Duration;
 use syndic_client::submission::{build, valid_for};
-use syndic_tests::hostile::gossip;
-use syndic_tests::hostile::lies::keep_gossiping;
-use syndic_tests::hostile::measure::metric;
-use syndic_tests::hostile::scene::Scene;
+use syndic_tests::byzantine::gossip;
+use syndic_tests::byzantine::lies::keep_gossiping;
+use syndic_tests::byzantine::measure::metric;
+use syndic_tests::byzantine::scene::Scene;
 use syndic_types::batch::STEP_BYTES;
 use syndic_types::codec::{List, encode};
 use syndic_types::governance::Change;
@@ -53,7 +53,7 @@ fn a_quarter_of_a_million_proposals_in_three_megabytes_fill_no_nodes_memory() {
     // The others can still read what they need to suspend it.
     let key = scene.network.argument("AB.key");
     let made = scene.network.syndic(&["proposal", "new", "--by", "AB", "--key", &key, "--stake", "GH=0", "--force"]);
-    assert!(made.err.contains("it is proposal "), "{}", made.err);
+    assert!(made.err.contains("created proposal "), "{}", made.err);
 
     let node = &scene.honest()[0];
     let transactions = |height: u64| {

@@ -1,8 +1,9 @@
 //! All nodes killed at once, one killed while it starts, power cuts, and disks that fail: what was final stays, what was
 //! signed is not contradicted, every order is paid once. The long versions are in `scripts/soak`.
 
-use syndic_tests::crashes::faults::{self, Fault};
-use syndic_tests::crashes::rounds;
+use syndic_tests::faults::crashes::faults;
+use syndic_tests::faults::crashes::faults::Fault;
+use syndic_tests::faults::crashes::rounds;
 
 const KILLED: u64 = 4;
 const POWER_CUTS: u64 = 2;

@@ -9,8 +9,8 @@ use std::os::unix::fs::{FileExt, PermissionsExt};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::Duration;
-use syndic_tests::crashes::disks::Disk;
-use syndic_tests::processes::{Network, Node, Said, programs, until};
+use syndic_tests::faults::crashes::disks::Disk;
+use syndic_tests::network::processes::{Network, Node, Said, programs, until};
 
 const CODES: [&str; 4] = ["AB", "CD", "EF", "GH"];
 /// The advice for what every member has.

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::{Duration, Instant};
 use syndic_storage::{BatchStore, StorageError};
-use syndic_tests::processes::{Network, text, until};
+use syndic_tests::network::processes::{Network, text, until};
 use syndic_types::batch::{BatchLabel, seal};
 use syndic_types::genesis::ChainId;
 use syndic_types::hash::Digest;
@@ -121,9 +121,9 @@ fn a_node_whose_disk_is_full_rests_serves_reads_and_goes_on_by_itself() {
     // The others go on, and so does whoever names several nodes.
     create(&network, "CZK");
     let nodes = format!("{},{}", network.nodes[1].url(), network.nodes[0].url());
-    let mut command = Command::new(syndic_tests::processes::programs().join("syndic"));
+    let mut command = Command::new(syndic_tests::network::processes::programs().join("syndic"));
     command.args(["--node", &nodes, "asset", "create", "PLN", "--issuer", "AB", "--name", "Zloty", "--key", &operator]);
-    syndic_tests::processes::Said::of(&mut command).done();
+    syndic_tests::network::processes::Said::of(&mut command).done();
     let rests_until = Instant::now() + LONGER_THAN_THE_LIBRARY_WAITS;
     network.wait("the node has rested for long", || {
         let status = network.nodes[1].status().expect("a node that rests answers");

@@ -3,10 +3,10 @@
 
 use std::io::Write;
 use std::process::{Child, Command, Stdio};
-use syndic_tests::hostile::payments::Payments;
-use syndic_tests::links::Links;
-use syndic_tests::processes::{Network, Node, Said, number, programs};
-use syndic_tests::wrong_clock::Clock;
+use syndic_tests::byzantine::payments::Payments;
+use syndic_tests::faults::links::Links;
+use syndic_tests::faults::wrong_clock::Clock;
+use syndic_tests::network::processes::{Network, Node, Said, number, programs};
 use syndic_types::codec::encode;
 
 const CODES: [&str; 4] = ["AB", "CD", "EF", "GH"];
@@ -67,7 +67,7 @@ fn a_stop_is_approved_only_if_the_others_vote_and_are_connected_with_each_other(
     for (from, to) in [(1, 2), (2, 1)] {
         links.set(from, to, |link| link.is_cut = true);
     }
-    wait_verdict(&network, 1, "not connected with all of the others");
+    wait_verdict(&network, 1, "not connected to all other validators");
     wait_log(&network, &network.nodes[0], "not connected with each other (CD and EF)");
     links.mend();
     wait_verdict(&network, 0, "3 of 4");
@@ -75,7 +75,7 @@ fn a_stop_is_approved_only_if_the_others_vote_and_are_connected_with_each_other(
     network.nodes[3].configure("observe = true");
     network.nodes[3].start();
     wait_status(&network, &network.nodes[0], "\"is_voting\":false");
-    wait_verdict(&network, 1, "away already: GH");
+    wait_verdict(&network, 1, "already unavailable: GH");
 }
 
 #[test]
@@ -167,5 +167,5 @@ fn reveal_chains_that_are_running_out_are_announced() {
     let mut network = Network::found_with_reveal_links(&CODES, "idle_interval = 100", 1024);
     network.nodes.iter_mut().for_each(Node::start);
     wait_log(&network, &network.nodes[0], "its reveal chain is never renewed");
-    assert!(syndic_tests::hostile::measure::metric(&network.nodes[0], "reveal_links_left") < 1024);
+    assert!(syndic_tests::byzantine::measure::metric(&network.nodes[0], "reveal_links_left") < 1024);
 }

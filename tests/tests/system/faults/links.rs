@@ -6,12 +6,12 @@
 use std::time::{Duration, Instant};
 use syndic_sim::simulation::random::Random;
 use syndic_testkit::{assert_timing, suite_or_soak};
-use syndic_tests::crashes::disks::Disk;
-use syndic_tests::crashes::payer::{Load, Payer};
-use syndic_tests::crashes::rounds::check_all;
-use syndic_tests::links::{Condition, Links, can_make_namespaces};
-use syndic_tests::processes::{Network, Node, number};
-use syndic_tests::wrong_clock::Clock;
+use syndic_tests::faults::crashes::disks::Disk;
+use syndic_tests::faults::crashes::payer::{Load, Payer};
+use syndic_tests::faults::crashes::rounds::check_all;
+use syndic_tests::faults::links::{Condition, Links, can_make_namespaces};
+use syndic_tests::faults::wrong_clock::Clock;
+use syndic_tests::network::processes::{Network, Node, number};
 
 const CODES: [&str; 10] = ["AB", "CD", "EF", "GH", "IJ", "KL", "MN", "OP", "QR", "ST"];
 const PARAMETERS: &str = "idle_interval = 1000\nleader_timeout = 500\nleader_timeout_max = 2000";
@@ -158,7 +158,7 @@ fn halves_that_cannot_hear_each_other_stand_still_and_go_on_together() {
 }
 
 /// The bound is the same however long the outage lasts. In `scripts/soak` it lasts until timeouts have backed off and peers that
-/// met at the start are greeted again (`node/src/steps/greet.rs`), and in its step `outage` for ten minutes.
+/// met at the start are greeted again (`node/src/steps/resend.rs`), and in its step `outage` for ten minutes.
 #[test]
 fn payments_go_on_soon_after_an_outage_of_the_quorum() {
     let seconds =

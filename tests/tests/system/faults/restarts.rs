@@ -5,7 +5,7 @@ use std::fmt::Write;
 use std::process::{Child, Stdio};
 use std::time::Duration;
 use syndic_client::submission::VALIDITY_DEFAULT;
-use syndic_tests::processes::{Network, Node, Said, number, text};
+use syndic_tests::network::processes::{Network, Node, Said, number, text};
 
 const CODES: [&str; 4] = ["AB", "CD", "EF", "GH"];
 const ORDERS: u64 = 4_000;

@@ -5,8 +5,9 @@ use std::collections::BTreeSet;
 use std::process::Command;
 use syndic_tests::fuzz::faulty::BAD;
 use syndic_tests::fuzz::run::{folder, has_good_kept};
-use syndic_tests::fuzz::targets::{self, Target};
-use syndic_tests::processes::Said;
+use syndic_tests::fuzz::targets;
+use syndic_tests::fuzz::targets::Target;
+use syndic_tests::network::processes::Said;
 use syndic_types::hash::{Context, hash};
 
 #[test]

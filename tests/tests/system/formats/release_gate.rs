@@ -1,9 +1,9 @@
 //! The release gate, `scripts/gate`: these programs keep everything that a release offered or stored.
 
 use std::process::Command;
-use syndic_tests::ports;
-use syndic_tests::processes::{Said, programs};
-use syndic_tests::shell::checkout;
+use syndic_tests::network::ports;
+use syndic_tests::network::processes::{Said, programs};
+use syndic_tests::network::shell::checkout;
 
 fn gate(checks: &[&str]) {
     let mut command = Command::new(checkout().join("scripts/gate"));

@@ -5,7 +5,8 @@
 use std::collections::BTreeMap;
 use syndic_sim::simulation::random::Random;
 use syndic_tests::fuzz::codec::{Agreement, TYPES};
-use syndic_tests::second_codec::{self, Schema};
+use syndic_tests::second_codec;
+use syndic_tests::second_codec::Schema;
 
 /// How many values of each type are made.
 const VALUES: u32 = 3_000;

@@ -3,7 +3,7 @@
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't read the page has failed")]
 
 use std::collections::BTreeMap;
-use syndic_tests::fixture;
+use syndic_tests::network::fixture;
 use syndic_types::codec::encode;
 use syndic_types::message::Message;
 use syndic_types::numbers::Timestamp;

@@ -6,7 +6,7 @@ use std::ffi::OsStr;
 use std::os::unix::ffi::OsStrExt;
 use std::path::Path;
 use std::process::Command;
-use syndic_tests::processes::{Network, Said, programs};
+use syndic_tests::network::processes::{Network, Said, programs};
 
 const CODES: [&str; 4] = ["AB", "CD", "EF", "GH"];
 

@@ -4,10 +4,10 @@
 
 use std::process::Command;
 use std::time::Duration;
-use syndic_tests::crashes::journals::Journals;
-use syndic_tests::crashes::payer::{Load, Payer};
-use syndic_tests::links::Links;
-use syndic_tests::processes::{Network, Node, Said, number, programs, text};
+use syndic_tests::faults::crashes::journals::Journals;
+use syndic_tests::faults::crashes::payer::{Load, Payer};
+use syndic_tests::faults::links::Links;
+use syndic_tests::network::processes::{Network, Node, Said, number, programs, text};
 
 /// So many votes at least must be found in journals: those of a few blocks, whenever they were pruned last.
 const VOTES_MIN: usize = 50;

@@ -4,11 +4,11 @@
 
 use std::time::Duration;
 use syndic_client::submission::{fresh_reference, valid_for};
-use syndic_tests::crashes::sets;
-use syndic_tests::hostile::liar::{Liar, Link};
-use syndic_tests::hostile::measure::metric;
-use syndic_tests::members::{decide, epoch, vote_key_of, wait_for_validators};
-use syndic_tests::processes::Network;
+use syndic_tests::byzantine::liar::{Liar, Link};
+use syndic_tests::byzantine::measure::metric;
+use syndic_tests::faults::crashes::sets;
+use syndic_tests::network::members::{decide, epoch, vote_key_of, wait_for_validators};
+use syndic_tests::network::processes::Network;
 use syndic_types::codec::{Version, encode};
 use syndic_types::evidence::{Accusation, Evidence};
 use syndic_types::hash::Digest;
@@ -70,7 +70,7 @@ fn who_contradicts_itself_is_barred_explained_and_comes_back_for_good_when_the_o
     let mut liar = Liar::of(&network, OFFENDER);
     network.start_all();
     let shown = |network: &Network| network.syndic(&["evidence", "show"]).done().out;
-    assert!(shown(&network).contains("no validator is barred"));
+    assert!(shown(&network).contains("no validator is banned"));
 
     // As soon as an epoch has begun JK's node ends, and somebody else has its keys.
     let before = epoch(&network.nodes[OFFENDER]);
@@ -115,7 +115,7 @@ fn who_contradicts_itself_is_barred_explained_and_comes_back_for_good_when_the_o
     wait_for_validators(&network, &network.nodes, &CODES);
     network.wait("JK votes", || network.nodes[OFFENDER].is_ready().then_some(()));
     let said = shown(&network);
-    assert!(said.contains("no validator is barred"), "{said}");
+    assert!(said.contains("no validator is banned"), "{said}");
 
     network.check_same_chain();
     network.check_logs();

@@ -1,8 +1,8 @@
 //! Proposals and elections say what happened, and warn of what would.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't reach its network has failed")]
 
-use syndic_tests::members::decide;
-use syndic_tests::processes::Network;
+use syndic_tests::network::members::decide;
+use syndic_tests::network::processes::Network;
 
 #[test]
 fn history_stays_true_and_a_revert_or_a_failing_election_is_announced() {
@@ -24,7 +24,7 @@ fn history_stays_true_and_a_revert_or_a_failing_election_is_announced() {
     );
 
     let delegated = by("GH", &["delegate", "GH", "--to", "AB"]).done();
-    assert!(delegated.err.contains("warning: with this delegation elections fail"), "{delegated:?}");
+    assert!(delegated.err.contains("warning: with this delegation, elections will fail"), "{delegated:?}");
     let reason = "only 3 candidates are ready and have stake";
     network.wait("candidates says why", || network.syndic(&["candidates"]).done().out.contains(reason).then_some(()));
     network.wait("the log says why", || network.nodes[0].log().contains(reason).then_some(()));

@@ -4,12 +4,12 @@
 
 use std::process::Command;
 use std::time::Duration;
-use syndic_tests::crashes::payer::{Load, Payer};
-use syndic_tests::lateness::Lateness;
-use syndic_tests::members::{
+use syndic_tests::faults::crashes::payer::{Load, Payer};
+use syndic_tests::faults::lateness::Lateness;
+use syndic_tests::network::members::{
     decide, epoch, missed_turns, replace_node_key, replace_vote_key, vote_key_of, wait_for_validators,
 };
-use syndic_tests::processes::{Network, Node, Said, programs, text};
+use syndic_tests::network::processes::{Network, Node, Said, programs, text};
 
 const CODES: [&str; 5] = ["AB", "CD", "EF", "GH", "JK"];
 

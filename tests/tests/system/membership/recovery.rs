@@ -5,8 +5,8 @@
 use serde_json::Value;
 use std::process::Command;
 use std::time::Duration;
-use syndic_tests::crashes::payer::{Load, Payer};
-use syndic_tests::processes::{Network, Node, Said, number, programs};
+use syndic_tests::faults::crashes::payer::{Load, Payer};
+use syndic_tests::network::processes::{Network, Node, Said, number, programs};
 
 const CODES: [&str; 4] = ["AB", "CD", "EF", "GH"];
 /// Whose disks are gone.
@@ -62,16 +62,16 @@ fn operators_bring_back_a_consortium_that_lost_its_quorum_for_good() {
     let mut new = vec!["recovery", "new", "--out", &file];
     entries.iter().for_each(|entry| new.extend(["--validator", entry]));
     let said = network.syndic(&new).done();
-    assert!(said.out.contains(&format!("goes on after block {height}")), "{said:?}");
+    assert!(said.out.contains(&format!("restarts after block {height}")), "{said:?}");
     let sign = |code: &str| {
         let key = network.argument(&format!("{code}.key"));
         network.syndic(&["recovery", "sign", &file, "--key", &key]).done().out
     };
     let unsigned = std::fs::read_to_string(&file).unwrap();
-    assert!(sign("AB").contains("more than two thirds are needed"));
-    assert!(sign("CD").contains("more than two thirds are needed"));
+    assert!(sign("AB").contains("more than two thirds are required"));
+    assert!(sign("CD").contains("more than two thirds are required"));
     let few = std::fs::read_to_string(&file).unwrap();
-    assert!(sign("GH").contains("that is enough"));
+    assert!(sign("GH").contains("the threshold is reached"));
     let enough = std::fs::read_to_string(&file).unwrap();
 
     for node in &mut network.nodes {

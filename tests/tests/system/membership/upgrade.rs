@@ -6,8 +6,8 @@
 
 use std::process::Command;
 use std::time::Duration;
-use syndic_tests::crashes::payer::{Load, Payer};
-use syndic_tests::processes::{Network, Node, Said, number, programs};
+use syndic_tests::faults::crashes::payer::{Load, Payer};
+use syndic_tests::network::processes::{Network, Node, Said, number, programs};
 
 /// The last one runs an old program at first.
 const CODES: [&str; 5] = ["AB", "CD", "EF", "GH", "JK"];

@@ -2,8 +2,8 @@
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't reach its network has failed")]
 
 use std::io::{Read, Write};
-use syndic_tests::hostile::payments::Payments;
-use syndic_tests::processes::{Network, Node};
+use syndic_tests::byzantine::payments::Payments;
+use syndic_tests::network::processes::{Network, Node};
 
 /// Reads a stream up to the end of the first message that contains a text.
 fn read_until(node: &Node, query: &str, wanted: &str) -> String {

@@ -8,7 +8,7 @@ use syndic_client::client::Client;
 use syndic_client::signer::{Signer, sign};
 use syndic_client::submission::{build, fresh_reference, now, valid_for};
 use syndic_testkit::{assert_timing, suite_or_soak};
-use syndic_tests::processes::{Network, number};
+use syndic_tests::network::processes::{Network, number};
 use syndic_types::codec::{self, List, Text};
 use syndic_types::instruction::Instruction;
 use syndic_types::numbers::Amount;
@@ -107,7 +107,7 @@ fn many_offers_that_end_at_one_instant_come_back_and_hold_up_nobody() {
         }
         let ended = Instant::now();
         let all_back = || (0..4).all(|place| balances(place).1 == 0).then_some(());
-        syndic_tests::processes::until(BACK_WITHIN, all_back)
+        syndic_tests::network::processes::until(BACK_WITHIN, all_back)
             .unwrap_or_else(|| panic!("{:?} after {BACK_WITHIN:?}", balances(0)));
         is_over.store(true, Ordering::Relaxed);
         (ended.elapsed(), paying.join().unwrap())

@@ -3,9 +3,9 @@
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't reach its network has failed")]
 
 use syndic_client::api::proof::ProofDocument;
-use syndic_tests::hostile::payments::Payments;
-use syndic_tests::members::{decide, epoch};
-use syndic_tests::processes::{Network, number};
+use syndic_tests::byzantine::payments::Payments;
+use syndic_tests::network::members::{decide, epoch};
+use syndic_tests::network::processes::{Network, number};
 use syndic_types::codec::List;
 use syndic_types::epoch::EpochStep;
 use syndic_types::numbers::Weight;

@@ -2,8 +2,8 @@
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't reach its network has failed")]
 
 use serde_json::{Value, json};
-use syndic_tests::hostile::payments::Payments;
-use syndic_tests::processes::{Network, Node, Said};
+use syndic_tests::byzantine::payments::Payments;
+use syndic_tests::network::processes::{Network, Node, Said};
 
 const HEADINGS: &str = "id,payer,account,amount,text";
 const LAYOUT: &str = "delimiter = \",\"\ndecimal = \".\"\n[payer]\ninstitution = \"AB\"\naccount_column = \"payer\"\n\
@@ -77,7 +77,7 @@ fn another_spelling_of_a_paid_order_stops_and_equal_rows_only_warn() {
     check(
         &office.pay(rows, "dec-2026", &["--json"]),
         2,
-        &["\"code\":\"similar_order\"", "2 order(s) may have been paid"],
+        &["\"code\":\"similar_order\"", "2 order(s) may already have been paid"],
     );
     check(&office.pay("Ma\u{308}rz,1,2,2.00,b\n", "Dec-2026", &["--dry-run"]), 2, &["looks like order"]);
     check(&office.pay("2.02612E+11,1,2,1.00,c\n", "other", &[]), 2, &["mangled by a spreadsheet"]);
@@ -109,7 +109,11 @@ fn no_hint_leads_to_a_wrong_payment_and_text_stays_text() {
     let typo = office.pay("1,1,20,1.00,a\n", "r", &[]);
     check(&typo, 2, &["check the number"]);
     assert!(!typo.err.contains("--open-accounts"), "{typo:?}");
-    check(&office.pay("1,1,20,1.00,a\n", "r", &["--open-accounts", "--dry-run"]), 2, &["nobody here can open it"]);
+    check(
+        &office.pay("1,1,20,1.00,a\n", "r", &["--open-accounts", "--dry-run"]),
+        2,
+        &["no operator key was given to open it"],
+    );
     let operator = format!("--operator-key=CD={}", office.network.argument("CD.key"));
     check(
         &office.pay("1,1,20,1.00,a\n", "r", &["--open-accounts", "--dry-run", &operator]),
@@ -126,7 +130,7 @@ fn no_hint_leads_to_a_wrong_payment_and_text_stays_text() {
         2,
         &["joins lines 2 to 4"],
     );
-    check(&office.pay("", "r", &[]), 0, &["has headings but no orders"]);
+    check(&office.pay("", "r", &[]), 0, &["has a header row but no orders"]);
     assert_eq!(office.received(), 0);
 
     let (bad, result) = (office.network.argument("bad.csv"), office.network.argument("result.csv"));

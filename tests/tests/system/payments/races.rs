@@ -1,8 +1,8 @@
 //! Two hundred who want the same at a time, through four nodes: as many have it as can, and each other one learns why not.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't reach its network has failed")]
 
-use syndic_tests::market::Market;
-use syndic_tests::processes::{Said, text};
+use syndic_tests::network::market::Market;
+use syndic_tests::network::processes::{Said, text};
 
 const RACERS: usize = 200;
 const AT_ONCE: usize = 8;

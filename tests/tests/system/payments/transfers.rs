@@ -3,7 +3,7 @@
 
 use std::process::Command;
 use syndic_tests::bench::accounts;
-use syndic_tests::processes::{Network, Said, number, programs, text};
+use syndic_tests::network::processes::{Network, Said, number, programs, text};
 
 const CODES: [&str; 4] = ["AB", "CD", "EF", "GH"];
 

@@ -12,8 +12,12 @@ const IMPORTS: &[(&str, &[&str])] = &[
     ("ledger", &["types"]),
     ("storage", &["types", "ledger", "consensus"]),
     ("network", &["types"]),
-    ("client", &["types", "consensus"]),
-    ("node", &["types", "consensus", "ledger", "storage", "network", "client"]),
+    ("api-schema", &["types", "consensus"]),
+    ("client", &["types", "consensus", "api-schema"]),
+    ("node-core", &["types", "consensus", "ledger", "storage", "network", "api-schema"]),
+    ("web", &[]),
+    ("api", &["types", "consensus", "ledger", "storage", "network", "api-schema", "node-core", "web"]),
+    ("node", &["types", "consensus", "ledger", "storage", "network", "api-schema", "client", "node-core", "api"]),
     ("cli", &["types", "client"]),
     ("sim", &["types", "consensus", "ledger"]),
     ("testkit", &[]),
@@ -31,7 +35,7 @@ const IMPURE_TYPES: &[&str] = &["Instant", "SystemTime", "HashMap", "HashSet", "
 /// The reasons for which a test may be ignored. `scripts/test` knows each of them, and runs the test where it can.
 const IGNORE_REASONS: &[&str] = &["needs browser", "needs data", "needs python", "needs root", "soak"];
 
-fn root() -> PathBuf {
+pub(super) fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap().to_owned()
 }
 
@@ -46,7 +50,7 @@ fn files(folder: &Path, found: &mut Vec<PathBuf>) {
     }
 }
 
-fn sources() -> BTreeMap<String, String> {
+pub(super) fn sources() -> BTreeMap<String, String> {
     let mut found = Vec::new();
     for (folder, _) in IMPORTS {
         for part in ["src", "tests", "benches", "examples"] {
@@ -192,6 +196,9 @@ fn every_decision_has_the_four_parts() {
     let mut count = 0;
     for entry in std::fs::read_dir(folder).unwrap() {
         let path = entry.unwrap().path();
+        if path.ends_with("README.md") {
+            continue;
+        }
         let text = std::fs::read_to_string(&path).unwrap();
         for heading in ["## Context", "## Choice", "## Measured", "## Cost"] {
             assert!(

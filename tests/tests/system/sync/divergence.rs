@@ -1,6 +1,6 @@
 //! Nodes that found another result than others. One of four stops with a report that names block, transaction and entry of the
 //! state, promises nothing when it is started again, and the other three go on. With two against two all stand still, until the
-//! operators do what `docs/operations.md` says under "Where results differ".
+//! operators do what `docs/operate/troubleshooting.md` says under "Diverging results".
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't reach its network has failed")]
 
 use serde_json::Value;
@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use syndic_ledger::{StateRead, Unreadable};
 use syndic_storage::{BatchStore, ChainStore, Commit, VoteJournal};
-use syndic_tests::processes::{Network, Node, Said, number, programs, text};
+use syndic_tests::network::processes::{Network, Node, Said, number, programs, text};
 use syndic_types::batch::CheckedBatch;
 use syndic_types::genesis::Genesis;
 use syndic_types::numbers::Timestamp;

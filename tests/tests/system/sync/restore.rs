@@ -1,11 +1,11 @@
-//! What `docs/operations.md` says under "Restore", on a running network: a copy of a node's data that is put back does not vote,
+//! What `docs/operate/backup-and-restore.md` says, on a running network: a copy of a node's data that is put back does not vote,
 //! and says why; a node whose vote journal is lost does not start; and a new vote key brings it back with an election.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't reach its network has failed")]
 
 use std::path::Path;
 use std::process::Command;
-use syndic_tests::members::{epoch, replace_vote_key, vote_key_of, wait_for_validators};
-use syndic_tests::processes::{Network, Said, text};
+use syndic_tests::network::members::{epoch, replace_vote_key, vote_key_of, wait_for_validators};
+use syndic_tests::network::processes::{Network, Said, text};
 
 const CODES: [&str; 5] = ["AB", "CD", "EF", "GH", "JK"];
 /// Whose data is copied.

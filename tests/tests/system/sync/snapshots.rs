@@ -5,10 +5,10 @@
 use std::ffi::OsStr;
 use std::process::Command;
 use std::time::Duration;
-use syndic_tests::crashes::payer::{Load, Payer};
-use syndic_tests::hostile::liar::Liar;
-use syndic_tests::processes::{Network, Node, Said, programs, text};
-use syndic_tests::snapshots::{falsify, newest, parts_in};
+use syndic_tests::byzantine::liar::Liar;
+use syndic_tests::faults::crashes::payer::{Load, Payer};
+use syndic_tests::network::processes::{Network, Node, Said, programs, text};
+use syndic_tests::network::snapshots::{falsify, newest, parts_in};
 use syndic_types::codec;
 use syndic_types::message::{ANSWER_BYTES_MAX, ASKED_PARTS_MAX, Request, Response};
 use syndic_types::numbers::Height;

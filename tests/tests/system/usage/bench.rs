@@ -4,7 +4,7 @@
 
 use serde_json::Value;
 use std::process::Command;
-use syndic_tests::processes::{Said, programs};
+use syndic_tests::network::processes::{Said, programs};
 
 fn positive(object: &Value, name: &str) -> f64 {
     let value = object.get(name).and_then(Value::as_f64).unwrap_or_else(|| panic!("{name} is missing: {object}"));

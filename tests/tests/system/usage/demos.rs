@@ -2,8 +2,8 @@
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't run a command has failed")]
 
 use std::collections::BTreeMap;
-use syndic_tests::processes::Said;
-use syndic_tests::shell::Shell;
+use syndic_tests::network::processes::Said;
+use syndic_tests::network::shell::Shell;
 
 /// Makes a demonstration generate its files.
 const WITHOUT_DATA: &str = "SYNDIC_DATA=/nonexistent";

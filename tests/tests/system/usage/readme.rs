@@ -1,7 +1,7 @@
 //! The README's tour, typed in an empty directory as with installed programs.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't run a command has failed")]
 
-use syndic_tests::shell::{Shell, checkout};
+use syndic_tests::network::shell::{Shell, checkout};
 
 /// The commands in the blocks of a document that are marked `console`.
 fn commands(document: &str) -> Vec<String> {

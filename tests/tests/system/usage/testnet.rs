@@ -1,8 +1,8 @@
 //! `syndic testnet` and its wrapper `scripts/testnet`. The README's tour has `kill`, `add` and `remove`.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't run a command has failed")]
 
-use syndic_tests::processes::Said;
-use syndic_tests::shell::Shell;
+use syndic_tests::network::processes::Said;
+use syndic_tests::network::shell::Shell;
 
 #[test]
 fn a_test_network_names_a_taken_port_asks_before_a_reset_and_starts_twice_without_harm() {
@@ -31,7 +31,7 @@ fn a_test_network_names_a_taken_port_asks_before_a_reset_and_starts_twice_withou
     assert!(run("up --nodes 5").err.contains("has 4 nodes"));
     assert!(run("stop 9").err.contains("no node 9"));
     let stopped = run("stop 3").done();
-    assert!(stopped.out.contains("without EF the others have a weight of"), "{stopped:?}");
+    assert!(stopped.out.contains("without EF, the other validators have a weight of"), "{stopped:?}");
     assert!(run("status").done().out.lines().any(|line| line.starts_with('3') && line.ends_with("stopped")));
     let nodes = &run("status --json").done().json()["nodes"];
     assert!(nodes[2]["process"].is_null() && nodes[0]["process"].is_u64(), "{nodes}");
@@ -50,8 +50,8 @@ fn wrong_options_and_foreign_directories_are_refused_and_nothing_is_touched() {
     shell.run("mkdir mine && echo precious > mine/file").done();
     for (command, status, expected) in [
         ("up --nodes 3", 2, "at least 4 nodes"),
-        ("up --nodes 5 --institutions AB,CD,EF,GH", 2, "codes for 4 institutions"),
-        ("up --institutions AB,CD,EF,GH --accounts-only CD", 2, "CD is named twice"),
+        ("up --nodes 5 --institutions AB,CD,EF,GH", 2, "4 institution codes are available"),
+        ("up --institutions AB,CD,EF,GH --accounts-only CD", 2, "CD is given twice"),
         ("up --institutions ab,CD,EF,GH", 2, "capital letters"),
         ("up --base-port 80", 2, "1024"),
         ("up --dir /", 2, "a directory of its own"),

@@ -2,8 +2,8 @@
 //! time.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't reach its network has failed")]
 
-use syndic_tests::browser::Browser;
-use syndic_tests::processes::{Network, Said, text};
+use syndic_tests::network::browser::Browser;
+use syndic_tests::network::processes::{Network, Said, text};
 
 const CODES: [&str; 4] = ["AB", "CD", "EF", "GH"];
 
@@ -96,7 +96,7 @@ fn friends_open_a_link_and_have_their_share_and_the_secret_stays_with_them() {
     claim(&carol).done();
     let late = network.open("GH", 9, &network.new_key("late.key"));
     assert!(claim(&late).err.contains("nothing is left of the gift"));
-    assert!(network.syndic(&["gift", "show", &link]).done().out.contains("all claimed"));
+    assert!(network.syndic(&["gift", "show", &link]).done().out.contains("fully claimed"));
     let claimed: u64 = [&bob, &carol].iter().map(|account| network.available(&network.nodes[0], account, "PTS")).sum();
     assert!((2..30).contains(&claimed), "{claimed}");
 

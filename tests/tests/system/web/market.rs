@@ -2,9 +2,9 @@
 //! paper; in browsers and at the command line.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't reach its network has failed")]
 
-use syndic_tests::browser::Browser;
-use syndic_tests::market::Market;
-use syndic_tests::processes::{Said, text};
+use syndic_tests::network::browser::Browser;
+use syndic_tests::network::market::Market;
+use syndic_tests::network::processes::{Said, text};
 
 fn key(market: &Market, name: &str) -> String {
     market.network.argument(&format!("{name}.key"))
@@ -74,7 +74,7 @@ fn a_price_falls_until_somebody_buys_and_a_sealed_bid_pays_what_the_second_was()
     assert_eq!((has(fund, "EUR"), has(shop, "EUR")), (5_300, 3_800));
     assert!(bid(&market, &["bid", &id, "40"], shop, "shop").err.contains("sealed bids"));
     network.wait("bids are revealed", || {
-        network.syndic(&["auction", "show", &id]).done().out.contains("sealed bids are revealed").then_some(())
+        network.syndic(&["auction", "show", &id]).done().out.contains("sealed bids revealed").then_some(())
     });
     let reveal = |amount: &str, salt: &str, by: &str, name: &str| {
         bid(&market, &["reveal", &id, amount, "--salt", salt], by, name)
@@ -113,8 +113,8 @@ fn what_is_asked_for_by_a_link_is_paid_once_in_a_browser_which_swaps_and_bids_to
     browser.open(&link);
     browser.wait_text("It was paid already");
     let shown = network.syndic(&["request", "show", &link]).done().out;
-    assert!(shown.contains(&format!("last by {}", market.fund)), "{shown}");
-    assert!(network.syndic(&["request", "list", &market.shop]).done().out.contains("nobody asks"));
+    assert!(shown.contains(&format!("most recently by {}", market.fund)), "{shown}");
+    assert!(network.syndic(&["request", "list", &market.shop]).done().out.contains("no open payment requests"));
 
     // A swap and an auction of Alice's, in the same wallet.
     let alice = key(&market, "alice");

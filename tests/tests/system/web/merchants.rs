@@ -6,9 +6,9 @@ use qrcode::bits::Bits;
 use qrcode::canvas::{Canvas, MaskPattern};
 use qrcode::{Color, EcLevel, Version};
 use std::time::Duration;
-use syndic_tests::browser::Browser;
-use syndic_tests::market::Market;
-use syndic_tests::processes::{Network, text, until};
+use syndic_tests::network::browser::Browser;
+use syndic_tests::network::market::Market;
+use syndic_tests::network::processes::{Network, text, until};
 use syndic_types::account::{AccountId, AccountNumber};
 use syndic_types::asset::{AssetKind, Power, Powers};
 use syndic_types::auction;
@@ -28,7 +28,7 @@ fn a_voucher_is_redeemed_at_one_till_and_the_merchant_is_paid_at_once() {
     let market = Market::new("3");
     let network = &market.network;
     let terms = network.syndic(&["voucher", "terms", "TEA"]).done().out;
-    assert!(terms.contains("worth 5.00 EUR, from 3.00 EUR on") && terms.contains(&market.shop), "{terms}");
+    assert!(terms.contains("worth 5.00 EUR, minimum purchase 3.00 EUR") && terms.contains(&market.shop), "{terms}");
 
     let code = market.show("5m");
     assert!(market.accept(&code, "2.99", 1).err.contains("the purchase must be 300 minor units at least"));
@@ -49,7 +49,7 @@ fn a_voucher_is_redeemed_at_one_till_and_the_merchant_is_paid_at_once() {
     let key = network.argument("shop.key");
     network.syndic(&["voucher", "reverse", &code, "--key", &key]).done();
     assert_eq!((market.has(&market.shop, "EUR"), market.has(&market.alice, "TEA")), (0, 3));
-    assert!(network.syndic(&["voucher", "look", &code]).done().out.contains("reversed since"));
+    assert!(network.syndic(&["voucher", "look", &code]).done().out.contains("later reversed"));
 
     // What nobody accepts is free again by itself.
     let late = market.show("2s");
@@ -89,7 +89,7 @@ fn offers_are_swapped_whole_and_exchanged_in_parts_and_come_back_by_themselves()
 
     offer(&["--give", "6 TEA", "--want", "10 EUR", "--for", "2s"]);
     network.wait("the offer is back", || (market.has(alice, "TEA") == 6).then_some(()));
-    assert!(network.syndic(&["offer", "list"]).done().out.contains("nothing is offered now"));
+    assert!(network.syndic(&["offer", "list"]).done().out.contains("no open offers"));
     network.syndic(&["audit"]).done();
 }
 

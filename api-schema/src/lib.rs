@@ -1,0 +1,44 @@
+//! What travels between a node's HTTP API and its clients, as JSON. Both sides use these types.
+//!
+//! - no unions and no free-form objects: every generator of clients understands the description;
+//! - amounts and other 64-bit numbers are strings of decimal digits ([`number::Whole`]);
+//! - ids, keys, accounts, codes and digests are strings, written as `syndic-types` prints them;
+//! - a request with a field that is not known is refused; an answer may gain fields.
+
+pub mod account;
+pub mod asset;
+pub mod auction;
+pub mod audit;
+pub mod block;
+pub mod election;
+pub mod event;
+pub mod gift;
+pub mod governance;
+pub mod institution;
+pub mod instruction;
+pub mod number;
+pub mod offer;
+pub mod order;
+pub mod page;
+pub mod prepare;
+pub mod problem;
+pub mod proof;
+pub mod record;
+pub mod refusal;
+pub mod request;
+pub mod routes;
+pub mod status;
+pub mod transaction;
+pub mod validator;
+pub mod voucher;
+
+mod field_error;
+mod freeze;
+mod keys;
+
+pub mod genesis_file;
+pub mod recovery_file;
+pub mod time_text;
+
+#[cfg(test)]
+mod tests;

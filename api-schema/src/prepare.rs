@@ -1,0 +1,56 @@
+//! What to sign, and what it means, for clients without the codec.
+
+use crate::instruction::InstructionFields;
+use crate::number::Whole;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+/// The validity of a transaction whose request names none, in seconds.
+pub const VALID_FOR_SECONDS_DEFAULT: u32 = 300;
+/// The longest validity, in seconds.
+pub const VALID_FOR_SECONDS_MAX: u32 = 3_600;
+
+/// A transaction to be built.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct PrepareRequest {
+    /// What to do, 1 to 64 instructions.
+    pub instructions: Vec<InstructionFields>,
+    /// The public keys that will sign, in any order: each `ed25519:` and 64 hexadecimal digits.
+    pub signers: Vec<String>,
+    /// How long it may be executed, in seconds: 1 to 3600, 300 if missing.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub valid_for_seconds: Option<u32>,
+    /// When it expires, in milliseconds since 1970, instead of `valid_for_seconds`. With the `reference` and
+    /// `valid_until` of an earlier answer, the same request gives the same transaction at every node.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub valid_until: Option<Whole>,
+    /// The client's reference, 32 hexadecimal digits; random if missing. A node that has seen a transaction with the
+    /// same signers and reference answers with that transaction, or with `reference_reused` if the instructions differ.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub reference: Option<String>,
+}
+
+/// The bytes to sign and their meaning.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct PrepareAnswer {
+    /// The encoded unsigned content, in hexadecimal digits; send it back with the signatures.
+    pub content: String,
+    /// The transaction's id.
+    pub id: String,
+    /// The 32 bytes that each signer signs with Ed25519, in hexadecimal digits.
+    pub signing_bytes: String,
+    /// The signers in the order of the content.
+    pub signers: Vec<String>,
+    /// Each instruction in words, made from the content.
+    pub meaning: Vec<String>,
+    /// The transaction's reference.
+    #[serde(default)]
+    pub reference: String,
+    /// When the transaction expires, in milliseconds since 1970.
+    #[serde(default)]
+    pub valid_until: Whole,
+}

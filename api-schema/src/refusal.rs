@@ -1,0 +1,125 @@
+//! Receipts' refusals and postings, as the API writes them.
+
+use crate::number::Whole;
+use crate::order::PaidOrder;
+use serde::{Deserialize, Serialize};
+use syndic_types::receipt::{self, Change, Place, RefusalReason};
+use utoipa::ToSchema;
+
+/// The name of the reason that an order was paid before.
+pub const ORDER_REPEATED: &str = "order_repeated";
+/// The name of the reason that the same signers used a reference for another transaction. Nodes give it, not the ledger.
+pub const REFERENCE_REUSED: &str = "reference_reused";
+
+/// Why the ledger refused a transaction.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct Refusal {
+    /// The reason's name, such as `short`: see `docs/reference/ledger/README.md`.
+    pub code: String,
+    /// The place of the instruction, from 0.
+    pub instruction: u8,
+    /// The reason in words, with the values involved.
+    pub message: String,
+    /// At `order_repeated`: the transaction that paid the order. At `reference_reused`: the one that has the reference.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub payment_transaction: Option<String>,
+    /// At `order_repeated`, in the answer to a submission: what was paid, if the node still has that transaction.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub first_payment: Option<Box<PaidOrder>>,
+    /// With `first_payment`: which of `payee`, `asset`, `amount`, `end_to_end_id` and `remittance` differ from it.
+    /// Empty if the order was repeated unchanged.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub differs: Option<Vec<String>>,
+}
+
+/// Added or taken.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "kebab-case")]
+pub enum Direction {
+    /// Added.
+    Credit,
+    /// Taken.
+    Debit,
+}
+
+/// One side of a movement.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct Posting {
+    /// The place of the instruction that caused it, from 0.
+    pub instruction: u8,
+    /// The account; missing for the issuer's side of a mint or burn.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub account: Option<String>,
+    /// The asset.
+    pub asset: String,
+    /// How much, in minor units.
+    pub amount: Whole,
+    /// Added or taken.
+    pub direction: Direction,
+    /// What the account holds afterwards (at the issuer's side: the supply), in minor units.
+    pub after: Whole,
+}
+
+impl From<&receipt::Refusal> for Refusal {
+    fn from(refusal: &receipt::Refusal) -> Self {
+        let payment = match &refusal.reason {
+            RefusalReason::OrderRepeated(payment) => Some(payment.transaction.to_string()),
+            _ => None,
+        };
+        Self {
+            code: refusal.reason.code().to_owned(),
+            instruction: refusal.instruction,
+            message: refusal.reason.to_string(),
+            payment_transaction: payment,
+            first_payment: None,
+            differs: None,
+        }
+    }
+}
+
+impl Refusal {
+    /// A refusal in words that were chosen by whoever knows the decimals of the assets.
+    pub fn in_words(refusal: &receipt::Refusal, message: String) -> Self {
+        Self { message, ..Self::from(refusal) }
+    }
+}
+
+impl From<&receipt::Posting> for Posting {
+    fn from(posting: &receipt::Posting) -> Self {
+        let (direction, amount) = match posting.change {
+            Change::Credit(amount) => (Direction::Credit, amount),
+            Change::Debit(amount) => (Direction::Debit, amount),
+        };
+        Self {
+            instruction: posting.instruction,
+            account: match posting.place {
+                Place::Account(account) => Some(account.to_string()),
+                Place::Issue => None,
+            },
+            asset: posting.asset.to_string(),
+            amount: Whole(amount.get()),
+            direction,
+            after: Whole(posting.after.get()),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use syndic_types::instruction::PaymentId;
+    use syndic_types::transaction::TransactionId;
+
+    #[test]
+    fn an_order_that_was_paid_before_names_the_transaction_that_paid_it() {
+        let payment = PaymentId { transaction: TransactionId(syndic_types::hash::Digest::ZERO), instruction: 1 };
+        let refusal = receipt::Refusal { instruction: 0, reason: RefusalReason::OrderRepeated(payment) };
+        let written = Refusal::from(&refusal);
+        assert_eq!(written.code, ORDER_REPEATED);
+        assert_eq!(written.payment_transaction, Some("0".repeat(64)));
+    }
+}

@@ -1,0 +1,21 @@
+//! The HTTP API: what `syndic_api_schema` describes, answered from the stores and the node's status.
+//!
+//! - whoever asks is hostile until shown otherwise: `guard` looks at hosts, origins and deadlines, `connection_limit` at
+//!   connections, `extract` at bodies and queries, each with bounds; where room is short, who waits longest makes it;
+//! - every error is a problem (RFC 9457), also those of the routing itself;
+//! - handlers only read, and hand transactions to the submitter; nothing here decides about votes or money.
+
+mod listener;
+mod routes;
+
+mod query;
+mod server;
+
+pub mod decoders;
+
+#[cfg(test)]
+mod tests;
+
+pub use listener::{Progress, bind, serve, serve_joining};
+pub use routes::{metrics, router};
+pub use server::connection_limit::HANDLES_MAX;

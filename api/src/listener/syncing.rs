@@ -1,0 +1,121 @@
+//! The API of a node that joins: it has no chain to answer from, so whoever asks for anything is told how far it is.
+//!
+//! - no connection outlives its answer: the API of the running node takes the address over.
+
+use crate::routes::health;
+use crate::server::body_budget::Bodies;
+use crate::server::connection_limit::Bounds;
+use crate::server::error::Failure;
+use crate::server::guard::{self, Hosts};
+use axum::Router;
+use axum::body::Bytes;
+use axum::extract::rejection::BytesRejection;
+use axum::http::header;
+use axum::middleware::from_fn_with_state;
+use axum::response::IntoResponse;
+use axum::routing::get;
+use std::io;
+use std::sync::Arc;
+use std::sync::{Mutex, PoisonError};
+use std::time::{Duration, Instant};
+use syndic_api_schema::problem::ProblemKind;
+use tokio::net::TcpListener;
+use tokio::sync::watch;
+
+/// What a node that joins does, or waits for.
+pub struct Progress(Mutex<Said>);
+
+struct Said {
+    text: String,
+    logged: Instant,
+}
+
+impl Progress {
+    /// Begins with a text, which is not logged.
+    pub fn new(text: String) -> Self {
+        Self(Mutex::new(Said { text, logged: Instant::now() }))
+    }
+
+    /// What was said last.
+    pub fn text(&self) -> String {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner).text.clone()
+    }
+
+    /// Says something new; logs it if nothing was logged for so long.
+    pub fn say(&self, every: Duration, text: String) {
+        let mut said = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        if said.logged.elapsed() >= every {
+            tracing::info!("{text}");
+            said.logged = Instant::now();
+        }
+        said.text = text;
+    }
+}
+
+/// Answers until it is dropped.
+///
+/// # Errors
+/// The listener fails.
+pub async fn serve_joining(listener: TcpListener, progress: Arc<Progress>) -> io::Result<()> {
+    let hosts = Hosts::bound_to(listener.local_addr()?);
+    let (_goes_on, stopping) = watch::channel(false);
+    super::serve_router(listener, router(progress, hosts), stopping, Bounds::NODE, Arc::default()).await
+}
+
+fn router(progress: Arc<Progress>, hosts: Hosts) -> Router {
+    // The body is read: who is still sending might not hear the answer.
+    let tell = move |_: Result<Bytes, BytesRejection>| std::future::ready(last(how_far(&progress)));
+    Router::new()
+        .route(health::LIVE, get(async || last("live\n")))
+        .fallback(tell)
+        .layer(from_fn_with_state((hosts, Bodies::default()), guard::guard))
+}
+
+fn how_far(progress: &Progress) -> Failure {
+    Failure::new(ProblemKind::NotReady, format!("the node is joining: {}", progress.text()))
+        .with_hint("it goes on by itself, also if it is stopped and started meanwhile")
+}
+
+/// An answer after which the connection ends.
+fn last(answer: impl IntoResponse) -> impl IntoResponse {
+    ([(header::CONNECTION, "close")], answer)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use axum::body::Body;
+    use axum::http::Request;
+    use syndic_api_schema::problem::Problem;
+    use syndic_api_schema::routes;
+    use tower::ServiceExt;
+
+    #[tokio::test]
+    async fn whatever_is_asked_of_a_node_that_joins_is_answered_by_how_far_it_is() {
+        let progress = Arc::new(Progress::new("no peer has let it in so far".to_owned()));
+        let router = router(progress.clone(), Hosts::loopback());
+        let ask = async |method: &str, path: &str| {
+            let request = Request::builder().method(method).uri(path).header("host", "localhost");
+            let response = router.clone().oneshot(request.body(Body::from("{}")).unwrap()).await.unwrap();
+            assert_eq!(response.headers()["connection"], "close", "{method} {path}");
+            let status = response.status().as_u16();
+            (status, axum::body::to_bytes(response.into_body(), 1 << 20).await.unwrap())
+        };
+        assert_eq!(ask("GET", health::LIVE).await, (200, Bytes::from_static(b"live\n")));
+        progress.say(std::time::Duration::MAX, "fetched 16 of 1030 parts".to_owned());
+        for (method, path) in [("GET", routes::STATUS), ("GET", health::READY), ("POST", routes::TRANSACTIONS)] {
+            let (status, body) = ask(method, path).await;
+            let problem: Problem = serde_json::from_slice(&body).unwrap();
+            assert_eq!((status, problem.code), (503, ProblemKind::NotReady), "{method} {path}");
+            assert_eq!(problem.detail, "the node is joining: fetched 16 of 1030 parts");
+        }
+    }
+
+    #[test]
+    fn what_is_said_last_can_be_asked_for_whether_it_was_logged_or_not() {
+        let progress = Progress::new("it begins".to_owned());
+        assert_eq!(progress.text(), "it begins");
+        progress.say(Duration::MAX, "it goes on".to_owned());
+        assert_eq!(progress.text(), "it goes on");
+    }
+}

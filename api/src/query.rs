@@ -1,0 +1,110 @@
+//! What the handlers share: the node, concurrency limits, and the caches and readers behind the queries.
+
+pub(crate) mod account_index;
+pub(crate) mod block_cache;
+pub(crate) mod content;
+pub(crate) mod leaders;
+pub(crate) mod outcome;
+pub(crate) mod pagination;
+pub(crate) mod readiness;
+pub(crate) mod top_k;
+
+use crate::server::error::Failure;
+use crate::server::eviction;
+use crate::server::read_queue::{self, Turns};
+use std::sync::{Arc, Mutex};
+use std::time::Instant;
+use syndic_api_schema::status::DiskPart;
+use syndic_node_core::chain::epoch_proofs::LastWay;
+use syndic_node_core::context::Shared;
+use tokio::sync::Semaphore;
+
+/// Long reads (pages of history and blocks) that run at a time: they compete with execution for the disk.
+pub(crate) const LONG_READS_MAX: usize = 8;
+/// Single transactions that are verified at a time, also of those who hung up; a further one waits.
+pub(crate) const SINGLES_MAX: usize = 16;
+/// Audits that run at a time; a further one is told to try later.
+pub(crate) const AUDITS_MAX: usize = 1;
+/// Event streams at a time; a further one is told to try later.
+pub(crate) const EVENT_STREAMS_MAX: usize = 256;
+/// Requests that wait for the outcome of transactions at a time: half of the seats. For a further one the one that has
+/// waited longest is answered with what is known.
+pub(crate) const WAITS_MAX: usize = 512;
+
+/// What the handlers share.
+pub(crate) struct Api {
+    pub(crate) shared: Arc<Shared>,
+    pub(crate) long_reads: Arc<Semaphore>,
+    pub(crate) audits: Arc<Semaphore>,
+    pub(crate) event_streams: Arc<Semaphore>,
+    /// For event streams.
+    pub(crate) streams: Turns,
+    /// For pieces of the genesis file.
+    pub(crate) downloads: Turns,
+    /// For lists that go through all objects of a kind.
+    pub(crate) scans: Turns,
+    pub(crate) batches: Arc<Semaphore>,
+    pub(crate) singles: Arc<Semaphore>,
+    pub(crate) waits: eviction::Places,
+    pub(crate) validities: outcome::Validities,
+    pub(crate) executed: block_cache::ExecutedBlocks,
+    pub(crate) leaders: leaders::Leaders,
+    pub(crate) accounts: account_index::AccountIndex,
+    pub(crate) last_way: LastWay,
+    pub(crate) disk: DiskCache,
+    pub(crate) readiness: readiness::Readiness,
+}
+
+/// What the data directory takes, measured now and then.
+#[derive(Default)]
+pub(crate) struct DiskCache(pub(crate) Mutex<Option<(Instant, Vec<DiskPart>)>>);
+
+/// How many processors one kind of costly requests may take (many transactions at once, streams, scans); a further request
+/// waits. The other half is for agreement and execution.
+pub(crate) fn processors_shared() -> usize {
+    std::thread::available_parallelism().map_or(1, |all| (all.get() / 2).max(1))
+}
+
+impl Api {
+    pub(crate) fn new(shared: Arc<Shared>) -> Self {
+        Self {
+            long_reads: Arc::new(Semaphore::new(LONG_READS_MAX)),
+            audits: Arc::new(Semaphore::new(AUDITS_MAX)),
+            event_streams: Arc::new(Semaphore::new(EVENT_STREAMS_MAX)),
+            streams: Turns::new(processors_shared()),
+            downloads: Turns::new(1),
+            scans: Turns::new(processors_shared()),
+            batches: Arc::new(Semaphore::new(processors_shared())),
+            singles: Arc::new(Semaphore::new(SINGLES_MAX)),
+            waits: eviction::Places::default(),
+            validities: outcome::Validities::default(),
+            executed: block_cache::ExecutedBlocks::default(),
+            leaders: leaders::Leaders::default(),
+            accounts: account_index::AccountIndex::default(),
+            last_way: LastWay::default(),
+            disk: DiskCache::default(),
+            readiness: readiness::Readiness::new(shared.ready),
+            shared,
+        }
+    }
+
+    /// Runs a read that goes through all objects of a kind, in its turn.
+    pub(crate) async fn scan<T: Send + 'static>(
+        self: &Arc<Self>,
+        work: impl FnOnce(&Self) -> Result<T, Failure> + Send + 'static,
+    ) -> Result<T, Failure> {
+        let api = Arc::clone(self);
+        self.scans.read(move || work(&api)).await
+    }
+
+    /// Runs a long read where it blocks nobody who waits on sockets. It ends by itself, also when the asker is
+    /// gone, and counts against the bound until then.
+    pub(crate) async fn long_read<T: Send + 'static>(
+        self: &Arc<Self>,
+        work: impl FnOnce(&Self) -> Result<T, Failure> + Send + 'static,
+    ) -> Result<T, Failure> {
+        let permit = Arc::clone(&self.long_reads).acquire_owned().await;
+        let api = Arc::clone(self);
+        read_queue::read_holding(permit, move || work(&api)).await
+    }
+}

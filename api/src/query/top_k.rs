@@ -1,0 +1,50 @@
+//! The first of many, of which only some are ever in memory: whoever makes a million offers, auctions or requests must not fill
+//! that of a node which is asked for them.
+
+/// Gathers things and keeps the first ones.
+pub(crate) struct First<T, K> {
+    most: usize,
+    key: fn(&T) -> K,
+    found: Vec<T>,
+}
+
+impl<T, K: Ord> First<T, K> {
+    /// So many at most, in the order of a key.
+    pub(crate) fn new(most: usize, key: fn(&T) -> K) -> Self {
+        Self { most, key, found: Vec::new() }
+    }
+
+    pub(crate) fn add(&mut self, one: T) {
+        self.found.push(one);
+        // Twice as many, so that they are seldom put in order.
+        if self.found.len() >= 2 * self.most {
+            self.cut();
+        }
+    }
+
+    fn cut(&mut self) {
+        self.found.sort_by_key(self.key);
+        self.found.truncate(self.most);
+    }
+
+    /// The first ones, in order.
+    pub(crate) fn into_vec(mut self) -> Vec<T> {
+        self.cut();
+        self.found
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_first_are_found_among_any_number_in_the_room_of_a_few() {
+        let mut first = First::new(10, |number: &u64| *number);
+        for number in 0..10_000 {
+            first.add(number * 7_919 % 10_000);
+            assert!(first.found.len() < 20);
+        }
+        assert_eq!(first.into_vec(), (0..10).collect::<Vec<u64>>());
+    }
+}

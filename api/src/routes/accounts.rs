@@ -1,0 +1,268 @@
+//! Accounts: who controls them, what they hold, what touched them.
+
+use super::openapi::Problems;
+use crate::query::Api;
+use crate::query::account_index::page_of;
+use crate::query::block_cache::ExecutedBlock;
+use crate::query::content::BatchReader;
+use crate::query::outcome::{postings_of, state_of};
+use crate::query::pagination;
+use crate::server::error::{Failure, parsed};
+use crate::server::extract::{Arguments, Segment, page_limit};
+use axum::Json;
+use axum::extract::State;
+use std::sync::Arc;
+use syndic_api_schema::account::{
+    Account, AccountPage, AccountStatus, AccountsQuery, Balance, Balances, FreezeGrade, HistoryEntry, HistoryPage,
+};
+use syndic_api_schema::instruction::weighted_keys;
+use syndic_api_schema::number::Whole;
+use syndic_api_schema::page::{AfterQuery, BeforeQuery};
+use syndic_api_schema::routes;
+use syndic_api_schema::transaction::Posting;
+use syndic_storage::StatePrefix;
+use syndic_types::account::AccountId;
+use syndic_types::asset::AssetCode;
+use syndic_types::institution::InstitutionCode;
+use syndic_types::numbers::Height;
+use syndic_types::receipt::Place;
+use syndic_types::state::{self, AccountState, StateKey, StateValue};
+
+/// After about so many bytes a page of history ends: one transaction may have thousands of postings.
+const PAGE_SIZE_MAX: usize = 4 * 1024 * 1024;
+/// What a posting takes in an answer, in bytes.
+const POSTING_BYTES: usize = 150;
+
+/// Lists accounts, in ascending order.
+#[utoipa::path(
+    get,
+    path = routes::ACCOUNTS,
+    tag = "accounts",
+    params(AccountsQuery),
+    responses((status = 200, description = "A page of accounts.", body = AccountPage), Problems)
+)]
+pub(crate) async fn list_accounts(
+    State(api): State<Arc<Api>>,
+    Arguments(query): Arguments<AccountsQuery>,
+) -> Result<Json<AccountPage>, Failure> {
+    let institution: Option<InstitutionCode> =
+        query.institution.as_deref().map(|code| parsed("institution", code)).transpose()?;
+    let after: Option<AccountId> = query.after.as_deref().map(|account| parsed("after", account)).transpose()?;
+    let limit = page_limit(query.limit);
+    api.long_read(move |api| {
+        let index = api.accounts.accounts(&api.shared.store)?;
+        let (page, has_more) = page_of(&index, institution, after, limit);
+        let next = if has_more { page.last().map(ToString::to_string) } else { None };
+        let accounts: Result<Vec<Account>, Failure> = page.iter().map(|account| api.account(*account)).collect();
+        Ok(AccountPage { accounts: accounts?, next })
+    })
+    .await
+    .map(Json)
+}
+
+/// One account.
+#[utoipa::path(
+    get,
+    path = routes::ACCOUNT,
+    tag = "accounts",
+    params(("account" = String, Path, description = "The account, such as `YZ17-87144583`.")),
+    responses((status = 200, description = "The account.", body = Account), Problems)
+)]
+pub(crate) async fn get_account(
+    State(api): State<Arc<Api>>,
+    Segment(account): Segment,
+) -> Result<Json<Account>, Failure> {
+    api.account(parsed("account", &account)?).map(Json)
+}
+
+/// What an account holds.
+#[utoipa::path(
+    get,
+    path = routes::ACCOUNT_BALANCES,
+    tag = "accounts",
+    params(("account" = String, Path, description = "The account."), AfterQuery),
+    responses((status = 200, description = "Its holdings, a thousand at most, all of one height.", body = Balances), Problems)
+)]
+pub(crate) async fn get_balances(
+    State(api): State<Arc<Api>>,
+    Segment(account): Segment,
+    Arguments(query): Arguments<AfterQuery>,
+) -> Result<Json<Balances>, Failure> {
+    let account: AccountId = parsed("account", &account)?;
+    let read = move |api: &Api| {
+        api.account_state(account)?;
+        let (snapshot, key) = (api.shared.store.snapshot()?, |asset| StateKey::Holding(account, asset));
+        let (holdings, next) = pagination::by_asset(&snapshot, StatePrefix::HoldingsOf(account), key, &query)?;
+        let balance = |(asset, value): (AssetCode, StateValue)| {
+            let StateValue::Holding(holding) = value else { return None };
+            Some(Balance {
+                asset: asset.to_string(),
+                decimals: api.decimals_of(asset).unwrap_or_default(),
+                available: Whole(holding.available.get()),
+                held: Whole(holding.held.get()),
+                frozen: holding.frozen.map(FreezeGrade::from),
+            })
+        };
+        let balances = holdings.into_iter().filter_map(balance).collect();
+        Ok(Balances { account: account.to_string(), height: Whole(snapshot.head().height.get()), balances, next })
+    };
+    api.long_read(read).await.map(Json)
+}
+
+/// What touched an account, newest first.
+///
+/// A page ends with a whole block where it can, so it may have more entries than asked for; it ends early where
+/// transactions moved very much. Its `next` says where to read on.
+#[utoipa::path(
+    get,
+    path = routes::ACCOUNT_HISTORY,
+    tag = "accounts",
+    params(("account" = String, Path, description = "The account."), BeforeQuery),
+    responses((status = 200, description = "A page of transactions.", body = HistoryPage), Problems)
+)]
+pub(crate) async fn get_history(
+    State(api): State<Arc<Api>>,
+    Segment(account): Segment,
+    Arguments(query): Arguments<BeforeQuery>,
+) -> Result<Json<HistoryPage>, Failure> {
+    let account: AccountId = parsed("account", &account)?;
+    let before = query.before.as_deref().map(read_place).transpose()?;
+    let limit = page_limit(query.limit);
+    api.long_read(move |api| api.history(account, before, limit, PAGE_SIZE_MAX)).await.map(Json)
+}
+
+/// Before which block a page ends, or before which position in a block.
+pub(crate) type Before = (Height, Option<u32>);
+
+/// Reads what [`place_text`] wrote.
+pub(crate) fn read_place(text: &str) -> Result<Before, Failure> {
+    let (height, position) = text.split_once(':').map_or((text, None), |(height, position)| (height, Some(position)));
+    let height = Height::new(parsed::<Whole>("before", height)?.0);
+    Ok((height, position.map(|position| parsed("before", position)).transpose()?))
+}
+
+/// Where the page after one that ends at `last` begins, if it begins with `next`.
+fn place_text((height, position): (Height, u32), next: Option<&(Height, u32)>) -> String {
+    if next.is_some_and(|(next, _)| *next == height) { format!("{height}:{position}") } else { height.to_string() }
+}
+
+impl Api {
+    pub(crate) fn account_state(&self, account: AccountId) -> Result<AccountState, Failure> {
+        match self.shared.store.state(&StateKey::Account(account))? {
+            Some(StateValue::Account(state)) => Ok(state),
+            _ => Err(Failure::not_found(format!("there is no account {account}")).with_instance(account)),
+        }
+    }
+
+    fn account(&self, account: AccountId) -> Result<Account, Failure> {
+        let state = self.account_state(account)?;
+        let (status, freeze) = match state.status {
+            state::AccountStatus::Active => (AccountStatus::Active, None),
+            state::AccountStatus::Frozen { grade, reason } => {
+                (AccountStatus::Frozen, Some((FreezeGrade::from(grade), reason.to_string())))
+            }
+            state::AccountStatus::Closed => (AccountStatus::Closed, None),
+        };
+        let (freeze_grade, freeze_reason) = freeze.unzip();
+        Ok(Account {
+            account: account.to_string(),
+            institution: account.institution.to_string(),
+            label: state.label.to_string(),
+            status,
+            freeze_grade,
+            freeze_reason,
+            opened: Whole(state.opened.get()),
+            threshold: state.keys.threshold,
+            keys: weighted_keys(&state.keys),
+            holdings: state.holdings,
+        })
+    }
+
+    pub(crate) fn history(
+        &self,
+        account: AccountId,
+        before: Option<Before>,
+        limit: usize,
+        size_max: usize,
+    ) -> Result<HistoryPage, Failure> {
+        self.account_state(account)?;
+        let store = &self.shared.store;
+        let mut places = match before {
+            Some((height, Some(_))) => store.history(&account, height.next(), limit)?,
+            before => store.history(&account, before.map(|(height, _)| height), limit)?,
+        };
+        let has_more = places.len() >= limit;
+        if let Some((height, Some(position))) = before {
+            places.retain(|(at, found)| *at != height || *found < position);
+        }
+        let name = account.to_string();
+        let mut batches = BatchReader::new(self);
+        let mut entries = Vec::new();
+        let mut last: Option<Arc<ExecutedBlock>> = None;
+        let mut size = 0;
+        let mut following = places.iter().skip(1);
+        for (height, position) in &places {
+            let entry =
+                self.history_entry(account, self.executed_after(&mut last, *height)?, *position, &mut batches)?;
+            size += size_of(&entry);
+            entries.push(entry);
+            let next = following.next();
+            if size >= size_max && (next.is_some() || has_more) {
+                let next = Some(place_text((*height, *position), next));
+                return Ok(HistoryPage { account: name, entries, next, missing_through: None });
+            }
+        }
+        let next = if has_more { places.last().map(|(height, _)| height.to_string()) } else { None };
+        let missing_through = if has_more { None } else { store.origin()?.map(|origin| Whole(origin.height.get())) };
+        Ok(HistoryPage { account: name, entries, next, missing_through })
+    }
+
+    fn history_entry(
+        &self,
+        account: AccountId,
+        executed: &ExecutedBlock,
+        position: u32,
+        batches: &mut BatchReader<'_>,
+    ) -> Result<HistoryEntry, Failure> {
+        let receipt = executed.receipt(position)?;
+        let id = receipt.transaction;
+        let location = self.shared.store.transaction_location(&id)?;
+        let own = postings_of(receipt).iter().filter(|posting| posting.place == Place::Account(account));
+        Ok(HistoryEntry {
+            height: Whole(executed.block.height.get()),
+            position,
+            time: Whole(executed.block.timestamp.get()),
+            transaction: id.to_string(),
+            state: state_of(receipt),
+            postings: own.map(Posting::from).collect(),
+            meaning: location.map(|at| batches.meaning(&id, &at)).unwrap_or_default(),
+        })
+    }
+}
+
+/// About how many bytes an entry takes.
+fn size_of(entry: &HistoryEntry) -> usize {
+    let words: usize = entry.meaning.iter().map(String::len).sum();
+    words + entry.postings.len() * POSTING_BYTES
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_page_that_ends_within_a_block_is_read_on_from_there() {
+        let height = Height::new;
+        let check = |last: (u64, u32), next: Option<(u64, u32)>, text: &str, read: (u64, Option<u32>)| {
+            let next = next.map(|(at, position)| (height(at), position));
+            assert_eq!(place_text((height(last.0), last.1), next.as_ref()), text);
+            assert_eq!(read_place(text).unwrap(), (height(read.0), read.1));
+        };
+        check((7, 3), Some((7, 2)), "7:3", (7, Some(3)));
+        check((7, 3), Some((6, 9)), "7", (7, None));
+        check((7, 3), None, "7", (7, None));
+        for text in ["", ":", "7:", ":3", "7:x", "7:3:1", "x"] {
+            assert!(read_place(text).is_err(), "{text}");
+        }
+    }
+}

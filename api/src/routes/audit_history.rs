@@ -1,0 +1,204 @@
+//! The audit of the whole history: every block, its receipts and its orders from the first to the audited height,
+//! against each other, the indexes and the state.
+//!
+//! - each block follows the one before it, and its receipts give the root that was recorded;
+//! - each receipt is found under its transaction, and no other: so no id has two;
+//! - each order that is still remembered was paid by one transfer, the one that the state names;
+//! - the postings give the holdings and supplies of the state, and the instructions its requests and vouchers (the
+//!   ledger's own audit of the history).
+
+use crate::query::Api;
+use crate::query::content::BatchReader;
+use crate::server::error::Failure;
+use syndic_api_schema::audit::HistoryTotals;
+use syndic_api_schema::number::Whole;
+use syndic_api_schema::problem::ProblemKind;
+use syndic_ledger::{HistoryAudit, VIOLATIONS_LISTED_MAX};
+use syndic_storage::StateSnapshot;
+use syndic_types::account::AccountId;
+use syndic_types::block::Block;
+use syndic_types::genesis::Genesis;
+use syndic_types::hash::Digest;
+use syndic_types::instruction::{Instruction, Order, PaymentId};
+use syndic_types::numbers::{Height, Timestamp};
+use syndic_types::receipt::{Outcome, Receipt};
+use syndic_types::receipt_tree::receipts_root;
+use syndic_types::state::{StateKey, StateValue};
+use syndic_types::transaction::TransactionId;
+use tokio_util::sync::CancellationToken;
+
+/// An audit of the history that is under way.
+pub(crate) struct HistoryReading<'a> {
+    api: &'a Api,
+    snapshot: &'a StateSnapshot<'a>,
+    batches: BatchReader<'a>,
+    /// The time of the audited height.
+    now: Timestamp,
+    pub(crate) replay: HistoryAudit<'a>,
+    totals: HistoryTotals,
+    findings: Vec<String>,
+}
+
+impl<'a> HistoryReading<'a> {
+    /// Reads everything up to the snapshot's height, from a genesis with its accounts, as long as somebody waits for it.
+    pub(crate) fn new(
+        api: &'a Api,
+        snapshot: &'a StateSnapshot<'a>,
+        genesis: &'a Genesis,
+        is_gone: &CancellationToken,
+    ) -> Result<Self, Failure> {
+        let mut reading = Self {
+            api,
+            snapshot,
+            batches: BatchReader::new(api),
+            now: snapshot.head().timestamp,
+            replay: HistoryAudit::new(genesis),
+            totals: HistoryTotals::default(),
+            findings: Vec::new(),
+        };
+        check_whole(api)?;
+        let mut parent: Option<Block> = None;
+        for height in 0..=snapshot.head().height.get() {
+            api.check_wanted(is_gone)?;
+            let height = Height::new(height);
+            match api.shared.store.block(height)? {
+                Some(block) => {
+                    reading.block(&block, parent.as_ref())?;
+                    parent = Some(block);
+                }
+                None => {
+                    reading.find(format!("block {height} is missing"));
+                    parent = None;
+                }
+            }
+        }
+        // What the node has begun to prune meanwhile is no finding.
+        check_whole(api)?;
+        Ok(reading)
+    }
+
+    fn find(&mut self, finding: String) {
+        if self.findings.len() < VIOLATIONS_LISTED_MAX {
+            self.findings.push(finding);
+        }
+    }
+
+    fn block(&mut self, block: &Block, parent: Option<&Block>) -> Result<(), Failure> {
+        let (store, height) = (&self.api.shared.store, block.height);
+        if parent.is_some_and(|parent| parent.digest() != block.parent || parent.timestamp > block.timestamp) {
+            self.find(format!("block {height} does not follow the block before it"));
+        }
+        self.replay.begin_block(block.timestamp);
+        let receipts = match store.receipts(height)? {
+            None if height == Height::ZERO => Vec::new(),
+            None => {
+                self.find(format!("the receipts of block {height} are missing"));
+                return Ok(());
+            }
+            Some(receipts) => receipts,
+        };
+        let leaves: Vec<Digest> = receipts.iter().map(Receipt::leaf).collect();
+        match store.roots(height)? {
+            None => self.find(format!("the roots of block {height} are missing")),
+            Some((_, recorded)) if recorded != receipts_root(&leaves) => {
+                self.find(format!("the receipts of block {height} do not give the root that was recorded"));
+            }
+            Some(_) => {}
+        }
+        for (position, receipt) in (0u32..).zip(&receipts) {
+            let violations = self.replay.take(height, position, receipt);
+            violations.into_iter().for_each(|violation| self.find(violation.to_string()));
+            self.receipt(block, position, receipt)?;
+        }
+        self.totals.blocks.0 += 1;
+        self.totals.receipts.0 += receipts.len() as u64;
+        Ok(())
+    }
+
+    fn receipt(&mut self, block: &Block, position: u32, receipt: &Receipt) -> Result<(), Failure> {
+        let (id, height) = (receipt.transaction, block.height);
+        let location = self.api.shared.store.transaction_location(&id)?;
+        let Some(location) = location.filter(|found| (found.height, found.position) == (height, position)) else {
+            self.find(format!("transaction {id} of block {height} is indexed elsewhere, or has two receipts"));
+            return Ok(());
+        };
+        if !matches!(receipt.outcome, Outcome::Applied { .. }) {
+            return Ok(());
+        }
+        let signed = self.batches.transaction(&id, &location);
+        self.replay.take_instructions(receipt, signed.map(|signed| &*signed.content.instructions));
+        let Some(signed) = signed else {
+            let batch = location.batch;
+            let finding = format!(
+                "batch {batch} of block {height} is missing or damaged at this node: its orders were not compared, nor any request \
+                 or voucher; audit another node"
+            );
+            if self.findings.last() != Some(&finding) {
+                self.find(finding);
+            }
+            return Ok(());
+        };
+        let orders: Vec<(u8, AccountId, Order)> = (0u8..)
+            .zip(&signed.content.instructions)
+            .filter_map(|(place, instruction)| match instruction {
+                Instruction::Transfer(transfer) => Some((place, transfer.from, transfer.order.clone()?)),
+                _ => None,
+            })
+            .collect();
+        for (instruction, payer, order) in orders {
+            self.order(block, PaymentId { transaction: id, instruction }, payer, &order)?;
+        }
+        Ok(())
+    }
+
+    /// The state names one payment of an order; another that was applied while it is remembered is one too many.
+    fn order(&mut self, block: &Block, by: PaymentId, payer: AccountId, order: &Order) -> Result<(), Failure> {
+        self.totals.orders.0 += 1;
+        let retention = self.api.shared.genesis.parameters.order_retention;
+        let until = block.timestamp.saturating_add(retention);
+        if until <= self.now {
+            return Ok(());
+        }
+        let named = match self.snapshot.get(&StateKey::Order(payer, order.digest()))? {
+            Some(StateValue::Order(state)) => Some(state.payment),
+            _ => None,
+        };
+        if named != Some(by) {
+            let (run, id, TransactionId(transaction)) = (&order.run, &order.id, by.transaction);
+            let other = named.map_or_else(|| "none".to_owned(), |named| named.transaction.0.to_string());
+            self.find(format!(
+                "order {id} of run {run} of {payer} was paid by transaction {transaction}, the state names {other}"
+            ));
+        }
+        Ok(())
+    }
+
+    /// Compares an entry of the state with what the receipts give.
+    pub(crate) fn compare(&mut self, key: &StateKey, value: &StateValue) {
+        let violation = self.replay.compare(key, value);
+        violation.into_iter().for_each(|violation| self.find(violation.to_string()));
+    }
+
+    /// What was read, and what does not fit.
+    pub(crate) fn finish(self) -> (HistoryTotals, Vec<String>) {
+        let Self { replay, mut totals, mut findings, .. } = self;
+        totals.postings = Whole(replay.postings());
+        findings.extend(replay.finish().iter().map(ToString::to_string));
+        (totals, findings)
+    }
+}
+
+/// Fails unless the node has its chain from the genesis on.
+fn check_whole(api: &Api) -> Result<(), Failure> {
+    if let Some(origin) = api.shared.store.origin()? {
+        return Err(Failure::new(
+            ProblemKind::NotReady,
+            format!(
+                "this node's chain begins after block {}, and it has no history before that: ask a node that keeps \
+                     everything, or audit the state only",
+                origin.height
+            ),
+        ));
+    }
+    Ok(())
+}

@@ -1,0 +1,265 @@
+//! The next election, held on trial: who would validate if the epoch ended now, and whether enough of them are there.
+//!
+//! - the election is that of `consensus`, over the newest state or what a change would make of it;
+//! - a node that is heard counts as ready as long as there is time to say so; one that is not heard does only if it has said
+//!   so in this epoch;
+//! - nothing here decides anything.
+
+use super::openapi::Problems;
+use super::proposals::parameters;
+use crate::query::Api;
+use crate::server::error::{Failure, parsed};
+use crate::server::extract::Arguments;
+use axum::Json;
+use axum::extract::State;
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use syndic_api_schema::election::{Elected, ElectionQuery, LeftOut, LeftOutReason, TrialElection};
+use syndic_api_schema::number::Whole;
+use syndic_api_schema::routes;
+use syndic_consensus::agreement::VotingState;
+use syndic_consensus::election::{self, Elector};
+use syndic_consensus::turns::Turns;
+use syndic_node_core::chain::epochs::{self, EpochInForce};
+use syndic_node_core::chain::members::MemberList;
+use syndic_node_core::context::Shared;
+use syndic_node_core::process::clock;
+use syndic_types::block::Block;
+use syndic_types::codec::List;
+use syndic_types::epoch::EpochTerms;
+use syndic_types::genesis::Parameters;
+use syndic_types::institution::InstitutionCode;
+use syndic_types::numbers::{Epoch, Timestamp, Weight};
+use syndic_types::signature::PublicKey;
+use syndic_types::state::{InstitutionState, InstitutionStatus, StateKey, StateValue};
+
+/// Holds the next election on trial.
+///
+/// It shows beforehand what the others have without a validator that stands no longer or changes its vote key.
+#[utoipa::path(
+    get,
+    path = routes::ELECTION,
+    tag = "institutions",
+    params(ElectionQuery),
+    responses((status = 200, description = "Who would validate, and who not.", body = TrialElection), Problems)
+)]
+pub(crate) async fn hold_election(
+    State(api): State<Arc<Api>>,
+    Arguments(query): Arguments<ElectionQuery>,
+) -> Result<Json<TrialElection>, Failure> {
+    let read = move |api: &Api| {
+        let shared = &api.shared;
+        let mut trial = Trial::of(shared, parameters(shared), (*shared.members.present()).clone());
+        if let Some(text) = &query.withdraws {
+            trial.withdraw(parsed("withdraws", text)?)?;
+        }
+        if let Some(text) = &query.renews {
+            trial.renew(parsed("renews", text)?)?;
+        }
+        if let Some(text) = &query.delegates {
+            let codes = query.to.iter().flat_map(|codes| codes.split(',')).filter(|code| !code.is_empty());
+            let codes: Vec<InstitutionCode> = codes.map(|code| parsed("to", code)).collect::<Result<_, _>>()?;
+            let approvals =
+                List::try_from(codes).map_err(|error| Failure::malformed(format!("to: {error}")).with_field("to"))?;
+            trial.member(parsed("delegates", text)?)?.approvals = approvals;
+        }
+        Ok(trial.hold())
+    };
+    api.long_read(read).await.map(Json)
+}
+
+/// The institutions as the election at the end of an epoch sees them.
+pub(crate) fn electors(epoch: Epoch, members: &MemberList) -> Vec<Elector> {
+    let elector = |(code, member): (&InstitutionCode, &InstitutionState)| {
+        epochs::elector(epoch, &StateKey::Institution(*code), &StateValue::Institution(Box::new(member.clone())))
+    };
+    members.iter().filter_map(elector).collect()
+}
+
+/// What a trial election is held over.
+pub(crate) struct Trial {
+    /// The present epoch.
+    pub(crate) epoch: Arc<EpochInForce>,
+    /// The parameters of the next one.
+    pub(crate) parameters: Parameters,
+    /// The institutions.
+    pub(crate) members: MemberList,
+    /// Those whose nodes are there.
+    pub(crate) heard: BTreeSet<InstitutionCode>,
+    /// What the turns of the present epoch came to so far.
+    pub(crate) turns: Turns,
+    /// When it is held.
+    pub(crate) now: Timestamp,
+}
+
+impl Trial {
+    /// An election over these institutions and parameters, by what this node knows now.
+    pub(crate) fn of(shared: &Shared, parameters: Parameters, members: MemberList) -> Self {
+        let epoch = shared.epoch();
+        let turns = shared.board.turns(epoch.terms.epoch()).unwrap_or_else(|| Turns::new(&epoch.set));
+        let heard = heard(shared, &epoch.terms, &members);
+        Self { epoch, parameters, members, heard, turns, now: clock::now() }
+    }
+
+    /// An institution stands no longer.
+    fn withdraw(&mut self, code: InstitutionCode) -> Result<(), Failure> {
+        let member = self.member(code)?;
+        (member.candidate, member.ready) = (None, None);
+        Ok(())
+    }
+
+    /// An institution has another vote key, with which its node may or may not vote.
+    fn renew(&mut self, code: InstitutionCode) -> Result<(), Failure> {
+        self.member(code)?.ready = None;
+        self.heard.remove(&code);
+        Ok(())
+    }
+
+    fn member(&mut self, code: InstitutionCode) -> Result<&mut InstitutionState, Failure> {
+        self.members.get_mut(&code).ok_or_else(|| Failure::not_found(format!("there is no institution {code}")))
+    }
+
+    /// Holds it.
+    pub(crate) fn hold(&self) -> TrialElection {
+        let (terms, electors) = (&self.epoch.terms, self.electors());
+        let (next, fallback) = if self.has_elections() {
+            let last = Block::genesis(terms.validators.chain, self.now.max(terms.ends));
+            election::explained_terms(terms, &last, &self.parameters, electors.clone(), &self.turns)
+        } else {
+            (terms.clone(), None)
+        };
+        let seats = &next.validators.validators;
+        let elected = seats.iter().map(|seat| Elected {
+            institution: seat.institution.to_string(),
+            weight: Whole(seat.weight.get()),
+            is_heard: self.heard.contains(&seat.institution),
+        });
+        let validators: Vec<Elected> = elected.collect();
+        let weight = |counts: fn(&Elected) -> bool| {
+            let counted = validators.iter().filter(|validator| counts(validator));
+            // A part of the set's total, which fits.
+            Weight::new(counted.fold(0u64, |sum, validator| sum.saturating_add(validator.weight.0)))
+        };
+        let (heard, total) = (weight(|validator| validator.is_heard), weight(|_| true));
+        let sitting_go_on = fallback.is_some();
+        let is_elected = |code: &InstitutionCode| seats.iter().any(|seat| seat.institution == *code);
+        let others = self.members.iter().filter(|(code, member)| member.candidate.is_some() && !is_elected(code));
+        let left_out = others.map(|(code, _)| {
+            let reason = match self.obstacle(code, &next, &electors) {
+                _ if !self.has_elections() => LeftOutReason::NoElections,
+                Some(reason) => reason,
+                None if sitting_go_on => LeftOutReason::SittingGoOn,
+                None => LeftOutReason::LessStake,
+            };
+            LeftOut { institution: code.to_string(), reason, advice: self.advice(code, reason, &next) }
+        });
+        TrialElection {
+            epoch: Whole(next.epoch().get()),
+            weight_total: Whole(total.get()),
+            weight_heard: Whole(heard.get()),
+            is_quorum: heard.is_quorum_of(total),
+            sitting_go_on,
+            failure: fallback.map(|reason| reason.to_string()),
+            left_out: left_out.collect(),
+            validators,
+        }
+    }
+
+    /// Whether the epoch ends at all.
+    fn has_elections(&self) -> bool {
+        self.epoch.terms.parameters.epoch_length > 0
+    }
+
+    fn electors(&self) -> Vec<Elector> {
+        let terms = &self.epoch.terms;
+        // Nodes say it in the second half of the epoch: who is there and has not when a quarter is left has a reason.
+        let has_time = self.now < terms.ends.saturating_sub(terms.parameters.epoch_length / 4);
+        let mut electors = electors(terms.epoch(), &self.members);
+        for elector in &mut electors {
+            let Some(member) = self.members.get(&elector.code) else { continue };
+            // Who was admitted or reinstated in this epoch makes no batches in it, and so can't say it.
+            let can_say = has_time && terms.node_key_of(&elector.code).is_some();
+            if can_say && member.offence.is_none() && self.heard.contains(&elector.code) {
+                elector.is_ready = true;
+            }
+            // It has not said yet what it knows; it follows the chain with what is in force.
+            if member.ready.is_none() {
+                elector.protocol = terms.parameters.protocol;
+            }
+        }
+        electors
+    }
+
+    /// What keeps an institution out of an election that gives these terms, whoever else stands.
+    fn obstacle(&self, code: &InstitutionCode, next: &EpochTerms, electors: &[Elector]) -> Option<LeftOutReason> {
+        let supports = |elector: &Elector| elector.stake > Weight::ZERO && elector.approvals.contains(code);
+        let is_barred = self.members.get(code).is_some_and(|member| member.offence.is_some());
+        match electors.iter().find(|elector| elector.code == *code) {
+            // Only those that take part are electors.
+            None => Some(LeftOutReason::Suspended),
+            Some(_) if is_barred => Some(LeftOutReason::Barred),
+            Some(_) if next.jailed.iter().any(|(jailed, _)| jailed == code) => Some(LeftOutReason::Jailed),
+            Some(elector) if elector.candidate.is_none() || !elector.is_ready => Some(LeftOutReason::NotReady),
+            Some(elector) if elector.protocol < next.parameters.protocol => Some(LeftOutReason::OldProtocol),
+            Some(_) if !electors.iter().any(supports) => Some(LeftOutReason::NoStake),
+            Some(_) => None,
+        }
+    }
+
+    /// Why a candidate is left out, in words that say what to do.
+    fn advice(&self, code: &InstitutionCode, reason: LeftOutReason, next: &EpochTerms) -> String {
+        let jailed = next.jailed.iter().find(|(jailed, _)| jailed == code).map(|(_, since)| *since);
+        match reason {
+            LeftOutReason::NoElections => "the chain has one epoch only, so the founders' validators stay".to_owned(),
+            LeftOutReason::Suspended => {
+                format!("it is suspended: a proposal with --reinstate {code} lets it take part again")
+            }
+            LeftOutReason::Barred => format!(
+                "evidence bars it (`syndic evidence show {code}`): a proposal with --reinstate {code} brings it back"
+            ),
+            LeftOutReason::Jailed => match jailed.filter(|since| *since < self.epoch.terms.epoch()) {
+                Some(since) => format!(
+                    "it is jailed since epoch {since} for missed turns: repair the cause, then say \
+                     `syndic institution unjail {code}`"
+                ),
+                None => "it missed too many of its last turns and is jailed when the epoch ends: see to its node".into(),
+            },
+            LeftOutReason::NotReady if self.epoch.terms.node_key_of(code).is_none() => {
+                "it is new in this epoch: its node says in the next one that it is ready, and it can be elected at the end of that"
+                    .to_owned()
+            }
+            LeftOutReason::NotReady => {
+                "its node has not said in this epoch that it is ready, which it does by itself in the second half of each: \
+                 see that it runs, is synced and has the registered vote key"
+                    .to_owned()
+            }
+            LeftOutReason::OldProtocol => {
+                let needed = next.parameters.protocol;
+                format!("its node does not know version {needed} of the protocol: install a newer program")
+            }
+            LeftOutReason::NoStake => {
+                format!("nobody with stake delegates to it: `syndic delegate CODE --to {code}` does")
+            }
+            LeftOutReason::SittingGoOn => {
+                "the election would fail, so the sitting validators go on".to_owned()
+            }
+            LeftOutReason::LessStake => "the seats go to candidates with more stake behind them".to_owned(),
+        }
+    }
+}
+
+/// The institutions whose nodes are there, this one's included, by the node keys that they would have.
+fn heard(shared: &Shared, terms: &EpochTerms, members: &MemberList) -> BTreeSet<InstitutionCode> {
+    let connected = shared.network.peers().into_iter().filter(|peer| peer.connected);
+    let mut keys: BTreeSet<PublicKey> = connected.map(|peer| peer.key).collect();
+    let observes = shared.vote_key.is_none()
+        && shared.board.agreement().is_some_and(|report| report.voting == VotingState::Observer);
+    if !observes {
+        keys.extend(shared.members.present().get(&shared.institution).and_then(|own| own.node_key));
+    }
+    // Who takes no part is let in after the epoch only for a seat that nobody else can take, and can't be counted on to stay.
+    let stays =
+        |member: &InstitutionState| member.status == InstitutionStatus::Active || terms.parameters.epoch_length == 0;
+    let is_there = |member: &InstitutionState| member.node_key.is_some_and(|key| keys.contains(&key));
+    members.iter().filter(|(_, member)| stays(member) && is_there(member)).map(|(code, _)| *code).collect()
+}

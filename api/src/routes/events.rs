@@ -1,0 +1,279 @@
+//! Server-sent events, read from the chain: a stream can begin at any height and then follows execution.
+//!
+//! - the id of an event is its cursor `height:position`; a keep-alive is a comment and has none;
+//! - events are made a few blocks at a time and only as fast as they are taken, so a slow reader holds little memory.
+
+use super::blocks::{applied, count};
+use super::openapi::Problems;
+use crate::query::Api;
+use crate::query::content::BatchReader;
+use crate::query::outcome::state_of;
+use crate::server::error::{Failure, parsed};
+use crate::server::extract::Arguments;
+use axum::extract::State;
+use axum::http::HeaderMap;
+use axum::response::IntoResponse;
+use axum::response::sse::{self, KeepAlive, Sse};
+use futures::StreamExt;
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::convert::Infallible;
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+use syndic_api_schema::event::{CHAIN_HEADER, CURSOR_HEADER, Event, EventKind, EventsQuery};
+use syndic_api_schema::number::Whole;
+use syndic_api_schema::problem::ProblemKind;
+use syndic_api_schema::routes;
+use syndic_node_core::context::sync_status::Standing;
+use syndic_node_core::process::clock;
+use syndic_node_core::process::status::Health;
+use syndic_types::account::AccountId;
+use syndic_types::block::Block;
+use syndic_types::numbers::Height;
+use syndic_types::receipt::Receipt;
+use syndic_types::transaction::{Transaction, TransactionId};
+use tokio::sync::{OwnedSemaphorePermit, watch};
+
+/// How often a stream without events shows that it lives; clients give up after a minute.
+const KEEP_ALIVE: Duration = Duration::from_secs(15);
+/// How long a cursor from the future is waited for: it may come from a node that is a moment ahead.
+const CURSOR_PATIENCE: Duration = Duration::from_secs(5);
+/// A position after every event of a block.
+const END_OF_BLOCK: u32 = u32::MAX - 1;
+/// A turn takes no further block after so long. It is longer than the pause between turns, so streams that are behind lose no time.
+const TURN: Duration = Duration::from_millis(2);
+
+/// Events: blocks and transactions, as they are executed.
+///
+/// The stream begins after the cursor in `Last-Event-ID` or `after`, or now, and goes on until either side closes
+/// it. Each message's `data` is an event as JSON. A cursor from before this node's first block is answered with 404,
+/// and so is one beyond the newest block or with another `chain`; a node that is catching up answers 503. A stream without
+/// a cursor begins with an `id` without data, which is also in the header `Syndic-Cursor`: the cursor to come back with until the first event.
+#[utoipa::path(
+    get,
+    path = routes::EVENTS,
+    tag = "events",
+    params(
+        EventsQuery,
+        ("Last-Event-ID" = inline(Option<String>), Header, description = "The cursor of the last event that was received.", nullable = false),
+    ),
+    responses((status = 200, description = "A stream of events.", body = Event, content_type = "text/event-stream"), Problems)
+)]
+pub(crate) async fn stream_events(
+    State(api): State<Arc<Api>>,
+    Arguments(query): Arguments<EventsQuery>,
+    headers: HeaderMap,
+) -> Result<impl IntoResponse, Failure> {
+    let last = headers.get("last-event-id").and_then(|value| value.to_str().ok());
+    let chain = api.shared.chain.to_string();
+    if query.chain.as_ref().is_some_and(|named| *named != chain) {
+        let detail = format!("this node serves another chain, {chain}");
+        return Err(Failure::not_found(detail).with_field("chain").with_hint("a cursor holds only on its own chain"));
+    }
+    let given = last.or(query.after.as_deref());
+    let next = match given {
+        Some(cursor) => api.reached(read_cursor(cursor)?).await?,
+        None => (api.shared.store.head().height.get().saturating_add(1), 0),
+    };
+    let cursor = match next {
+        (height, 0) => format!("{}:{END_OF_BLOCK}", height.saturating_sub(1)),
+        (height, position) => format!("{height}:{}", position - 1),
+    };
+    let account: Option<AccountId> = query.account.as_deref().map(|account| parsed("account", account)).transpose()?;
+    // A stream that ends can't say why, and its client would come back for ever.
+    if api.shared.store.origin()?.is_some_and(|origin| next.0 <= origin.height.get()) {
+        api.long_read(move |api| api.executed_block(Height::new(next.0))).await?;
+    }
+    let permit = Arc::clone(&api.event_streams)
+        .try_acquire_owned()
+        .map_err(|_| Failure::new(ProblemKind::TryLater, "too many event streams are open"))?;
+    let feed = Feed {
+        next,
+        wants: Wants { transactions: account.is_some() || query.transactions.unwrap_or_default(), account },
+        ready: VecDeque::new(),
+        executed: api.shared.executed.clone(),
+        stopping: api.shared.stopping.clone(),
+        api,
+        _permit: permit,
+    };
+    let events = futures::stream::unfold(feed, |mut feed| async move {
+        let event = feed.next().await?;
+        Some((Ok(message(&event)), feed))
+    });
+    let first = futures::stream::iter(given.is_none().then(|| Ok::<_, Infallible>(sse::Event::default().id(&cursor))));
+    // nginx holds a response back until its buffer is full, unless it is told not to.
+    let headers = [("x-accel-buffering", "no".to_owned()), (CHAIN_HEADER, chain), (CURSOR_HEADER, cursor)];
+    Ok((headers, Sse::new(first.chain(events)).keep_alive(KeepAlive::new().interval(KEEP_ALIVE).text(""))))
+}
+
+fn message(event: &Event) -> sse::Event {
+    let name = match event.kind {
+        EventKind::Block => "block",
+        EventKind::Transaction => "transaction",
+    };
+    let data = serde_json::to_string(event).unwrap_or_default();
+    sse::Event::default().event(name).id(&event.cursor).data(data)
+}
+
+/// Reads a cursor, `height:position`; gives the place after it.
+pub(crate) fn read_cursor(text: &str) -> Result<(u64, u32), Failure> {
+    let next = text.split_once(':').and_then(|(height, position)| {
+        let (height, position): (Whole, Whole) = (height.parse().ok()?, position.parse().ok()?);
+        Some((height.0, u32::try_from(position.0).ok()?.checked_add(1)?))
+    });
+    next.ok_or_else(|| Failure::malformed("a cursor is written height:position, such as 1207:0").with_field("after"))
+}
+
+/// What a stream's client wants.
+#[derive(Clone, Copy)]
+struct Wants {
+    transactions: bool,
+    account: Option<AccountId>,
+}
+
+/// One stream.
+struct Feed {
+    api: Arc<Api>,
+    wants: Wants,
+    /// The height whose events come next, and the first position of it that is wanted.
+    next: (u64, u32),
+    ready: VecDeque<Event>,
+    executed: watch::Receiver<u64>,
+    stopping: watch::Receiver<bool>,
+    _permit: OwnedSemaphorePermit,
+}
+
+impl Feed {
+    /// The next event; none when the node stops or can't read on. The client comes back with its cursor.
+    async fn next(&mut self) -> Option<Event> {
+        loop {
+            if *self.stopping.borrow() {
+                return None;
+            }
+            if let Some(event) = self.ready.pop_front() {
+                return Some(event);
+            }
+            let (height, first) = self.next;
+            if height > *self.executed.borrow_and_update() {
+                tokio::select! {
+                    changed = self.executed.changed() => changed.ok()?,
+                    _ = self.stopping.wait_for(|stops| *stops) => return None,
+                }
+                continue;
+            }
+            let (api, wants) = (Arc::clone(&self.api), self.wants);
+            let read = self.api.streams.read(move || api.events_of_turn((height, first), wants)).await;
+            let read = read.inspect_err(|failure| tracing::warn!("an event stream ends: {}", failure.0.detail));
+            let (events, last) = read.ok()?;
+            (self.ready, self.next) = (events, (last.checked_add(1)?, 0));
+        }
+    }
+}
+
+impl Api {
+    /// The place where a stream begins, if its cursor's block is executed here or soon will be.
+    async fn reached(&self, (height, position): (u64, u32)) -> Result<(u64, u32), Failure> {
+        let mut executed = self.shared.executed.clone();
+        let _ = tokio::time::timeout(CURSOR_PATIENCE, executed.wait_for(|newest| *newest >= height)).await;
+        let standing = Standing::of(&self.shared, clock::now());
+        let newest = standing.head.height.get();
+        if height <= newest {
+            return Ok(if position > END_OF_BLOCK { (height.saturating_add(1), 0) } else { (height, position) });
+        }
+        let detail = format!("the cursor is in block {height}, and this node's newest block is {newest}");
+        Err(if standing.is_synced() && Health::of(&self.shared).problem.is_none() {
+            Failure::not_found(detail).with_field("after").with_hint("check that the cursor is from this chain")
+        } else {
+            Failure::new(ProblemKind::NotReady, detail)
+                .with_hint("this node is behind or cut off: ask again, or ask another")
+        })
+    }
+
+    /// The events from a height and position on, as far as one turn goes, and the last height that they are of.
+    fn events_of_turn(&self, (height, first): (u64, u32), wants: Wants) -> Result<(VecDeque<Event>, u64), Failure> {
+        let (begun, newest) = (Instant::now(), *self.shared.executed.borrow());
+        let (mut events, mut last) = (self.events_of(Height::new(height), first, wants)?, height);
+        for next in (height..=newest).skip(1).take_while(|_| begun.elapsed() < TURN) {
+            // The next turn begins with a block that can't be read, and reports it.
+            let Ok(more) = self.events_of(Height::new(next), 0, wants) else { break };
+            events.extend(more);
+            last = next;
+        }
+        Ok((events, last))
+    }
+
+    /// The events of a block from a position on, in order.
+    fn events_of(&self, height: Height, first: u32, wants: Wants) -> Result<VecDeque<Event>, Failure> {
+        let executed = self.executed_block(height)?;
+        let (block, receipts) = (&executed.block, &executed.receipts);
+        let mut events = VecDeque::new();
+        if wants.transactions {
+            let positions = match wants.account {
+                Some(account) => Some(BTreeSet::from_iter(self.shared.store.positions(account, height)?)),
+                None => None,
+            };
+            let is_wanted = |position: u32| {
+                position >= first && positions.as_ref().is_none_or(|positions| positions.contains(&position))
+            };
+            let wanted: Vec<(u32, &Receipt)> =
+                (0u32..).zip(receipts).filter(|(position, _)| is_wanted(*position)).collect();
+            let meanings = if wanted.is_empty() { BTreeMap::new() } else { self.meanings_of(block, &wanted) };
+            for (position, receipt) in wanted {
+                let meaning = meanings.get(&receipt.transaction).cloned().unwrap_or_default();
+                events.push_back(transaction_event(block, position, receipt, meaning));
+            }
+        }
+        let end = count(receipts.len());
+        if end >= first {
+            events.push_back(Event {
+                block: Some(executed.digest.to_string()),
+                leader: self.leader_of(block),
+                transactions: Some(end),
+                applied: Some(applied(receipts)),
+                ..event(EventKind::Block, block, end)
+            });
+        }
+        Ok(events)
+    }
+
+    /// The transactions of a block in words, as far as its batches are still here.
+    fn meanings_of(&self, block: &Block, wanted: &[(u32, &Receipt)]) -> BTreeMap<TransactionId, Vec<String>> {
+        let wanted: BTreeSet<TransactionId> = wanted.iter().map(|(_, receipt)| receipt.transaction).collect();
+        let mut batches = BatchReader::new(self);
+        let mut meanings = BTreeMap::new();
+        for digest in &block.batches {
+            let Some(batch) = batches.batch(digest) else { continue };
+            for (id, signed) in batch.ids.iter().zip(&batch.batch.content.transactions) {
+                if wanted.contains(id) {
+                    let content: &Transaction = &signed.content;
+                    meanings.entry(*id).or_insert_with(|| self.meaning_of(content));
+                }
+            }
+        }
+        meanings
+    }
+}
+
+fn event(kind: EventKind, block: &Block, position: u32) -> Event {
+    Event {
+        cursor: format!("{}:{position}", block.height),
+        kind,
+        height: Whole(block.height.get()),
+        time: Whole(block.timestamp.get()),
+        block: None,
+        leader: None,
+        transactions: None,
+        applied: None,
+        transaction: None,
+        state: None,
+        meaning: Vec::new(),
+    }
+}
+
+fn transaction_event(block: &Block, position: u32, receipt: &Receipt, meaning: Vec<String>) -> Event {
+    Event {
+        transaction: Some(receipt.transaction.to_string()),
+        state: Some(state_of(receipt)),
+        meaning,
+        ..event(EventKind::Transaction, block, position)
+    }
+}

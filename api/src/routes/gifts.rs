@@ -1,0 +1,79 @@
+//! Gifts: what whoever has a link may know before claiming, and who got what.
+
+use super::openapi::Problems;
+use crate::query::Api;
+use crate::server::error::{Failure, parsed};
+use axum::Json;
+use axum::extract::{Path, State};
+use std::sync::Arc;
+use syndic_api_schema::gift::{ClaimedShare, Gift, GiftStatus};
+use syndic_api_schema::number::Whole;
+use syndic_api_schema::routes;
+use syndic_node_core::process::clock;
+use syndic_types::gift::{Claimed, GiftDivision, GiftState};
+use syndic_types::signature::PublicKey;
+use syndic_types::state::{StateKey, StateValue};
+
+/// Shows one gift.
+///
+/// Looking at a gift claims nothing. Its key is the public half of what the link holds behind `#`, which no browser sends.
+#[utoipa::path(
+    get,
+    path = routes::GIFT,
+    tag = "gifts",
+    params(("gift" = String, Path, description = "The public half of the key in its link.")),
+    responses((status = 200, description = "The gift.", body = Gift), Problems)
+)]
+pub(crate) async fn get_gift(State(api): State<Arc<Api>>, Path(gift): Path<String>) -> Result<Json<Gift>, Failure> {
+    let key: PublicKey = parsed("gift", &gift)?;
+    let read = move |api: &Api| match api.shared.store.state(&StateKey::Gift(key))? {
+        Some(StateValue::Gift(state)) => describe(api, key, &state),
+        _ => Err(Failure::not_found("there is no gift with this key, or it was forgotten long after its end")),
+    };
+    api.long_read(read).await.map(Json)
+}
+
+fn describe(api: &Api, key: PublicKey, state: &GiftState) -> Result<Gift, Failure> {
+    let store = &api.shared.store;
+    let Some(StateValue::Asset(asset)) = store.state(&StateKey::Asset(state.asset))? else {
+        return Err(Failure::failed("the gift's asset is not in the state"));
+    };
+    let label = match store.state(&StateKey::Account(state.from))? {
+        Some(StateValue::Account(account)) => Some(account.label.to_string()).filter(|label| !label.is_empty()),
+        _ => None,
+    };
+    let sponsored = match store.state(&StateKey::Sponsorship(state.from.institution))? {
+        Some(StateValue::Sponsorship(sponsorship)) => sponsorship.accounts,
+        _ => 0,
+    };
+    let is_over = clock::now() >= state.until || state.returned.get() > 0;
+    let claimed = |share: &Claimed| ClaimedShare {
+        by: share.by.to_string(),
+        amount: Whole(share.amount.get()),
+        at: Whole(share.at.get()),
+    };
+    // A hundred at most.
+    let count = |shares: usize| u32::try_from(shares).unwrap_or(u32::MAX);
+    Ok(Gift {
+        gift: key.to_string(),
+        status: match (state.left.is_empty(), is_over) {
+            (true, _) if state.returned.get() == 0 => GiftStatus::Claimed,
+            (_, true) => GiftStatus::Over,
+            (_, false) => GiftStatus::Open,
+        },
+        from: state.from.to_string(),
+        from_label: label,
+        asset: state.asset.to_string(),
+        asset_name: asset.name.to_string(),
+        decimals: asset.decimals,
+        amount: Whole(state.amount.get()),
+        shares: u32::from(state.shares),
+        shares_left: count(state.left.len()),
+        is_random: state.division == GiftDivision::Random,
+        note: Some(state.note.to_string()).filter(|note| !note.is_empty()),
+        until: Whole(state.until.get()),
+        claimed: state.claimed.iter().map(claimed).collect(),
+        returned: Whole(state.returned.get()),
+        accounts_sponsored: sponsored,
+    })
+}

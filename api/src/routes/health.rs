@@ -1,0 +1,114 @@
+//! Health for supervisors and load balancers, and metrics.
+
+use super::openapi::{Problems, Text};
+use super::proposals::parameters;
+use crate::query::Api;
+use crate::query::readiness::Observed;
+use crate::routes::metrics::{self, Facts};
+use crate::server::error::Failure;
+use axum::extract::State;
+use axum::http::header;
+use axum::response::IntoResponse;
+use std::sync::Arc;
+use syndic_api_schema::problem::ProblemKind;
+use syndic_node_core::context::Shared;
+use syndic_node_core::context::protocol;
+use syndic_node_core::context::sync_status::Standing;
+use syndic_node_core::process::clock;
+use syndic_node_core::process::fd_limit;
+use syndic_node_core::process::free_space;
+use syndic_node_core::process::log_queue;
+use syndic_node_core::process::status::Fault;
+use syndic_node_core::process::status::Health;
+
+/// Where the metrics are.
+pub(crate) const METRICS: &str = "/metrics";
+/// Whether the process is well.
+pub(crate) const LIVE: &str = "/health/live";
+/// Whether the node is of use now.
+pub(crate) const READY: &str = "/health/ready";
+
+/// Whether the process is well.
+#[utoipa::path(
+    get,
+    path = LIVE,
+    tag = "node",
+    responses((status = 200, description = "It is.", body = Text, content_type = "text/plain"), Problems)
+)]
+pub(crate) async fn get_live(State(api): State<Arc<Api>>) -> Result<&'static str, Failure> {
+    if let Health { is_dead: true, problem: Some(problem), .. } = Health::of(&api.shared) {
+        return Err(Failure::new(ProblemKind::NotReady, problem));
+    }
+    match api.shared.board.fault() {
+        // A node that rests goes on by itself: to end it would help nobody.
+        None | Some(Fault { is_passing: true, .. }) => Ok("live\n"),
+        Some(fault) => Err(Failure::new(ProblemKind::NotReady, fault.report)),
+    }
+}
+
+/// Whether the node is of use now: synced, and blocks come.
+#[utoipa::path(
+    get,
+    path = READY,
+    tag = "node",
+    responses((status = 200, description = "It is.", body = Text, content_type = "text/plain"), Problems)
+)]
+pub(crate) async fn get_ready(State(api): State<Arc<Api>>) -> Result<&'static str, Failure> {
+    let (shared, now) = (&api.shared, clock::now());
+    let standing = Standing::of(shared, now);
+    let observed = Observed {
+        stops: *shared.stopping.borrow(),
+        fault: shared.board.fault().map(|fault| fault.report),
+        lack: shared.board.lack().or(Health::of(shared).problem),
+        blocks_behind: standing.blocks_behind,
+        idle: now.since(standing.head.timestamp),
+        idle_interval: shared.epoch().terms.parameters.idle_interval,
+    };
+    api.readiness.judge(&observed).map(|()| "ready\n").map_err(|reason| Failure::new(ProblemKind::NotReady, reason))
+}
+
+/// Metrics in the text format of Prometheus.
+#[utoipa::path(
+    get,
+    path = METRICS,
+    tag = "node",
+    responses((status = 200, description = "The metrics.", body = Text, content_type = "text/plain"), Problems)
+)]
+pub(crate) async fn get_metrics(State(api): State<Arc<Api>>) -> impl IntoResponse {
+    let disk = api.disk().await;
+    let (shared, now) = (&*api.shared, clock::now());
+    let standing = Standing::of(shared, now);
+    let health = Health::of(shared);
+    let text = metrics::render(&Facts {
+        institution: shared.institution.to_string(),
+        chain: shared.chain.to_string(),
+        epoch: shared.epoch().terms.epoch().get(),
+        protocol: protocol::report(shared),
+        height: standing.head.height.get(),
+        block_time: standing.head.timestamp.get(),
+        final_height: standing.final_height.get(),
+        is_synced: standing.is_synced() && health.problem.is_none(),
+        can_vote: health.keeps_from_voting().is_none() && shared.board.fault().is_none(),
+        has_problem: health.problem.is_some(),
+        warnings: health.warnings.len(),
+        reveal_links_left: health.reveal_links_left,
+        log_lines_dropped: log_queue::dropped(),
+        waited_for: shared.waiters.len() as u64,
+        clock_offset: shared.board.clock_offset(now),
+        peers: shared.peers().into_values().collect(),
+        network: shared.network.counters(),
+        memory: memory(shared),
+        disk_free: free_space::free_bytes(&shared.data).ok(),
+        open_files: fd_limit::count(),
+        state_entries: (shared.store.state_entries(), parameters(shared).state_entries_max),
+        disk: disk.into_iter().map(|part| (part.part, part.bytes.0)).collect(),
+        board: &shared.board,
+    });
+    ([(header::CONTENT_TYPE, metrics::CONTENT_TYPE)], text)
+}
+
+fn memory(shared: &Shared) -> Vec<(String, u64)> {
+    let parts = |store: &str, usage: [(&str, u64); 3]| usage.map(|(kind, bytes)| (format!("{store}/{kind}"), bytes));
+    let batches = parts("batches", shared.batches.memory_usage());
+    parts("chain", shared.store.memory_usage()).into_iter().chain(batches).collect()
+}

@@ -1,0 +1,88 @@
+//! Offers: what can be had for what.
+
+use super::openapi::Problems;
+use crate::query::Api;
+use crate::query::top_k::First;
+use crate::server::error::Failure;
+use axum::Json;
+use axum::extract::{Path, State};
+use std::cmp::Reverse;
+use std::sync::Arc;
+use syndic_api_schema::number::Whole;
+use syndic_api_schema::offer::{Leg, Offer, OfferList, OfferStatus, id_text, parse_id};
+use syndic_api_schema::routes;
+use syndic_node_core::process::clock;
+use syndic_storage::StatePrefix;
+use syndic_types::instruction::PaymentId;
+use syndic_types::numbers::Amount;
+use syndic_types::offer::{self, OfferState};
+use syndic_types::state::{StateKey, StateValue};
+
+/// The most offers of an answer.
+const LISTED_MAX: usize = 1_000;
+
+/// Lists the offers that can be taken now.
+#[utoipa::path(
+    get,
+    path = routes::OFFERS,
+    tag = "offers",
+    responses((status = 200, description = "The open offers, newest first, a thousand at most.", body = OfferList), Problems)
+)]
+pub(crate) async fn list_offers(State(api): State<Arc<Api>>) -> Result<Json<OfferList>, Failure> {
+    let read = |api: &Api| {
+        let (snapshot, now) = (api.shared.store.snapshot()?, clock::now());
+        let newest = |(id, state): &(PaymentId, OfferState)| (Reverse(state.created), *id);
+        let mut found = First::new(LISTED_MAX, newest);
+        for entry in snapshot.scan(StatePrefix::Offers, None)? {
+            if let (StateKey::Offer(id), StateValue::Offer(state)) = entry?
+                && !state.left.is_empty()
+                && now < state.offer.until
+            {
+                found.add((id, *state));
+            }
+        }
+        Ok(OfferList { offers: found.into_vec().iter().map(|(id, state)| describe(id, state)).collect() })
+    };
+    api.scan(read).await.map(Json)
+}
+
+/// Shows one offer.
+#[utoipa::path(
+    get,
+    path = routes::OFFER,
+    tag = "offers",
+    params(("offer" = String, Path, description = "Its transaction, a colon, and the place of the instruction.")),
+    responses((status = 200, description = "The offer.", body = Offer), Problems)
+)]
+pub(crate) async fn get_offer(State(api): State<Arc<Api>>, Path(id): Path<String>) -> Result<Json<Offer>, Failure> {
+    let id = parse_id(&id).map_err(Failure::malformed)?;
+    let read = move |api: &Api| match api.shared.store.state(&StateKey::Offer(id))? {
+        Some(StateValue::Offer(state)) => Ok(describe(&id, &state)),
+        _ => Err(Failure::not_found("there is no such offer, or it was forgotten long after its end")),
+    };
+    api.long_read(read).await.map(Json)
+}
+
+fn describe(id: &PaymentId, state: &OfferState) -> Offer {
+    let leg = |leg: &offer::Leg, amount: Amount| Leg { asset: leg.asset.to_string(), amount: Whole(amount.get()) };
+    let legs = |legs: &[offer::Leg]| legs.iter().map(|each| leg(each, each.amount)).collect();
+    let offer::Offer { from, give, want, to, is_divisible, until, note } = &state.offer;
+    Offer {
+        offer: id_text(id),
+        status: match (state.left.is_empty(), state.taken) {
+            (true, Some(_)) => OfferStatus::Taken,
+            (true, None) => OfferStatus::Over,
+            (false, _) if clock::now() >= *until => OfferStatus::Over,
+            (false, _) => OfferStatus::Open,
+        },
+        from: from.to_string(),
+        to: to.map(|to| to.to_string()),
+        give: legs(give),
+        want: legs(want),
+        left: give.iter().zip(&state.left).map(|(each, left)| leg(each, *left)).collect(),
+        is_divisible: *is_divisible,
+        until: Whole(until.get()),
+        note: Some(note.to_string()).filter(|note| !note.is_empty()),
+        taken_by: state.taken.map(|(by, _)| by.to_string()),
+    }
+}

@@ -1,0 +1,187 @@
+//! The description of the API (OpenAPI), made from the handlers themselves, and the genesis file.
+
+use crate::query::Api;
+use crate::server::error::Failure;
+use axum::body::Body;
+use axum::extract::State;
+use axum::http::header;
+use axum::response::IntoResponse;
+use futures::StreamExt;
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+use std::os::unix::fs::FileExt;
+use std::sync::{Arc, OnceLock};
+use syndic_api_schema::genesis_file::GenesisFile;
+use syndic_api_schema::problem::{PROBLEM_MEDIA_TYPE, Problem};
+use syndic_api_schema::routes;
+use utoipa::openapi::content::ContentBuilder;
+use utoipa::openapi::schema::{KnownFormat, ObjectBuilder, SchemaFormat, SchemaType, Type};
+use utoipa::openapi::{Ref, RefOr, Response, ResponseBuilder, Schema};
+use utoipa::{IntoResponses, OpenApi, PartialSchema, ToSchema};
+
+/// Where the description is.
+pub(crate) const OPENAPI: &str = "/openapi.json";
+
+/// The description.
+#[derive(OpenApi)]
+#[openapi(
+    info(
+        title = "Syndic node",
+        description = "The HTTP API of a node of a Syndic consortium. 64-bit numbers are strings of decimal digits; \
+                       amounts are in minor units; times are milliseconds since 1970; keys and signatures are \
+                       `ed25519:` and hexadecimal digits, 64 and 128. Every error is a problem \
+                       (RFC 9457); decide by its `code`."
+    ),
+    components(schemas(Problem)),
+    paths(
+        super::status::get_status,
+        super::transactions::submit_transaction,
+        super::transactions::submit_batch,
+        super::transactions::query_transactions,
+        super::transactions::prepare_transaction,
+        super::transactions::get_transaction,
+        super::accounts::list_accounts,
+        super::accounts::get_account,
+        super::accounts::get_balances,
+        super::accounts::get_history,
+        super::paid_orders::list_paid_orders,
+        super::assets::list_assets,
+        super::assets::get_asset,
+        super::institutions::list_institutions,
+        super::proposals::list_proposals,
+        super::proposals::try_proposal,
+        super::proposals::get_proposal,
+        super::proposals::get_parameters,
+        super::blocks::list_blocks,
+        super::blocks::get_block,
+        super::validators::list_validators,
+        super::elections::hold_election,
+        super::proofs::prove_balance,
+        super::proofs::prove_receipt,
+        super::proofs::list_steps,
+        super::audit::get_audit,
+        super::orders::get_order,
+        super::orders::query_orders,
+        super::gifts::get_gift,
+        super::offers::list_offers,
+        super::offers::get_offer,
+        super::vouchers::list_vouchers,
+        super::vouchers::get_voucher,
+        super::payment_requests::list_requests,
+        super::payment_requests::get_request,
+        super::vouchers::get_shown,
+        super::auctions::list_auctions,
+        super::auctions::get_auction,
+        super::records::get_record,
+        super::events::stream_events,
+        get_genesis,
+        get_openapi,
+        super::health::get_metrics,
+        super::health::get_live,
+        super::health::get_ready,
+    )
+)]
+pub(crate) struct Description;
+
+/// The problems that any route can answer with, by HTTP status.
+pub(crate) struct Problems;
+
+const PROBLEMS: &[(u16, &str)] = &[
+    (400, "`malformed`: the request is not well formed."),
+    (403, "`not-allowed`: the request was meant for another host, or comes from a web page."),
+    (404, "`not-found`: there is no such thing."),
+    (405, "`malformed`: the path does not take this method."),
+    (408, "`malformed`: the body did not arrive in time."),
+    (409, "`duplicate`: the transaction was executed before."),
+    (410, "`expired`: the transaction was not executed and never will be."),
+    (413, "`malformed`: the body is too large."),
+    (415, "`malformed`: the body has another media type."),
+    (422, "`refused-dry-run` or `too-far-ahead`: the transaction can't be applied now; nothing was queued."),
+    (429, "`try-later`: a queue or table is full; the same request may succeed later."),
+    (500, "`failed`: the node failed."),
+    (503, "`not-ready` or `try-later`: the node can't answer yet, or has too many connections."),
+    (504, "`failed`: there was no answer in time."),
+];
+
+impl IntoResponses for Problems {
+    fn responses() -> BTreeMap<String, RefOr<Response>> {
+        let problem = |description: &str| {
+            let content = ContentBuilder::new().schema(Some(Ref::from_schema_name("Problem"))).build();
+            ResponseBuilder::new().description(description).content(PROBLEM_MEDIA_TYPE, content).build()
+        };
+        PROBLEMS.iter().map(|(status, description)| (status.to_string(), problem(description).into())).collect()
+    }
+}
+
+macro_rules! opaque {
+    ($($(#[doc = $doc:literal])+ $name:ident as $format:expr;)*) => {
+        $(
+            $(#[doc = $doc])+
+            pub(crate) struct $name;
+
+            impl PartialSchema for $name {
+                fn schema() -> RefOr<Schema> {
+                    let text = ObjectBuilder::new().schema_type(SchemaType::Type(Type::String));
+                    text.format($format).description(Some(concat!($($doc),+).trim())).into()
+                }
+            }
+
+            impl ToSchema for $name {
+                fn name() -> Cow<'static, str> {
+                    Cow::Borrowed(stringify!($name))
+                }
+            }
+        )*
+    };
+}
+
+opaque! {
+    /// The encoded signed transaction.
+    EncodedTransaction as Some(SchemaFormat::KnownFormat(KnownFormat::Binary));
+    /// Encoded signed transactions, each behind its length as four bytes, little end first.
+    EncodedTransactions as Some(SchemaFormat::KnownFormat(KnownFormat::Binary));
+    /// A text.
+    Text as None;
+}
+
+/// This description.
+#[utoipa::path(
+    get,
+    path = OPENAPI,
+    tag = "node",
+    responses((status = 200, description = "An OpenAPI document.", body = Text, content_type = "application/json"), Problems)
+)]
+pub(crate) async fn get_openapi() -> Result<impl IntoResponse, Failure> {
+    static TEXT: OnceLock<Option<String>> = OnceLock::new();
+    let text = TEXT.get_or_init(|| Description::openapi().to_json().ok());
+    let text = text.as_deref().ok_or_else(|| Failure::failed("the description could not be written"))?;
+    Ok(([(header::CONTENT_TYPE, "application/json")], text))
+}
+
+/// The genesis file, as the founders agreed on it.
+#[utoipa::path(
+    get,
+    path = routes::GENESIS,
+    tag = "node",
+    responses((status = 200, description = "The genesis file.", body = GenesisFile), Problems)
+)]
+pub(crate) async fn get_genesis(State(api): State<Arc<Api>>) -> Result<impl IntoResponse, Failure> {
+    let unreadable = |error: std::io::Error| Failure::failed(format!("the genesis file can't be read: {error}"));
+    let length = api.shared.genesis_file.metadata().map_err(unreadable)?.len();
+    // With millions of accounts it is large, so it is read as it is sent. It is open once, however many ask.
+    let pieces = futures::stream::iter((0..length).step_by(PIECE_BYTES)).then(move |offset| {
+        let (downloads, file) = (api.downloads.clone(), Arc::clone(&api.shared.genesis_file));
+        async move {
+            let read = downloads.read(move || {
+                let mut piece = vec![0; PIECE_BYTES.min(usize::try_from(length - offset).unwrap_or(usize::MAX))];
+                file.read_exact_at(&mut piece, offset).map_err(unreadable)?;
+                Ok(piece)
+            });
+            read.await.map_err(|failure| std::io::Error::other(failure.0.detail))
+        }
+    });
+    Ok(([(header::CONTENT_TYPE, "application/json")], Body::from_stream(pieces)))
+}
+
+/// So much of the genesis file is read at a time.
+const PIECE_BYTES: usize = 64 * 1024;

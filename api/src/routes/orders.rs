@@ -1,0 +1,82 @@
+//! Order keys: whether an order was paid, and by which transaction.
+
+use super::openapi::Problems;
+use crate::query::Api;
+use crate::server::error::{Failure, parsed};
+use crate::server::extract::{Arguments, JsonBody};
+use axum::Json;
+use axum::extract::State;
+use std::sync::Arc;
+use syndic_api_schema::number::Whole;
+use syndic_api_schema::order::{ORDERS_QUERY_MAX, OrderQuery, OrderState, OrdersAnswer, OrdersRequest};
+use syndic_api_schema::routes;
+use syndic_storage::StateSnapshot;
+use syndic_types::account::AccountId;
+use syndic_types::instruction::Order;
+use syndic_types::state::{self, StateKey, StateValue};
+
+/// Whether an order was paid.
+#[utoipa::path(
+    get,
+    path = routes::ORDERS,
+    tag = "orders",
+    params(OrderQuery),
+    responses((status = 200, description = "Whether it was, and by what.", body = OrderState), Problems)
+)]
+pub(crate) async fn get_order(
+    State(api): State<Arc<Api>>,
+    Arguments(query): Arguments<OrderQuery>,
+) -> Result<Json<OrderState>, Failure> {
+    api.order(query, &api.shared.store.snapshot()?).map(Json)
+}
+
+/// Whether orders were paid.
+#[utoipa::path(
+    post,
+    path = routes::ORDERS_QUERY,
+    tag = "orders",
+    request_body = OrdersRequest,
+    responses((status = 200, description = "Whether each was, in order.", body = OrdersAnswer), Problems)
+)]
+pub(crate) async fn query_orders(
+    State(api): State<Arc<Api>>,
+    JsonBody(request): JsonBody<OrdersRequest>,
+) -> Result<Json<OrdersAnswer>, Failure> {
+    if request.orders.len() > ORDERS_QUERY_MAX {
+        let detail = format!("orders: at most {ORDERS_QUERY_MAX} are taken at once");
+        return Err(Failure::malformed(detail).with_field("orders"));
+    }
+    let read = move |api: &Api| {
+        let snapshot = api.shared.store.snapshot()?;
+        let orders: Result<Vec<OrderState>, Failure> =
+            request.orders.into_iter().map(|key| api.order(key, &snapshot)).collect();
+        Ok(OrdersAnswer { height: Whole(snapshot.head().height.get()), orders: orders? })
+    };
+    api.long_read(read).await.map(Json)
+}
+
+impl Api {
+    fn order(&self, query: OrderQuery, snapshot: &StateSnapshot<'_>) -> Result<OrderState, Failure> {
+        let payer: AccountId = parsed("payer", &query.payer)?;
+        let order = Order { run: parsed("run", &query.run)?, id: parsed("id", &query.id)? };
+        let found = match snapshot.get(&StateKey::Order(payer, order.digest()))? {
+            Some(StateValue::Order(found)) => Some(found),
+            _ => None,
+        };
+        // What is over but not cleared away yet counts no more.
+        let is_remembered = |found: &state::OrderState| snapshot.head().timestamp < found.until;
+        let paid = found.filter(is_remembered);
+        let location =
+            paid.map(|paid| self.shared.store.transaction_location(&paid.payment.transaction)).transpose()?;
+        Ok(OrderState {
+            payer: query.payer,
+            run: query.run,
+            id: query.id,
+            is_paid: paid.is_some(),
+            transaction: paid.map(|paid| paid.payment.transaction.to_string()),
+            instruction: paid.map(|paid| paid.payment.instruction),
+            height: location.flatten().map(|at| Whole(at.height.get())),
+            remembered_until: paid.map(|paid| Whole(paid.until.get())),
+        })
+    }
+}

@@ -1,0 +1,193 @@
+//! Orders that were paid, read back from the chain: an account's list, and the first payment of a repeated order.
+//!
+//! The state keeps only a digest of each order key, so runs and ids come from the account's history.
+
+use super::openapi::Problems;
+use super::proposals::parameters;
+use crate::query::Api;
+use crate::query::block_cache::ExecutedBlock;
+use crate::query::content::BatchReader;
+use crate::query::outcome::postings_of;
+use crate::server::error::{Failure, parsed};
+use crate::server::extract::{Arguments, Segment, page_limit};
+use axum::Json;
+use axum::extract::State;
+use std::sync::Arc;
+use syndic_api_schema::number::Whole;
+use syndic_api_schema::order::{PaidOrder, PaidOrderPage};
+use syndic_api_schema::page::BeforeQuery;
+use syndic_api_schema::refusal::ORDER_REPEATED;
+use syndic_api_schema::routes;
+use syndic_api_schema::transaction::{Refusal, TransactionStatus};
+use syndic_node_core::mempool::submit::SubmitError;
+use syndic_types::account::AccountId;
+use syndic_types::instruction::{Instruction, Transfer, TransferAmount};
+use syndic_types::numbers::Height;
+use syndic_types::receipt::{Change, Place};
+use syndic_types::state::{StateKey, StateValue};
+use syndic_types::transaction::Transaction;
+
+/// The orders that an account paid, newest first.
+///
+/// The list goes back as far as the ledger remembers order keys. A page covers about `limit` transactions of the
+/// account's history, in whole blocks.
+#[utoipa::path(
+    get,
+    path = routes::ACCOUNT_ORDERS,
+    tag = "orders",
+    params(("account" = String, Path, description = "The payer's account."), BeforeQuery),
+    responses((status = 200, description = "A page of orders.", body = PaidOrderPage), Problems)
+)]
+pub(crate) async fn list_paid_orders(
+    State(api): State<Arc<Api>>,
+    Segment(account): Segment,
+    Arguments(query): Arguments<BeforeQuery>,
+) -> Result<Json<PaidOrderPage>, Failure> {
+    let payer: AccountId = parsed("account", &account)?;
+    let before = query.before.as_deref().map(|height| parsed::<Whole>("before", height)).transpose()?;
+    let (before, limit) = (before.map(|height| Height::new(height.0)), page_limit(query.limit));
+    api.long_read(move |api| api.paid_orders(payer, before, limit)).await.map(Json)
+}
+
+/// The transfer of a submission that was refused because its order is paid.
+pub(crate) fn repeated_order(error: &SubmitError) -> Option<Transfer> {
+    match error {
+        SubmitError::DryRun { repeated, .. } => repeated.as_deref().cloned(),
+        _ => None,
+    }
+}
+
+impl Api {
+    fn paid_orders(&self, payer: AccountId, before: Option<Height>, limit: usize) -> Result<PaidOrderPage, Failure> {
+        self.account_state(payer)?;
+        let store = &self.shared.store;
+        let since = store.head().timestamp.saturating_sub(parameters(&self.shared).order_retention);
+        let places = store.history(&payer, before, limit)?;
+        let mut page = PaidOrderPage { orders: Vec::new(), next: None, missing_through: None };
+        let mut reader = OrderReader::new(self);
+        for (height, position) in &places {
+            if self.executed_after(&mut reader.block, *height)?.block.timestamp < since {
+                return Ok(page);
+            }
+            match reader.orders_of(payer, *height, *position)? {
+                Some(orders) => page.orders.extend(orders.into_iter().rev()),
+                None => page.missing_through = page.missing_through.or(Some(Whole(height.get()))),
+            }
+        }
+        if places.len() >= limit {
+            page.next = places.last().map(|(height, _)| height.to_string());
+        } else if let Some(origin) = store.origin()?.filter(|origin| origin.timestamp >= since) {
+            page.missing_through = page.missing_through.or(Some(Whole(origin.height.get())));
+        }
+        Ok(page)
+    }
+
+    /// Adds the first payment to the answer for a transaction that repeats an order.
+    pub(crate) async fn with_first_payment(
+        self: &Arc<Self>,
+        mut answer: Result<TransactionStatus, Failure>,
+        content: &Transaction,
+    ) -> Result<TransactionStatus, Failure> {
+        let refusal = match &mut answer {
+            Ok(status) => status.refusal.as_mut(),
+            Err(failure) => failure.0.refusal.as_mut(),
+        };
+        if let Some(refusal) = refusal.filter(|refusal| refusal.code == ORDER_REPEATED)
+            && let Some(Instruction::Transfer(transfer)) = content.instructions.get(usize::from(refusal.instruction))
+        {
+            let (mut explained, transfer) = (refusal.clone(), transfer.clone());
+            let explain = move |api: &Api| {
+                OrderReader::new(api).explain(&mut explained, &transfer);
+                Ok(explained)
+            };
+            *refusal = self.long_read(explain).await?;
+        }
+        answer
+    }
+}
+
+/// Reads orders from blocks and batches, and keeps the last of each.
+pub(crate) struct OrderReader<'a> {
+    api: &'a Api,
+    block: Option<Arc<ExecutedBlock>>,
+    batches: BatchReader<'a>,
+}
+
+impl<'a> OrderReader<'a> {
+    pub(crate) const fn new(api: &'a Api) -> Self {
+        Self { api, block: None, batches: BatchReader::new(api) }
+    }
+
+    /// The orders of a payer that a transaction paid; none if this node no longer has the transaction's content.
+    fn orders_of(
+        &mut self,
+        payer: AccountId,
+        height: Height,
+        position: u32,
+    ) -> Result<Option<Vec<PaidOrder>>, Failure> {
+        let executed = self.api.executed_after(&mut self.block, height)?;
+        let receipt = executed.receipt(position)?;
+        let own = postings_of(receipt).iter().filter(|posting| posting.place == Place::Account(payer));
+        let debits: Vec<_> = own
+            .filter_map(|posting| match posting.change {
+                Change::Debit(amount) => Some((posting.instruction, amount)),
+                Change::Credit(_) => None,
+            })
+            .collect();
+        if debits.is_empty() {
+            return Ok(Some(Vec::new()));
+        }
+        let id = receipt.transaction;
+        let location = self.api.shared.store.transaction_location(&id)?;
+        let Some(signed) = location.and_then(|at| self.batches.transaction(&id, &at)) else { return Ok(None) };
+        let orders = debits.into_iter().filter_map(|(place, amount)| {
+            let Instruction::Transfer(transfer) = signed.content.instructions.get(usize::from(place))? else {
+                return None;
+            };
+            let order = transfer.order.as_ref()?;
+            Some(PaidOrder {
+                run: order.run.to_string(),
+                id: order.id.to_string(),
+                payee: transfer.to.to_string(),
+                asset: transfer.asset.to_string(),
+                amount: Whole(amount.get()),
+                end_to_end_id: transfer.end_to_end_id.as_ref().map(ToString::to_string),
+                remittance: transfer.remittance.as_ref().map(ToString::to_string),
+                transaction: id.to_string(),
+                height: Whole(height.get()),
+                time: Whole(executed.block.timestamp.get()),
+            })
+        });
+        Ok(Some(orders.collect()))
+    }
+
+    /// Fills in what was paid for the order of a refused transfer and what differs, as far as this node can read it.
+    pub(crate) fn explain(&mut self, refusal: &mut Refusal, transfer: &Transfer) {
+        let Some(first) = self.first_payment(transfer) else { return };
+        let is_amount_same = match transfer.amount {
+            TransferAmount::Exact(amount) => amount.get() == first.amount.0,
+            TransferAmount::UpTo { min, max } => (min.get()..=max.get()).contains(&first.amount.0),
+            TransferAmount::AllBut(_) => true,
+        };
+        let fields = [
+            ("payee", transfer.to.to_string() == first.payee),
+            ("asset", transfer.asset.as_str() == first.asset),
+            ("amount", is_amount_same),
+            ("end_to_end_id", transfer.end_to_end_id.as_ref().map(ToString::to_string) == first.end_to_end_id),
+            ("remittance", transfer.remittance.as_ref().map(ToString::to_string) == first.remittance),
+        ];
+        refusal.differs =
+            Some(fields.iter().filter(|(_, is_same)| !is_same).map(|(name, _)| (*name).to_owned()).collect());
+        refusal.first_payment = Some(Box::new(first));
+    }
+
+    fn first_payment(&mut self, transfer: &Transfer) -> Option<PaidOrder> {
+        let (order, store) = (transfer.order.as_ref()?, &self.api.shared.store);
+        let StateValue::Order(state) = store.state(&StateKey::Order(transfer.from, order.digest())).ok()?? else {
+            return None;
+        };
+        let at = store.transaction_location(&state.payment.transaction).ok()??;
+        let paid = self.orders_of(transfer.from, at.height, at.position).ok()??;
+        paid.into_iter().find(|paid| paid.run == order.run.as_str() && paid.id == order.id.as_str())
+    }
+}

@@ -1,0 +1,110 @@
+//! Payment requests: who asks whom for what.
+
+use super::openapi::Problems;
+use crate::query::Api;
+use crate::query::top_k::First;
+use crate::server::error::{Failure, parsed};
+use crate::server::extract::Arguments;
+use axum::Json;
+use axum::extract::{Path, State};
+use std::cmp::Reverse;
+use std::sync::Arc;
+use syndic_api_schema::number::Whole;
+use syndic_api_schema::offer::{id_text, parse_id};
+use syndic_api_schema::request::{PaymentRequest, RequestList, RequestStatus, RequestsQuery};
+use syndic_api_schema::routes;
+use syndic_node_core::process::clock;
+use syndic_storage::StatePrefix;
+use syndic_types::account::AccountId;
+use syndic_types::instruction::PaymentId;
+use syndic_types::request::RequestState;
+use syndic_types::state::{StateKey, StateValue};
+
+/// The most requests of an answer.
+const LISTED_MAX: usize = 1_000;
+
+/// Lists what an account asks for, and is asked for, now.
+#[utoipa::path(
+    get,
+    path = routes::REQUESTS,
+    tag = "requests",
+    params(RequestsQuery),
+    responses((status = 200, description = "Its open requests, newest first, a thousand at most.", body = RequestList), Problems)
+)]
+pub(crate) async fn list_requests(
+    State(api): State<Arc<Api>>,
+    Arguments(query): Arguments<RequestsQuery>,
+) -> Result<Json<RequestList>, Failure> {
+    let account: AccountId = parsed("account", &query.account)?;
+    let read = move |api: &Api| {
+        let snapshot = api.shared.store.snapshot()?;
+        let newest = |(id, state): &(PaymentId, RequestState)| (Reverse(state.created), *id);
+        let mut found = First::new(LISTED_MAX, newest);
+        for entry in snapshot.scan(StatePrefix::Requests, None)? {
+            if let (StateKey::Request(id), StateValue::Request(state)) = entry?
+                && (state.request.to == account || state.request.from == Some(account))
+                && status_of(&state) == RequestStatus::Open
+            {
+                found.add((id, *state));
+            }
+        }
+        let listed = found.into_vec();
+        let requests = listed.iter().map(|(id, state)| describe(api, id, state));
+        Ok(RequestList { requests: requests.collect::<Result<_, Failure>>()? })
+    };
+    api.scan(read).await.map(Json)
+}
+
+/// Shows one payment request.
+#[utoipa::path(
+    get,
+    path = routes::REQUEST,
+    tag = "requests",
+    params(("request" = String, Path, description = "Its transaction, a colon, and the place of the instruction.")),
+    responses((status = 200, description = "The request.", body = PaymentRequest), Problems)
+)]
+pub(crate) async fn get_request(
+    State(api): State<Arc<Api>>,
+    Path(id): Path<String>,
+) -> Result<Json<PaymentRequest>, Failure> {
+    let id = parse_id(&id).map_err(Failure::malformed)?;
+    let read = move |api: &Api| match api.shared.store.state(&StateKey::Request(id))? {
+        Some(StateValue::Request(state)) => describe(api, &id, &state),
+        _ => Err(Failure::not_found("there is no such request, or it was forgotten long after its end")),
+    };
+    api.long_read(read).await.map(Json)
+}
+
+fn status_of(state: &RequestState) -> RequestStatus {
+    match state.request.times {
+        Some(times) if state.paid >= times => RequestStatus::Paid,
+        _ if state.is_cancelled || clock::now() >= state.request.until => RequestStatus::Over,
+        _ => RequestStatus::Open,
+    }
+}
+
+fn describe(api: &Api, id: &PaymentId, state: &RequestState) -> Result<PaymentRequest, Failure> {
+    let request = &state.request;
+    let label = match api.shared.store.state(&StateKey::Account(request.to))? {
+        Some(StateValue::Account(account)) => account.label.to_string(),
+        _ => String::new(),
+    };
+    let not_empty = |text: String| Some(text).filter(|text| !text.is_empty());
+    Ok(PaymentRequest {
+        request: id_text(id),
+        status: status_of(state),
+        to: request.to.to_string(),
+        to_label: not_empty(label),
+        asset: request.asset.to_string(),
+        decimals: api.decimals_of(request.asset).unwrap_or_default(),
+        amount: request.amount.map(|amount| Whole(amount.get())),
+        from: request.from.map(|from| from.to_string()),
+        times: request.times,
+        paid: state.paid,
+        paid_by: state.last.map(|(by, _)| by.to_string()),
+        paid_at: state.last.map(|(_, at)| Whole(at.get())),
+        until: Whole(request.until.get()),
+        reference: not_empty(request.reference.to_string()),
+        note: not_empty(request.note.to_string()),
+    })
+}

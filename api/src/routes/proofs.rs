@@ -1,0 +1,212 @@
+//! Proofs of balances and receipts: what the state says, under a quorum's attestation; and the way to the validators of later
+//! epochs, for whoever follows them.
+//!
+//! - a quorum attests a height a moment after it is executed, so a proof waits for that; a height without a
+//!   certificate of its own is given up for a newer one where that is possible.
+
+use super::openapi::Problems;
+use crate::query::Api;
+use crate::server::error::{Failure, parsed};
+use crate::server::extract::Arguments;
+use axum::Json;
+use axum::extract::State;
+use std::sync::Arc;
+use std::time::Duration;
+use syndic_api_schema::number::Whole;
+use syndic_api_schema::problem::ProblemKind;
+use syndic_api_schema::proof::{BalanceProofQuery, ProofDocument, ReceiptProofQuery, StepList, StepsQuery};
+use syndic_api_schema::routes;
+use syndic_node_core::chain::epoch_proofs;
+use syndic_types::account::AccountId;
+use syndic_types::asset::AssetCode;
+use syndic_types::certificate::AttestationCertificate;
+use syndic_types::codec::{self, List, Version};
+use syndic_types::epoch::EpochStep;
+use syndic_types::numbers::{Epoch, Height};
+use syndic_types::proof::{PROOF_BYTES_MAX, Proof, Statement};
+use syndic_types::state::StateKey;
+use syndic_types::transaction::TransactionId;
+use tokio::time::Instant;
+
+/// How long a proof waits for a quorum.
+const ATTESTATION_WAIT: Duration = Duration::from_secs(10);
+/// How often it looks.
+const LOOK_AGAIN: Duration = Duration::from_millis(20);
+/// When a certificate of so many heights further on is known, one for this height is no longer waited for.
+const HEIGHTS_PASSED: u64 = 2;
+
+/// Proves what an account holds.
+///
+/// The proof is of the newest height that a quorum attests, and holds without the node: check it against the
+/// genesis. That an account holds nothing is proven as well.
+#[utoipa::path(
+    get,
+    path = routes::PROOF_BALANCE,
+    tag = "proofs",
+    params(BalanceProofQuery),
+    responses((status = 200, description = "The proof.", body = ProofDocument), Problems)
+)]
+pub(crate) async fn prove_balance(
+    State(api): State<Arc<Api>>,
+    Arguments(query): Arguments<BalanceProofQuery>,
+) -> Result<Json<ProofDocument>, Failure> {
+    let account: AccountId = parsed("account", &query.account)?;
+    let asset: AssetCode = parsed("asset", &query.asset)?;
+    let since = epoch(query.since.as_deref())?;
+    api.prove_state(StateKey::Holding(account, asset), since).await.map(Json)
+}
+
+/// Proves a transaction's receipt.
+#[utoipa::path(
+    get,
+    path = routes::PROOF_RECEIPT,
+    tag = "proofs",
+    params(ReceiptProofQuery),
+    responses((status = 200, description = "The proof.", body = ProofDocument), Problems)
+)]
+pub(crate) async fn prove_receipt(
+    State(api): State<Arc<Api>>,
+    Arguments(query): Arguments<ReceiptProofQuery>,
+) -> Result<Json<ProofDocument>, Failure> {
+    let id: TransactionId = parsed("transaction", &query.transaction)?;
+    let since = epoch(query.since.as_deref())?;
+    // Receipts are stored by the block: thousands may have to be read for the one.
+    let read = move |api: &Api| {
+        let store = &api.shared.store;
+        let missing = || {
+            Failure::not_found(format!("there is no receipt of transaction {id}"))
+                .with_hint("ask for its outcome: it may not be executed yet")
+                .with_instance(id)
+        };
+        let location = store.transaction_location(&id)?.ok_or_else(missing)?;
+        let receipt = store.receipt(location.height, location.position)?.ok_or_else(missing)?;
+        let path = store.receipt_path(location.height, location.position)?.ok_or_else(missing)?;
+        Ok((location, receipt, path))
+    };
+    let (location, receipt, path) = api.long_read(read).await?;
+    let attested = api.await_attested(location.height, Instant::now() + ATTESTATION_WAIT).await?;
+    let attested = attested.ok_or_else(|| not_attested(location.height))?;
+    let statement = Statement::Receipt { transaction: id, receipt, path };
+    api.long_read(move |api| api.document(since, attested, statement)).await.map(Json)
+}
+
+/// Leads from the validators of an epoch to the present ones.
+///
+/// Whoever trusts the first ones can check each step, and so needs to trust no node.
+#[utoipa::path(
+    get,
+    path = routes::PROOF_STEPS,
+    tag = "proofs",
+    params(StepsQuery),
+    responses((status = 200, description = "The steps, or the first of them.", body = StepList), Problems)
+)]
+pub(crate) async fn list_steps(
+    State(api): State<Arc<Api>>,
+    Arguments(query): Arguments<StepsQuery>,
+) -> Result<Json<StepList>, Failure> {
+    let since = epoch(Some(&query.since))?;
+    let read = move |api: &Api| {
+        let store = &api.shared.store;
+        let Some(newest) = store.newest_attested()?.filter(|newest| newest.attestation.epoch > since) else {
+            return Ok(StepList { steps: Vec::new() });
+        };
+        let way = epoch_proofs::since(store, since, &newest, PROOF_BYTES_MAX)?.ok_or_else(no_way)?;
+        Ok(StepList {
+            steps: way.steps.into_iter().map(|step| hex::encode(codec::encode(&step.with_checksum()))).collect(),
+        })
+    };
+    api.long_read(read).await.map(Json)
+}
+
+/// The epoch whose validators somebody trusts.
+fn epoch(since: Option<&str>) -> Result<Epoch, Failure> {
+    let since = since.map(|text| parsed::<Whole>("since", text)).transpose()?;
+    Ok(since.map_or(Epoch::ZERO, |number| Epoch::new(number.0)))
+}
+
+fn no_way() -> Failure {
+    Failure::failed("this node lacks a certificate on the way from the trusted validators: ask another one").with_hint(
+        "no certificate leads over a recovery of the consortium: then begin with a checkpoint that was made after it",
+    )
+}
+
+fn not_attested(height: Height) -> Failure {
+    Failure::new(ProblemKind::NotReady, format!("no quorum has attested height {height} as far as this node knows"))
+        .with_hint("ask again in a moment, or ask another node")
+}
+
+impl Api {
+    /// A proof that whoever trusts the validators of an epoch can check.
+    fn document(
+        &self,
+        since: Epoch,
+        attested: AttestationCertificate,
+        statement: Statement,
+    ) -> Result<ProofDocument, Failure> {
+        let epoch = attested.attestation.epoch;
+        if since > epoch {
+            let detail = format!("the validators of epoch {epoch} attest this, those of epoch {since} came later");
+            let hint = "check it from an earlier checkpoint, or from the genesis";
+            return Err(Failure::malformed(detail).with_field("since").with_hint(hint));
+        }
+        let too_long = || {
+            Failure::malformed(format!("the validators changed too often since epoch {since} for one proof"))
+                .with_field("since")
+                .with_hint("follow them with `syndic checkpoint`, and ask for a proof from there on (`--checkpoint`)")
+        };
+        let way = self.last_way.since(&self.shared.store, since, &attested)?.ok_or_else(no_way)?;
+        let steps: Vec<EpochStep> = way.steps.into_iter().map(EpochStep::with_checksum).collect();
+        let steps = List::try_from(steps).map_err(|_| too_long())?;
+        let proof = Proof { version: Version, steps, attested, statement };
+        if !way.is_whole || codec::encoded_length(&proof) > PROOF_BYTES_MAX {
+            return Err(too_long());
+        }
+        ProofDocument::of(&proof).map_err(|error| {
+            tracing::error!("a proof made of this node's own data does not read: {error}");
+            Failure::failed("the proof could not be made")
+        })
+    }
+
+    async fn prove_state(self: &Arc<Self>, key: StateKey, since: Epoch) -> Result<ProofDocument, Failure> {
+        let deadline = Instant::now() + ATTESTATION_WAIT;
+        loop {
+            let (head, proof) = self.shared.store.prove(&key)?;
+            let attested = self.await_attested(head.height, deadline).await?;
+            match attested {
+                Some(attested) if attested.attestation.state_root == head.state_root => {
+                    // The way from an epoch that nobody asked for before takes many reads.
+                    return self.long_read(move |api| api.document(since, attested, Statement::State(proof))).await;
+                }
+                Some(_) => return Err(Failure::failed("a quorum attests another state than this node's")),
+                None if Instant::now() >= deadline || *self.shared.stopping.borrow() => {
+                    return Err(not_attested(head.height));
+                }
+                // The height was passed over; the chain is further on.
+                None => tokio::time::sleep(LOOK_AGAIN).await,
+            }
+        }
+    }
+
+    /// Waits until a quorum attests a height; none if time is over, or only later heights are attested.
+    async fn await_attested(
+        &self,
+        height: Height,
+        deadline: Instant,
+    ) -> Result<Option<AttestationCertificate>, Failure> {
+        loop {
+            let newest = self.newest_attested();
+            if let Some(attested) = self.shared.store.attested(height)? {
+                return Ok(Some(attested));
+            }
+            let is_passed = newest >= height.get().saturating_add(HEIGHTS_PASSED);
+            if is_passed || Instant::now() >= deadline || *self.shared.stopping.borrow() {
+                return Ok(None);
+            }
+            tokio::time::sleep(LOOK_AGAIN).await;
+        }
+    }
+
+    pub(crate) fn newest_attested(&self) -> u64 {
+        self.shared.board.attested.load(std::sync::atomic::Ordering::Relaxed)
+    }
+}

@@ -1,0 +1,421 @@
+//! Proposals to change the consortium: what each would change, who voted, and what speaks against it.
+
+mod history;
+
+use super::elections::Trial;
+use super::openapi::Problems;
+use crate::query::Api;
+use crate::server::error::{Failure, parsed};
+use crate::server::extract::{Arguments, JsonBody, page_limit};
+use axum::Json;
+use axum::extract::{Path, State};
+use history::{History, When};
+use std::sync::Arc;
+use syndic_api_schema::election::TrialElection;
+use syndic_api_schema::genesis_file::ParametersEntry;
+use syndic_api_schema::governance::{
+    Ballot, Change, Difference, Proposal, ProposalList, ProposalStatus, Tally, TrialAnswer, TrialRequest,
+};
+use syndic_api_schema::instruction::change_meaning;
+use syndic_api_schema::number::Whole;
+use syndic_api_schema::page::BeforeQuery;
+use syndic_api_schema::routes;
+use syndic_node_core::chain::members::MemberList;
+use syndic_node_core::context::Shared;
+use syndic_node_core::process::clock;
+use syndic_storage::StateSnapshot;
+use syndic_types::genesis::Parameters;
+use syndic_types::governance::{self, CHANGES_MAX, ProposalNumber};
+use syndic_types::institution::InstitutionCode;
+use syndic_types::numbers::{Epoch, Timestamp, Weight};
+use syndic_types::state::{InstitutionState, InstitutionStatus, ProposalOutcome, ProposalState, StateKey, StateValue};
+
+/// So many numbers are looked at for a page: old proposals are forgotten, and a member can make millions.
+const NUMBERS_PER_PAGE_MAX: usize = 10_000;
+
+/// Lists the proposals.
+///
+/// Where many were forgotten a page can be short, or empty, and not the last.
+#[utoipa::path(
+    get,
+    path = routes::PROPOSALS,
+    tag = "institutions",
+    params(BeforeQuery),
+    responses((status = 200, description = "A page of proposals, newest first.", body = ProposalList), Problems)
+)]
+pub(crate) async fn list_proposals(
+    State(api): State<Arc<Api>>,
+    Arguments(query): Arguments<BeforeQuery>,
+) -> Result<Json<ProposalList>, Failure> {
+    let before = query.before.as_deref().map(|number| parsed("before", number).map(ProposalNumber)).transpose()?;
+    let limit = page_limit(query.limit);
+    let read = move |api: &Api| {
+        let snapshot = api.shared.store.snapshot()?;
+        let history = History::read(&api.shared, &snapshot)?;
+        let newest = before.map_or(u64::MAX, |before| before.0.saturating_sub(1)).min(newest_number(&snapshot)?);
+        let (proposals, next) = walk_down(newest, limit, |number| {
+            let Some(StateValue::Proposal(state)) = snapshot.get(&StateKey::Proposal(number))? else { return Ok(None) };
+            Ok(Some(describe(&history, number, &state)))
+        })?;
+        Ok(ProposalList { proposals, next: next.map(|before| before.to_string()) })
+    };
+    api.scan(read).await.map(Json)
+}
+
+fn newest_number(snapshot: &StateSnapshot<'_>) -> Result<u64, Failure> {
+    match snapshot.get(&StateKey::Roster)? {
+        Some(StateValue::Roster(roster)) => Ok(roster.proposals),
+        _ => Err(Failure::failed("the state has no roster")),
+    }
+}
+
+/// What there is from a number downwards, up to a limit; and the last number that was looked at, unless none is left.
+fn walk_down<T>(
+    newest: u64,
+    limit: usize,
+    mut read: impl FnMut(ProposalNumber) -> Result<Option<T>, Failure>,
+) -> Result<(Vec<T>, Option<u64>), Failure> {
+    let (mut found, mut last) = (Vec::new(), None);
+    for number in (1..=newest).rev().take(NUMBERS_PER_PAGE_MAX) {
+        found.extend(read(ProposalNumber(number))?);
+        last = Some(number);
+        if found.len() == limit {
+            break;
+        }
+    }
+    Ok((found, last.filter(|last| *last > 1)))
+}
+
+/// Shows one proposal.
+#[utoipa::path(
+    get,
+    path = routes::PROPOSAL,
+    tag = "institutions",
+    params(("proposal" = String, Path, description = "Its number, from 1.")),
+    responses((status = 200, description = "The proposal.", body = Proposal), Problems)
+)]
+pub(crate) async fn get_proposal(
+    State(api): State<Arc<Api>>,
+    Path(number): Path<String>,
+) -> Result<Json<Proposal>, Failure> {
+    let number = number.parse().map_err(|_| Failure::malformed("a proposal has a number, such as 7"))?;
+    let number = ProposalNumber(number);
+    let read = move |api: &Api| match api.shared.store.state(&StateKey::Proposal(number))? {
+        Some(StateValue::Proposal(state)) => {
+            let history = History::read(&api.shared, &api.shared.store.snapshot()?)?;
+            let mut proposal = describe(&history, number, &state);
+            if state.outcome == ProposalOutcome::Open && proposal.status == ProposalStatus::Open {
+                (proposal.election, proposal.warnings) = judge(&api.shared, &state.changes);
+                proposal.warnings.extend(reverted(&history, &state));
+            }
+            Ok(proposal)
+        }
+        _ => Err(Failure::not_found(format!("there is no proposal {number}"))),
+    };
+    api.long_read(read).await.map(Json)
+}
+
+/// Tries changes before they are proposed.
+///
+/// Nothing is signed or kept.
+#[utoipa::path(
+    post,
+    path = routes::PROPOSALS_TRIAL,
+    tag = "institutions",
+    request_body = TrialRequest,
+    responses((status = 200, description = "What they would do.", body = TrialAnswer), Problems)
+)]
+pub(crate) async fn try_proposal(
+    State(api): State<Arc<Api>>,
+    JsonBody(request): JsonBody<TrialRequest>,
+) -> Result<Json<TrialAnswer>, Failure> {
+    let (by, changes) = read_trial(&request)?;
+    let read = move |api: &Api| {
+        let members = api.shared.members.present();
+        let stake = members.get(&by).map_or(Weight::ZERO, stake_that_counts);
+        let is_decided_alone =
+            stake.get() >= stake_needed(members.values().map(stake_that_counts), &parameters(&api.shared));
+        let (election, warnings) = judge(&api.shared, &changes);
+        Ok(TrialAnswer { is_decided_alone, election, warnings })
+    };
+    api.long_read(read).await.map(Json)
+}
+
+pub(crate) fn read_trial(request: &TrialRequest) -> Result<(InstitutionCode, Vec<governance::Change>), Failure> {
+    let malformed = |detail: String| Failure::malformed(detail).with_field("changes");
+    if request.changes.len() > CHANGES_MAX {
+        return Err(malformed(format!("changes: a proposal has {CHANGES_MAX} at most")));
+    }
+    let changes: Result<Vec<_>, _> = request.changes.iter().map(governance::Change::try_from).collect();
+    Ok((parsed("by", &request.by)?, changes.map_err(|error| malformed(error.to_string()))?))
+}
+
+/// The consortium's parameters, by the newest state.
+///
+/// Those of agreement and election count from the next epoch on when they are changed.
+#[utoipa::path(
+    get,
+    path = routes::PARAMETERS,
+    tag = "institutions",
+    responses((status = 200, description = "All parameters.", body = ParametersEntry), Problems)
+)]
+pub(crate) async fn get_parameters(State(api): State<Arc<Api>>) -> Result<Json<ParametersEntry>, Failure> {
+    api.long_read(|api| Ok(ParametersEntry::from(&parameters(&api.shared)))).await.map(Json)
+}
+
+fn describe(history: &History<'_>, number: ProposalNumber, state: &ProposalState) -> Proposal {
+    let now = clock::now();
+    let (status, decided) = match state.outcome {
+        ProposalOutcome::Enacted(at) => (ProposalStatus::Enacted, Some(at)),
+        ProposalOutcome::Rejected(at) => (ProposalStatus::Rejected, Some(at)),
+        ProposalOutcome::Open if now >= state.until => (ProposalStatus::Expired, None),
+        ProposalOutcome::Open => (ProposalStatus::Open, None),
+    };
+    let is_open = status == ProposalStatus::Open;
+    // A proposal that is over is described by the parameters and stakes of that time.
+    let when = (if is_open { Timestamp::MAX } else { decided.unwrap_or(state.until) }, number.0);
+    let (members, parameters) = (&history.members, history.parameters(when, state));
+    let Tally { votes, stake_in_favour, stake_against, stake_needed } = tally(history, (Timestamp::MAX, 0), state);
+    let difference = |change| Difference {
+        meaning: meaning(change, &parameters),
+        now: is_open.then(|| present(change, members)).flatten(),
+        undo: is_open.then(|| undo(change, members, &parameters)).flatten(),
+    };
+    Proposal {
+        number: Whole(number.0),
+        by: state.by.to_string(),
+        transaction: state.transaction.to_string(),
+        proposed: Whole(state.proposed.get()),
+        until: Whole(state.until.get()),
+        reason: (!state.reason.as_str().is_empty()).then(|| state.reason.to_string()),
+        status,
+        decided: decided.map(|at| Whole(at.get())),
+        differences: state.changes.iter().map(difference).collect(),
+        changes: state.changes.iter().map(Change::from).collect(),
+        votes,
+        stake_in_favour,
+        stake_against,
+        stake_needed,
+        final_tally: (!is_open).then(|| tally(history, when, state)),
+        // An election on trial costs too much for each of a list.
+        election: None,
+        warnings: Vec::new(),
+    }
+}
+
+fn tally(history: &History<'_>, when: When, state: &ProposalState) -> Tally {
+    let stake = |code: &InstitutionCode| history.stake(when, code);
+    let ballot = |(code, approves): &(InstitutionCode, bool)| Ballot {
+        institution: code.to_string(),
+        approves: *approves,
+        stake: Whole(stake(code).get()),
+    };
+    let votes: Vec<Ballot> = state.votes.iter().map(ballot).collect();
+    let voted = |approves: bool| {
+        Whole(
+            votes
+                .iter()
+                .filter(|vote| vote.approves == approves)
+                .fold(0u64, |sum, vote| sum.saturating_add(vote.stake.0)),
+        )
+    };
+    let needed = stake_needed(history.members.keys().map(stake), &history.parameters(when, state));
+    Tally { stake_in_favour: voted(true), stake_against: voted(false), stake_needed: Whole(needed), votes }
+}
+
+/// A proposal holds all parameters, so it sets back those that another one has changed since it was made.
+fn reverted(history: &History<'_>, state: &ProposalState) -> Option<String> {
+    let wanted = state.changes.iter().find_map(|change| match change {
+        governance::Change::SetParameters(parameters) => Some(parameters),
+        _ => None,
+    })?;
+    let meant = differing(&history.parameters((state.proposed, 0), state), wanted);
+    let unmeant =
+        differing(&history.present, wanted).into_iter().filter(|(name, ..)| meant.iter().all(|each| each.0 != *name));
+    let unmeant: Vec<String> = unmeant.map(|(name, now, old)| format!("{name} from {now} back to {old}")).collect();
+    let other = history.last_parameter_change().filter(|_| !unmeant.is_empty())?;
+    Some(format!(
+        "it was made before proposal {other} took effect, and would also set {}: propose it again",
+        unmeant.join(", ")
+    ))
+}
+
+/// The least stake that decides.
+fn stake_needed(stakes: impl Iterator<Item = Weight>, parameters: &Parameters) -> u64 {
+    let all: u128 = stakes.map(|stake| u128::from(stake.get())).sum();
+    u64::try_from(all * u128::from(parameters.approval_share) / 10_000 + 1).unwrap_or(u64::MAX)
+}
+
+fn stake_that_counts(member: &InstitutionState) -> Weight {
+    if member.status == InstitutionStatus::Active { member.stake } else { Weight::ZERO }
+}
+
+/// The parameters that governance wants.
+pub(crate) fn parameters(shared: &Shared) -> Parameters {
+    match shared.store.state(&StateKey::Parameters) {
+        Ok(Some(StateValue::Parameters(state))) => state.parameters,
+        _ => shared.epoch().terms.parameters,
+    }
+}
+
+/// A change in words; of parameters those that differ.
+fn meaning(change: &governance::Change, now: &Parameters) -> String {
+    let governance::Change::SetParameters(parameters) = change else { return change_meaning(change) };
+    let differing = differing(now, parameters);
+    let differing: Vec<String> =
+        differing.into_iter().map(|(name, old, new)| format!("{name} from {old} to {new}")).collect();
+    if differing.is_empty() { "change no parameter".to_owned() } else { format!("set {}", differing.join(", ")) }
+}
+
+/// The parameters that differ: name, old and new value.
+fn differing(old: &Parameters, new: &Parameters) -> Vec<(String, String, String)> {
+    let values = |parameters: &Parameters| match serde_json::to_value(ParametersEntry::from(parameters)) {
+        Ok(serde_json::Value::Object(values)) => values,
+        _ => serde_json::Map::new(),
+    };
+    let (old, new) = (values(old), values(new));
+    let plain = |value: &serde_json::Value| value.as_str().map_or_else(|| value.to_string(), ToOwned::to_owned);
+    let differing = new.iter().filter_map(|(name, value)| {
+        let old = old.get(name).filter(|old| *old != value)?;
+        Some((name.clone(), plain(old), plain(value)))
+    });
+    differing.collect()
+}
+
+/// How a change is taken back once it is in effect, in words.
+fn undo(change: &governance::Change, members: &MemberList, now: &Parameters) -> Option<String> {
+    if let governance::Change::SetParameters(parameters) = change {
+        let differing = differing(now, parameters);
+        let options: Vec<String> = differing.iter().map(|(name, old, _)| format!("--set {name}={old}")).collect();
+        let until = if parameters.protocol > now.protocol { ", until the new version is in force" } else { "" };
+        return (!options.is_empty()).then(|| format!("a proposal with {}{until}", options.join(" ")));
+    }
+    let code = change.institution()?;
+    let options = match change {
+        governance::Change::Admit(_) => format!("--suspend {code}, or for good with --remove {code}"),
+        governance::Change::Suspend { .. } => format!("--reinstate {code}"),
+        governance::Change::Reinstate { .. } => format!("--suspend {code}"),
+        governance::Change::Remove { .. } => {
+            return Some(format!(
+                "never: a code is not admitted twice; --suspend {code} in its place can be taken back"
+            ));
+        }
+        governance::Change::SetStake { .. } => format!("--stake {code}={}", members.get(&code)?.stake),
+        governance::Change::SetNodeKey { .. } => format!("--node-key {code}={}", members.get(&code)?.node_key?),
+        governance::Change::SetOperatorKeys { .. } => {
+            let operator = &members.get(&code)?.operator;
+            let keys: Vec<String> =
+                operator.keys.iter().map(|key| format!("--operator-key {code}={}", key.key)).collect();
+            format!("{} --operator-threshold {}", keys.join(" "), operator.threshold)
+        }
+        governance::Change::SetParameters(_) => return None,
+    };
+    Some(format!("a proposal with {options}"))
+}
+
+/// What a change replaces, in words.
+fn present(change: &governance::Change, members: &MemberList) -> Option<String> {
+    let member = members.get(&change.institution()?)?;
+    Some(match change {
+        governance::Change::SetStake { .. } => format!("stake {}", member.stake),
+        governance::Change::SetNodeKey { .. } => {
+            member.node_key.map_or_else(|| "no node".to_owned(), |key| format!("node key {key}"))
+        }
+        governance::Change::SetOperatorKeys { .. } => {
+            let keys: Vec<String> = member.operator.keys.iter().map(|key| key.key.to_string()).collect();
+            format!("operator keys {}, threshold {}", keys.join(", "), member.operator.threshold)
+        }
+        governance::Change::Admit(_)
+        | governance::Change::Suspend { .. }
+        | governance::Change::Reinstate { .. }
+        | governance::Change::Remove { .. }
+        | governance::Change::SetParameters(_) => match member.status {
+            InstitutionStatus::Active if member.offence.is_some() => {
+                "active, its validator barred by evidence".to_owned()
+            }
+            InstitutionStatus::Active => format!("active with stake {}", member.stake),
+            InstitutionStatus::Suspended => "suspended".to_owned(),
+            InstitutionStatus::Removed => "removed".to_owned(),
+        },
+    })
+}
+
+/// What the next election would give if it took effect now, and what speaks against it: that it can't, that nodes do not know
+/// a new version of the protocol, or that no quorum of the next validators is there.
+fn judge(shared: &Shared, changes: &[governance::Change]) -> (Option<TrialElection>, Vec<String>) {
+    let moment = shared.epoch().moment(clock::now());
+    let written = match shared.store.with_state(|state| syndic_ledger::preview(state, moment, changes)) {
+        Ok(Ok(written)) => written,
+        Ok(Err(reason)) => return (None, vec![format!("it can't take effect now: {reason}")]),
+        Err(error) => return (None, vec![error.to_string()]),
+    };
+    let (mut parameters, mut members) = (parameters(shared), (*shared.members.present()).clone());
+    for (key, value) in written {
+        match (key, value) {
+            (StateKey::Institution(code), StateValue::Institution(state)) => {
+                members.insert(code, *state);
+            }
+            (_, StateValue::Parameters(state)) => parameters = state.parameters,
+            _ => {}
+        }
+    }
+    let trial = Trial::of(shared, parameters, members);
+    let election = trial.hold();
+    let is_upgrade = |change: &governance::Change| match change {
+        governance::Change::SetParameters(new) if new.protocol > moment.protocol => {
+            Some((new.protocol, new.protocol_from))
+        }
+        _ => None,
+    };
+    let wanted = changes.iter().find_map(is_upgrade);
+    let warnings = wanted.and_then(|wanted| unready(&trial, wanted)).into_iter().chain(election.warning());
+    let warnings = warnings.collect();
+    (Some(election), warnings)
+}
+
+/// Whose nodes do not know a version of the protocol that is wanted from an epoch on, if there are any.
+fn unready(trial: &Trial, (wanted, from): (u32, Epoch)) -> Option<String> {
+    let can_validate = |member: &InstitutionState| {
+        member.status == InstitutionStatus::Active && member.candidate.is_some() && member.offence.is_none()
+    };
+    let knows = |member: &InstitutionState| member.ready.is_some_and(|ready| ready.protocol >= wanted);
+    let old = trial.members.iter().filter(|(_, member)| can_validate(member) && !knows(member));
+    let old: Vec<String> = old.map(|(code, _)| code.to_string()).collect();
+    let set = &trial.epoch.set;
+    let known = set.indices().filter(|index| {
+        let member = set.get(*index).and_then(|validator| trial.members.get(&validator.institution));
+        member.is_some_and(knows)
+    });
+    let epoch = if from > trial.epoch.terms.epoch() { format!("for epoch {from} and ") } else { String::new() };
+    (!old.is_empty()).then(|| {
+        format!(
+            "by their last word the nodes of {} do not know version {wanted} of the protocol: it waits {epoch}until \
+             validators with more than two thirds of the weight do, now {} of {}, and then stops those that still do not",
+            old.join(", "),
+            set.weight_of(known),
+            set.total()
+        )
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_page_costs_what_it_holds_and_leads_over_what_was_forgotten() {
+        let page = |newest: u64| {
+            let mut reads = 0;
+            let read = |number: ProposalNumber| {
+                reads += 1;
+                Ok((number.0 > 15_000 || number.0 == 7).then_some(number.0))
+            };
+            let (found, next) = walk_down(newest, 2, read).ok().unwrap();
+            (found, next, reads)
+        };
+        assert_eq!(page(1_000_000), (vec![1_000_000, 999_999], Some(999_999), 2));
+        assert_eq!(page(15_001), (vec![15_001], Some(5_002), NUMBERS_PER_PAGE_MAX));
+        assert_eq!(page(5_001), (vec![7], None, 5_001));
+        assert_eq!(page(0), (Vec::new(), None, 0));
+    }
+}

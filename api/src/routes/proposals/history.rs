@@ -1,0 +1,107 @@
+//! Parameters and stakes as they were at an earlier time, worked out from the proposals that were enacted.
+//!
+//! The ledger forgets old proposals. A stake that only a forgotten one had changed is taken from the genesis.
+
+use super::{NUMBERS_PER_PAGE_MAX, parameters, stake_that_counts};
+use crate::server::error::Failure;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use syndic_node_core::chain::members::MemberList;
+use syndic_node_core::context::Shared;
+use syndic_storage::StateSnapshot;
+use syndic_types::genesis::Parameters;
+use syndic_types::governance::{Change, ProposalNumber};
+use syndic_types::institution::InstitutionCode;
+use syndic_types::numbers::{Timestamp, Weight};
+use syndic_types::state::{InstitutionStatus, ProposalOutcome, ProposalState, StateKey, StateValue};
+
+/// A point in the history: a block's time, and within a block the number of a proposal.
+pub(super) type When = (Timestamp, u64);
+
+/// The value just before a point; none if it was never changed, and `first` if it was changed only later.
+fn before<T: Copy>(changes: &BTreeMap<When, T>, when: When, first: impl FnOnce() -> T) -> Option<T> {
+    let earlier = changes.range(..when).next_back().map(|(_, value)| *value);
+    earlier.or_else(|| (!changes.is_empty()).then(first))
+}
+
+pub(super) struct History<'a> {
+    shared: &'a Shared,
+    pub(super) members: Arc<MemberList>,
+    pub(super) present: Parameters,
+    parameters: BTreeMap<When, Parameters>,
+    stakes: BTreeMap<InstitutionCode, BTreeMap<When, Weight>>,
+    active: BTreeMap<InstitutionCode, BTreeMap<When, bool>>,
+    is_complete: bool,
+}
+
+impl<'a> History<'a> {
+    pub(super) fn read(shared: &'a Shared, snapshot: &StateSnapshot<'_>) -> Result<Self, Failure> {
+        let newest = super::newest_number(snapshot)?;
+        let (members, present) = (shared.members.present(), parameters(shared));
+        let (parameters, stakes, active) = Default::default();
+        let mut history = Self { shared, members, present, parameters, stakes, active, is_complete: false };
+        let mut found = 0;
+        for number in (1..=newest).rev().take(NUMBERS_PER_PAGE_MAX) {
+            let Some(StateValue::Proposal(state)) = snapshot.get(&StateKey::Proposal(ProposalNumber(number)))? else {
+                continue;
+            };
+            found += 1;
+            if let ProposalOutcome::Enacted(at) = state.outcome {
+                state.changes.iter().for_each(|change| history.add((at, number), change));
+            }
+        }
+        history.is_complete = found == newest;
+        Ok(history)
+    }
+
+    fn add(&mut self, when: When, change: &Change) {
+        let (stake, is_active) = match change {
+            Change::SetParameters(parameters) => {
+                self.parameters.insert(when, **parameters);
+                return;
+            }
+            Change::Admit(admission) => (Some(admission.stake), Some(true)),
+            Change::SetStake { stake, .. } => (Some(*stake), None),
+            Change::Reinstate { .. } => (None, Some(true)),
+            Change::Suspend { .. } | Change::Remove { .. } => (None, Some(false)),
+            Change::SetNodeKey { .. } | Change::SetOperatorKeys { .. } => return,
+        };
+        let Some(code) = change.institution() else { return };
+        self.stakes.entry(code).or_default().extend(stake.map(|stake| (when, stake)));
+        self.active.entry(code).or_default().extend(is_active.map(|is_active| (when, is_active)));
+    }
+
+    /// The parameters just before a point in the life of a proposal.
+    pub(super) fn parameters(&self, when: When, proposal: &ProposalState) -> Parameters {
+        let first = || {
+            let of_its_epoch = if self.is_complete { None } else { self.epoch_parameters(proposal) };
+            of_its_epoch.unwrap_or(self.shared.genesis.parameters)
+        };
+        before(&self.parameters, when, first).unwrap_or(self.present)
+    }
+
+    fn epoch_parameters(&self, proposal: &ProposalState) -> Option<Parameters> {
+        let store = &self.shared.store;
+        let block = store.block(store.transaction_location(&proposal.transaction).ok()??.height).ok()??;
+        Some(store.epoch(block.epoch).ok()??.parameters)
+    }
+
+    /// The stake that counted for an institution's vote just before a point.
+    pub(super) fn stake(&self, when: When, code: &InstitutionCode) -> Weight {
+        let Some(member) = self.members.get(code) else { return Weight::ZERO };
+        let founder = self.shared.genesis.institution(*code);
+        let (Some(stakes), Some(active)) = (self.stakes.get(code), self.active.get(code)) else {
+            return stake_that_counts(member);
+        };
+        let is_active =
+            before(active, when, || founder.is_some()).unwrap_or(member.status == InstitutionStatus::Active);
+        let stake =
+            before(stakes, when, || founder.map_or(Weight::ZERO, |founder| founder.stake)).unwrap_or(member.stake);
+        if is_active { stake } else { Weight::ZERO }
+    }
+
+    /// The last proposal that changed the parameters.
+    pub(super) fn last_parameter_change(&self) -> Option<u64> {
+        self.parameters.keys().next_back().map(|(_, number)| *number)
+    }
+}

@@ -1,0 +1,43 @@
+//! Notarised documents.
+
+use super::openapi::Problems;
+use crate::query::Api;
+use crate::server::error::Failure;
+use crate::server::extract::Arguments;
+use axum::Json;
+use axum::extract::State;
+use std::sync::Arc;
+use syndic_api_schema::instruction::{FieldError, actor_text, document_text, parse_actor, parse_document};
+use syndic_api_schema::number::Whole;
+use syndic_api_schema::record::{Record, RecordQuery};
+use syndic_api_schema::routes;
+use syndic_types::state::{StateKey, StateValue};
+
+/// A notarised document of an author.
+#[utoipa::path(
+    get,
+    path = routes::RECORDS,
+    tag = "records",
+    params(RecordQuery),
+    responses((status = 200, description = "The document.", body = Record), Problems)
+)]
+pub(crate) async fn get_record(
+    State(api): State<Arc<Api>>,
+    Arguments(query): Arguments<RecordQuery>,
+) -> Result<Json<Record>, Failure> {
+    let fault = |error: FieldError| Failure::malformed(error.to_string()).with_field(error.field());
+    let author = parse_actor(&query.author).map_err(fault)?;
+    let document = parse_document(&query.document).map_err(fault)?;
+    match api.shared.store.state(&StateKey::Record(author, document))? {
+        Some(StateValue::Record(record)) => Ok(Json(Record {
+            author: actor_text(&author),
+            document: document_text(&document),
+            recorded: Whole(record.recorded.get()),
+            transaction: record.transaction.to_string(),
+            topic: record.topic.to_string(),
+            supersedes: record.supersedes.as_ref().map(document_text),
+            count: Whole(record.count),
+        })),
+        _ => Err(Failure::not_found(format!("{} has recorded no document {}", query.author, query.document))),
+    }
+}

@@ -1,0 +1,247 @@
+//! The state of the node, from the board, the stores and the network.
+
+use super::openapi::Problems;
+use super::proposals::parameters;
+use crate::query::Api;
+use axum::Json;
+use axum::extract::State;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::sync::atomic::Ordering;
+use std::time::{Duration, Instant};
+use syndic_api_schema::number::Whole;
+use syndic_api_schema::routes;
+use syndic_api_schema::status::{
+    DiskPart, Peer, Queue, Status, ViewOutcome, ViewReport, Voting, VotingState as ShownVoting,
+};
+use syndic_consensus::agreement::{ViewEnd, VotingState};
+use syndic_network::PeerState;
+use syndic_node_core::context::Shared;
+use syndic_node_core::context::health::presence::{self, Neighbour};
+use syndic_node_core::context::protocol;
+use syndic_node_core::context::sync_status::Standing;
+use syndic_node_core::mempool::invalid_batches;
+use syndic_node_core::mempool::submit::QUEUE_MAX;
+use syndic_node_core::process::clock;
+use syndic_node_core::process::free_space;
+use syndic_node_core::process::status::Health;
+use syndic_node_core::process::status::offset_of;
+use syndic_storage::{DiskUsage, Head};
+use syndic_types::institution::InstitutionCode;
+use syndic_types::numbers::View;
+use syndic_types::signature::PublicKey;
+
+/// How long a measurement of the disk serves.
+const DISK_MEASURED_FOR: Duration = Duration::from_secs(10);
+
+/// The state of the node.
+#[utoipa::path(
+    get,
+    path = routes::STATUS,
+    tag = "node",
+    responses((status = 200, description = "The state of the node.", body = Status), Problems)
+)]
+pub(crate) async fn get_status(State(api): State<Arc<Api>>) -> Json<Status> {
+    let disk = api.disk().await;
+    let (shared, now) = (&*api.shared, clock::now());
+    let standing = Standing::of(shared, now);
+    let Standing { head, final_height, .. } = standing;
+    let agreement = shared.board.agreement();
+    let (connections, health, neighbours) = (shared.peers(), Health::of(shared), presence::neighbours(shared, now));
+    Json(Status {
+        chain: shared.chain.to_string(),
+        name: shared.genesis.name.to_string(),
+        institution: shared.institution.to_string(),
+        version: env!("CARGO_PKG_VERSION").to_owned(),
+        height: Whole(head.height.get()),
+        block: head.block.to_string(),
+        state_root: head.state_root.to_string(),
+        block_time: Whole(head.timestamp.get()),
+        block_epoch: Whole(head.epoch.get()),
+        final_height: Whole(final_height.get()),
+        attested_height: Whole(api.newest_attested()),
+        epoch: Whole(shared.epoch().terms.epoch().get()),
+        protocol: protocol::report(shared),
+        view: Whole(agreement.as_ref().map_or(head.view, |report| report.view).get()),
+        node_time: Whole(now.get()),
+        is_synced: standing.is_synced() && health.problem.is_none(),
+        lacks: shared.board.lack(),
+        voting: voting(shared, &health, &neighbours),
+        problem: health.problem,
+        warnings: health.warnings,
+        clock_offset_milliseconds: shared.board.clock_offset(now).map(milliseconds),
+        invalid_batches_of: invalid_batches::authors(&shared.data),
+        peers: peers(shared, &connections, &neighbours),
+        views: views(shared, &head),
+        queues: queues(shared),
+        disk,
+        disk_free_bytes: disk_free(shared),
+        state_entries: Whole(shared.store.state_entries()),
+        state_entries_max: Whole(parameters(shared).state_entries_max),
+    })
+}
+
+fn milliseconds(offset: i64) -> i32 {
+    i32::try_from(offset).unwrap_or(if offset < 0 { i32::MIN } else { i32::MAX })
+}
+
+fn voting(shared: &Shared, health: &Health, neighbours: &BTreeMap<InstitutionCode, Neighbour>) -> Voting {
+    let (agreement, epoch) = (shared.board.agreement(), shared.epoch());
+    let set = &epoch.set;
+    let is_observer = agreement.as_ref().is_some_and(|report| report.voting == VotingState::Observer);
+    let listed = set.index_of(shared.institution);
+    let me = listed.filter(|_| !is_observer);
+    let (state, reason) = match (shared.board.fault(), agreement.as_ref().map(|report| &report.voting)) {
+        (Some(fault), _) => (ShownVoting::NotVoting, fault.report),
+        (None, None) => (ShownVoting::NotVoting, "the node is starting".to_owned()),
+        (None, Some(VotingState::Voting)) => match health.keeps_from_voting() {
+            Some(reason) => (ShownVoting::NotVoting, reason),
+            None => (ShownVoting::Voting, "it takes part in every view".to_owned()),
+        },
+        (None, Some(VotingState::Observer)) if listed.is_some() => {
+            let reason = match shared.vote_key {
+                None => "it observes and never votes: its configuration says `observe = true`",
+                Some(_) => {
+                    "its vote key is newer than the epoch: it votes from an election on, once it is registered (`syndic institution stand`)"
+                }
+            };
+            (ShownVoting::Observer, reason.to_owned())
+        }
+        (None, Some(VotingState::Observer)) => {
+            let reason = format!("{} has no validator in epoch {}", shared.institution, set.epoch());
+            (ShownVoting::Observer, reason)
+        }
+        (None, Some(VotingState::WaitingForStartRecords { recorded })) => {
+            let names: Vec<String> = recorded.iter().map(|index| epoch.code_of(*index)).collect();
+            let names = if names.is_empty() { "nobody".to_owned() } else { names.join(", ") };
+            let reason = format!(
+                "it waits until more than two thirds of the weight have recorded its start: {names} did so far"
+            );
+            (ShownVoting::NotVoting, reason)
+        }
+        (None, Some(VotingState::Stopped { reason })) => (ShownVoting::NotVoting, reason.to_string()),
+    };
+    let voting = neighbours.iter().filter(|(_, peer)| peer.is_voting() != Some(false));
+    let heard = voting.filter_map(|(code, _)| set.index_of(*code)).chain(me);
+    Voting {
+        state,
+        reason,
+        vote_key: me.and_then(|index| set.get(index)).map(|validator| validator.vote_key.to_string()),
+        last_vote_view: agreement.and_then(|report| report.last_vote).map(|view| Whole(view.get())),
+        weight_heard: Whole(set.weight_of(heard).get()),
+        weight_total: Whole(set.total().get()),
+    }
+}
+
+fn peers(
+    shared: &Shared,
+    connections: &BTreeMap<PublicKey, PeerState>,
+    neighbours: &BTreeMap<InstitutionCode, Neighbour>,
+) -> Vec<Peer> {
+    let (reports, epoch) = (shared.board.peers(), shared.epoch());
+    let members = shared.members.present();
+    let others = members.iter().filter(|(code, _)| **code != shared.institution);
+    let peer = |(code, key): (InstitutionCode, PublicKey)| {
+        let (connection, report) = (connections.get(&key), reports.get(&key));
+        let neighbour = neighbours.get(&code);
+        let links = neighbour.and_then(|peer| Some(&peer.presence.as_ref()?.links));
+        Peer {
+            institution: code.to_string(),
+            is_connected: connection.is_some_and(|peer| peer.connected),
+            is_validator: epoch.set.index_of(code).is_some(),
+            is_voting: neighbour.and_then(Neighbour::is_voting),
+            linked_to: links.map(|links| links.iter().map(ToString::to_string).collect()),
+            address: connection.and_then(|peer| peer.address.clone()),
+            height: report.map(|report| Whole(report.status.height.get())),
+            clock_offset_milliseconds: report.map(|report| milliseconds(offset_of(report))),
+            last_heard: report.map(|report| Whole(report.heard.get())),
+        }
+    };
+    others.filter_map(|(code, other)| Some((*code, other.node_key?))).map(peer).collect()
+}
+
+/// The present view, and those before it, newest first.
+fn views(shared: &Shared, head: &Head) -> Vec<ViewReport> {
+    let Some(report) = shared.board.agreement() else { return Vec::new() };
+    let Ok(epoch) = shared.epochs.of(&shared.store, report.epoch) else { return Vec::new() };
+    // The last block may still be that of the epoch before.
+    let executed = if head.epoch == report.epoch { head.view } else { View::ZERO };
+    let mut recent = report.recent;
+    recent.sort_unstable_by_key(|ended| std::cmp::Reverse(ended.view));
+    let ended = recent.iter().map(|view| ViewReport {
+        view: Whole(view.view.get()),
+        leader: epoch.code_of(view.leader),
+        outcome: match view.end {
+            ViewEnd::Nullified => ViewOutcome::Nullified,
+            ViewEnd::Notarized if view.view <= executed => ViewOutcome::Finalized,
+            ViewEnd::Notarized => ViewOutcome::Notarized,
+        },
+        missing: view.missing.iter().map(|index| epoch.code_of(*index)).collect(),
+    });
+    let open = ViewReport {
+        view: Whole(report.view.get()),
+        leader: epoch.code_of(report.leader),
+        outcome: ViewOutcome::Open,
+        missing: Vec::new(),
+    };
+    std::iter::once(open).chain(ended).collect()
+}
+
+fn queues(shared: &Shared) -> Vec<Queue> {
+    let board = &shared.board;
+    let queue = |name: &str, length: u64, limit: u64| Queue {
+        name: name.to_owned(),
+        length: Whole(length),
+        limit: Whole(limit),
+    };
+    let (judged, judged_max) = shared.submitter.judged_again();
+    vec![
+        queue("refusals judged again", judged as u64, judged_max as u64),
+        queue("transactions to seal", board.waiting_to_seal.load(Ordering::Relaxed), QUEUE_MAX as u64),
+        queue(
+            "blocks to execute",
+            board.waiting_to_execute.load(Ordering::Relaxed),
+            shared.epoch().terms.parameters.execution_lag_max,
+        ),
+        queue("transactions waited for", shared.waiters.len() as u64, shared.waiters.limit() as u64),
+    ]
+}
+
+impl Api {
+    /// What the data directory takes; nothing while it can't be measured, which is no reason to say nothing else.
+    pub(crate) async fn disk(self: &Arc<Self>) -> Vec<DiskPart> {
+        let cached = self.disk.0.lock().ok().and_then(|cached| cached.clone());
+        if let Some((at, parts)) = cached
+            && at.elapsed() < DISK_MEASURED_FOR
+        {
+            return parts;
+        }
+        let measure = |api: &Self| {
+            let mut parts = disk_parts("chain", &api.shared.store.disk_usage()?);
+            parts.extend(disk_parts("batches", &api.shared.batches.disk_usage()?));
+            // An observer has none.
+            if let Ok(journal) = DiskUsage::of_journal(&api.shared.data) {
+                parts.extend(disk_parts("journal", &journal));
+            }
+            if let Ok(mut cached) = api.disk.0.lock() {
+                *cached = Some((Instant::now(), parts.clone()));
+            }
+            Ok(parts)
+        };
+        self.long_read(measure).await.unwrap_or_default()
+    }
+}
+
+/// The parts of one store; together they are all of its files.
+fn disk_parts(store: &str, usage: &DiskUsage) -> Vec<DiskPart> {
+    let part = |name: &str, bytes: u64| DiskPart { part: format!("{store}/{name}"), bytes: Whole(bytes) };
+    let tables: u64 = usage.tables.iter().map(|table| table.bytes).sum();
+    let rest = usage.total_bytes.saturating_sub(tables).saturating_sub(usage.log_bytes);
+    let named = usage.tables.iter().map(|table| part(table.name, table.bytes));
+    named.chain([part("log", usage.log_bytes), part("other", rest)]).collect()
+}
+
+/// Bytes that a process without privileges may still write beside the data; none if the system does not say.
+fn disk_free(shared: &Shared) -> Option<Whole> {
+    free_space::free_bytes(&shared.data).ok().map(Whole)
+}

@@ -1,0 +1,443 @@
+//! Handing transactions in, one or many; asking what became of them; preparing them for those without the codec.
+
+use super::openapi::{EncodedTransaction, EncodedTransactions, Problems};
+use super::paid_orders::{OrderReader, repeated_order};
+use crate::query::Api;
+use crate::query::content::BatchReader;
+use crate::query::outcome::{Asked, Found, wait_of};
+use crate::server::error::{Failure, parsed};
+use crate::server::extract::{
+    Arguments, BATCH_BODY_BYTES_MAX, BODY_BYTES_MAX, JsonBody, MediaType, Segment, read_body, read_json,
+};
+use axum::Json;
+use axum::extract::{Request, State};
+use axum::http::StatusCode;
+use serde::Deserialize;
+use std::sync::Arc;
+use std::time::Duration;
+use syndic_api_schema::instruction::FieldError;
+use syndic_api_schema::number::Whole;
+use syndic_api_schema::page::WaitQuery;
+use syndic_api_schema::prepare::{PrepareAnswer, PrepareRequest, VALID_FOR_SECONDS_DEFAULT, VALID_FOR_SECONDS_MAX};
+use syndic_api_schema::problem::ProblemKind;
+use syndic_api_schema::routes;
+use syndic_api_schema::transaction::{
+    BATCH_SUBMIT_MAX, BatchAnswer, BatchItem, BatchRequest, StatusesAnswer, StatusesRequest, SubmitRequest,
+    TransactionState, TransactionStatus,
+};
+use syndic_ledger::SkipReason;
+use syndic_node_core::mempool::submit::SubmitError;
+use syndic_node_core::process::{clock, entropy};
+use syndic_types::codec::{self, DecodeError, List, Version};
+use syndic_types::hash::parse_hex;
+use syndic_types::instruction::Instruction;
+use syndic_types::numbers::Timestamp;
+use syndic_types::signature::{PublicKey, Signature};
+use syndic_types::transaction::{SIGNERS_MAX, SignedTransaction, TRANSACTION_BYTES_MAX, Transaction, TransactionId};
+use utoipa::IntoParams;
+
+/// Submits one transaction.
+///
+/// Sending the same signed transaction again, to this node or another, is always safe: it is executed at most once,
+/// and a repetition is answered with what became of the first one. Answers 200 when the outcome is known, 202 while it
+/// is not (also after `valid_until`: an earlier sending may still be on its way into a block), and 410 only when it is
+/// certain that the transaction was not executed and never will be. After a 202 send it again until its outcome is known: a
+/// block may have had no room for it, and no node repeats it for you.
+#[utoipa::path(
+    post,
+    path = routes::TRANSACTIONS,
+    tag = "transactions",
+    params(WaitQuery),
+    request_body(content((SubmitRequest = "application/json"), (EncodedTransaction = "application/octet-stream"))),
+    responses(
+        (status = 200, description = "The outcome is known.", body = TransactionStatus),
+        (status = 202, description = "The outcome is not known yet; sending the same transaction again is safe.", body = TransactionStatus),
+        Problems,
+    )
+)]
+pub(crate) async fn submit_transaction(
+    State(api): State<Arc<Api>>,
+    Arguments(query): Arguments<WaitQuery>,
+    request: Request,
+) -> Result<(StatusCode, Json<TransactionStatus>), Failure> {
+    let (parts, body) = request.into_parts();
+    let media_type = MediaType::of(&parts.headers)?;
+    let body = read_body(&parts, body, BODY_BYTES_MAX).await?;
+    let signed = match media_type {
+        MediaType::Bytes => SignedTransaction::decode(&body.bytes).map_err(undecodable)?,
+        MediaType::Json => read_submission(&read_json(&body.bytes)?)?,
+    };
+    drop(body);
+    let (id, content) = (signed.content.id(), signed.content.clone());
+    let asked = (id, Some(content.valid_until));
+    api.validities.note(id, content.valid_until);
+    let place = Arc::clone(&api.singles).acquire_owned().await.ok();
+    let answer = match api.shared.submitter.submit_all(vec![Ok(signed)], place).await.pop() {
+        Some(Ok(_)) => api.await_outcome(asked, wait_of(query.wait)).await,
+        Some(Err(error)) => api.known_already(asked, error, wait_of(query.wait)).await,
+        None => return Err(Failure::failed("the transaction got lost: send it again")),
+    };
+    let mut status = api.with_first_payment(answer, &content).await?;
+    status.content = Some(api.content_of(&content));
+    let is_known = status.state != TransactionState::Unknown;
+    Ok((if is_known { StatusCode::OK } else { StatusCode::ACCEPTED }, Json(status)))
+}
+
+impl Api {
+    /// What is known of a transaction that was not taken. One that was executed before is no fault of who repeats it:
+    /// the first receipt answers, whatever else there was to say. One whose time is over may still be executed, in a
+    /// block of an earlier time, so it has expired only when that is certain.
+    async fn known_already(
+        self: &Arc<Self>,
+        asked: Asked,
+        error: SubmitError,
+        wait: Duration,
+    ) -> Result<TransactionStatus, Failure> {
+        let failure = |error: SubmitError| Failure::from(error).with_instance(asked.0);
+        if matches!(error, SubmitError::Malformed(_)) {
+            return Err(failure(error));
+        }
+        let may_be_under_way = matches!(error, SubmitError::Skipped(SkipReason::Duplicate | SkipReason::Expired));
+        let wait = if may_be_under_way { wait } else { Duration::ZERO };
+        let Ok(status) = self.await_outcome(asked, wait).await else { return Err(failure(error)) };
+        match status.state {
+            TransactionState::Applied | TransactionState::Refused => Ok(status),
+            TransactionState::Expired if matches!(error, SubmitError::ReferenceReused(_)) => Err(failure(error)),
+            TransactionState::Expired => Err(Failure::expired(asked.0)),
+            TransactionState::Unknown if may_be_under_way => Ok(status),
+            TransactionState::Unknown => Err(failure(error)),
+        }
+    }
+}
+
+fn undecodable(error: DecodeError) -> Failure {
+    Failure::malformed(format!("the transaction does not decode: {error}"))
+}
+
+/// Reads a transaction from JSON: whole, or content and signatures apart.
+pub(crate) fn read_submission(request: &SubmitRequest) -> Result<SignedTransaction, Failure> {
+    match (&request.transaction, &request.content, &request.signatures) {
+        (Some(transaction), None, None) => {
+            let bytes = read_hex("transaction", transaction)?;
+            SignedTransaction::decode(&bytes).map_err(|error| undecodable(error).with_field("transaction"))
+        }
+        (None, Some(content), Some(_)) => {
+            let bytes = read_hex("content", content)?;
+            let content: Transaction = codec::decode(&bytes, TRANSACTION_BYTES_MAX)
+                .map_err(|error| undecodable(error).with_field("content"))?;
+            let signatures = read_signatures(&content, request)?;
+            let signed = SignedTransaction { content, signatures };
+            // Content that fits may not with its signatures, and would make every batch invalid that it gets into.
+            let bytes = codec::encode(&signed).len();
+            if bytes > TRANSACTION_BYTES_MAX {
+                return Err(
+                    undecodable(DecodeError::TooLong { bytes, limit: TRANSACTION_BYTES_MAX }).with_field("content")
+                );
+            }
+            Ok(signed)
+        }
+        _ => Err(Failure::malformed("give either transaction, or content and signatures")),
+    }
+}
+
+/// The signatures in the order of the content's keys.
+fn read_signatures(content: &Transaction, request: &SubmitRequest) -> Result<List<Signature, SIGNERS_MAX>, Failure> {
+    let fault = |detail: String| Failure::malformed(detail).with_field("signatures");
+    let mut given: Vec<(PublicKey, Signature)> = Vec::new();
+    for signature in request.signatures.iter().flatten() {
+        let key: PublicKey = parsed("signatures", &signature.key)?;
+        if !content.signers.contains(&key) || given.iter().any(|(other, _)| *other == key) {
+            return Err(fault(format!("the content does not list {key}, or it signs twice")));
+        }
+        given.push((key, parsed("signatures", &signature.signature)?));
+    }
+    let of = |key: &PublicKey| given.iter().find(|(other, _)| other == key).map(|(_, signature)| *signature);
+    let ordered: Result<Vec<Signature>, Failure> = content
+        .signers
+        .iter()
+        .map(|key| of(key).ok_or_else(|| fault(format!("the signature of {key} is missing"))))
+        .collect();
+    List::try_from(ordered?).map_err(|error| fault(error.to_string()))
+}
+
+fn read_hex(field: &str, text: &str) -> Result<Vec<u8>, Failure> {
+    hex::decode(text).map_err(|reason| Failure::malformed(format!("{field}: {reason}")).with_field(field))
+}
+
+/// Submits many transactions.
+///
+/// Each is taken or refused for itself; the answer does not wait for their outcomes. One that was executed before is
+/// answered `duplicate`: ask for its outcome. `expired` is said only when it is certain that the transaction was not
+/// executed and never will be. As bytes, each encoded transaction stands behind its length as four bytes, little end
+/// first.
+#[utoipa::path(
+    post,
+    path = routes::TRANSACTIONS_BATCH,
+    tag = "transactions",
+    request_body(content((BatchRequest = "application/json"), (EncodedTransactions = "application/octet-stream"))),
+    responses((status = 200, description = "What became of each, in order.", body = BatchAnswer), Problems)
+)]
+pub(crate) async fn submit_batch(State(api): State<Arc<Api>>, request: Request) -> Result<Json<BatchAnswer>, Failure> {
+    let (parts, body) = request.into_parts();
+    let media_type = MediaType::of(&parts.headers)?;
+    let body = read_body(&parts, body, BATCH_BODY_BYTES_MAX).await?;
+    let place = Arc::clone(&api.batches).acquire_owned().await.ok();
+    // Decoding a thousand transactions is work for a processor. It goes on where the asker is gone, and keeps its place until then.
+    let decode = tokio::task::spawn_blocking(move || {
+        let decoded = read_batch(media_type, &body.bytes);
+        drop(body);
+        (decoded, place)
+    });
+    let lost = |_| (Err(Failure::failed("the node failed to decode the batch")), None);
+    let (decoded, place) = decode.await.unwrap_or_else(lost);
+    let decoded = decoded?;
+    let asked: Vec<Option<Asked>> = decoded
+        .iter()
+        .map(|(id, signed)| Some(((*id)?, signed.as_ref().ok().map(|signed| signed.content.valid_until))))
+        .collect();
+    for (id, valid_until) in asked.iter().flatten() {
+        valid_until.iter().for_each(|until| api.validities.note(*id, *until));
+    }
+    let signed = decoded.into_iter().map(|(_, signed)| signed).collect();
+    let results = api.shared.submitter.submit_all(signed, place).await;
+    let results: Vec<_> = asked.into_iter().zip(results).collect();
+    let items = if results.iter().all(|(_, result)| result.is_ok()) {
+        results.into_iter().map(|(asked, _)| accepted(asked)).collect()
+    } else {
+        let describe = move |api: &Api| {
+            let mut orders = OrderReader::new(api);
+            let item = |(asked, result): (Option<Asked>, Result<TransactionId, SubmitError>)| {
+                let transfer = result.as_ref().err().and_then(repeated_order);
+                let mut item = api.batch_item(asked, result);
+                let refusal = item.problem.as_mut().and_then(|problem| problem.refusal.as_mut());
+                if let Some((refusal, transfer)) = refusal.zip(transfer) {
+                    orders.explain(refusal, &transfer);
+                }
+                item
+            };
+            Ok(results.into_iter().map(item).collect())
+        };
+        api.long_read(describe).await?
+    };
+    Ok(Json(BatchAnswer { items }))
+}
+
+fn accepted(asked: Option<Asked>) -> BatchItem {
+    BatchItem { id: asked.map(|(id, _)| id.to_string()), is_accepted: true, problem: None }
+}
+
+impl Api {
+    /// What became of one: as for a single transaction, what is known of it goes before why it was not taken.
+    fn batch_item(&self, asked: Option<Asked>, result: Result<TransactionId, SubmitError>) -> BatchItem {
+        let Err(error) = result else { return accepted(asked) };
+        let known = match (&error, asked) {
+            (SubmitError::Malformed(_), _) | (_, None) => None,
+            // What can't be read says nothing about the transaction.
+            (_, Some(asked)) => self.find(asked).ok(),
+        };
+        let failure = match (known, asked) {
+            (Some(Found::Executed(_)), _) => Failure::from(SubmitError::Skipped(SkipReason::Duplicate)),
+            (Some(Found::Expired), Some((id, _))) if !matches!(error, SubmitError::ReferenceReused(_)) => {
+                Failure::expired(id)
+            }
+            _ => Failure::from(error),
+        };
+        let mut problem = *failure.0;
+        problem.instance = asked.map(|(id, _)| id.to_string());
+        BatchItem { id: problem.instance.clone(), is_accepted: false, problem: Some(problem) }
+    }
+}
+
+pub(crate) type Decoded = (Option<TransactionId>, Result<SignedTransaction, DecodeError>);
+
+pub(crate) fn read_batch(media_type: MediaType, bytes: &[u8]) -> Result<Vec<Decoded>, Failure> {
+    let signed: Vec<Result<SignedTransaction, DecodeError>> = match media_type {
+        MediaType::Json => {
+            let request: BatchRequest = read_json(bytes)?;
+            check_count("transactions", request.transactions.len())?;
+            let malformed = |reason: hex::FromHexError| DecodeError::Malformed { reason: reason.to_string() };
+            let decode = |text: &String| SignedTransaction::decode(&hex::decode(text).map_err(malformed)?);
+            request.transactions.iter().map(decode).collect()
+        }
+        MediaType::Bytes => split_frames(bytes)?.into_iter().map(SignedTransaction::decode).collect(),
+    };
+    Ok(signed.into_iter().map(|signed| (signed.as_ref().ok().map(|signed| signed.content.id()), signed)).collect())
+}
+
+/// Takes lengths and transactions apart.
+fn split_frames(mut bytes: &[u8]) -> Result<Vec<&[u8]>, Failure> {
+    let mut frames = Vec::new();
+    while let Some((length, rest)) = bytes.split_first_chunk::<4>() {
+        let length = usize::try_from(u32::from_le_bytes(*length)).unwrap_or(usize::MAX);
+        let (frame, rest) = rest.split_at_checked(length).ok_or_else(|| {
+            Failure::malformed(format!("transaction {}: the body ends before its {length} bytes do", frames.len()))
+        })?;
+        frames.push(frame);
+        check_count("transactions", frames.len())?;
+        bytes = rest;
+    }
+    if bytes.is_empty() {
+        return Ok(frames);
+    }
+    Err(Failure::malformed(format!("transaction {}: the body ends within its length", frames.len())))
+}
+
+fn check_count(field: &'static str, count: usize) -> Result<(), Failure> {
+    if count <= BATCH_SUBMIT_MAX {
+        return Ok(());
+    }
+    Err(Failure::malformed(format!("{field}: at most {BATCH_SUBMIT_MAX} are taken at once")).with_field(field))
+}
+
+/// What became of many transactions.
+///
+/// An answer has at most some 20,000 postings: outcomes that do not fit are answered `unknown`, as if they were not known
+/// yet. Ask again for those that are `unknown`, and only for those.
+#[utoipa::path(
+    post,
+    path = routes::TRANSACTIONS_QUERY,
+    tag = "transactions",
+    request_body = StatusesRequest,
+    responses((status = 200, description = "The outcomes, in order.", body = StatusesAnswer), Problems)
+)]
+pub(crate) async fn query_transactions(
+    State(api): State<Arc<Api>>,
+    JsonBody(request): JsonBody<StatusesRequest>,
+) -> Result<Json<StatusesAnswer>, Failure> {
+    check_count("ids", request.ids.len())?;
+    let ids: Result<Vec<TransactionId>, Failure> = request.ids.iter().map(|id| parsed("ids", id)).collect();
+    let asked: Vec<_> = ids?.into_iter().map(|id| (id, None)).collect();
+    Ok(Json(StatusesAnswer { transactions: api.await_outcomes(asked, wait_of(request.wait)).await? }))
+}
+
+/// How to ask for an outcome.
+#[derive(Debug, Default, Deserialize, IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
+pub(crate) struct OutcomeQuery {
+    /// Milliseconds to wait for the outcome before answering `unknown`. A value above 60000 counts as 60000.
+    #[param(nullable = false)]
+    wait: Option<u32>,
+    /// The transaction's `valid_until`, in milliseconds since 1970. With it the node can tell `expired` from
+    /// `unknown` also for a transaction that was handed in elsewhere.
+    #[param(nullable = false)]
+    valid_until: Option<Whole>,
+}
+
+/// What became of a transaction.
+#[utoipa::path(
+    get,
+    path = routes::TRANSACTION,
+    tag = "transactions",
+    params(("transaction" = String, Path, description = "The transaction's id."), OutcomeQuery),
+    responses((status = 200, description = "What is known of it.", body = TransactionStatus), Problems)
+)]
+pub(crate) async fn get_transaction(
+    State(api): State<Arc<Api>>,
+    Segment(id): Segment,
+    Arguments(query): Arguments<OutcomeQuery>,
+) -> Result<Json<TransactionStatus>, Failure> {
+    let id: TransactionId = parsed("transaction", &id)?;
+    let valid_until = query.valid_until.map(|until| Timestamp::new(until.0));
+    let mut status = api.await_outcome((id, valid_until), wait_of(query.wait)).await?;
+    if status.height.is_some() {
+        let read = move |api: &Api| {
+            let Some(location) = api.shared.store.transaction_location(&id)? else { return Ok(None) };
+            let mut batches = BatchReader::new(api);
+            Ok(batches.transaction(&id, &location).map(|signed| api.content_of(&signed.content)))
+        };
+        status.content = api.long_read(read).await?;
+    }
+    Ok(Json(status))
+}
+
+/// What to sign for some instructions.
+///
+/// For clients without the codec: sign the bytes, and submit the content with the signatures. The meaning is made
+/// from the content, not from the request. To repeat a request safely, send the `reference` and `valid_until` of the
+/// first answer.
+#[utoipa::path(
+    post,
+    path = routes::TRANSACTIONS_PREPARE,
+    tag = "transactions",
+    request_body = PrepareRequest,
+    responses((status = 200, description = "The bytes to sign, and what they mean.", body = PrepareAnswer), Problems)
+)]
+pub(crate) async fn prepare_transaction(
+    State(api): State<Arc<Api>>,
+    JsonBody(request): JsonBody<PrepareRequest>,
+) -> Result<Json<PrepareAnswer>, Failure> {
+    let seconds = request.valid_for_seconds.unwrap_or(VALID_FOR_SECONDS_DEFAULT);
+    if !(1..=VALID_FOR_SECONDS_MAX).contains(&seconds) {
+        let detail = format!("valid_for_seconds is {seconds}, it must be 1 to {VALID_FOR_SECONDS_MAX}");
+        return Err(Failure::malformed(detail).with_field("valid_for_seconds"));
+    }
+    if request.valid_until.is_some() && request.valid_for_seconds.is_some() {
+        return Err(Failure::malformed("give valid_until or valid_for_seconds, not both").with_field("valid_until"));
+    }
+    let from_now = clock::now().saturating_add(u64::from(seconds).saturating_mul(1000));
+    let reference = match &request.reference {
+        Some(text) => parse_hex::<16>(text).ok_or_else(|| {
+            Failure::malformed("the reference is 32 lower-case hexadecimal digits").with_field("reference")
+        })?,
+        None => entropy::bytes().map_err(|error| Failure::new(ProblemKind::NotReady, error.to_string()))?,
+    };
+    let mut content = Transaction {
+        version: Version,
+        chain: api.shared.chain,
+        valid_until: request.valid_until.map_or(from_now, |until| Timestamp::new(until.0)),
+        reference,
+        signers: read_signers(&request.signers)?,
+        instructions: List::try_from(read_instructions(&request)?)
+            .map_err(|error| Failure::malformed(format!("instructions: {error}")).with_field("instructions"))?,
+    };
+    if let Some(holder) = api.shared.submitter.references().holder(&content, &api.shared.store)? {
+        content.valid_until = holder.valid_until;
+        if content.id() != holder.id {
+            return Err(SubmitError::ReferenceReused(holder.id).into());
+        }
+    }
+    let bytes = codec::encode(&content);
+    if bytes.len() > TRANSACTION_BYTES_MAX {
+        let detail = format!("the content has {} bytes, at most {TRANSACTION_BYTES_MAX} are taken", bytes.len());
+        return Err(Failure::malformed(detail).with_field("instructions"));
+    }
+    let id = content.id();
+    Ok(Json(PrepareAnswer {
+        content: hex::encode(bytes),
+        id: id.to_string(),
+        signing_bytes: hex::encode(id.0.as_bytes()),
+        signers: content.signers.iter().map(ToString::to_string).collect(),
+        meaning: api.meaning_of(&content),
+        reference: hex::encode(reference),
+        valid_until: Whole(content.valid_until.get()),
+    }))
+}
+
+pub(crate) fn read_instructions(request: &PrepareRequest) -> Result<Vec<Instruction>, Failure> {
+    if request.instructions.is_empty() {
+        return Err(Failure::malformed("there is no instruction").with_field("instructions"));
+    }
+    let read = |(place, fields)| {
+        Instruction::try_from(fields).map_err(|error: FieldError| {
+            let field = format!("instructions[{place}].{}", error.field());
+            Failure::malformed(format!("instruction {place}: {error}")).with_field(field)
+        })
+    };
+    request.instructions.iter().enumerate().map(read).collect()
+}
+
+/// The keys in ascending order, each once.
+pub(crate) fn read_signers(texts: &[String]) -> Result<List<PublicKey, SIGNERS_MAX>, Failure> {
+    let fault = |detail: String| Failure::malformed(detail).with_field("signers");
+    let keys: Result<std::collections::BTreeSet<PublicKey>, Failure> =
+        texts.iter().map(|text| parsed("signers", text)).collect();
+    let keys: Vec<PublicKey> = keys?.into_iter().collect();
+    if keys.is_empty() {
+        return Err(fault("name at least one key that will sign".to_owned()));
+    }
+    List::try_from(keys).map_err(|error| fault(format!("signers: {error}")))
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,64 @@
+//! The validators of the present epoch: by whose stake, who leads next, and who missed its turns.
+
+use super::elections::electors;
+use super::openapi::Problems;
+use crate::query::Api;
+use crate::server::error::Failure;
+use axum::Json;
+use axum::extract::State;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use syndic_api_schema::number::Whole;
+use syndic_api_schema::routes;
+use syndic_api_schema::validator::ValidatorList;
+use syndic_consensus::turns::Missed;
+use syndic_types::institution::InstitutionCode;
+use syndic_types::numbers::View;
+use syndic_types::validator_set::ValidatorSet;
+
+/// How many leaders are named beforehand.
+const LEADERS_AHEAD: u64 = 8;
+
+/// Lists the validators.
+///
+/// Turns count up to the last executed block, as they do when validators are jailed for missing them.
+#[utoipa::path(
+    get,
+    path = routes::VALIDATORS,
+    tag = "institutions",
+    responses((status = 200, description = "The validators, by index.", body = ValidatorList), Problems)
+)]
+pub(crate) async fn list_validators(State(api): State<Arc<Api>>) -> Result<Json<ValidatorList>, Failure> {
+    // Many institutions make many shares.
+    api.long_read(|api| Ok(list(api))).await.map(Json)
+}
+
+fn list(api: &Api) -> ValidatorList {
+    let epoch = api.shared.epoch();
+    let set = &epoch.set;
+    let mut list = ValidatorList::of(set, &electors(set.epoch(), &api.shared.members.present()));
+    list.next_leaders = next_leaders(api, set);
+    if let Some(turns) = api.shared.board.turns(set.epoch()) {
+        let (all, recent) = (turns.in_epoch(), turns.each());
+        for (shown, validator) in list.validators.iter_mut().zip(set.validators()) {
+            let of = |turns: &BTreeMap<InstitutionCode, Missed>| {
+                turns.get(&validator.institution).copied().unwrap_or_default()
+            };
+            shown.views_led = Some(Whole(of(&all).turns));
+            shown.views_missed = Some(Whole(of(&all).missed));
+            shown.recent_missed = Some(Whole(of(&recent).missed));
+        }
+    }
+    list
+}
+
+/// Who leads the present view and those after it.
+fn next_leaders(api: &Api, set: &ValidatorSet) -> Vec<String> {
+    let (head, report) = (api.shared.store.head(), api.shared.board.agreement());
+    // Each may still be in the epoch before.
+    let executed = if head.epoch == set.epoch() { head.view } else { View::ZERO };
+    let agreed = report.filter(|report| report.epoch == set.epoch()).map_or(View::ZERO, |report| report.view);
+    let present = agreed.max(executed.saturating_add(1));
+    let leader = |ahead: u64| set.get(api.leaders.of(set, present.saturating_add(ahead))?);
+    (0..LEADERS_AHEAD).filter_map(leader).map(|leader| leader.institution.to_string()).collect()
+}

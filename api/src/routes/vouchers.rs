@@ -1,0 +1,127 @@
+//! Vouchers: their kinds, and what became of one that was shown.
+
+use super::openapi::Problems;
+use crate::query::Api;
+use crate::query::pagination;
+use crate::server::error::{Failure, parsed};
+use crate::server::extract::Arguments;
+use axum::Json;
+use axum::extract::{Path, State};
+use std::sync::Arc;
+use syndic_api_schema::number::Whole;
+use syndic_api_schema::page::AfterQuery;
+use syndic_api_schema::routes;
+use syndic_api_schema::voucher::{ShownStatus, ShownVoucher, Voucher, VoucherList, VoucherTerms};
+use syndic_node_core::process::clock;
+use syndic_storage::StatePrefix;
+use syndic_types::asset::AssetCode;
+use syndic_types::state::{StateKey, StateValue};
+use syndic_types::voucher::{Shown, ShownCode, VoucherTermsState};
+
+/// Lists the kinds of vouchers.
+#[utoipa::path(
+    get,
+    path = routes::VOUCHERS,
+    tag = "vouchers",
+    params(AfterQuery),
+    responses((status = 200, description = "Kinds of vouchers, a thousand at most.", body = VoucherList), Problems)
+)]
+pub(crate) async fn list_vouchers(
+    State(api): State<Arc<Api>>,
+    Arguments(query): Arguments<AfterQuery>,
+) -> Result<Json<VoucherList>, Failure> {
+    let read = move |api: &Api| {
+        let snapshot = api.shared.store.snapshot()?;
+        let (found, next) = pagination::by_asset(&snapshot, StatePrefix::Vouchers, StateKey::VoucherTerms, &query)?;
+        let mut vouchers = Vec::new();
+        for entry in found {
+            if let (asset, StateValue::VoucherTerms(state)) = entry {
+                vouchers.push(describe(api, asset, &state)?);
+            }
+        }
+        Ok(VoucherList { vouchers, next })
+    };
+    api.scan(read).await.map(Json)
+}
+
+/// Shows a kind of voucher: its terms, and what became of it.
+#[utoipa::path(
+    get,
+    path = routes::VOUCHER,
+    tag = "vouchers",
+    params(("asset" = String, Path, description = "The asset whose units are the vouchers.")),
+    responses((status = 200, description = "The voucher.", body = Voucher), Problems)
+)]
+pub(crate) async fn get_voucher(
+    State(api): State<Arc<Api>>,
+    Path(asset): Path<String>,
+) -> Result<Json<Voucher>, Failure> {
+    let asset: AssetCode = parsed("asset", &asset)?;
+    api.long_read(move |api| describe(api, asset, &kind_of(api, asset)?)).await.map(Json)
+}
+
+/// Shows a voucher that its holder shows to a cashier.
+///
+/// Looking at it accepts nothing: that takes the secret half of the code, and the merchant's keys.
+#[utoipa::path(
+    get,
+    path = routes::SHOWN,
+    tag = "vouchers",
+    params(("code" = String, Path, description = "The public half of the code.")),
+    responses((status = 200, description = "The voucher.", body = ShownVoucher), Problems)
+)]
+pub(crate) async fn get_shown(
+    State(api): State<Arc<Api>>,
+    Path(code): Path<String>,
+) -> Result<Json<ShownVoucher>, Failure> {
+    let code: ShownCode = parsed("code", &code)?;
+    api.long_read(move |api| shown(api, code)).await.map(Json)
+}
+
+fn kind_of(api: &Api, asset: AssetCode) -> Result<VoucherTermsState, Failure> {
+    match api.shared.store.state(&StateKey::VoucherTerms(asset))? {
+        Some(StateValue::VoucherTerms(state)) => Ok(state),
+        _ => Err(Failure::not_found(format!("{asset} is no voucher"))),
+    }
+}
+
+fn describe(api: &Api, code: AssetCode, state: &VoucherTermsState) -> Result<Voucher, Failure> {
+    let Some(StateValue::Asset(asset)) = api.shared.store.state(&StateKey::Asset(code))? else {
+        return Err(Failure::failed("the voucher's asset is not in the state"));
+    };
+    Ok(Voucher {
+        asset: code.to_string(),
+        name: asset.name.to_string(),
+        issuer: asset.issuer.to_string(),
+        decimals: asset.decimals,
+        terms: VoucherTerms::from(&state.terms),
+        supply: Whole(asset.supply.get()),
+        redeemed: Whole(state.redeemed),
+        paid: Whole(state.paid.get()),
+    })
+}
+
+fn shown(api: &Api, code: ShownCode) -> Result<ShownVoucher, Failure> {
+    let Some(StateValue::Shown(state)) = api.shared.store.state(&StateKey::Shown(code))? else {
+        return Err(Failure::not_found("no voucher is shown with this code, or it was forgotten long ago"));
+    };
+    let (status, redemption) = match state.shown {
+        Shown::Open if clock::now() < state.until => (ShownStatus::Open, None),
+        Shown::Open | Shown::Withdrawn => (ShownStatus::Withdrawn, None),
+        Shown::Redeemed(redemption) => (ShownStatus::Redeemed, Some(redemption)),
+        Shown::Reversed(redemption) => (ShownStatus::Reversed, Some(redemption)),
+    };
+    Ok(ShownVoucher {
+        code: code.to_string(),
+        status,
+        asset: state.asset.to_string(),
+        amount: Whole(state.amount.get()),
+        from: state.from.to_string(),
+        until: Whole(state.until.get()),
+        terms: VoucherTerms::from(&kind_of(api, state.asset)?.terms),
+        redeemed_by: redemption.as_ref().map(|redemption| redemption.by.to_string()),
+        redeemed_at: redemption.as_ref().map(|redemption| Whole(redemption.at.get())),
+        paid: redemption.as_ref().map(|redemption| Whole(redemption.paid.get())),
+        sale: redemption.map(|redemption| redemption.sale.to_string()).filter(|sale| !sale.is_empty()),
+    })
+}

@@ -1,0 +1,302 @@
+//! Connections: how many there may be, and how long one may hold a seat without using it.
+//!
+//! - there are [`Bounds::connections`] seats; a connection that gets none is told so and closed;
+//! - when all are taken, the connection of which the node has waited longest for a request, or for the rest of one, loses
+//!   its seat: connections that do not ask can't keep out those that do;
+//! - at most [`DOORWAY_MAX`] wait for a seat or hear that there is none; a further one is closed without a word, so that
+//!   no flood of connections takes the files that the stores need;
+//! - a peer that does not read its answer loses its seat too.
+
+use super::eviction::{Place, Places};
+use axum::body::HttpBody;
+use axum::http::{Request, header};
+use axum::response::Response;
+use axum_server::accept::Accept;
+use std::future::Future;
+use std::io;
+use std::pin::Pin;
+use std::sync::{Arc, Mutex};
+use std::task::{Context, Poll};
+use std::time::Duration;
+use syndic_api_schema::problem::{PROBLEM_MEDIA_TYPE, Problem, ProblemKind};
+use syndic_node_core::process::status::{Board, add};
+use tokio::io::{AsyncRead, AsyncWrite, AsyncWriteExt, ReadBuf};
+use tokio::net::TcpStream;
+use tokio::sync::{OwnedSemaphorePermit, Semaphore};
+use tokio::time::Sleep;
+use tokio_util::sync::{CancellationToken, WaitForCancellationFutureOwned};
+use tower::Service;
+
+/// What connections may take.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Bounds {
+    /// Connections at a time.
+    pub(crate) connections: usize,
+    /// How long the head of a request may take to arrive, counted from the moment the connection is free for it:
+    /// an idle connection ends by it too.
+    pub(crate) head_deadline: Duration,
+    /// How long the peer may take nothing of an answer.
+    pub(crate) write_stall: Duration,
+}
+
+/// Connections of clients at a time.
+const CONNECTIONS_MAX: u64 = 1024;
+
+impl Bounds {
+    /// Those of a node. Clients keep a few connections each and ask again within seconds; a proxy in front must
+    /// close idle connections sooner than `head_deadline`.
+    pub(crate) const NODE: Self = Self {
+        connections: CONNECTIONS_MAX as usize,
+        head_deadline: Duration::from_secs(30),
+        write_stall: Duration::from_secs(20),
+    };
+}
+
+/// Connections without a seat at a time: as many as clients open at once when they come back after an outage.
+const DOORWAY_MAX: u64 = 128;
+/// Connections that the listener takes before the first of them is looked at. One turn of its task takes 128 at most, and under load
+/// a second and a third come before the others' turns: 180 were seen.
+const ACCEPTED_AT_ONCE_MAX: u64 = 384;
+/// Connections of clients that may be open at a time, with a seat and without.
+pub const HANDLES_MAX: u64 = CONNECTIONS_MAX + DOORWAY_MAX + ACCEPTED_AT_ONCE_MAX;
+
+/// How long a connection waits for the seat of one that was closed for it.
+const SEAT_WAIT: Duration = Duration::from_secs(1);
+
+/// The seats. Cheap to clone.
+#[derive(Clone)]
+pub(crate) struct Seats {
+    bounds: Bounds,
+    free: Arc<Semaphore>,
+    doorway: Arc<Semaphore>,
+    /// The connections that the node waits for.
+    waited_for: Places,
+    /// Where it is counted who lost a seat or got none.
+    board: Arc<Board>,
+}
+
+impl Seats {
+    pub(crate) fn new(bounds: Bounds, board: Arc<Board>) -> Self {
+        let free = Arc::new(Semaphore::new(bounds.connections));
+        let doorway = Arc::new(Semaphore::new(DOORWAY_MAX as usize));
+        Self { bounds, free, doorway, waited_for: Places::default(), board }
+    }
+
+    /// A seat for a connection; one that gets none is told so, if there is room to wait for that.
+    async fn admit(&self, stream: &mut TcpStream) -> io::Result<OwnedSemaphorePermit> {
+        if let Ok(permit) = Arc::clone(&self.free).try_acquire_owned() {
+            return Ok(permit);
+        }
+        let all_taken = || {
+            add(&self.board.tallies.connections_dropped, 1);
+            io::Error::other("all seats are taken")
+        };
+        let _waiting = self.doorway.try_acquire().map_err(|_| all_taken())?;
+        if let Some(permit) = self.take().await {
+            return Ok(permit);
+        }
+        refuse(stream, self.bounds.connections).await;
+        Err(all_taken())
+    }
+
+    /// The seat of whom the node has waited for longest.
+    async fn take(&self) -> Option<OwnedSemaphorePermit> {
+        if !self.waited_for.oldest_goes() {
+            return None;
+        }
+        add(&self.board.tallies.connections_dropped, 1);
+        tokio::time::timeout(SEAT_WAIT, Arc::clone(&self.free).acquire_owned()).await.ok()?.ok()
+    }
+
+    fn seat(&self, permit: OwnedSemaphorePermit) -> Arc<Seat> {
+        let seat = Seat {
+            waited_for: self.waited_for.clone(),
+            place: Mutex::new(None),
+            closed: CancellationToken::new(),
+            _permit: permit,
+        };
+        seat.is_waited_for();
+        Arc::new(seat)
+    }
+}
+
+/// One connection's seat. A request has it among its extensions.
+pub(crate) struct Seat {
+    waited_for: Places,
+    place: Mutex<Option<Place>>,
+    closed: CancellationToken,
+    _permit: OwnedSemaphorePermit,
+}
+
+impl Seat {
+    /// From now on the node waits for the peer.
+    fn is_waited_for(&self) {
+        if let Ok(mut place) = self.place.lock() {
+            *place = Some(self.waited_for.enter(self.closed.clone()));
+        }
+    }
+
+    /// The whole request is there: from now on the peer waits for the node.
+    pub(crate) fn has_asked(&self) {
+        if let Ok(mut place) = self.place.lock() {
+            *place = None;
+        }
+    }
+}
+
+impl<S: Send + 'static> Accept<TcpStream, S> for Seats {
+    type Stream = Seated;
+    type Service = Noted<S>;
+    type Future = Pin<Box<dyn Future<Output = io::Result<(Seated, Noted<S>)>> + Send>>;
+
+    fn accept(&self, mut stream: TcpStream, service: S) -> Self::Future {
+        let seats = self.clone();
+        Box::pin(async move {
+            let permit = seats.admit(&mut stream).await?;
+            stream.set_nodelay(true)?;
+            let seat = seats.seat(permit);
+            let closed = Box::pin(seat.closed.clone().cancelled_owned());
+            let seated =
+                Seated { stream, write_stall: seats.bounds.write_stall, stall: None, closed, _seat: Arc::clone(&seat) };
+            Ok((seated, Noted { inner: service, seat }))
+        })
+    }
+}
+
+/// Says that there is no seat, without waiting long for somebody to hear it.
+async fn refuse(stream: &mut TcpStream, connections: usize) {
+    let mut problem = Problem::new(ProblemKind::TryLater, format!("{connections} connections are open already"));
+    problem.status = 503;
+    let body = serde_json::to_string(&problem).unwrap_or_default();
+    let answer = format!(
+        "HTTP/1.1 503 Service Unavailable\r\ncontent-type: {PROBLEM_MEDIA_TYPE}\r\nretry-after: 1\r\n\
+         connection: close\r\ncontent-length: {}\r\n\r\n{body}",
+        body.len()
+    );
+    let say = async {
+        stream.write_all(answer.as_bytes()).await?;
+        stream.shutdown().await
+    };
+    // Whoever does not hear it sees the connection end.
+    let _ = tokio::time::timeout(SEAT_WAIT, say).await;
+}
+
+/// A connection's bytes.
+pub(crate) struct Seated {
+    stream: TcpStream,
+    write_stall: Duration,
+    stall: Option<Pin<Box<Sleep>>>,
+    closed: Pin<Box<WaitForCancellationFutureOwned>>,
+    _seat: Arc<Seat>,
+}
+
+impl Seated {
+    /// Whether the seat was taken away.
+    fn has_lost_its_seat(&mut self, context: &mut Context<'_>) -> bool {
+        self.closed.as_mut().poll(context).is_ready()
+    }
+
+    /// Lets a write fail that has waited too long.
+    fn watch_stall(&mut self, context: &mut Context<'_>, written: Poll<io::Result<usize>>) -> Poll<io::Result<usize>> {
+        if written.is_ready() {
+            self.stall = None;
+            return written;
+        }
+        let patience = self.write_stall;
+        let stall = self.stall.get_or_insert_with(|| Box::pin(tokio::time::sleep(patience)));
+        stall.as_mut().poll(context).map(|()| Err(io::ErrorKind::TimedOut.into()))
+    }
+}
+
+impl AsyncRead for Seated {
+    fn poll_read(
+        mut self: Pin<&mut Self>,
+        context: &mut Context<'_>,
+        buffer: &mut ReadBuf<'_>,
+    ) -> Poll<io::Result<()>> {
+        if self.has_lost_its_seat(context) {
+            return Poll::Ready(Err(io::ErrorKind::ConnectionAborted.into()));
+        }
+        Pin::new(&mut self.stream).poll_read(context, buffer)
+    }
+}
+
+impl AsyncWrite for Seated {
+    fn poll_write(mut self: Pin<&mut Self>, context: &mut Context<'_>, bytes: &[u8]) -> Poll<io::Result<usize>> {
+        // Who reads an answer slowly is not read from meanwhile.
+        if self.has_lost_its_seat(context) {
+            return Poll::Ready(Err(io::ErrorKind::ConnectionAborted.into()));
+        }
+        let written = Pin::new(&mut self.stream).poll_write(context, bytes);
+        self.watch_stall(context, written)
+    }
+
+    fn poll_write_vectored(
+        mut self: Pin<&mut Self>,
+        context: &mut Context<'_>,
+        slices: &[io::IoSlice<'_>],
+    ) -> Poll<io::Result<usize>> {
+        if self.has_lost_its_seat(context) {
+            return Poll::Ready(Err(io::ErrorKind::ConnectionAborted.into()));
+        }
+        let written = Pin::new(&mut self.stream).poll_write_vectored(context, slices);
+        self.watch_stall(context, written)
+    }
+
+    fn is_write_vectored(&self) -> bool {
+        self.stream.is_write_vectored()
+    }
+
+    fn poll_flush(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<io::Result<()>> {
+        Pin::new(&mut self.stream).poll_flush(context)
+    }
+
+    fn poll_shutdown(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<io::Result<()>> {
+        Pin::new(&mut self.stream).poll_shutdown(context)
+    }
+}
+
+/// A service that notes when the node waits for its connection's peer, and when not.
+#[derive(Clone)]
+pub(crate) struct Noted<S> {
+    inner: S,
+    seat: Arc<Seat>,
+}
+
+impl<B, S> Service<Request<B>> for Noted<S>
+where
+    B: HttpBody,
+    S: Service<Request<B>, Response = Response, Future: Send + 'static>,
+{
+    type Response = S::Response;
+    type Error = S::Error;
+    type Future = Pin<Box<dyn Future<Output = Result<Response, S::Error>> + Send>>;
+
+    fn poll_ready(&mut self, context: &mut Context<'_>) -> Poll<Result<(), S::Error>> {
+        self.inner.poll_ready(context)
+    }
+
+    fn call(&mut self, mut request: Request<B>) -> Self::Future {
+        let seat = Arc::clone(&self.seat);
+        if request.body().is_end_stream() {
+            seat.has_asked();
+        } else {
+            seat.is_waited_for();
+            request.extensions_mut().insert(Arc::clone(&seat));
+        }
+        let answering = self.inner.call(request);
+        Box::pin(async move {
+            let answer = answering.await;
+            let has_ended = answer.as_ref().map_or(true, |answer| !is_endless(answer));
+            if has_ended {
+                seat.is_waited_for();
+            }
+            answer
+        })
+    }
+}
+
+/// Whether an answer goes on for as long as both sides like. There is a bound for these of their own.
+fn is_endless(answer: &Response) -> bool {
+    answer.headers().get(header::CONTENT_TYPE).is_some_and(|kind| kind.as_bytes().starts_with(b"text/event-stream"))
+}

@@ -1,0 +1,158 @@
+//! Errors of handlers: a problem, and how it travels.
+
+use axum::http::{HeaderValue, StatusCode, header};
+use axum::response::{IntoResponse, Response};
+use std::fmt::Display;
+use std::str::FromStr;
+use syndic_api_schema::problem::{PROBLEM_MEDIA_TYPE, Problem, ProblemKind};
+use syndic_api_schema::refusal::REFERENCE_REUSED;
+use syndic_api_schema::transaction::Refusal;
+use syndic_ledger::SkipReason;
+use syndic_node_core::mempool::submit::{SubmitError, may_pass};
+use syndic_storage::StorageError;
+use syndic_types::receipt::RefusalReason;
+use syndic_types::transaction::TransactionId;
+
+/// Why a request is not answered.
+#[derive(Debug)]
+pub(crate) struct Failure(pub(crate) Box<Problem>);
+
+impl Failure {
+    pub(crate) fn new(kind: ProblemKind, detail: impl Into<String>) -> Self {
+        Self(Box::new(Problem::new(kind, detail)))
+    }
+
+    pub(crate) fn malformed(detail: impl Into<String>) -> Self {
+        Self::new(ProblemKind::Malformed, detail)
+    }
+
+    pub(crate) fn not_found(detail: impl Into<String>) -> Self {
+        Self::new(ProblemKind::NotFound, detail)
+    }
+
+    pub(crate) fn failed(detail: impl Into<String>) -> Self {
+        Self::new(ProblemKind::Failed, detail)
+    }
+
+    /// For a transaction that provably was not executed and never will be: nothing else may be answered like this, since
+    /// whoever reads it pays anew.
+    pub(crate) fn expired(id: TransactionId) -> Self {
+        Self::new(ProblemKind::Expired, "the transaction expired, was not executed, and never will be")
+            .with_hint("what it was to do can be signed anew")
+            .with_instance(id)
+    }
+
+    /// The same with an HTTP status that says more than the kind's own.
+    pub(crate) fn with_status(mut self, status: StatusCode) -> Self {
+        self.0.status = status.as_u16();
+        self
+    }
+
+    pub(crate) fn with_field(self, field: impl Into<String>) -> Self {
+        Self(Box::new(self.0.with_field(field)))
+    }
+
+    pub(crate) fn with_hint(self, hint: impl Into<String>) -> Self {
+        Self(Box::new(self.0.with_hint(hint)))
+    }
+
+    pub(crate) fn with_instance(self, instance: impl Display) -> Self {
+        Self(Box::new(self.0.with_instance(instance.to_string())))
+    }
+}
+
+impl IntoResponse for Failure {
+    fn into_response(self) -> Response {
+        let status = StatusCode::from_u16(self.0.status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
+        let body = serde_json::to_vec(&*self.0).unwrap_or_default();
+        let mut response = (status, body).into_response();
+        let headers = response.headers_mut();
+        headers.insert(header::CONTENT_TYPE, HeaderValue::from_static(PROBLEM_MEDIA_TYPE));
+        if matches!(self.0.code, ProblemKind::TryLater | ProblemKind::NotReady) {
+            headers.insert(header::RETRY_AFTER, HeaderValue::from_static("1"));
+        }
+        response
+    }
+}
+
+impl From<StorageError> for Failure {
+    /// Paths and causes are for the operator's log, not for whoever asks.
+    fn from(error: StorageError) -> Self {
+        tracing::error!("the API could not read: {error}");
+        Self::failed("the node can't read its data")
+            .with_hint("ask another node; the operator finds the cause in this node's log")
+    }
+}
+
+impl From<SubmitError> for Failure {
+    fn from(error: SubmitError) -> Self {
+        let detail = error.to_string();
+        match error {
+            SubmitError::Malformed(_) => Self::malformed(detail),
+            SubmitError::DryRun { refusal, message, .. } => {
+                let hint = match &refusal.reason {
+                    RefusalReason::OrderRepeated(_) => "nothing was queued: the order is paid, do not pay it again",
+                    // By this node's clock: a block of an earlier time may still come, with an earlier sending in it.
+                    RefusalReason::TimePassed { .. }
+                    | RefusalReason::AuctionOver(_)
+                    | RefusalReason::CodeOver(_)
+                    | RefusalReason::GiftOver(_)
+                    | RefusalReason::OfferOver(_)
+                    | RefusalReason::ProposalOver(_)
+                    | RefusalReason::RequestOver(_) => {
+                        "nothing was queued; if it was sent before, ask for its outcome until that is known"
+                    }
+                    reason if may_pass(reason) => {
+                        "nothing was queued; the same transaction may be sent again while it is valid"
+                    }
+                    _ => {
+                        "nothing was queued; the same transaction will not be taken later either: correct it, and sign \
+                         it anew"
+                    }
+                };
+                let mut failure = Self::new(ProblemKind::RefusedDryRun, detail).with_hint(hint);
+                failure.0.refusal = Some(Refusal::in_words(&refusal, message));
+                failure
+            }
+            SubmitError::ReferenceReused(first) => {
+                let hint =
+                    format!("nothing was queued; look at transaction {first} before you pay with a new reference");
+                let mut failure = Self::new(ProblemKind::RefusedDryRun, detail.clone()).with_hint(hint);
+                failure.0.refusal = Some(Refusal {
+                    code: REFERENCE_REUSED.to_owned(),
+                    instruction: 0,
+                    message: detail,
+                    payment_transaction: Some(first.to_string()),
+                    first_payment: None,
+                    differs: None,
+                });
+                failure
+            }
+            SubmitError::Skipped(SkipReason::WrongChain) => Self::malformed(detail),
+            // By this node's clock only: `Failure::expired` is for those of which it is certain.
+            SubmitError::Skipped(SkipReason::Expired) => Self::new(
+                ProblemKind::TryLater,
+                "the transaction's valid_until is over, and whether it was executed is not known yet",
+            )
+            .with_hint("ask for its outcome, or send the same transaction again, until that is known"),
+            SubmitError::Skipped(SkipReason::TooFarAhead) => Self::new(ProblemKind::TooFarAhead, detail),
+            SubmitError::Skipped(SkipReason::Duplicate) => Self::new(ProblemKind::Duplicate, detail),
+            SubmitError::Skipped(SkipReason::IdTableFull | SkipReason::BlockFull)
+            | SubmitError::QueueFull
+            | SubmitError::Backlog => Self::new(ProblemKind::TryLater, detail)
+                .with_hint("nothing was queued; send the same transaction again later"),
+            SubmitError::Unreadable
+            | SubmitError::Resting
+            | SubmitError::Inactive
+            | SubmitError::NoAuthor
+            | SubmitError::Behind { .. }
+            | SubmitError::Crashed { .. } => Self::new(ProblemKind::NotReady, detail)
+                .with_hint("nothing was queued; send the same transaction to another node"),
+        }
+    }
+}
+
+/// Reads a value that a caller wrote.
+pub(crate) fn parsed<T: FromStr<Err: Display>>(field: &str, text: &str) -> Result<T, Failure> {
+    text.parse().map_err(|reason| Failure::malformed(format!("{field}: {reason}")).with_field(field))
+}

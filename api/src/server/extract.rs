@@ -1,0 +1,156 @@
+//! Bodies, queries and path segments, each with bounds and with problems of its own.
+
+use super::body_budget::{Bodies, Charge};
+use super::connection_limit::Seat;
+use super::error::Failure;
+use axum::body::Body;
+use axum::extract::{FromRequest, FromRequestParts, Path, Query, Request};
+use axum::http::request::Parts;
+use axum::http::{HeaderMap, StatusCode, header};
+use futures::StreamExt;
+use serde::de::DeserializeOwned;
+use std::sync::Arc;
+use std::time::Duration;
+use syndic_api_schema::page::{PAGE_LIMIT_DEFAULT, PAGE_LIMIT_MAX};
+use syndic_api_schema::problem::ProblemKind;
+
+/// The largest body of a request, in bytes: the largest transaction in JSON, or a thousand ids or orders.
+pub(crate) const BODY_BYTES_MAX: usize = 512 * 1024;
+/// The largest body with many transactions, in bytes: a thousand of common size several times over.
+pub(crate) const BATCH_BODY_BYTES_MAX: usize = 8 * 1024 * 1024;
+/// How long a body may take to arrive.
+const BODY_DEADLINE: Duration = Duration::from_secs(20);
+
+/// How a body is written.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum MediaType {
+    /// `application/json`.
+    Json,
+    /// `application/octet-stream`.
+    Bytes,
+}
+
+impl MediaType {
+    /// What the Content-Type header says; a web form's or a plain text's is refused, since pages of other origins
+    /// may send those unasked.
+    pub(crate) fn of(headers: &HeaderMap) -> Result<Self, Failure> {
+        let text = headers.get(header::CONTENT_TYPE).and_then(|value| value.to_str().ok()).unwrap_or_default();
+        match text.split(';').next().unwrap_or_default().trim().to_ascii_lowercase().as_str() {
+            "application/json" => Ok(Self::Json),
+            "application/octet-stream" => Ok(Self::Bytes),
+            _ => Err(unsupported(
+                "the Content-Type must be application/json, or application/octet-stream where transactions are taken as bytes",
+            )),
+        }
+    }
+}
+
+fn unsupported(detail: &str) -> Failure {
+    Failure::malformed(detail).with_status(StatusCode::UNSUPPORTED_MEDIA_TYPE)
+}
+
+/// A body that has arrived, and counts among all bodies until it is dropped.
+pub(crate) struct Arrived {
+    pub(crate) bytes: Vec<u8>,
+    _charge: Charge,
+}
+
+/// Reads a whole body.
+pub(crate) async fn read_body(parts: &Parts, body: Body, bytes_max: usize) -> Result<Arrived, Failure> {
+    let announced =
+        parts.headers.get(header::CONTENT_LENGTH).and_then(|value| value.to_str().ok()?.parse::<usize>().ok());
+    if announced.is_some_and(|bytes| bytes > bytes_max) {
+        return Err(too_large(bytes_max));
+    }
+    let mut arriving = parts.extensions.get::<Bodies>().cloned().unwrap_or_default().begin();
+    let mut bytes = Vec::new();
+    let mut stream = body.into_data_stream();
+    let deadline = tokio::time::sleep(BODY_DEADLINE);
+    tokio::pin!(deadline);
+    loop {
+        let chunk = tokio::select! {
+            chunk = stream.next() => chunk,
+            () = arriving.refused() => return Err(no_room()),
+            () = &mut deadline => {
+                let detail = format!("the body did not arrive within {} seconds", BODY_DEADLINE.as_secs());
+                return Err(Failure::malformed(detail).with_status(StatusCode::REQUEST_TIMEOUT));
+            }
+        };
+        let Some(chunk) = chunk else { break };
+        let chunk = chunk.map_err(|_| Failure::malformed("the body ended before it was complete"))?;
+        if bytes.len().saturating_add(chunk.len()) > bytes_max {
+            return Err(too_large(bytes_max));
+        }
+        if !arriving.charge(chunk.len()) {
+            return Err(no_room());
+        }
+        bytes.extend_from_slice(&chunk);
+    }
+    if let Some(seat) = parts.extensions.get::<Arc<Seat>>() {
+        seat.has_asked();
+    }
+    Ok(Arrived { bytes, _charge: arriving.end() })
+}
+
+fn no_room() -> Failure {
+    Failure::new(ProblemKind::TryLater, "the body was arriving for longer than any other when there was no more room")
+        .with_hint("nothing was queued; send the same request again, without pauses")
+}
+
+fn too_large(bytes_max: usize) -> Failure {
+    Failure::malformed(format!("the body has more than {bytes_max} bytes")).with_status(StatusCode::PAYLOAD_TOO_LARGE)
+}
+
+/// Reads JSON of one shape; a field that is not known is refused by the shape.
+pub(crate) fn read_json<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, Failure> {
+    serde_json::from_slice(bytes).map_err(|reason| Failure::malformed(format!("the body: {reason}")))
+}
+
+/// A JSON body.
+pub(crate) struct JsonBody<T>(pub(crate) T);
+
+impl<T: DeserializeOwned, S: Send + Sync> FromRequest<S> for JsonBody<T> {
+    type Rejection = Failure;
+
+    async fn from_request(request: Request, _: &S) -> Result<Self, Failure> {
+        let (parts, body) = request.into_parts();
+        if MediaType::of(&parts.headers)? != MediaType::Json {
+            return Err(unsupported("the Content-Type must be application/json"));
+        }
+        read_json(&read_body(&parts, body, BODY_BYTES_MAX).await?.bytes).map(Self)
+    }
+}
+
+/// The query; a parameter that is not known is refused by its shape.
+pub(crate) struct Arguments<T>(pub(crate) T);
+
+impl<T: DeserializeOwned, S: Send + Sync> FromRequestParts<S> for Arguments<T> {
+    type Rejection = Failure;
+
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Failure> {
+        match Query::<T>::try_from_uri(&parts.uri) {
+            Ok(Query(arguments)) => Ok(Self(arguments)),
+            Err(rejection) => Err(Failure::malformed(format!("the query: {}", rejection.body_text()))),
+        }
+    }
+}
+
+/// The one variable segment of the path.
+pub(crate) struct Segment(pub(crate) String);
+
+impl<S: Send + Sync> FromRequestParts<S> for Segment {
+    type Rejection = Failure;
+
+    async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Failure> {
+        match Path::<String>::from_request_parts(parts, state).await {
+            Ok(Path(segment)) => Ok(Self(segment)),
+            Err(rejection) => Err(Failure::malformed(format!("the path: {}", rejection.body_text()))),
+        }
+    }
+}
+
+/// How many entries a page has, for what its query asks.
+pub(crate) fn page_limit(asked: Option<u32>) -> usize {
+    let limit = asked.unwrap_or(PAGE_LIMIT_DEFAULT).clamp(1, PAGE_LIMIT_MAX);
+    usize::try_from(limit).unwrap_or(usize::MAX)
+}

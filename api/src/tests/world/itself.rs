@@ -1,0 +1,78 @@
+//! What the node tells of itself.
+
+use super::*;
+use crate::routes::ROUTED;
+use syndic_api_schema::proof::StepList;
+use syndic_consensus::agreement::{Disagreement, VotingState};
+use syndic_node_core::process::status::AgreementReport;
+use syndic_types::numbers::Height;
+use syndic_types::validator_set::ValidatorIndex;
+
+#[tokio::test]
+async fn the_node_tells_its_state_and_describes_itself() {
+    let mut world = World::new().await;
+    world.step();
+    let status: Status = world.get(routes::STATUS).await;
+    assert_eq!((status.height, status.attested_height, status.is_synced), (Whole(1), Whole(1), true));
+    assert_eq!((status.peers.len(), status.voting.weight_heard), (3, Whole(100)));
+    assert!(status.disk.iter().any(|part| part.part == "chain/state"), "{:?}", status.disk);
+    assert_eq!(world.get_text("/health/live").await.0, StatusCode::OK);
+    assert_eq!(world.get_text("/health/ready").await, (StatusCode::OK, "ready\n".to_owned()));
+    let (_, metrics) = world.get_text("/metrics").await;
+    assert!(metrics.contains("\nsyndic_height 1\n"), "{metrics}");
+    let (_, genesis) = world.get_text(routes::GENESIS).await;
+    assert_eq!(genesis_file::parse(&genesis).unwrap().chain(), world.shared.chain);
+    let description: serde_json::Value = world.get("/openapi.json").await;
+    assert_eq!(description["paths"].as_object().unwrap().len(), ROUTED.len());
+    world.shared.board.post_fault("the disk is full".to_owned(), false);
+    for path in ["/health/live", "/health/ready"] {
+        let problem = world.problem(path).await;
+        assert_eq!((problem.status, problem.detail.as_str()), (503, "the disk is full"));
+    }
+}
+
+/// What the agreement thread says at its start.
+fn reported(voting: VotingState) -> AgreementReport {
+    AgreementReport {
+        epoch: Epoch::ZERO,
+        view: View::new(1),
+        leader: ValidatorIndex(0),
+        final_height: Height::ZERO,
+        voting,
+        recent: Vec::new(),
+        last_vote: None,
+        disagreement: None,
+    }
+}
+
+#[tokio::test]
+async fn where_validators_found_different_results_status_and_readiness_say_who_found_what() {
+    let world = World::new().await;
+    let sides = [[0, 2], [1, 3]].map(|side| side.map(ValidatorIndex).to_vec()).to_vec();
+    let told = world.shared.epoch().told(&Disagreement { height: Height::new(7), sides });
+    assert!(told.contains("different results of block 7, and none has a quorum: AA, CC against BB, DD"), "{told}");
+    let disagreement = Some(told.clone());
+    world.shared.board.post_agreement(AgreementReport { disagreement, ..reported(VotingState::Voting) });
+    assert_eq!(world.get::<Status>(routes::STATUS).await.lacks, Some(told.clone()));
+    assert_eq!(world.problem("/health/ready").await.detail, told);
+}
+
+#[tokio::test]
+async fn a_listed_validator_that_observes_says_so() {
+    let world = World::new().await;
+    world.shared.board.post_agreement(reported(VotingState::Observer));
+    let status: Status = world.get(routes::STATUS).await;
+    assert!(status.voting.reason.contains("observe = true"), "{}", status.voting.reason);
+    assert_eq!((status.voting.vote_key, status.voting.weight_heard), (None, Whole(0)));
+}
+
+#[tokio::test]
+async fn from_the_present_validators_nothing_leads_on_and_from_later_ones_nothing_back() {
+    let mut world = World::new().await;
+    world.step();
+    let way: StepList = world.get("/v1/proofs/steps?since=0").await;
+    assert!(way.steps.is_empty());
+    let later = format!("/v1/proofs/balance?account={}&asset=CZK&since=1", account(1));
+    assert_eq!(world.problem(&later).await.field.as_deref(), Some("since"));
+    assert_eq!(world.problem("/v1/proofs/steps?since=x").await.code, ProblemKind::Malformed);
+}

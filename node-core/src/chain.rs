@@ -1,0 +1,10 @@
+//! What the node derives from its chain: epochs, members, snapshots and the index of expiring reservations.
+
+pub mod certificate_cache;
+pub mod disaster_recovery;
+pub mod epoch_proofs;
+pub mod epochs;
+pub mod expiry_index;
+pub mod members;
+pub mod snapshots;
+pub mod voter;

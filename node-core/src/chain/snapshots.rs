@@ -1,0 +1,260 @@
+//! Snapshots that this node has for those who join: the state after an epoch's last block, written now and then.
+//!
+//! - the executor waits only until the state is held fast; writing it goes on beside the next blocks;
+//! - the newest two are kept, so that whoever fetches one can finish; of an earlier process the newest whole one, since no
+//!   other is made while the chain waits for a validator that needs one;
+//! - none is written, and nothing is left of one that was begun, where the disk has little room: votes come first.
+
+use crate::chain::epoch_proofs;
+use crate::process::free_space::free_bytes;
+use std::fs::DirEntry;
+use std::path::{Path, PathBuf};
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::thread::JoinHandle;
+use std::time::{Duration, Instant};
+use syndic_storage::{ChainStore, SnapshotFiles, StorageError};
+use syndic_types::certificate::AttestationCertificate;
+use syndic_types::codec::{List, Version};
+use syndic_types::message::ANSWER_BYTES_MAX;
+use syndic_types::numbers::{Epoch, Height};
+use syndic_types::snapshot::Snapshot;
+
+/// Where they lie in a data directory.
+const SNAPSHOTS: &str = "snapshots";
+const KEPT: usize = 2;
+/// What stays free on the disk beside a snapshot, in bytes.
+const FREE_MIN: u64 = 1024 * 1024 * 1024;
+/// What the way from the genesis may have, in encoded bytes: a snapshot without its parts is one answer, of which most of the
+/// rest is left to terms and roots.
+const STEPS_BYTES_MAX: usize = ANSWER_BYTES_MAX / 4 * 3;
+
+/// The snapshots of a node.
+pub struct Snapshots {
+    directory: PathBuf,
+    /// How often one is written at most; never if zero.
+    every: Duration,
+    begun: Mutex<Option<Instant>>,
+    taken: Mutex<Vec<Arc<SnapshotFiles>>>,
+    /// The newest one with its proof, once that was put together.
+    proven: Mutex<Option<Snapshot>>,
+    /// Who writes one, or did.
+    writing: Mutex<Option<JoinHandle<()>>>,
+    is_ending: AtomicBool,
+}
+
+fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+/// What lies where a data directory has its snapshots, whole or not, ascending by the height that its name says.
+pub fn listed(data: &Path) -> Vec<(Option<Height>, PathBuf)> {
+    let height = |entry: &DirEntry| entry.file_name().to_str()?.parse().ok().map(Height::new);
+    let entries = std::fs::read_dir(data.join(SNAPSHOTS)).into_iter().flatten().flatten();
+    let mut found: Vec<_> = entries.map(|entry| (height(&entry), entry.path())).collect();
+    found.sort_unstable();
+    found
+}
+
+impl Snapshots {
+    /// Takes over the newest whole snapshot of an earlier process, and deletes the rest.
+    pub fn open(data: &Path, every: Duration, store: &ChainStore) -> Self {
+        let mut taken = Vec::new();
+        for (height, path) in listed(data).into_iter().rev() {
+            let wanted = height.filter(|_| taken.is_empty() && !every.is_zero());
+            // One that can't be read serves nobody either.
+            if let Some(files) = wanted.and_then(|height| store.exported(&path, height).ok()?) {
+                taken.push(Arc::new(files));
+            } else if let Err(error) = std::fs::remove_dir_all(&path) {
+                tracing::warn!("{}: an old snapshot can't be deleted: {error}", path.display());
+            }
+        }
+        Self {
+            directory: data.join(SNAPSHOTS),
+            every,
+            begun: Mutex::default(),
+            taken: Mutex::new(taken),
+            proven: Mutex::default(),
+            writing: Mutex::default(),
+            is_ending: AtomicBool::new(false),
+        }
+    }
+
+    /// The last block of an epoch was executed: begins a snapshot if it is time for one. Returns when later blocks do not show
+    /// in it any more.
+    pub fn epoch_ended(self: &Arc<Self>, store: &Arc<ChainStore>) {
+        {
+            let mut begun = lock(&self.begun);
+            if self.every.is_zero() || begun.is_some_and(|begun| begun.elapsed() < self.every) {
+                return;
+            }
+            *begun = Some(Instant::now());
+        }
+        let (this, store) = (Arc::clone(self), Arc::clone(store));
+        let (held, is_held) = std::sync::mpsc::sync_channel(1);
+        let write = move || match this.write(&store, || {
+            let _ = held.send(());
+        }) {
+            Ok(files) => tracing::debug!(height = files.head.height.get(), "a snapshot is there for those who join"),
+            Err(_) if this.is_ending() => {}
+            Err(error) => tracing::warn!("no snapshot was written: {error}"),
+        };
+        if let Ok(thread) = std::thread::Builder::new().name("snapshot".to_owned()).spawn(write) {
+            *lock(&self.writing) = Some(thread);
+            // It ends without a word if the disk fails before that.
+            let _ = is_held.recv();
+        }
+    }
+
+    fn is_ending(&self) -> bool {
+        self.is_ending.load(Ordering::Relaxed)
+    }
+
+    /// Gives up the snapshot that is being written, and returns when nobody writes any more: the process must not end while
+    /// the storage engine is in use.
+    pub fn end(&self) {
+        self.is_ending.store(true, Ordering::Relaxed);
+        let writing = lock(&self.writing).take();
+        // A panic in it concerned a snapshot only.
+        let _ = writing.map(JoinHandle::join);
+    }
+
+    fn write(&self, store: &ChainStore, is_held: impl FnOnce()) -> Result<Arc<SnapshotFiles>, StorageError> {
+        let oldest = {
+            let mut taken = lock(&self.taken);
+            (taken.len() >= KEPT).then(|| taken.remove(0))
+        };
+        oldest.map_or(Ok(()), |files| files.delete())?;
+        let directory = self.directory.join(store.head().height.to_string());
+        let goes_on = || {
+            !self.is_ending()
+                && free_bytes(self.directory.parent().unwrap_or(&self.directory)).is_ok_and(|free| free > FREE_MIN)
+        };
+        match store.export(&directory, is_held, goes_on) {
+            Ok(files) => {
+                let files = Arc::new(files);
+                lock(&self.taken).push(files.clone());
+                Ok(files)
+            }
+            Err(error) => {
+                let _ = std::fs::remove_dir_all(&directory);
+                Err(error)
+            }
+        }
+    }
+
+    /// An encoded part of the snapshot of a height.
+    ///
+    /// # Errors
+    /// The disk fails.
+    pub fn part(&self, height: Height, number: u32) -> Result<Option<Vec<u8>>, StorageError> {
+        let files = lock(&self.taken).iter().find(|files| files.head.height == height).cloned();
+        files.map_or(Ok(None), |files| files.part(number))
+    }
+
+    /// The newest snapshot with what proves it.
+    ///
+    /// # Errors
+    /// The disk fails.
+    pub fn newest(&self, store: &ChainStore) -> Result<Option<Snapshot>, StorageError> {
+        let taken: Vec<_> = lock(&self.taken).iter().rev().cloned().collect();
+        // Who began with an older one could not get the blocks that follow it here.
+        let first = store.origin()?.map_or(Height::ZERO, |origin| origin.height);
+        for files in taken.into_iter().filter(|files| files.head.height >= first) {
+            let known = lock(&self.proven).clone().filter(|known| known.block.height == files.head.height);
+            if known.is_some() {
+                return Ok(known);
+            }
+            match proven(store, &files)? {
+                Proof::Whole(snapshot) => {
+                    *lock(&self.proven) = Some((*snapshot).clone());
+                    return Ok(Some(*snapshot));
+                }
+                Proof::NotYet => {}
+                Proof::TooLong => {
+                    tracing::warn!(
+                        "the validators changed so often that no snapshot of this node can be proven from the genesis: who \
+                         joins says `begin = \"genesis\"`, or begins with a backup"
+                    );
+                    lock(&self.taken).retain(|other| other.head.height != files.head.height);
+                    // Whoever asks at the same time may have done it.
+                    let _ = files.delete();
+                }
+            }
+        }
+        Ok(None)
+    }
+}
+
+/// What proves a snapshot.
+enum Proof {
+    Whole(Box<Snapshot>),
+    /// No quorum has attested it so far.
+    NotYet,
+    /// The way from the genesis to its validators has more steps than a snapshot can carry.
+    TooLong,
+}
+
+/// Puts the proof of a snapshot together.
+fn proven(store: &ChainStore, files: &SnapshotFiles) -> Result<Proof, StorageError> {
+    let epoch = files.head.epoch;
+    let (Some(attested), Some(block)) = (store.attested(files.head.height)?, store.block(files.head.height)?) else {
+        return Ok(Proof::NotYet);
+    };
+    let (Some(present), Some(next)) = (store.epoch(epoch)?, store.epoch(epoch.saturating_add(1))?) else {
+        return Ok(Proof::NotYet);
+    };
+    let mut steps = Vec::new();
+    if epoch > Epoch::ZERO {
+        // The operators named the validators of an epoch that begins with a recovery: no quorum's word leads to them.
+        let is_named = |named: &AttestationCertificate| named.attestation.next_terms == Some(present.digest());
+        let Some(named) = store.attested(present.after)?.filter(is_named) else { return Ok(Proof::NotYet) };
+        let Some(way) = epoch_proofs::since(store, Epoch::ZERO, &named, STEPS_BYTES_MAX)? else {
+            return Ok(Proof::NotYet);
+        };
+        if !way.is_whole {
+            return Ok(Proof::TooLong);
+        }
+        steps = way.steps;
+        steps.push(epoch_proofs::step_to(&present, named));
+    }
+    let Ok(steps) = List::try_from(steps) else { return Ok(Proof::TooLong) };
+    let Ok(subtrees) = List::try_from(files.subtrees.clone()) else { return Ok(Proof::NotYet) };
+    let (id_parts, block_parts) = (files.id_parts, files.block_parts);
+    let snapshot =
+        Snapshot { version: Version, block, present, next, steps, attested, subtrees, id_parts, block_parts };
+    Ok(Proof::Whole(Box::new(snapshot)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::testing::{config, found};
+
+    #[test]
+    fn nobody_reads_the_state_for_a_snapshot_once_the_node_has_ended() {
+        let directory = tempfile::tempdir().unwrap();
+        found(directory.path());
+        let genesis = crate::keys::identity::read_genesis(&config(directory.path())).unwrap();
+        let store = Arc::new(ChainStore::open(directory.path(), &genesis).unwrap().0);
+        let snapshots = Arc::new(Snapshots::open(directory.path(), Duration::from_secs(1), &store));
+        snapshots.epoch_ended(&store);
+        snapshots.end();
+        assert_eq!(Arc::strong_count(&store), 1);
+    }
+
+    #[test]
+    fn a_whole_snapshot_outlasts_a_restart_and_one_that_was_begun_does_not() {
+        let directory = tempfile::tempdir().unwrap();
+        found(directory.path());
+        let genesis = crate::keys::identity::read_genesis(&config(directory.path())).unwrap();
+        let (store, _) = ChainStore::open(directory.path(), &genesis).unwrap();
+        let [whole, begun] = ["snapshots/0", "snapshots/9"].map(|name| directory.path().join(name));
+        store.export(&whole, || {}, || true).unwrap();
+        std::fs::create_dir(&begun).unwrap();
+        let snapshots = Snapshots::open(directory.path(), Duration::from_secs(1), &store);
+        assert!(snapshots.part(Height::ZERO, 0).unwrap().is_some() && !begun.exists());
+        Snapshots::open(directory.path(), Duration::ZERO, &store);
+        assert!(!whole.exists(), "who is to have none has none");
+    }
+}

@@ -1,0 +1,68 @@
+//! Who can really exchange votes: each node publishes whether it votes and which validators it is connected with.
+
+use crate::context::Shared;
+use std::collections::BTreeMap;
+use syndic_types::codec::{self, List};
+use syndic_types::institution::{INSTITUTIONS_MAX, InstitutionCode};
+use syndic_types::numbers::Timestamp;
+
+/// A peer sends its status every second. One that has not for so many milliseconds is frozen or cut off.
+const SILENCE_MAX: u64 = 8_000;
+
+type Codes = List<InstitutionCode, INSTITUTIONS_MAX>;
+
+/// What a node says of itself. It is a hint for operators, and decides nothing about votes or money.
+#[derive(Debug, Clone)]
+pub struct Presence {
+    pub is_voting: bool,
+    /// The validators that it is connected with.
+    pub links: Vec<InstitutionCode>,
+    /// The institutions whose node key a second process has shown it.
+    pub duplicates: Vec<InstitutionCode>,
+}
+
+impl Presence {
+    pub(super) fn encode(self) -> Vec<u8> {
+        let codes = |codes| Codes::try_from(codes).unwrap_or_default();
+        codec::encode(&(self.is_voting, codes(self.links), codes(self.duplicates)))
+    }
+
+    fn decode(bytes: &[u8]) -> Option<Self> {
+        let (is_voting, links, duplicates): (bool, Codes, Codes) = codec::decode(bytes, bytes.len()).ok()?;
+        Some(Self { is_voting, links: links.into_vec(), duplicates: duplicates.into_vec() })
+    }
+}
+
+/// A connected peer.
+#[derive(Debug, Clone)]
+pub struct Neighbour {
+    /// None for a node of release 0.1.0.
+    pub presence: Option<Presence>,
+    pub is_silent: bool,
+    /// Where a second process with its key dialled from.
+    pub duplicate: Option<String>,
+}
+
+impl Neighbour {
+    /// Whether it votes, if that is known.
+    pub fn is_voting(&self) -> Option<bool> {
+        if self.is_silent { Some(false) } else { self.presence.as_ref().map(|presence| presence.is_voting) }
+    }
+}
+
+/// The connected peers.
+pub fn neighbours(shared: &Shared, now: Timestamp) -> BTreeMap<InstitutionCode, Neighbour> {
+    let reports = shared.board.peers();
+    let connected = shared.peers().into_iter().filter(|(_, peer)| peer.connected);
+    let neighbours = connected.filter_map(|(key, peer)| {
+        let is_new =
+            peer.since.and_then(|since| since.elapsed().ok()).is_some_and(|age| age.as_millis() < SILENCE_MAX.into());
+        let neighbour = Neighbour {
+            presence: shared.network.presence_of(&peer.key).and_then(|bytes| Presence::decode(&bytes)),
+            is_silent: !is_new && reports.get(&key).is_none_or(|report| now.since(report.heard) > SILENCE_MAX),
+            duplicate: shared.network.duplicate_of(&peer.key),
+        };
+        Some((shared.institution_of(&peer.key)?, neighbour))
+    });
+    neighbours.collect()
+}

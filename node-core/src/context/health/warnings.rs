@@ -1,0 +1,96 @@
+//! What stops nothing now, but will: missing links, a wrong clock, a copied node key, reveal chains near their end.
+
+use super::presence::Neighbour;
+use crate::context::Shared;
+use crate::process::clock;
+use std::collections::BTreeMap;
+use syndic_types::institution::InstitutionCode;
+use syndic_types::numbers::Timestamp;
+
+/// A reveal chain is near its end with a quarter of its links left, or with this many: an hour of full load.
+const LINKS_LEFT_MIN: u64 = 10_000;
+
+/// Warnings by a key that stays the same while their figures change.
+pub(super) type Warnings = BTreeMap<String, String>;
+
+pub(super) fn of_clock(shared: &Shared, now: Timestamp, warnings: &mut Warnings) {
+    let ahead = shared.board.clock_offset(now);
+    let words =
+        |offset: i64| format!("{} s {}", offset.unsigned_abs() / 1000, if offset < 0 { "behind" } else { "ahead" });
+    if let Some(jump) = clock::review(ahead) {
+        let text = format!(
+            "the system clock jumped {}, and this node ignores that: correct the clock, or restart the node if it is right now",
+            words(jump)
+        );
+        warnings.insert("clock jump".to_owned(), text);
+    }
+    let tolerated = shared.epoch().terms.parameters.clock_drift_max.max(clock::STEP_MAX.unsigned_abs());
+    if let Some(ahead) = ahead.filter(|ahead| ahead.unsigned_abs() > tolerated) {
+        let text = format!("this node's clock is {} compared with its peers': correct the system clock", words(ahead));
+        warnings.insert("clock".to_owned(), text);
+    }
+}
+
+pub(super) fn of_peers(shared: &Shared, peers: &BTreeMap<InstitutionCode, Neighbour>, warnings: &mut Warnings) {
+    let (epoch, own) = (shared.epoch(), shared.institution);
+    let validators = peers.iter().filter(|(code, _)| epoch.set.index_of(**code).is_some());
+    let voting = validators
+        .filter_map(|(code, peer)| Some((*code, peer.presence.as_ref().filter(|_| peer.is_voting() == Some(true))?)));
+    let voting: BTreeMap<_, _> = voting.collect();
+    let mut missing = Vec::new();
+    for (code, presence) in &voting {
+        missing.extend(
+            voting.keys().filter(|other| code < *other && !presence.links.contains(other)).map(|other| (*code, *other)),
+        );
+        if epoch.set.index_of(own).is_some() {
+            missing.extend(
+                presence
+                    .links
+                    .iter()
+                    .filter(|other| **other != own && !peers.contains_key(other))
+                    .map(|other| (own, *other)),
+            );
+        }
+    }
+    missing.sort_unstable();
+    missing.dedup();
+    if !missing.is_empty() {
+        let pairs: Vec<String> = missing.iter().take(10).map(|(one, other)| format!("{one} and {other}")).collect();
+        let text = format!(
+            "validators are running but not connected with each other ({}): the chain may halt if another one stops; check their \
+             `peers` settings and firewalls",
+            pairs.join(", ")
+        );
+        warnings.insert("links".to_owned(), text);
+    }
+    for (code, peer) in peers {
+        if let Some(address) = &peer.duplicate {
+            let text = format!("a second process at {address} uses the node key of {code}: tell its operator");
+            warnings.insert(format!("duplicate of {code}"), text);
+        }
+        if peer.presence.as_ref().is_some_and(|presence| presence.duplicates.contains(&own)) {
+            let text = format!(
+                "{code} reports a second process with this node's key: stop it; the log of {code} has its address"
+            );
+            warnings.entry("duplicate".to_owned()).or_insert(text);
+        }
+    }
+}
+
+/// Gives the fewest turns that any validator has links for. Only a single endless epoch can use them up.
+pub(super) fn of_reveals(shared: &Shared, warnings: &mut Warnings) -> Option<u64> {
+    let epoch = shared.epoch();
+    let left = shared.board.turns(epoch.terms.epoch())?.links_left(&epoch.set);
+    let is_endless = epoch.terms.parameters.epoch_length == 0;
+    for (validator, left) in epoch.set.validators().iter().zip(&left) {
+        if is_endless && *left <= u64::from(validator.reveal.links / 4).max(LINKS_LEFT_MIN) {
+            let code = validator.institution;
+            let text = format!(
+                "{code} can lead only {left} more views, since `epoch_length` is 0 and its reveal chain is never renewed; the chain \
+                 halts when no validator can lead: see \"Reveal chains\" in docs/operations.md"
+            );
+            warnings.insert(format!("reveals of {code}"), text);
+        }
+    }
+    left.into_iter().min()
+}

@@ -1,0 +1,59 @@
+//! Where the chain stands, by this node's own word and by that of its peers.
+
+use crate::config::BLOCKS_BEHIND_SYNCED;
+use crate::context::Shared;
+use syndic_storage::Head;
+use syndic_types::numbers::{Height, Timestamp, Weight};
+
+/// How old a report of a peer may be to say where the chain is, in milliseconds.
+const REPORT_AGE_MAX: u64 = 30_000;
+
+/// Where the chain stands, as far as this node knows.
+#[derive(Debug, Clone, Copy)]
+pub struct Standing {
+    /// The last executed block.
+    pub head: Head,
+    /// The newest height known here to be final.
+    pub final_height: Height,
+    /// How many blocks are final, here or by the word of more than a third of the weight, and not executed here.
+    pub blocks_behind: u64,
+}
+
+impl Standing {
+    pub fn of(shared: &Shared, now: Timestamp) -> Self {
+        let head = shared.store.head();
+        let final_here = shared.board.agreement().map_or(Height::ZERO, |report| report.final_height);
+        let final_height = final_here.max(head.height);
+        let reached = reported_height(shared, now).max(final_height);
+        Self { head, final_height, blocks_behind: reached.since(head.height) }
+    }
+
+    pub const fn is_synced(&self) -> bool {
+        self.blocks_behind <= BLOCKS_BEHIND_SYNCED
+    }
+}
+
+/// The height that validators of more than a third of the weight say they have reached: at least one of them is
+/// honest.
+fn reported_height(shared: &Shared, now: Timestamp) -> Height {
+    let reports = shared.board.peers();
+    let fresh = reports.iter().filter(|(_, report)| now.since(report.heard) < REPORT_AGE_MAX);
+    let epoch = shared.epoch();
+    let weight = |key| Some(epoch.set.weight(epoch.set.index_of(shared.institution_of(key)?)?));
+    let said: Vec<(Height, Weight)> =
+        fresh.filter_map(|(key, report)| Some((report.status.height, weight(key)?))).collect();
+    reached_by_a_third(said, epoch.set.total())
+}
+
+/// The highest height that more than a third of the weight names or exceeds.
+pub fn reached_by_a_third(mut said: Vec<(Height, Weight)>, total: Weight) -> Height {
+    said.sort_unstable_by_key(|(height, _)| std::cmp::Reverse(*height));
+    let mut weight = 0u128;
+    for (height, more) in said {
+        weight += u128::from(more.get());
+        if weight * 3 > u128::from(total.get()) {
+            return height;
+        }
+    }
+    Height::ZERO
+}

@@ -1,0 +1,6 @@
+//! The node key and the vote key: reading, checking and rotating them.
+
+pub mod identity;
+pub mod next_vote_key;
+pub mod node_key;
+pub mod node_key_rotation;

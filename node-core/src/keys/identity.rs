@@ -1,0 +1,94 @@
+//! The node's identity: its genesis and its keys, read and checked against each other before any store is opened.
+
+use crate::config::Config;
+use crate::keys::node_key::{self, NodeKeys};
+use crate::process::file_error::cure;
+use crate::process::run_error::{RunError, said};
+use std::sync::Arc;
+use syndic_api_schema::genesis_file::{self, GenesisFileError};
+use syndic_types::epoch::EpochTerms;
+use syndic_types::genesis::{ChainId, Genesis};
+use syndic_types::signature::SecretKey;
+use syndic_types::validator_set::{ValidatorIndex, ValidatorSet};
+
+/// Reads the genesis file of a configuration.
+///
+/// # Errors
+/// It can't be read, or founds no chain.
+pub fn read_genesis(config: &Config) -> Result<Genesis, RunError> {
+    read_genesis_by(config, genesis_file::read)
+}
+
+/// The chain that the genesis file of a configuration founds.
+///
+/// # Errors
+/// The file can't be read, or founds no chain.
+pub fn read_chain(config: &Config) -> Result<ChainId, RunError> {
+    read_genesis_by(config, genesis_file::read_founders).map(|(_, chain)| chain)
+}
+
+/// Opens the genesis file of a configuration.
+pub fn open_genesis(config: &Config) -> Result<std::fs::File, RunError> {
+    let path = config.genesis.display();
+    std::fs::File::open(&config.genesis).map_err(|error| {
+        said(format!("{path}: {error}; {}", cure(&error, "get the genesis file that the founders agreed on")))
+    })
+}
+
+fn read_genesis_by<T>(
+    config: &Config,
+    read: impl FnOnce(std::fs::File) -> Result<T, GenesisFileError>,
+) -> Result<T, RunError> {
+    let path = config.genesis.display();
+    read(open_genesis(config)?)
+        .map_err(|error| said(format!("{path}: {error}: get the genesis file that the founders agreed on")))
+}
+
+/// What is known before anything is opened.
+pub struct Identity {
+    /// Without its accounts: their state is in the chain store, and there may be millions.
+    pub genesis: Genesis,
+    /// The terms of the first epoch.
+    pub terms: EpochTerms,
+    pub set: ValidatorSet,
+    /// The newest of its node keys.
+    pub node_key: SecretKey,
+    pub node_keys: Arc<NodeKeys>,
+    /// Its place among the validators, if it is to vote.
+    pub me: Option<ValidatorIndex>,
+}
+
+impl Identity {
+    pub fn read(config: &Config) -> Result<Self, RunError> {
+        let (genesis, chain) = read_genesis_by(config, genesis_file::read_founders)?;
+        let terms = syndic_consensus::election::founders_terms(chain, &genesis).map_err(said)?;
+        let set = terms.set().map_err(said)?;
+        let node_key = node_key::read(&config.node_key).map_err(said)?;
+        let node_keys = Arc::new(NodeKeys::new(config.node_key.clone(), node_key.clone()));
+        if config.founder {
+            check_founder(config, &genesis, &node_key, &node_keys)?;
+        }
+        let me = set.index_of(config.institution).filter(|_| !config.observe);
+        Ok(Self { genesis, terms, set, node_key, node_keys, me })
+    }
+}
+
+/// A founder's node has the keys of the genesis, also where governance replaced them: its key file keeps the old ones.
+fn check_founder(config: &Config, genesis: &Genesis, newest: &SecretKey, all: &NodeKeys) -> Result<(), RunError> {
+    let institution = genesis.institution(config.institution).ok_or_else(|| {
+        RunError::Contradiction(format!(
+            "{} is not in the genesis: check `institution`; one that joins later says `founder = false`",
+            config.institution
+        ))
+    })?;
+    if institution.node_key.is_some_and(|key| all.secret_of(key).is_some()) {
+        return Ok(());
+    }
+    Err(RunError::Contradiction(format!(
+        "{}: its public half is {}, the genesis lists another node key for {}: put the files of one node and one network \
+         together, do not make new keys; if governance replaced the key, say `founder = false`",
+        config.node_key.display(),
+        newest.public(),
+        config.institution,
+    )))
+}

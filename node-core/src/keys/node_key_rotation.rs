@@ -1,0 +1,149 @@
+//! The key that this node shows to the others when it connects:
+//!
+//! - it is the one by which the newest state knows the node. When the members decide on another one, they let the node in with
+//!   either until the epoch is over, so that it changes over without losing a connection. Batches are signed by the terms of
+//!   each epoch, whichever key is shown;
+//! - while nobody lets the node in, its keys take turns: the others may have gone on without it, and know it by a newer one.
+
+use crate::config::Config;
+use crate::keys::identity::Identity;
+use crate::keys::node_key::NodeKeys;
+use std::net::SocketAddr;
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+use syndic_network::{NetworkConfig, NetworkHandle, Peer};
+use syndic_types::genesis::ChainId;
+use syndic_types::signature::{PublicKey, SecretKey};
+
+/// How long nobody has let this node in when another key has its turn.
+const ALONE_MAX: Duration = Duration::from_secs(10);
+/// How often it is looked whether anybody has.
+const LOOK_EVERY: Duration = Duration::from_secs(1);
+/// A key that was tried in vain is not tried again for so long, unless it has its turn.
+const PAUSE: Duration = Duration::from_secs(3);
+
+/// The key that is shown, and the others.
+pub struct OwnKey {
+    keys: Arc<NodeKeys>,
+    shown: SecretKey,
+    /// The last one that was tried.
+    tried: PublicKey,
+    /// Since when nobody has let this node in.
+    alone_since: Instant,
+    /// When the key by which the state knows this node may be tried again.
+    again_at: Instant,
+    /// One by which the state knows this node, and which it does not have: that is said once.
+    lacks: Option<PublicKey>,
+    chain: ChainId,
+    listen: SocketAddr,
+}
+
+impl OwnKey {
+    /// Begins with the key by which the state knows this node, else with the newest.
+    pub fn new(config: &Config, identity: &Identity, named: Option<PublicKey>) -> Self {
+        let keys = identity.node_keys.clone();
+        let shown = named.and_then(|named| keys.secret_of(named)).unwrap_or_else(|| identity.node_key.clone());
+        let (tried, chain, listen) = (shown.public(), identity.set.chain(), config.listen);
+        let now = Instant::now();
+        Self { keys, shown, tried, alone_since: now, again_at: now, lacks: None, chain, listen }
+    }
+
+    /// What the network starts with.
+    pub fn network(&self, peers: Vec<Peer>) -> NetworkConfig {
+        self.network_of(self.shown.clone(), peers)
+    }
+
+    fn network_of(&self, key: SecretKey, peers: Vec<Peer>) -> NetworkConfig {
+        NetworkConfig::new(key, self.chain, vec![self.listen], peers)
+    }
+
+    /// Waits until another key is to be shown; `named` is the one by which the newest state knows this node. Can be dropped.
+    pub async fn next(&mut self, network: &NetworkHandle, named: Option<PublicKey>) -> SecretKey {
+        loop {
+            // A connection that stands may still be refused by the far side; who answers has let this node in.
+            if network.peers().iter().any(|peer| peer.round_trip.is_some()) {
+                self.alone_since = Instant::now();
+            }
+            if let Some(next) = self.in_turn().or_else(|| self.named(named)) {
+                return next;
+            }
+            tokio::time::sleep(LOOK_EVERY).await;
+        }
+    }
+
+    /// The key whose turn it is, where nobody has let this node in for a while.
+    fn in_turn(&mut self) -> Option<SecretKey> {
+        if self.alone_since.elapsed() < ALONE_MAX {
+            return None;
+        }
+        self.alone_since = Instant::now();
+        let next = self.keys.after(self.tried)?;
+        self.tried = next.public();
+        (self.tried != self.shown.public()).then_some(next)
+    }
+
+    /// The key by which the state knows this node, if another one is shown: one that had its turn may be let in only until the
+    /// epoch is over.
+    fn named(&mut self, named: Option<PublicKey>) -> Option<SecretKey> {
+        let key = named.filter(|key| *key != self.shown.public())?;
+        let secret = self.keys.secret_of(key);
+        if secret.is_none() && self.lacks != Some(key) {
+            self.lacks = Some(key);
+            tracing::warn!(
+                node_key = %key,
+                "the members know this node by a key that is not in its key file, and cut it off when the epoch is over: \
+                 bring the key back, or propose one that is there (`syndic-node new-node-key` makes one)"
+            );
+        }
+        secret.filter(|_| Instant::now() >= self.again_at)
+    }
+
+    /// Shows a key from now on, if these peers let the node in with it; takes seconds at most. To be dropped only when the node
+    /// ends.
+    pub async fn show(&mut self, key: SecretKey, network: &NetworkHandle, peers: &[Peer]) {
+        let config = self.network_of(key.clone(), peers.to_vec());
+        let changed = network.change_key(&config).await;
+        self.again_at = Instant::now() + PAUSE;
+        match changed {
+            Ok(true) => {
+                tracing::info!(node_key = %key.public(), "this node shows the others another key from now on");
+                self.tried = key.public();
+                self.shown = key;
+            }
+            Ok(false) => tracing::debug!(node_key = %key.public(), "too few let this node in with this key"),
+            Err(error) => tracing::warn!("this node can't connect with another of its keys yet: {error}"),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::keys::node_key;
+    use crate::testing::{config, found};
+    use syndic_network::Network;
+
+    #[tokio::test]
+    async fn a_node_goes_back_to_the_key_by_which_the_state_knows_it_after_another_had_its_turn() {
+        let directory = tempfile::tempdir().unwrap();
+        found(directory.path());
+        let mut config = config(directory.path());
+        config.listen.set_port(0);
+        let old = node_key::read(&config.node_key).unwrap().public();
+        node_key::add(&config.node_key, SecretKey::from_seed(&[9; 32])).unwrap();
+        let identity = Identity::read(&config).unwrap();
+        let new = identity.node_key.public();
+        let mut own = OwnKey::new(&config, &identity, Some(new));
+        let (network, _events) = Network::start(own.network(Vec::new())).await.unwrap();
+        assert!(own.named(Some(new)).is_none() && own.in_turn().is_none());
+        // Nobody was there for a while.
+        own.alone_since = own.alone_since.checked_sub(ALONE_MAX).unwrap();
+        let turn = own.next(&network, Some(new)).await;
+        assert_eq!(turn.public(), old);
+        own.shown = turn;
+        assert_eq!(own.next(&network, Some(new)).await.public(), new);
+        // One that was tried in vain has a pause.
+        own.again_at = Instant::now() + ALONE_MAX;
+        assert!(own.named(Some(new)).is_none());
+    }
+}

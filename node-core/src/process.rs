@@ -1,0 +1,12 @@
+//! The process: its clock, randomness, limits, status and supervision. This is the only clock and randomness of a node.
+
+pub mod alarm;
+pub mod clock;
+pub mod entropy;
+pub mod fd_limit;
+pub mod file_error;
+pub mod free_space;
+pub mod log_queue;
+pub mod run_error;
+pub mod status;
+pub mod supervisor;

@@ -1,0 +1,66 @@
+//! Files and connections that this process may have open: the limit is checked at the start, so that one that is too low
+//! shows then, and not under load.
+
+use syndic_storage::OPEN_FILES_MAX;
+
+/// Connections of other nodes in their handshake, and the most with each peer: the bounds of the network.
+const HANDSHAKES_MAX: u64 = 256;
+const CONNECTIONS_PER_PEER_MAX: u64 = 4;
+/// The standard streams, the runtime's own, the listeners, the mark of the vote journal, directories that are listed.
+const OTHERS_MAX: u64 = 64;
+
+/// Why the node does not start.
+#[derive(Debug, thiserror::Error)]
+#[error(
+    "this process may have {limit} files and connections open, {needed} are needed: raise the limit (LimitNOFILE= of \
+     systemd, `ulimit -n` in a shell), then start again"
+)]
+pub struct LimitTooLow {
+    limit: u64,
+    needed: u64,
+}
+
+/// How many may be open at a time.
+const fn needed(api_handles: u64, peers: u64) -> u64 {
+    OPEN_FILES_MAX + api_handles + HANDSHAKES_MAX + CONNECTIONS_PER_PEER_MAX * peers + OTHERS_MAX
+}
+
+/// Raises this process's own limit as far as is needed and permitted.
+///
+/// # Errors
+/// It stays too low.
+pub fn prepare(api_handles: u64, peers: usize) -> Result<(), LimitTooLow> {
+    use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
+    let needed = needed(api_handles, peers as u64);
+    let limits = getrlimit(Resource::Nofile);
+    if limits.current.is_none_or(|current| current >= needed) {
+        return Ok(());
+    }
+    let raised = Rlimit { current: Some(needed), maximum: limits.maximum };
+    setrlimit(Resource::Nofile, raised).map_err(|_| LimitTooLow { limit: limits.current.unwrap_or(needed), needed })
+}
+
+/// How many are open, and how many may be; none where the system does not tell.
+pub fn count() -> Option<(u64, u64)> {
+    let open = std::fs::read_dir("/proc/self/fd").ok()?.count() as u64;
+    let limit = rustix::process::getrlimit(rustix::process::Resource::Nofile).current.unwrap_or(u64::MAX);
+    Some((open, limit))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_limit_too_low_is_raised_as_far_as_is_permitted_and_said_where_it_is_not() {
+        use rustix::process::{Resource, getrlimit};
+        prepare(1024, 3).unwrap();
+        let limits = getrlimit(Resource::Nofile);
+        assert!(limits.current.is_none_or(|current| current >= needed(1024, 3)), "{limits:?}");
+        let (open, limit) = count().unwrap();
+        assert!(open >= 3 && open < limit, "{open} of {limit}");
+        // More than any system permits.
+        let error = prepare(1024, usize::MAX / 8).unwrap_err().to_string();
+        assert!(error.contains("raise the limit"), "{error}");
+    }
+}

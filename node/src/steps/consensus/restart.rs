@@ -1,0 +1,82 @@
+//! What a node finds on its disk when it starts, checked and handed to the agreement core.
+
+use syndic_consensus::agreement::{BatchInfo, Recovered};
+use syndic_node_core::process::clock;
+use syndic_storage::{BatchStore, ChainStore, JournalContent, JournalError, RecoveredPromises, StorageError};
+use syndic_types::batch::BATCH_WINDOW_MILLISECONDS;
+use syndic_types::block::Block;
+use syndic_types::genesis::Genesis;
+use syndic_types::hash::Digest;
+use syndic_types::numbers::Height;
+use syndic_types::validator_set::ValidatorSet;
+
+/// What the core is told of a batch that is on the disk.
+pub fn known_batch(digest: Digest, info: &syndic_storage::BatchInfo) -> BatchInfo {
+    let syndic_storage::BatchInfo { author, created, epoch, bytes } = *info;
+    BatchInfo { digest, author, created, epoch, bytes }
+}
+
+/// Why what was found can't be used.
+#[derive(Debug, thiserror::Error)]
+pub enum RecoverError {
+    /// The disk fails.
+    #[error(transparent)]
+    Storage(#[from] StorageError),
+    /// The journal is damaged.
+    #[error(transparent)]
+    Journal(#[from] JournalError),
+    /// The newest attestation certificate is damaged.
+    #[error(
+        "the newest attestation certificate on the disk does not hold: the chain is damaged; move it away, it is fetched anew"
+    )]
+    Attested,
+    /// The chain lacks its own head.
+    #[error("the chain has no block at its own height {0}: it is damaged; move it away, it is fetched anew")]
+    NoHead(Height),
+}
+
+/// Reads everything; an observer has no journal.
+///
+/// # Errors
+/// The disk fails, or what is on it can't be right.
+pub fn recover(
+    genesis: &Genesis,
+    set: &ValidatorSet,
+    store: &ChainStore,
+    batches: &BatchStore,
+    journal: Option<JournalContent>,
+) -> Result<Recovered, RecoverError> {
+    let head = store.head();
+    let last_final = match head.height {
+        Height::ZERO => Block::genesis(set.chain(), genesis.created),
+        height => store.block(height)?.ok_or(RecoverError::NoHead(height))?,
+    };
+    let last_final_digest = last_final.digest();
+    let mut recovered = Recovered::genesis(set.chain(), genesis.created);
+    recovered.last_final = last_final;
+    recovered.last_final_digest = last_final_digest;
+    recovered.ordered = store.ordered_batches()?;
+    let newest = store.newest_attested()?;
+    // Of an epoch that just begins nothing is attested yet.
+    let newest = newest.filter(|certificate| certificate.attestation.epoch == set.epoch());
+    recovered.attested =
+        newest.map(|certificate| certificate.verify(set)).transpose().map_err(|_| RecoverError::Attested)?;
+    let since = clock::now().saturating_sub(BATCH_WINDOW_MILLISECONDS);
+    let held = batches.recent(since)?;
+    recovered.batches = held.into_iter().map(|(digest, info)| known_batch(digest, &info)).collect();
+    if let Some(journal) = journal {
+        recall(&mut recovered, journal.verify(set)?);
+    }
+    Ok(recovered)
+}
+
+/// Adds what the journal has of an epoch.
+pub fn recall(recovered: &mut Recovered, journal: RecoveredPromises) {
+    let RecoveredPromises { promises, certificates, blocks, starts, forgotten_below, stopped } = journal;
+    recovered.promises = promises;
+    recovered.certificates = certificates;
+    recovered.blocks = blocks;
+    recovered.starts = starts;
+    recovered.forgotten_below = forgotten_below;
+    recovered.stopped = stopped.or(recovered.stopped.take());
+}

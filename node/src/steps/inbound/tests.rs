@@ -1,0 +1,32 @@
+//! What of its peers' messages a node takes while its own execution is far behind.
+
+use super::*;
+use syndic_node_core::testing::{TestNode, vote_keys};
+use syndic_types::numbers::View;
+use syndic_types::validator_set::ValidatorIndex;
+use syndic_types::vote::{Start, Subject, Vote};
+
+/// What reaches the core of a peer's vote and its start while so many blocks wait to be executed.
+async fn taken(world: &TestNode, waiting: u64) -> Vec<Input> {
+    let (shared, by) = (world.shared.clone(), ValidatorIndex(1));
+    shared.board.waiting_to_execute.store(waiting, Ordering::Relaxed);
+    let (set, vote_key) = (shared.epoch().set.clone(), &vote_keys()[1]);
+    let vote = Vote::sign(View::new(1), Subject::Nullify, by, &set, vote_key);
+    let start = Start::sign(1, [0; 16], by, &set, vote_key);
+    let ((peer, incoming), (fetcher, _wanted)) = (mpsc::channel(2), mpsc::channel(1));
+    for message in [Message::Vote(*vote), Message::Start(*start)] {
+        peer.send(InboundMessage { from: vote_key.public(), message }).await.unwrap();
+    }
+    drop(peer);
+    let (agreement, events) = std::sync::mpsc::sync_channel(2);
+    tokio::task::spawn_blocking(move || messages(&shared, incoming, &agreement, &fetcher)).await.unwrap();
+    events.iter().filter_map(|event| if let Event::Input(input) = event { Some(*input) } else { None }).collect()
+}
+
+#[tokio::test]
+async fn nothing_more_becomes_final_at_a_node_while_too_many_blocks_wait_to_be_executed() {
+    let world = TestNode::new().await;
+    assert!(matches!(taken(&world, WAITING_TO_EXECUTE_MAX).await[..], [Input::Start(_)]));
+    assert!(matches!(taken(&world, WAITING_TO_EXECUTE_MAX - 1).await[..], [Input::Vote(_), Input::Start(_)]));
+    assert_eq!(world.shared.board.tallies.messages_passed_over.load(Ordering::Relaxed), 1);
+}

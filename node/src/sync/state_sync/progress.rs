@@ -1,0 +1,27 @@
+//! The estimate of how long state sync will still take.
+
+use std::time::Duration;
+
+/// What is left at the pace so far, to be said behind how much of something is done; nothing before there is a pace.
+pub(super) fn left(done: u32, total: u32, elapsed: Duration) -> String {
+    if done == 0 {
+        return String::new();
+    }
+    let rest = elapsed.as_millis() * u128::from(total.saturating_sub(done)) / u128::from(done);
+    format!(", about {} s left", rest.div_ceil(1000))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_rest_takes_as_long_as_the_pace_so_far_says() {
+        let check =
+            |done, seconds, expected: &str| assert_eq!(left(done, 1030, Duration::from_secs(seconds)), expected);
+        check(0, 5, "");
+        check(103, 1, ", about 9 s left");
+        check(1029, 60, ", about 1 s left");
+        check(1030, 60, ", about 0 s left");
+    }
+}

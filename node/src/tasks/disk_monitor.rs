@@ -1,0 +1,93 @@
+//! The disk under the data directory: the node rests before it is full, and goes on when it serves again.
+//!
+//! - what is left when the node begins to rest is what starting again needs;
+//! - the bounds for resting and for going on lie apart, so that a disk at a bound does not make the node flap.
+
+use std::io::Write;
+use std::path::Path;
+use std::sync::Arc;
+use std::time::Duration;
+use syndic_node_core::context::Shared;
+use syndic_node_core::process::free_space::free_bytes;
+use syndic_node_core::process::supervisor::Stopper;
+use syndic_storage::StorageError;
+use tokio::time::{Instant, MissedTickBehavior};
+
+/// With less than this free the node rests.
+const FREE_BYTES_MIN: u64 = 32 * 1024 * 1024;
+/// A resting node goes on when this much is free, and as much as the write-ahead logs that it then writes to tables.
+const ROOM_BYTES: u64 = 64 * 1024 * 1024;
+/// How often the disk is looked at.
+const LOOK_EVERY: Duration = Duration::from_secs(1);
+/// The shortest rest: a disk that fails now and then must not have the node start all the time.
+const REST_MIN: Duration = Duration::from_secs(5);
+/// What is written and read to see whether the disk serves, in bytes.
+const PROBE_BYTES: usize = 64 * 1024;
+const PROBE_NAME: &str = "disk-probe";
+
+/// Watches until the node ends.
+pub(crate) async fn watch(shared: Arc<Shared>, stopper: Stopper) {
+    let mut stopping = shared.stopping.clone();
+    let mut tick = tokio::time::interval(LOOK_EVERY);
+    tick.set_missed_tick_behavior(MissedTickBehavior::Delay);
+    let mut rests_since: Option<Instant> = None;
+    loop {
+        tokio::select! {
+            _ = tick.tick() => {}
+            _ = stopping.wait_for(|stops| *stops) => return,
+        }
+        // It rests for another reason, and will not go on.
+        if shared.board.fault().is_some_and(|fault| !fault.is_passing) {
+            continue;
+        }
+        let looking = shared.clone();
+        if !shared.board.is_resting() {
+            let looked = tokio::task::spawn_blocking(move || check_room(&looking.data)).await;
+            if let Ok(Err(error)) = looked {
+                stopper.rest(&error);
+            }
+            continue;
+        }
+        if rests_since.get_or_insert_with(Instant::now).elapsed() >= REST_MIN
+            && tokio::task::spawn_blocking(move || serves_again(&looking)).await.unwrap_or(false)
+        {
+            tracing::info!("the disk serves again: this node starts again, in the same process");
+            return stopper.start_again();
+        }
+    }
+}
+
+/// Whether there is room enough to work.
+///
+/// # Errors
+/// There is not.
+pub(crate) fn check_room(data: &Path) -> Result<(), StorageError> {
+    match free_bytes(data) {
+        Ok(free) if free < FREE_BYTES_MIN => Err(StorageError::Disk {
+            path: data.to_owned(),
+            cause: format!("only {free} bytes are free, {FREE_BYTES_MIN} must stay free"),
+        }),
+        // Where the system does not say, the first write that fails does.
+        _ => Ok(()),
+    }
+}
+
+fn serves_again(shared: &Shared) -> bool {
+    let logs = |usage: Result<syndic_storage::DiskUsage, StorageError>| usage.map_or(0, |usage| usage.log_bytes);
+    let needed =
+        ROOM_BYTES.saturating_add(logs(shared.store.disk_usage())).saturating_add(logs(shared.batches.disk_usage()));
+    free_bytes(&shared.data).is_ok_and(|free| free >= needed) && probe(&shared.data).is_ok()
+}
+
+/// Writes a file, syncs it and takes it away.
+fn probe(data: &Path) -> std::io::Result<()> {
+    let path = data.join(PROBE_NAME);
+    let write = || {
+        let mut file = std::fs::File::create(&path)?;
+        file.write_all(&[0x5a; PROBE_BYTES])?;
+        file.sync_all()
+    };
+    let written = write();
+    std::fs::remove_file(&path)?;
+    written
+}

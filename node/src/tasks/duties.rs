@@ -1,0 +1,185 @@
+//! Duties: what a validator's node itself says on the ledger, signed with its vote key.
+//!
+//! - in the second half of each epoch, that it is ready for the next one, with a new reveal chain: without that it is not
+//!   elected;
+//! - who contradicted itself, with the evidence.
+
+use std::sync::Arc;
+use std::time::Duration;
+use syndic_consensus::agreement::VotingState;
+use syndic_consensus::election;
+use syndic_node_core::context::Shared;
+use syndic_node_core::context::sync_status::Standing;
+use syndic_node_core::keys::next_vote_key::NextKey;
+use syndic_node_core::process::clock;
+use syndic_node_core::process::entropy;
+use syndic_types::codec::{List, Version};
+use syndic_types::evidence::Accusation;
+use syndic_types::instruction::Instruction;
+use syndic_types::numbers::{Epoch, Timestamp};
+use syndic_types::reveal::{RevealAnchor, RevealChain};
+use syndic_types::signature::SecretKey;
+use syndic_types::state::{Readiness, StateKey, StateValue};
+use syndic_types::transaction::{Transaction, signers_of};
+
+/// How often a node looks for what it has to say.
+const LOOK_EVERY: Duration = Duration::from_millis(250);
+/// What was not executed by then is said again, in milliseconds; sooner where epochs are short.
+const SAY_AGAIN: u64 = 5_000;
+/// How long what it says is valid, in milliseconds.
+const VALIDITY: u64 = 60_000;
+
+/// Does a validator's duties until the node ends.
+pub(crate) async fn run(shared: Arc<Shared>, own: SecretKey, next: Arc<NextKey>) {
+    let mut tick = tokio::time::interval(LOOK_EVERY);
+    tick.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
+    let mut stopping = shared.stopping.clone();
+    let mut said = Timestamp::ZERO;
+    let mut known_jail = None;
+    loop {
+        tokio::select! {
+            _ = tick.tick() => {}
+            _ = stopping.changed() => return,
+        }
+        let jail = shared.epoch().terms.jailed.iter().find(|(code, _)| *code == shared.institution).copied();
+        if jail != known_jail && jail.is_some() {
+            tracing::warn!(
+                "this validator missed too many of its turns and is not elected any more: repair the cause, then say \
+                 `syndic institution unjail {}`",
+                shared.institution
+            );
+        }
+        known_jail = jail;
+        let now = clock::now();
+        // Of the half epoch in which readiness counts, no more than a quarter is lost to a word that did not arrive.
+        let again = match shared.epoch().terms.parameters.epoch_length {
+            0 => SAY_AGAIN,
+            length => SAY_AGAIN.min(length / 8),
+        };
+        if !clock::is_over(said, again, now) {
+            continue;
+        }
+        // Whoever changes its key says with the new one that it is ready.
+        let registered = shared.members.present().get(&shared.institution).and_then(|member| member.candidate);
+        let replaced = registered.map(|candidate| candidate.vote_key).filter(|key| *key != own.public());
+        let looked = tokio::task::spawn_blocking({
+            let next = next.clone();
+            move || replaced.and_then(|key| next.secret_of(key))
+        });
+        let vote_key = looked.await.ok().flatten().unwrap_or_else(|| own.clone());
+        let instructions = due(&shared, &vote_key, now).await;
+        if !instructions.is_empty() {
+            said = now;
+            say(&shared, &vote_key, instructions, now).await;
+        }
+    }
+}
+
+async fn due(shared: &Arc<Shared>, vote_key: &SecretKey, now: Timestamp) -> Vec<Instruction> {
+    let mut due = accusations(shared);
+    let (members, epoch) = (shared.members.present(), shared.epoch());
+    let (number, parameters) = (epoch.terms.epoch(), epoch.terms.parameters);
+    let member = members.get(&shared.institution);
+    let is_candidate =
+        member.and_then(|member| member.candidate).is_some_and(|candidate| candidate.vote_key == vote_key.public());
+    let has_said = has_said(member.and_then(|member| member.ready), number, shared.protocol);
+    // Who has stopped votes with another key only. Were it elected all the same, it would be jailed.
+    let has_stopped = shared.vote_key == Some(vote_key.public())
+        && shared.board.agreement().is_none_or(|report| matches!(report.voting, VotingState::Stopped { .. }));
+    if parameters.epoch_length > 0
+        && now >= epoch.terms.second_half()
+        && is_candidate
+        && !has_said
+        && !has_stopped
+        && Standing::of(shared, now).is_synced()
+    {
+        let (key, links) = (vote_key.clone(), election::reveal_links(&parameters));
+        let registered = member.and_then(|member| member.candidate).map(|candidate| candidate.reveal);
+        // Many hashes: not for the threads that wait on sockets.
+        let chain = tokio::task::spawn_blocking(move || next_reveal(&key, registered, number, links));
+        if let Ok(reveal) = chain.await {
+            due.push(Instruction::Ready { by: shared.institution, protocol: shared.protocol, reveal });
+        }
+    }
+    due
+}
+
+/// Whether what the ledger has of this node's readiness still holds. A newer program says it again: where a new version of the
+/// protocol begins, only those are elected who said that they know it.
+fn has_said(ready: Option<Readiness>, epoch: Epoch, protocol: u32) -> bool {
+    ready == Some(Readiness { epoch, protocol })
+}
+
+/// The reveal chain to register in an epoch. One that was registered in it before goes on, as that of the genesis does: another
+/// length of it has the same links, and its end would tell what is still to be revealed.
+fn next_reveal(vote_key: &SecretKey, registered: Option<RevealAnchor>, epoch: Epoch, links: u32) -> RevealAnchor {
+    let same = registered.filter(|registered| registered.epoch == epoch);
+    same.unwrap_or_else(|| RevealChain::of_vote_key(vote_key, epoch, links).anchor())
+}
+
+/// What others must answer for and have not yet, one at a time.
+fn accusations(shared: &Shared) -> Vec<Instruction> {
+    let members = shared.members.present();
+    let open = shared.board.evidence().into_iter().filter_map(|evidence| {
+        let (_, epoch, _) = evidence.offence()?;
+        let epoch = shared.epochs.of(&shared.store, epoch).ok()?;
+        let accusation = Accusation::of(&evidence, &epoch.set)?;
+        let member = members.get(&accusation.accused).filter(|member| member.offence.is_none())?;
+        let former = match shared.store.state(&StateKey::FormerVoteKeys(accusation.accused)) {
+            Ok(Some(StateValue::FormerVoteKeys(former))) => Some(former),
+            _ => None,
+        };
+        let bars = accusation.bars(member, former.as_ref(), shared.epoch().terms.epoch());
+        bars.then(|| Instruction::Accuse(Box::new(accusation)))
+    });
+    open.take(1).collect()
+}
+
+async fn say(shared: &Shared, vote_key: &SecretKey, instructions: Vec<Instruction>, now: Timestamp) {
+    let keys = [vote_key.clone()];
+    for instruction in instructions {
+        let Ok(reference) = entropy::bytes() else { return };
+        let transaction = Transaction {
+            version: Version,
+            chain: shared.chain,
+            valid_until: now.saturating_add(VALIDITY),
+            reference,
+            signers: signers_of(&keys),
+            instructions: List::try_from(vec![instruction]).unwrap_or_default(),
+        };
+        for verdict in shared.submitter.submit_all(vec![Ok(transaction.sign(&keys))], None).await {
+            // It is tried again; another node may have brought the same accusation.
+            if let Err(error) = verdict {
+                tracing::debug!("a duty of this node's validator was not taken: {error}");
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use syndic_types::reveal::RevealCursor;
+
+    #[test]
+    fn a_program_that_knows_another_version_says_again_that_it_is_ready() {
+        let check = |epoch: u64, protocol: u32, expected: bool| {
+            let said = Some(Readiness { epoch: Epoch::new(7), protocol: 1 });
+            assert_eq!(has_said(said, Epoch::new(epoch), protocol), expected, "epoch {epoch}, version {protocol}");
+        };
+        check(7, 1, true);
+        check(7, 2, false);
+        check(8, 1, false);
+    }
+
+    #[test]
+    fn what_is_registered_in_the_first_epoch_tells_no_link_of_the_genesis() {
+        let key = SecretKey::from_seed(&[1; 32]);
+        let first = RevealChain::of_vote_key(&key, Epoch::ZERO, 3_000).anchor();
+        let next = next_reveal(&key, Some(first), Epoch::ZERO, 2_000);
+        // The end of a shorter one would be the link of turn 1,000, from which everybody can compute those of all turns before.
+        assert_eq!(RevealCursor::new(first).check(1_000, next.anchor), None);
+        let later = next_reveal(&key, Some(next), Epoch::new(1), 2_000);
+        assert_eq!((later.epoch, later.links), (Epoch::new(1), 2_000));
+    }
+}

@@ -1,0 +1,57 @@
+//! What a node does not have to keep goes, now and then: blocks, receipts and batches older than `keep`.
+
+use std::sync::Arc;
+use std::time::Duration;
+use syndic_node_core::config::Config;
+use syndic_node_core::context::Shared;
+use syndic_node_core::process::supervisor::Stopper;
+use syndic_types::genesis::Parameters;
+use tokio::time::MissedTickBehavior;
+
+/// How often: a chain begins at the end of an epoch, an hour as a rule.
+const LOOK_EVERY: Duration = Duration::from_secs(10 * 60);
+
+/// Why `keep` does not do what is meant by it, if so.
+pub(crate) fn warning(config: &Config, parameters: &Parameters) -> Option<&'static str> {
+    if config.keep == 0 {
+        None
+    } else if parameters.epoch_length == 0 {
+        Some("`keep` has no effect: only epochs that are over are forgotten, and this chain has no `epoch_length`")
+    } else if config.snapshot_every > config.keep {
+        Some("`snapshot_every` is above `keep`: at times this node has no snapshot for those who join")
+    } else {
+        None
+    }
+}
+
+/// Forgets until the node ends. `keep` is in seconds; zero keeps everything.
+pub(crate) async fn prune(shared: Arc<Shared>, stopper: Stopper, keep: u64) {
+    if keep == 0 {
+        return;
+    }
+    let mut stopping = shared.stopping.clone();
+    let mut tick = tokio::time::interval(LOOK_EVERY);
+    tick.set_missed_tick_behavior(MissedTickBehavior::Delay);
+    loop {
+        tokio::select! {
+            _ = tick.tick() => {}
+            _ = stopping.wait_for(|stops| *stops) => return,
+        }
+        let (pruning, stops) = (shared.clone(), stopping.clone());
+        let pruned = tokio::task::spawn_blocking(move || {
+            let goes_on = || !*stops.borrow() && !pruning.board.is_resting();
+            let keep = keep.saturating_mul(1000);
+            if goes_on() { pruning.store.prune(&pruning.batches, keep, goes_on) } else { Ok(None) }
+        });
+        match pruned.await {
+            Ok(Ok(Some(pruned))) => tracing::info!(
+                height = pruned.height.get(),
+                blocks = pruned.blocks,
+                batches = pruned.batches,
+                "what is older than `keep` is gone: the chain begins after this height"
+            ),
+            Ok(Ok(None)) | Err(_) => {}
+            Ok(Err(error)) => stopper.meet(&error),
+        }
+    }
+}

@@ -1,0 +1,4 @@
+//! The batch store and its garbage collection.
+
+pub(crate) mod gc;
+pub(crate) mod store;

@@ -1,0 +1,8 @@
+//! The chain store: blocks, receipts, histories and the state, committed together.
+
+pub(crate) mod commit;
+pub(crate) mod executed_ids;
+pub(crate) mod reads;
+pub(crate) mod store;
+pub(crate) mod view;
+pub(crate) mod write_buffer;

@@ -1,0 +1,182 @@
+//! The one write batch of a block: header, receipts, transaction index, histories, state, executed ids, head.
+//!
+//! - the new state root is worked out before anything is written, beside the tree as it is; if the write fails
+//!   the store is as it was, and the same commit can be tried again;
+//! - the write survives the end of the process when `commit` returns, and a power cut after the next
+//!   [`ChainStore::sync`]. What a power cut takes away is final blocks whose certificates, batches and votes are
+//!   durable elsewhere (journal, batches, peers): executing them again gives the same effects.
+
+use crate::chain::store::{ChainStore, Head, encode_head};
+use crate::chain::write_buffer::TablesThread;
+use crate::engine::database::{Durability, Writes};
+use crate::engine::error::StorageError;
+use crate::engine::metadata::{HEAD, Metadata};
+use crate::engine::sorted_run::Run;
+use crate::engine::table::Table;
+use crate::state::tree::{Change, NewValue};
+use crate::tables::block_heights::BlockHeights;
+use crate::tables::blocks::Blocks;
+use crate::tables::executed_ids::{ExecutedIds, first_key_of, minute_of};
+use crate::tables::finalizations::Finalizations;
+use crate::tables::histories::Histories;
+use crate::tables::receipts::{BlockReceipts, Receipts};
+use crate::tables::roots::Roots;
+use crate::tables::runs::Runs;
+use crate::tables::state::State;
+use crate::tables::transactions::Transactions;
+use std::collections::BTreeMap;
+use syndic_ledger::Effects;
+use syndic_types::block::Block;
+use syndic_types::certificate::Certificate;
+use syndic_types::codec;
+use syndic_types::hash::{self, Context, Digest};
+use syndic_types::numbers::Height;
+use syndic_types::transaction::TransactionId;
+
+/// A final block that was executed.
+#[derive(Debug, Clone, Copy)]
+pub struct Commit<'a> {
+    /// The block.
+    pub block: &'a Block,
+    /// Its own finalization, where it has one; the finalization of a descendant makes it final too.
+    pub finalization: Option<&'a Certificate>,
+    /// What it does.
+    pub effects: &'a Effects,
+}
+
+/// A block was stored.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Committed {
+    /// The root of the state after it.
+    pub state_root: Digest,
+}
+
+/// A change of the state, encoded and hashed.
+struct EncodedChange {
+    key: Vec<u8>,
+    value: Option<Vec<u8>>,
+    digests: (Digest, Option<Digest>),
+}
+
+impl EncodedChange {
+    fn for_tree(&self) -> Change<'_> {
+        let (key, digest) = self.digests;
+        Change { key, value: digest.map(|digest| NewValue { digest, bytes: self.value.as_deref() }) }
+    }
+}
+
+fn encode_changes(effects: &Effects) -> Vec<EncodedChange> {
+    let changes = effects.changes.iter().map(|(key, value)| {
+        let key = codec::encode(key);
+        let value = value.as_ref().map(codec::encode);
+        let of_value = value.as_ref().map(|value| hash::hash(Context::StateValue, value));
+        EncodedChange { digests: (hash::hash(Context::StateKey, &key), of_value), key, value }
+    });
+    changes.collect()
+}
+
+impl ChainStore {
+    /// Stores a block and all its effects at once.
+    ///
+    /// # Errors
+    /// The disk fails; then nothing of the block is stored, and the same commit can be tried again.
+    ///
+    /// # Panics
+    /// If the block does not follow the head, or the effects are not of its batches: a defect of the caller.
+    pub fn commit(&self, commit: &Commit<'_>) -> Result<Committed, StorageError> {
+        let mut writer = self.lock_writer();
+        if writer.is_closed {
+            return Err(StorageError::defect("a block was committed after the store was closed"));
+        }
+        let (block, effects) = (commit.block, commit.effects);
+        let changes = encode_changes(effects);
+        let update = {
+            let published = self.read_published();
+            assert_eq!(Some(block.height), published.head.height.next(), "blocks are committed in order of height");
+            assert_eq!(block.parent, published.head.block, "a block is committed on its parent");
+            published.tree.update_values(changes.iter().map(EncodedChange::for_tree))
+        };
+        let head = Head::after(block, update.root(), effects.receipts_root);
+        let ids = ids_by_minute(effects);
+        let run = run_of(effects, block.height, &changes);
+        let mut writes = self.write_batch(commit, &head, &ids)?;
+        writes.put_raw::<Runs>(&self.database, &Runs::encode_key(&block.height), run.bytes())?;
+        let is_full = self.read_published().runs.bytes() / 2 >= self.runs_bytes;
+        let in_tables = writer.in_tables(is_full)?;
+        if let Some(after) = in_tables.and_then(Height::next) {
+            writes.delete_range::<Runs>(&self.database, &[], &Runs::encode_key(&after))?;
+        }
+        self.database.write(writes, Durability::Process)?;
+        let mut runs = self.read_published().runs.clone();
+        if in_tables.is_some() {
+            runs.forget();
+        }
+        runs.push(run);
+        let leaving = (writer.tables.is_none() && runs.are_enough(self.runs_bytes)).then(|| runs.leave());
+        let mut published = self.write_published();
+        published.tree.install(update);
+        published.head = head;
+        published.runs = runs;
+        for (minute, ids) in &ids {
+            published.executed.insert(*minute, ids);
+        }
+        effects.expired_id_minutes.iter().for_each(|minute| published.executed.forget(*minute));
+        drop(published);
+        // Only now: a view of the last block must not find in the tables what this one changes.
+        if let Some(runs) = leaving {
+            writer.tables = TablesThread::start(&self.database, runs, block.height);
+        }
+        drop(writer);
+        Ok(Committed { state_root: head.state_root })
+    }
+
+    fn write_batch(
+        &self,
+        commit: &Commit<'_>,
+        head: &Head,
+        ids: &BTreeMap<u64, Vec<TransactionId>>,
+    ) -> Result<Writes, StorageError> {
+        let (database, height, effects) = (&self.database, head.height, commit.effects);
+        let mut writes = Writes::default();
+        writes.put::<Blocks>(database, &height, commit.block)?;
+        writes.put::<BlockHeights>(database, &head.block, &height)?;
+        if let Some(finalization) = commit.finalization {
+            writes.put::<Finalizations>(database, &height, finalization)?;
+        }
+        writes.put::<Roots>(database, &height, &(head.state_root, head.receipts_root))?;
+        let receipts = BlockReceipts::new(&effects.receipts);
+        let receipts = receipts.ok_or_else(|| StorageError::defect("the receipts of a block exceed 4 GiB"))?;
+        writes.put::<Receipts>(database, &height, &receipts)?;
+        for (minute, ids) in ids {
+            writes.put::<ExecutedIds>(database, &(*minute, height), ids)?;
+        }
+        for minute in &effects.expired_id_minutes {
+            let (from, to) = (first_key_of(*minute), first_key_of(minute.saturating_add(1)));
+            writes.delete_range::<ExecutedIds>(database, &from, &to)?;
+        }
+        writes.put::<Metadata>(database, &HEAD, &encode_head(head))?;
+        Ok(writes)
+    }
+}
+
+/// What a block changes in the tables whose keys lie scattered.
+fn run_of(effects: &Effects, height: Height, changes: &[EncodedChange]) -> Run {
+    let mut run = Run::default();
+    changes.iter().for_each(|change| run.put::<State>(&change.key, change.value.as_deref()));
+    for (account, positions) in &effects.histories {
+        run.put::<Histories>(&Histories::encode_key(&(*account, height)), Some(&Histories::encode_value(positions)));
+    }
+    for entry in &effects.entries {
+        let place = (height, entry.position, entry.batch, entry.place);
+        run.put::<Transactions>(entry.id.0.as_bytes(), Some(&Transactions::encode_value(&place)));
+    }
+    run.sorted()
+}
+
+fn ids_by_minute(effects: &Effects) -> BTreeMap<u64, Vec<TransactionId>> {
+    let mut minutes: BTreeMap<u64, Vec<TransactionId>> = BTreeMap::new();
+    for entry in &effects.entries {
+        minutes.entry(minute_of(entry.valid_until)).or_default().push(entry.id);
+    }
+    minutes
+}

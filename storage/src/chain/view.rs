@@ -1,0 +1,274 @@
+//! Reading the state while blocks are committed.
+//!
+//! - a [`StateView`] sees one block's state, in the state tree where it keeps the values and through the cache where it
+//!   does not; it is for short reads, since a commit waits for it;
+//! - a [`StateSnapshot`] sees one block's state however long it is kept, past the cache; it is for listings and
+//!   audits.
+//!
+//! Why a view is never torn: tree and runs change while no view is open, and the tables get only what runs said before.
+
+use crate::chain::store::{ChainStore, Head, Published};
+use crate::chain::write_buffer::Runs;
+use crate::engine::database::{Database, KeyRange, RawEntry, confirmed};
+use crate::engine::error::StorageError;
+use crate::engine::table::Table;
+use crate::state::tree::Kept;
+use crate::tables;
+use crate::tables::state::State;
+use crate::tables::transactions::Transactions;
+use rocksdb::{IteratorMode, SnapshotWithThreadMode};
+use syndic_ledger::{StateRead, Unreadable};
+use syndic_types::account::AccountId;
+use syndic_types::codec;
+use syndic_types::hash::Digest;
+use syndic_types::numbers::Timestamp;
+use syndic_types::proof::key_digest;
+use syndic_types::state::{StateKey, StateValue};
+use syndic_types::transaction::TransactionId;
+
+/// The state as one block left it, for short reads.
+pub struct StateView<'a> {
+    store: &'a ChainStore,
+    published: &'a Published,
+}
+
+impl<'a> StateView<'a> {
+    pub(crate) const fn new(store: &'a ChainStore, published: &'a Published) -> Self {
+        Self { store, published }
+    }
+
+    /// The block.
+    pub const fn head(&self) -> &Head {
+        &self.published.head
+    }
+
+    /// A value, with the reason if it can't be read.
+    ///
+    /// # Errors
+    /// The disk fails.
+    pub fn value(&self, key: &StateKey) -> Result<Option<StateValue>, StorageError> {
+        self.value_at(key, &key_digest(key))
+    }
+
+    fn value_at(&self, key: &StateKey, digest: &Digest) -> Result<Option<StateValue>, StorageError> {
+        let damaged = |cause| self.store.database.damaged(format!("a value of the state: {cause}"));
+        let digest = match self.published.tree.kept(digest) {
+            None => return Ok(None),
+            Some(Kept::Value(bytes)) => return codec::decode_trusted(bytes).map(Some).map_err(damaged),
+            Some(Kept::Digest(digest)) => digest,
+        };
+        if let Some(value) = self.store.cache.get(&digest) {
+            return Ok(Some(value));
+        }
+        let value = self.published.runs.value::<State>(&self.store.database, key)?;
+        if let Some(value) = &value {
+            self.store.cache.keep(digest, value.clone());
+        }
+        Ok(value)
+    }
+
+    /// Whether a transaction was executed and is not yet expired, with the reason if it can't be read.
+    ///
+    /// # Errors
+    /// The disk fails.
+    pub fn executed(&self, id: &TransactionId, valid_until: Timestamp) -> Result<bool, StorageError> {
+        if !self.published.executed.may_contain(id, valid_until) {
+            return Ok(false);
+        }
+        Ok(self.published.runs.value::<Transactions>(&self.store.database, id)?.is_some())
+    }
+
+    fn note(&self, error: StorageError) -> Unreadable {
+        tracing::error!(%error, "the state could not be read");
+        self.store.note_read_failure(error);
+        Unreadable
+    }
+}
+
+impl StateRead for StateView<'_> {
+    fn get(&self, key: &StateKey) -> Result<Option<StateValue>, Unreadable> {
+        self.value(key).map_err(|error| self.note(error))
+    }
+
+    fn get_each(
+        &self,
+        keys: &[StateKey],
+        mut take: impl FnMut(StateKey, Option<StateValue>),
+    ) -> Result<(), Unreadable> {
+        let digests: Vec<Digest> = keys.iter().map(key_digest).collect();
+        self.published.tree.prefetch(&digests);
+        for (key, digest) in keys.iter().zip(&digests) {
+            take(*key, self.value_at(key, digest).map_err(|error| self.note(error))?);
+        }
+        Ok(())
+    }
+
+    fn entries(&self) -> u64 {
+        self.published.tree.entries()
+    }
+
+    fn is_executed(&self, id: &TransactionId, valid_until: Timestamp) -> Result<bool, Unreadable> {
+        self.executed(id, valid_until).map_err(|error| self.note(error))
+    }
+}
+
+/// Which entries of the state are wanted.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum StatePrefix {
+    /// All.
+    All,
+    /// Institutions.
+    Institutions,
+    /// Accounts.
+    Accounts,
+    /// Assets.
+    Assets,
+    /// The holdings of all accounts.
+    Holdings,
+    /// The holdings of one account.
+    HoldingsOf(AccountId),
+    /// Gifts.
+    Gifts,
+    /// Offers.
+    Offers,
+    /// Vouchers that were shown.
+    Shown,
+    /// Auctions.
+    Auctions,
+    /// Terms of vouchers.
+    Vouchers,
+    /// Payment requests.
+    Requests,
+}
+
+// The places of the variants in `StateKey`, which the codec writes as the first byte; a test compares.
+const INSTITUTION: u8 = 2;
+const ACCOUNT: u8 = 3;
+const ASSET: u8 = 4;
+const HOLDING: u8 = 5;
+const GIFT: u8 = 15;
+const OFFER: u8 = 17;
+const VOUCHER: u8 = 18;
+const AUCTION: u8 = 20;
+const REQUEST: u8 = 23;
+const SHOWN: u8 = 19;
+
+impl StatePrefix {
+    fn bytes(&self) -> Vec<u8> {
+        match self {
+            Self::All => Vec::new(),
+            Self::Institutions => vec![INSTITUTION],
+            Self::Accounts => vec![ACCOUNT],
+            Self::Assets => vec![ASSET],
+            Self::Holdings => vec![HOLDING],
+            Self::Gifts => vec![GIFT],
+            Self::Offers => vec![OFFER],
+            Self::Shown => vec![SHOWN],
+            Self::Auctions => vec![AUCTION],
+            Self::Vouchers => vec![VOUCHER],
+            Self::Requests => vec![REQUEST],
+            Self::HoldingsOf(account) => [vec![HOLDING], codec::encode(account)].concat(),
+        }
+    }
+}
+
+/// The state as one block left it, for long reads.
+pub struct StateSnapshot<'a> {
+    database: &'a Database,
+    snapshot: SnapshotWithThreadMode<'a, rocksdb::DB>,
+    head: Head,
+    runs: Runs,
+}
+
+impl<'a> StateSnapshot<'a> {
+    pub(crate) fn new(database: &'a Database, head: Head, runs: Runs) -> Self {
+        Self { database, snapshot: database.library().snapshot(), head, runs }
+    }
+
+    /// The block.
+    pub const fn head(&self) -> &Head {
+        &self.head
+    }
+
+    pub(crate) const fn database(&self) -> &'a Database {
+        self.database
+    }
+
+    /// The encoded entries of the state, ascending.
+    pub(crate) fn entries<'s>(
+        &'s self,
+        range: &KeyRange,
+    ) -> Result<impl Iterator<Item = Result<RawEntry, StorageError>> + use<'s, 'a>, StorageError> {
+        Ok(self.runs.over::<State, _>(range, self.scan_raw::<State>(range)?))
+    }
+
+    /// The encoded entries of a table that has no runs, ascending.
+    pub(crate) fn scan_raw<'s, T: Table>(
+        &'s self,
+        range: &KeyRange,
+    ) -> Result<impl Iterator<Item = Result<RawEntry, StorageError>> + use<'s, 'a, T>, StorageError> {
+        let family = self.database.family::<T>()?;
+        let entries = self.snapshot.iterator_cf_opt(family, range.read_options(), IteratorMode::Start);
+        let entries =
+            entries.filter_map(move |entry| confirmed::<T, _>(entry, |key| self.snapshot.get_cf(family, key)));
+        Ok(entries.map(|entry| entry.map_err(|error| self.database.error(&error))))
+    }
+
+    /// One value.
+    ///
+    /// # Errors
+    /// The disk fails.
+    pub fn get(&self, key: &StateKey) -> Result<Option<StateValue>, StorageError> {
+        let key = State::encode_key(key);
+        if let Some(value) = self.runs.get::<State>(&key) {
+            return value.map(|bytes| self.database.decode::<State>(bytes)).transpose();
+        }
+        let bytes = self.snapshot.get_cf(self.database.family::<State>()?, key);
+        let bytes = bytes.map_err(|error| self.database.error(&error))?;
+        bytes.map(|bytes| self.database.decode::<State>(&bytes)).transpose()
+    }
+
+    /// The entries of a kind, after a key if one is given, in the order of their encoded keys (which is not
+    /// that of the keys themselves).
+    ///
+    /// # Errors
+    /// The disk fails.
+    pub fn scan(
+        &self,
+        prefix: StatePrefix,
+        after: Option<&StateKey>,
+    ) -> Result<impl Iterator<Item = Result<(StateKey, StateValue), StorageError>> + '_, StorageError> {
+        let mut range = KeyRange::prefix(&prefix.bytes());
+        if let Some(after) = after {
+            // The least key above one is the same with a zero byte behind it.
+            let above = [codec::encode(after), vec![0]].concat();
+            range.from = range.from.max(Some(above));
+        }
+        Ok(self.entries(&range)?.map(|entry| {
+            let (key, value) = entry?;
+            let key =
+                tables::decode(&key).map_err(|cause| self.database.damaged(format!("a key of the state: {cause}")))?;
+            Ok((key, self.database.decode::<State>(&value)?))
+        }))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_prefixes_are_those_of_the_encoded_keys() {
+        let account: AccountId = "YZ17-87144583".parse().unwrap();
+        let asset = "CZK".parse().unwrap();
+        let check = |key: StateKey, prefix: StatePrefix| {
+            assert!(codec::encode(&key).starts_with(&prefix.bytes()), "{key:?} {prefix:?}");
+        };
+        check(StateKey::Institution("YZ".parse().unwrap()), StatePrefix::Institutions);
+        check(StateKey::Account(account), StatePrefix::Accounts);
+        check(StateKey::Asset(asset), StatePrefix::Assets);
+        check(StateKey::Holding(account, asset), StatePrefix::Holdings);
+        check(StateKey::Holding(account, asset), StatePrefix::HoldingsOf(account));
+        check(StateKey::Gift(syndic_types::signature::SecretKey::from_seed(&[1; 32]).public()), StatePrefix::Gifts);
+    }
+}

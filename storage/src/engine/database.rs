@@ -1,0 +1,596 @@
+//! One RocksDB instance: opening it, and typed reads and writes of its tables.
+//!
+//! - a directory that is not what it should be is reported, never created anew, repaired or emptied (but see `lost_table.rs`);
+//! - a write batch is written whole or not at all;
+//! - what a damaged write-ahead log loses is said, and where;
+//! - once the disk refused a write nothing is written any more: the library aborts the process where it is asked to go
+//!   on with a log that failed. Reading goes on;
+//! - this file, `options.rs`, `lost_table.rs` and the snapshot in `state_view.rs` are the only ones that name the library.
+
+pub(crate) use crate::engine::directory::{check_unlocked, create_directory, files, is_new, is_write_ahead_log};
+use crate::engine::error::{CURE_RESYNC, StorageError, one_line};
+use crate::engine::lost_table::with_lost_table;
+use crate::engine::metadata::{self, Metadata};
+use crate::engine::options::{Instance, Reads};
+use crate::engine::sorted_run::Change;
+use crate::engine::table::{DiskUsage, Table, TableUsage};
+use crate::engine::wal_check::{LogsEnd, check_logs};
+use rocksdb::checkpoint::Checkpoint;
+use rocksdb::{
+    BottommostLevelCompaction, Cache, ColumnFamily, ColumnFamilyDescriptor, CompactOptions, DB, DBPinnableSlice,
+    Direction, ErrorKind, IngestExternalFileOptions, IteratorMode, ReadOptions, SstFileWriter, WriteBatch,
+    WriteOptions,
+};
+use std::path::{Path, PathBuf};
+use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
+use syndic_types::genesis::ChainId;
+use syndic_types::hash::Digest;
+
+/// Name and use of a table's column family.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Family {
+    pub(crate) name: &'static str,
+    pub(crate) reads: Reads,
+}
+
+impl Family {
+    pub(crate) const fn of<T: Table>() -> Self {
+        Self { name: T::NAME, reads: T::READS }
+    }
+}
+
+/// An open instance.
+pub(crate) struct Database {
+    db: DB,
+    path: PathBuf,
+    instance: Instance,
+    cache: Cache,
+    families: Vec<Family>,
+    /// Why the first write failed.
+    failed: OnceLock<StorageError>,
+    /// How the write-ahead logs ended that the start replayed.
+    logs: LogsEnd,
+    /// See [`Database::exclude_files`].
+    adding: Mutex<()>,
+}
+
+/// A table up to this size is rewritten in a moment.
+const SMALL_TABLE_BYTES: u64 = 16 * 1024 * 1024;
+
+/// The family that the library wants in every instance.
+pub(crate) const DEFAULT_FAMILY: &str = "default";
+
+/// When a write counts as done.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Durability {
+    /// When the system has it: it survives the end of the process.
+    Process,
+    /// When the disk has it: it survives a power cut.
+    Disk,
+}
+
+/// An entry as a scan finds it.
+pub(crate) type RawEntry = (Box<[u8]>, Box<[u8]>);
+/// An entry of a table, or why it can't be read.
+pub(crate) type Entry<T> = Result<(<T as Table>::Key, <T as Table>::Value), StorageError>;
+
+/// The part of a table to scan, in encoded keys: `from` inclusive, `to` exclusive.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct KeyRange {
+    pub(crate) from: Option<Vec<u8>>,
+    pub(crate) to: Option<Vec<u8>>,
+    /// Whether what is read will not be read again soon, and has no place in the read cache.
+    pub(crate) is_read_once: bool,
+}
+
+impl KeyRange {
+    /// All keys that begin with a prefix.
+    pub(crate) fn prefix(prefix: &[u8]) -> Self {
+        Self { from: Some(prefix.to_vec()), to: successor(prefix), is_read_once: false }
+    }
+
+    /// A scan with these options also finds keys of deleted ranges. Before 8.6 a scan that heeds them can go wrong after a
+    /// read error (facebook/rocksdb#11782), so in a table that deletes ranges each key is confirmed by a point lookup.
+    pub(crate) fn read_options(&self) -> ReadOptions {
+        let mut options = ReadOptions::default();
+        options.set_ignore_range_deletions(true);
+        options.fill_cache(!self.is_read_once);
+        if let Some(from) = &self.from {
+            options.set_iterate_lower_bound(from.clone());
+        }
+        if let Some(to) = &self.to {
+            options.set_iterate_upper_bound(to.clone());
+        }
+        options
+    }
+}
+
+/// An entry that a scan found, unless its range was deleted: see [`KeyRange::read_options`].
+pub(crate) fn confirmed<T: Table, V>(
+    entry: Result<RawEntry, rocksdb::Error>,
+    get: impl FnOnce(&[u8]) -> Result<Option<V>, rocksdb::Error>,
+) -> Option<Result<RawEntry, rocksdb::Error>> {
+    match entry {
+        Ok(entry) if T::DELETES_RANGES => get(&entry.0).map(|found| found.map(|_| entry)).transpose(),
+        entry => Some(entry),
+    }
+}
+
+/// The least key above all that begin with a prefix; `None` if there is none.
+fn successor(prefix: &[u8]) -> Option<Vec<u8>> {
+    let mut bytes = prefix.to_vec();
+    while let Some(last) = bytes.pop() {
+        if let Some(next) = last.checked_add(1) {
+            bytes.push(next);
+            return Some(bytes);
+        }
+    }
+    None
+}
+
+/// The chain of an instance that belongs to none yet: no genesis hashes to zero.
+pub(crate) const UNBOUND: ChainId = ChainId(Digest::ZERO);
+
+impl Database {
+    /// Opens an instance below the data directory. The second value tells whether it is new, or its creation was
+    /// interrupted: then the caller fills it and ends with [`Database::finish_creation`].
+    pub(crate) fn open(
+        path: &Path,
+        instance: Instance,
+        tables: &[Family],
+        chain: ChainId,
+    ) -> Result<(Self, bool), StorageError> {
+        let is_new = is_new(path)?;
+        let mut logs = LogsEnd::Whole;
+        if is_new {
+            create_directory(path)?;
+        } else {
+            check_families(path, instance, tables)?;
+            // Damage to those of the journal was refused before.
+            if instance != Instance::Journal {
+                logs = check_logs(path)?;
+            }
+        }
+        let cache = instance.cache(path)?;
+        let mut families = vec![Family::of::<Metadata>()];
+        families.extend_from_slice(tables);
+        let open = || {
+            let mut descriptors: Vec<ColumnFamilyDescriptor> = families
+                .iter()
+                .map(|family| ColumnFamilyDescriptor::new(family.name, instance.family_options(family.reads, &cache)))
+                .collect();
+            if families.iter().all(|family| family.name != DEFAULT_FAMILY) {
+                descriptors
+                    .push(ColumnFamilyDescriptor::new(DEFAULT_FAMILY, instance.family_options(Reads::Ranges, &cache)));
+            }
+            DB::open_cf_descriptors(&instance.database_options(is_new), path, descriptors)
+        };
+        let db = open()
+            .or_else(|error| with_lost_table(path, &error, open).ok_or(error))
+            .map_err(|error| with_log(open_error(path, &error), &logs))?;
+        if let LogsEnd::Damaged { file, cause } = &logs {
+            tracing::warn!("{}: {cause}: {}", file.display(), lost_with_log(instance));
+        }
+        let database = Self {
+            db,
+            path: path.to_owned(),
+            instance,
+            cache,
+            families,
+            failed: OnceLock::new(),
+            logs,
+            adding: Mutex::new(()),
+        };
+        let Some(format) = database.get::<Metadata>(&metadata::FORMAT)? else {
+            return Ok((database, true));
+        };
+        if format != metadata::FORMAT_VALUE {
+            let found = String::from_utf8_lossy(&format).into_owned();
+            return Err(StorageError::WrongFormat { path: path.to_owned(), found, known: metadata::FORMAT_TEXT });
+        }
+        match database.get::<Metadata>(&metadata::CHAIN)?.map(metadata::decode_chain) {
+            Some(Some(found)) if found == chain => Ok((database, false)),
+            // A vote journal is made before its chain is founded; the first chain it meets is its chain for ever.
+            Some(Some(UNBOUND)) => {
+                let mut writes = Writes::default();
+                writes.put::<Metadata>(&database, &metadata::CHAIN, &metadata::encode_chain(chain))?;
+                database.write(writes, Durability::Disk)?;
+                Ok((database, false))
+            }
+            Some(Some(found)) => Err(StorageError::WrongChain { path: path.to_owned(), found, expected: chain }),
+            Some(None) | None => Err(database.damaged("the note of the chain id is missing or unreadable")),
+        }
+    }
+
+    /// Notes format and chain, durably: from now on the instance is not new.
+    pub(crate) fn finish_creation(&self, mut writes: Writes, chain: ChainId) -> Result<(), StorageError> {
+        writes.put::<Metadata>(self, &metadata::FORMAT, &metadata::FORMAT_VALUE.to_vec())?;
+        writes.put::<Metadata>(self, &metadata::CHAIN, &metadata::encode_chain(chain))?;
+        self.write(writes, Durability::Disk)
+    }
+
+    pub(crate) fn path(&self) -> &Path {
+        &self.path
+    }
+
+    pub(crate) fn damaged(&self, cause: impl Into<String>) -> StorageError {
+        StorageError::Damaged { path: self.path.clone(), cause: cause.into(), cure: CURE_RESYNC }
+    }
+
+    /// What the start finds wrong with the tables, with the damaged log that is why, if there is one.
+    pub(crate) fn with_log(&self, error: StorageError) -> StorageError {
+        with_log(error, &self.logs)
+    }
+
+    pub(crate) fn library(&self) -> &DB {
+        &self.db
+    }
+
+    pub(crate) fn error(&self, error: &rocksdb::Error) -> StorageError {
+        library_error(&self.path, error)
+    }
+
+    pub(crate) fn family<T: Table>(&self) -> Result<&ColumnFamily, StorageError> {
+        let missing = || StorageError::defect(format!("table {} is not open", T::NAME));
+        self.db.cf_handle(T::NAME).ok_or_else(missing)
+    }
+
+    fn raw<T: Table>(&self, key: &T::Key) -> Result<Option<DBPinnableSlice<'_>>, StorageError> {
+        let family = self.family::<T>()?;
+        self.db.get_pinned_cf(family, T::encode_key(key)).map_err(|error| self.error(&error))
+    }
+
+    pub(crate) fn get<T: Table>(&self, key: &T::Key) -> Result<Option<T::Value>, StorageError> {
+        self.raw::<T>(key)?.map(|bytes| self.decode::<T>(&bytes)).transpose()
+    }
+
+    pub(crate) fn contains<T: Table>(&self, key: &T::Key) -> Result<bool, StorageError> {
+        Ok(self.raw::<T>(key)?.is_some())
+    }
+
+    pub(crate) fn decode<T: Table>(&self, bytes: &[u8]) -> Result<T::Value, StorageError> {
+        T::decode_value(bytes).map_err(|cause| self.damaged(format!("a value of table {}: {cause}", T::NAME)))
+    }
+
+    pub(crate) fn decode_key<T: Table>(&self, bytes: &[u8]) -> Result<T::Key, StorageError> {
+        T::decode_key(bytes).ok_or_else(|| self.damaged(format!("a key of table {} is unreadable", T::NAME)))
+    }
+
+    /// Entries of a range, ascending or descending by their encoded keys.
+    pub(crate) fn scan_raw<T: Table>(
+        &self,
+        range: &KeyRange,
+        direction: Direction,
+    ) -> Result<impl Iterator<Item = Result<RawEntry, StorageError>> + '_, StorageError> {
+        let mode = match direction {
+            Direction::Forward => IteratorMode::Start,
+            Direction::Reverse => IteratorMode::End,
+        };
+        let family = self.family::<T>()?;
+        let entries = self.db.iterator_cf_opt(family, range.read_options(), mode);
+        let entries =
+            entries.filter_map(move |entry| confirmed::<T, _>(entry, |key| self.db.get_pinned_cf(family, key)));
+        Ok(entries.map(|entry| entry.map_err(|error| self.error(&error))))
+    }
+
+    pub(crate) fn scan<T: Table>(
+        &self,
+        range: &KeyRange,
+        direction: Direction,
+    ) -> Result<impl Iterator<Item = Entry<T>> + '_, StorageError> {
+        let entries = self.scan_raw::<T>(range, direction)?;
+        Ok(entries.map(|entry| {
+            let (key, value) = entry?;
+            Ok((self.decode_key::<T>(&key)?, self.decode::<T>(&value)?))
+        }))
+    }
+
+    /// Reads every entry of every table, also of deleted ranges, past the read cache: so each piece of their files is
+    /// compared with its checksum. Tells how many were read so far; gives their number.
+    pub(crate) fn read_all(&self, mut tell: impl FnMut(u64)) -> Result<u64, StorageError> {
+        let range = KeyRange { is_read_once: true, ..KeyRange::default() };
+        let mut entries = 0u64;
+        for Family { name, .. } in &self.families {
+            let missing = || StorageError::defect(format!("table {name} is not open"));
+            let family = self.db.cf_handle(name).ok_or_else(missing)?;
+            for entry in self.db.iterator_cf_opt(family, range.read_options(), IteratorMode::Start) {
+                entry.map_err(|error| self.error(&error))?;
+                entries = entries.saturating_add(1);
+                tell(entries);
+            }
+        }
+        Ok(entries)
+    }
+
+    /// Writes all or nothing.
+    ///
+    /// # Errors
+    /// The disk refuses it, or refused an earlier write of this instance: then nothing is written until the instance
+    /// is opened anew.
+    pub(crate) fn write(&self, writes: Writes, durability: Durability) -> Result<(), StorageError> {
+        let mut options = WriteOptions::default();
+        options.set_sync(durability == Durability::Disk);
+        options.set_memtable_insert_hint_per_batch(true);
+        self.unless_failed(|db| db.write_opt(writes.0, &options))
+    }
+
+    /// Puts changes into a table as a file of their own, ascending by key: durably, and past the log.
+    pub(crate) fn add_file<T: Table>(&self, changes: &[Change<'_>]) -> Result<(), StorageError> {
+        if changes.is_empty() {
+            return Ok(());
+        }
+        let path = self.path.join(T::NAME).with_extension("new");
+        // One that a crash left may be a table by now, under another name: it must not be written over.
+        if let Err(error) = std::fs::remove_file(&path)
+            && error.kind() != std::io::ErrorKind::NotFound
+        {
+            return Err(disk_error(&path, &error));
+        }
+        let options = self.instance.family_options(T::READS, &self.cache);
+        let mut file = SstFileWriter::create(&options);
+        let mut write = || {
+            file.open(&path)?;
+            for (key, value) in changes {
+                match value {
+                    Some(value) => file.put(key, value)?,
+                    None => file.delete(key)?,
+                }
+            }
+            file.finish()
+        };
+        write().map_err(|error| self.error(&error))?;
+        // If the disk fails just as the library enters the file in its list, it deletes the file, though the list may name it by
+        // then; the one at this path stays, for the next start (`with_lost_table`).
+        let mut moved = IngestExternalFileOptions::default();
+        moved.set_move_files(true);
+        let family = self.family::<T>()?;
+        // Before 7.10 the library can misorder level 0 if a file is ingested amid the writes of one memtable.
+        let _alone = self.exclude_files();
+        if self.has_unflushed(family) {
+            self.unless_failed(|db| db.flush_cf(family))?;
+        }
+        self.unless_failed(|db| db.ingest_external_file_cf_opts(family, &moved, vec![path]))
+    }
+
+    /// Held while writing to a table that [`Database::add_file`] also fills, from another thread.
+    pub(crate) fn exclude_files(&self) -> MutexGuard<'_, ()> {
+        self.adding.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    pub(crate) fn has_unflushed(&self, family: &ColumnFamily) -> bool {
+        let counts =
+            [rocksdb::properties::NUM_ENTRIES_ACTIVE_MEM_TABLE, rocksdb::properties::NUM_ENTRIES_IMM_MEM_TABLES];
+        counts.iter().any(|count| self.db.property_int_value_cf(family, *count).ok().flatten() != Some(0))
+    }
+
+    /// Merges the files of small tables. Each backup adds a file to every table, and each file stays open.
+    pub(crate) fn merge_small_tables(&self) {
+        let mut options = CompactOptions::default();
+        options.set_bottommost_level_compaction(BottommostLevelCompaction::Force);
+        for handle in self.families.iter().filter_map(|family| self.db.cf_handle(family.name)) {
+            let bytes = self.db.property_int_value_cf(handle, rocksdb::properties::TOTAL_SST_FILES_SIZE).ok().flatten();
+            if self.failed.get().is_none() && bytes.is_some_and(|bytes| bytes <= SMALL_TABLE_BYTES) {
+                self.db.compact_range_cf_opt(handle, None::<&[u8]>, None::<&[u8]>, &options);
+            }
+        }
+    }
+
+    /// Makes durable what was written so far.
+    pub(crate) fn sync(&self) -> Result<(), StorageError> {
+        // The library's own call for this aborts where the log met an error that is not noted here yet; a write, also
+        // an empty one, stands in its queue behind the one that failed, and is refused.
+        self.write(Writes::default(), Durability::Disk)
+    }
+
+    /// Writes every table to its files, so that the next start has nothing to replay.
+    pub(crate) fn flush_all(&self) -> Result<(), StorageError> {
+        for family in &self.families {
+            if let Some(handle) = self.db.cf_handle(family.name) {
+                self.unless_failed(|db| db.flush_cf(handle))?;
+            }
+        }
+        self.sync()
+    }
+
+    /// Copies all that was written so far to a directory that does not exist; what is written meanwhile is copied as far as it
+    /// came, as after a crash. On the same disk tables are linked: they never change.
+    pub(crate) fn copy_to(&self, directory: &Path) -> Result<(), StorageError> {
+        // A disk that refuses is found by this and noted: the library writes out what it copies, and would tell nobody else.
+        self.flush_all()?;
+        let copied = Checkpoint::new(&self.db).and_then(|checkpoint| checkpoint.create_checkpoint(directory));
+        copied.map_err(|error| self.error(&error))
+    }
+
+    fn unless_failed(&self, act: impl FnOnce(&DB) -> Result<(), rocksdb::Error>) -> Result<(), StorageError> {
+        if let Some(error) = self.failed.get() {
+            return Err(error.clone());
+        }
+        act(&self.db).map_err(|error| self.failed.get_or_init(|| self.error(&error)).clone())
+    }
+
+    /// What the library holds in memory, by kind, in bytes.
+    pub(crate) fn memory_usage(&self) -> [(&'static str, u64); 3] {
+        let each = |family: &Family, property: &std::ffi::CStr| {
+            let handle = self.db.cf_handle(family.name)?;
+            self.db.property_int_value_cf(handle, property).ok().flatten()
+        };
+        let sum =
+            |property| self.families.iter().filter_map(|family| each(family, property)).fold(0u64, u64::saturating_add);
+        // The families share one cache.
+        let cache = self.families.first().and_then(|family| each(family, rocksdb::properties::BLOCK_CACHE_USAGE));
+        [
+            ("memtables", sum(rocksdb::properties::CUR_SIZE_ALL_MEM_TABLES)),
+            ("cache", cache.unwrap_or_default()),
+            ("tables", sum(rocksdb::properties::ESTIMATE_TABLE_READERS_MEM)),
+        ]
+    }
+
+    pub(crate) fn disk_usage(&self) -> Result<DiskUsage, StorageError> {
+        let mut usage = DiskUsage::of_files(&self.path)?;
+        for Family { name, .. } in &self.families {
+            let property = rocksdb::properties::TOTAL_SST_FILES_SIZE;
+            let handle = self.db.cf_handle(name);
+            let bytes = handle.and_then(|handle| self.db.property_int_value_cf(handle, property).ok().flatten());
+            usage.tables.push(TableUsage { name, bytes: bytes.unwrap_or(0) });
+        }
+        Ok(usage)
+    }
+}
+
+impl DiskUsage {
+    /// What the vote journal of a data directory takes, also while its thread writes.
+    ///
+    /// # Errors
+    /// There is none, or the disk fails.
+    pub fn of_journal(data_directory: &Path) -> Result<Self, StorageError> {
+        Self::of_files(&data_directory.join(Instance::Journal.directory_name()))
+    }
+
+    fn of_files(path: &Path) -> Result<Self, StorageError> {
+        let mut usage = Self { total_bytes: 0, log_bytes: 0, tables: Vec::new() };
+        for (name, bytes) in files(path)? {
+            usage.total_bytes = usage.total_bytes.saturating_add(bytes);
+            if is_write_ahead_log(&name) {
+                usage.log_bytes = usage.log_bytes.saturating_add(bytes);
+            }
+        }
+        Ok(usage)
+    }
+}
+
+/// A write batch in the making.
+#[derive(Default)]
+pub(crate) struct Writes(WriteBatch);
+
+impl Writes {
+    pub(crate) fn put<T: Table>(
+        &mut self,
+        database: &Database,
+        key: &T::Key,
+        value: &T::Value,
+    ) -> Result<(), StorageError> {
+        self.0.put_cf(database.family::<T>()?, T::encode_key(key), T::encode_value(value));
+        Ok(())
+    }
+
+    /// The same with a key and a value that are encoded already.
+    pub(crate) fn put_raw<T: Table>(
+        &mut self,
+        database: &Database,
+        key: &[u8],
+        value: &[u8],
+    ) -> Result<(), StorageError> {
+        self.0.put_cf(database.family::<T>()?, key, value);
+        Ok(())
+    }
+
+    pub(crate) fn delete<T: Table>(&mut self, database: &Database, key: &T::Key) -> Result<(), StorageError> {
+        self.delete_raw::<T>(database, &T::encode_key(key))
+    }
+
+    pub(crate) fn delete_raw<T: Table>(&mut self, database: &Database, key: &[u8]) -> Result<(), StorageError> {
+        self.0.delete_cf(database.family::<T>()?, key);
+        Ok(())
+    }
+
+    /// Deletes the encoded keys from one (inclusive) to another (exclusive).
+    pub(crate) fn delete_range<T: Table>(
+        &mut self,
+        database: &Database,
+        from: &[u8],
+        to: &[u8],
+    ) -> Result<(), StorageError> {
+        const { assert!(T::DELETES_RANGES) };
+        self.0.delete_range_cf(database.family::<T>()?, from, to);
+        Ok(())
+    }
+
+    /// How many bytes it has grown to.
+    pub(crate) fn bytes(&self) -> usize {
+        self.0.size_in_bytes()
+    }
+}
+
+pub(crate) fn disk_error(path: &Path, error: &std::io::Error) -> StorageError {
+    StorageError::Disk { path: path.to_owned(), cause: error.to_string() }
+}
+
+fn library_error(path: &Path, error: &rocksdb::Error) -> StorageError {
+    let cause = one_line(error.as_ref());
+    match error.kind() {
+        ErrorKind::Corruption => StorageError::Damaged { path: path.to_owned(), cause, cure: CURE_RESYNC },
+        ErrorKind::InvalidArgument | ErrorKind::NotSupported | ErrorKind::ColumnFamilyDropped => {
+            StorageError::defect(cause)
+        }
+        ErrorKind::NotFound
+        | ErrorKind::IOError
+        | ErrorKind::MergeInProgress
+        | ErrorKind::Incomplete
+        | ErrorKind::ShutdownInProgress
+        | ErrorKind::TimedOut
+        | ErrorKind::Aborted
+        | ErrorKind::Busy
+        | ErrorKind::Expired
+        | ErrorKind::TryAgain
+        | ErrorKind::CompactionTooLarge
+        | ErrorKind::Unknown => StorageError::Disk { path: path.to_owned(), cause },
+    }
+}
+
+fn open_error(path: &Path, error: &rocksdb::Error) -> StorageError {
+    let text = one_line(error.as_ref());
+    if text.contains("lock file") || text.contains("lock hold by") {
+        return StorageError::Locked { path: path.to_owned() };
+    }
+    let a_file_is_missing = text.contains("No such file");
+    match library_error(path, error) {
+        StorageError::Disk { path, cause } if a_file_is_missing => {
+            StorageError::Damaged { path, cause, cure: CURE_RESYNC }
+        }
+        StorageError::Defect { what } => {
+            StorageError::Damaged { path: path.to_owned(), cause: what, cure: CURE_RESYNC }
+        }
+        other => other,
+    }
+}
+
+/// The library, or the root of the state, shows that tables are ahead of a damaged log, and neither names the log.
+fn with_log(error: StorageError, logs: &LogsEnd) -> StorageError {
+    match (error, logs) {
+        (StorageError::Damaged { path: _, cause, cure }, LogsEnd::Damaged { file, cause: of_log }) => {
+            StorageError::Damaged { path: file.clone(), cause: format!("{of_log} ({cause})"), cure }
+        }
+        (error, _) => error,
+    }
+}
+
+/// What becomes of the writes behind a damaged part of a log.
+const fn lost_with_log(instance: Instance) -> &'static str {
+    match instance {
+        Instance::Chain => {
+            "the blocks after that are gone here, and are fetched and executed again if what is left fits together; \
+             unless the power failed, have the disk examined"
+        }
+        Instance::Batches => {
+            "the batches after that are gone here, and fetched again where a block lists them; unless the power \
+             failed, have the disk examined"
+        }
+        Instance::Journal => "the journal must not vote",
+    }
+}
+
+/// Refuses a directory that holds the tables of another instance, before anything is opened for writing.
+fn check_families(path: &Path, instance: Instance, tables: &[Family]) -> Result<(), StorageError> {
+    let found = DB::list_cf(&instance.database_options(false), path).map_err(|error| open_error(path, &error))?;
+    let is_known = |name: &String| {
+        name == DEFAULT_FAMILY || name == Metadata::NAME || tables.iter().any(|family| family.name == name)
+    };
+    match found.iter().find(|name| !is_known(name)) {
+        None => Ok(()),
+        Some(foreign) => Err(StorageError::Damaged {
+            path: path.to_owned(),
+            cause: format!("it holds the table {foreign}, which belongs elsewhere"),
+            cure: "put the directories back in their places: chain, batches and journal each hold their own tables",
+        }),
+    }
+}

@@ -1,0 +1,243 @@
+//! How the three RocksDB instances are set up. Every constant stands beside its reason; the recovery modes are
+//! argued in `docs/decisions/0001-rocksdb-recovery-modes.md`.
+//!
+//! - nothing is repaired and nothing is created unless the caller says that the instance is new;
+//! - memory, open files, write-ahead logs and the library's own log files are bounded for each instance.
+
+use crate::engine::error::StorageError;
+use rocksdb::{BlockBasedIndexType, BlockBasedOptions, Cache, DBCompressionType, DBRecoveryMode, LogLevel, Options};
+use std::path::Path;
+
+/// Which of the three instances.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Instance {
+    /// Blocks, receipts, state, indexes.
+    Chain,
+    /// Batches.
+    Batches,
+    /// The vote journal.
+    Journal,
+}
+
+/// What a column family is read like.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Reads {
+    /// By single keys, often ones that are not there: a bloom filter pays.
+    Points,
+    /// The same, but seldom: nearly all of it is in memory too.
+    Seldom,
+    /// By ranges: a filter would only cost memory.
+    Ranges,
+}
+
+/// Replaying a write-ahead log ends at its first bad record, and the instance is whole as of then. For the chain
+/// and the batches that is a point from which everything can be had again; for the journal it would hide damage,
+/// so its logs are checked before (`log_check.rs`) and its groups are numbered.
+const RECOVERY_MODE: DBRecoveryMode = DBRecoveryMode::PointInTime;
+
+/// Read cache of the chain instance, in bytes, for indexes, filters and blocks together: what the API reads
+/// repeatedly. The state is in memory beside it, and the system's cache is behind it.
+const CHAIN_CACHE_BYTES: usize = 16 * 1024 * 1024;
+/// Read cache of the batches: bodies are read once, so this holds little but indexes.
+const BATCHES_CACHE_BYTES: usize = 4 * 1024 * 1024;
+/// The journal is read once, at the start.
+const JOURNAL_CACHE_BYTES: usize = 1024 * 1024;
+
+/// All memtables of the chain together; a block of 1,000 transfers writes about 1 MB. Larger ones are slower to write to.
+const CHAIN_MEMTABLES_BYTES: usize = 16 * 1024 * 1024;
+/// Sixty of the largest batches.
+const BATCHES_MEMTABLES_BYTES: usize = 16 * 1024 * 1024;
+/// Votes are small; what is not flushed is replayed at the start.
+const JOURNAL_MEMTABLES_BYTES: usize = 8 * 1024 * 1024;
+
+/// Write-ahead logs together, beyond which the families that pin the oldest are flushed: so a family that is
+/// touched once a month pins no more than this (about 5 s of replay at the start).
+const CHAIN_LOGS_BYTES: u64 = 256 * 1024 * 1024;
+/// The same for batches.
+const BATCHES_LOGS_BYTES: u64 = 192 * 1024 * 1024;
+/// The same for the journal.
+const JOURNAL_LOGS_BYTES: u64 = 32 * 1024 * 1024;
+
+/// What the write-ahead logs of all instances together can take, in bytes.
+pub const LOGS_BYTES_MAX: u64 = CHAIN_LOGS_BYTES + BATCHES_LOGS_BYTES + JOURNAL_LOGS_BYTES;
+
+/// Open table files of the chain: with 64 MiB a file, 16 GiB are open at once; the others are opened when read.
+const CHAIN_FILES_MAX: i32 = 256;
+/// The same for batches, which are read by time and seldom when old.
+const BATCHES_FILES_MAX: i32 = 96;
+/// The same for the journal.
+const JOURNAL_FILES_MAX: i32 = 32;
+
+/// The files that all instances together can have open: tables, and for each instance the write-ahead log,
+/// manifest, log, lock and directory, with room for those being replaced. The node adds its own.
+pub const OPEN_FILES_MAX: u64 = (CHAIN_FILES_MAX + BATCHES_FILES_MAX + JOURNAL_FILES_MAX) as u64 + 3 * 16;
+
+/// The library's own log: this many files of this size for each instance.
+const LIBRARY_LOG_FILES_MAX: usize = 4;
+const LIBRARY_LOG_BYTES_MAX: usize = 4 * 1024 * 1024;
+/// The manifest is rolled over at this size.
+const MANIFEST_BYTES_MAX: usize = 16 * 1024 * 1024;
+/// Background threads of an instance: one flushes while one compacts, and the machine is small.
+const BACKGROUND_JOBS_MAX: i32 = 2;
+/// Bits of bloom filter for each key: about 1 in 100 lookups of an absent key reads a block for nothing.
+const FILTER_BITS_PER_KEY: f64 = 10.0;
+/// Size of a block of a table file. Values are about 100 bytes.
+const BLOCK_BYTES: usize = 8 * 1024;
+/// So many new files of a table are merged into the old ones at once. They hold what changed in keys that lie scattered, so
+/// each time the whole table is written again; a scan looks into each.
+const CHAIN_NEW_FILES_MAX: i32 = 12;
+/// The same for the state. With a million accounts, writing it again after twelve took a twentieth of a node's time.
+const SELDOM_NEW_FILES_MAX: i32 = 24;
+/// Table files are written back in steps of this size, so that the disk never gets a burst that delays a vote.
+const BYTES_PER_SYNC: u64 = 1024 * 1024;
+
+impl Instance {
+    /// The directory of the instance below the data directory.
+    pub(crate) const fn directory_name(self) -> &'static str {
+        match self {
+            Self::Chain => "chain",
+            Self::Batches => "batches",
+            Self::Journal => "journal",
+        }
+    }
+
+    const fn cache_bytes(self) -> usize {
+        match self {
+            Self::Chain => CHAIN_CACHE_BYTES,
+            Self::Batches => BATCHES_CACHE_BYTES,
+            Self::Journal => JOURNAL_CACHE_BYTES,
+        }
+    }
+
+    const fn memtables_bytes(self) -> usize {
+        match self {
+            Self::Chain => CHAIN_MEMTABLES_BYTES,
+            Self::Batches => BATCHES_MEMTABLES_BYTES,
+            Self::Journal => JOURNAL_MEMTABLES_BYTES,
+        }
+    }
+
+    const fn logs_bytes(self) -> u64 {
+        match self {
+            Self::Chain => CHAIN_LOGS_BYTES,
+            Self::Batches => BATCHES_LOGS_BYTES,
+            Self::Journal => JOURNAL_LOGS_BYTES,
+        }
+    }
+
+    const fn files_max(self) -> i32 {
+        match self {
+            Self::Chain => CHAIN_FILES_MAX,
+            Self::Batches => BATCHES_FILES_MAX,
+            Self::Journal => JOURNAL_FILES_MAX,
+        }
+    }
+
+    /// Options of the whole instance.
+    pub(crate) fn database_options(self, is_new: bool) -> Options {
+        let mut options = Options::default();
+        options.create_if_missing(is_new);
+        options.create_missing_column_families(is_new);
+        options.set_paranoid_checks(true);
+        options.set_wal_recovery_mode(RECOVERY_MODE);
+        options.set_db_write_buffer_size(self.memtables_bytes());
+        options.set_max_total_wal_size(self.logs_bytes());
+        options.set_max_open_files(self.files_max());
+        options.set_keep_log_file_num(LIBRARY_LOG_FILES_MAX);
+        options.set_max_log_file_size(LIBRARY_LOG_BYTES_MAX);
+        options.set_max_manifest_file_size(MANIFEST_BYTES_MAX);
+        options.set_max_background_jobs(BACKGROUND_JOBS_MAX);
+        options.set_bytes_per_sync(BYTES_PER_SYNC);
+        // The library's own log lies on the same disk, and the library aborts the process when it goes on with a log
+        // file of which a write failed: beyond what it says while it opens it only says what is fatal. What fails
+        // comes back as an error, and this program says it.
+        options.set_log_level(LogLevel::Fatal);
+        // Statistics for the library's authors only; they would fill its log.
+        options.set_stats_dump_period_sec(0);
+        options
+    }
+
+    /// The read cache that all column families of the instance share.
+    pub(crate) fn cache(self, path: &Path) -> Result<Cache, StorageError> {
+        Cache::new_lru_cache(self.cache_bytes())
+            .map_err(|error| StorageError::Disk { path: path.to_owned(), cause: error.to_string() })
+    }
+
+    /// Options of one column family.
+    pub(crate) fn family_options(self, reads: Reads, cache: &Cache) -> Options {
+        let mut tables = BlockBasedOptions::default();
+        tables.set_block_cache(cache);
+        tables.set_block_size(BLOCK_BYTES);
+        tables.set_format_version(5);
+        // Without this, indexes and filters of open files lie outside the cache and are not bounded.
+        tables.set_cache_index_and_filter_blocks(true);
+        // In pieces: the filter of a large file is more than a shard of the cache holds, and would be read whole for each key.
+        tables.set_index_type(BlockBasedIndexType::TwoLevelIndexSearch);
+        tables.set_pin_top_level_index_and_filter(true);
+        if reads != Reads::Ranges {
+            tables.set_bloom_filter(FILTER_BITS_PER_KEY, false);
+            tables.set_partition_filters(true);
+        }
+        let mut options = Options::default();
+        if self == Self::Chain {
+            options.set_level_zero_file_num_compaction_trigger(CHAIN_NEW_FILES_MAX);
+        }
+        if reads == Reads::Seldom {
+            options.set_level_zero_file_num_compaction_trigger(SELDOM_NEW_FILES_MAX);
+            // As far above it as the library's own bounds are above the other.
+            options.set_level_zero_slowdown_writes_trigger(SELDOM_NEW_FILES_MAX + 8);
+            options.set_level_zero_stop_writes_trigger(SELDOM_NEW_FILES_MAX + 24);
+        }
+        options.set_block_based_table_factory(&tables);
+        options.set_compression_type(DBCompressionType::Lz4);
+        options.set_level_compaction_dynamic_level_bytes(true);
+        options
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::engine::database::{Database, Durability, Family, UNBOUND, Writes};
+    use crate::engine::metadata::{self, Metadata};
+    use crate::tables::batch_bodies::BatchBodies;
+
+    #[test]
+    fn a_table_that_is_written_once_does_not_keep_the_logs_of_the_others() {
+        const VALUE_BYTES: usize = 1024 * 1024;
+        let directory = tempfile::tempdir().unwrap();
+        let open =
+            || Database::open(directory.path(), Instance::Chain, &[Family::of::<BatchBodies>()], UNBOUND).unwrap();
+        let (database, is_new) = open();
+        assert!(is_new);
+        // The notes of the instance: for them alone its first log is needed.
+        database.finish_creation(Writes::default(), UNBOUND).unwrap();
+        let (value, mut written) = (vec![7u8; VALUE_BYTES], 0u64);
+        while written <= CHAIN_LOGS_BYTES / 4 * 5 {
+            let mut writes = Writes::default();
+            writes.put_raw::<BatchBodies>(&database, &written.to_be_bytes(), &value).unwrap();
+            database.write(writes, Durability::Process).unwrap();
+            written += VALUE_BYTES as u64;
+            let logs = database.disk_usage().unwrap().log_bytes;
+            assert!(logs <= CHAIN_LOGS_BYTES, "{logs} bytes of logs after {written} were written");
+        }
+        drop(database);
+        let (database, is_new) = open();
+        assert!(!is_new && database.get::<Metadata>(&metadata::CHAIN).unwrap().is_some());
+    }
+
+    #[test]
+    fn no_file_is_ingested_amid_the_writes_of_a_memtable() {
+        let directory = tempfile::tempdir().unwrap();
+        let (database, _) =
+            Database::open(directory.path(), Instance::Chain, &[Family::of::<BatchBodies>()], UNBOUND).unwrap();
+        let mut writes = Writes::default();
+        writes.delete_raw::<BatchBodies>(&database, b"a").unwrap();
+        database.write(writes, Durability::Process).unwrap();
+        let family = database.family::<BatchBodies>().unwrap();
+        assert!(database.has_unflushed(family));
+        // The library itself flushes only where the keys overlap.
+        database.add_file::<BatchBodies>(&[(b"z", Some(b"1"))]).unwrap();
+        assert!(!database.has_unflushed(family));
+    }
+}

@@ -1,0 +1,4 @@
+//! Snapshots of the state: export and import.
+
+pub(crate) mod export;
+pub(crate) mod import;

@@ -1,0 +1,10 @@
+//! Networks of real processes, and what a test does with them as a user would.
+
+pub mod browser;
+pub mod fixture;
+pub mod market;
+pub mod members;
+pub mod ports;
+pub mod processes;
+pub mod shell;
+pub mod snapshots;
