@@ -21,75 +21,101 @@ pub const ENVIRONMENT_PREFIX: &str = "SYNDIC_NODE_";
 
 /// Every key, whether it must be given, what it is when it is not, and what it means.
 pub const KEYS: &[Key] = &[
-    Key { name: "institution", default: None, meaning: "the code of the institution that runs this node, such as YZ" },
-    Key { name: "genesis", default: Some("genesis.json"), meaning: "the genesis file that the founders agreed on" },
-    Key { name: "data", default: Some("data"), meaning: "the directory of chain, batches and vote journal" },
-    Key { name: "node_key", default: Some("node.key"), meaning: "the file with the node's identity key" },
-    Key { name: "listen", default: Some("127.0.0.1:7000"), meaning: "address and port for other nodes" },
-    Key { name: "api", default: Some("127.0.0.1:7100"), meaning: "address and port of the HTTP API; loopback only" },
+    Key { name: "institution", default: None, meaning: "code of the institution that runs this node, such as YZ" },
+    Key { name: "genesis", default: Some("genesis.json"), meaning: "path of the network's genesis file" },
+    Key {
+        name: "data",
+        default: Some("data"),
+        meaning: "directory that holds the chain, the batches and the vote journal",
+    },
+    Key {
+        name: "node_key",
+        default: Some("node.key"),
+        meaning: "path of the node key file; the key identifies this node to its peers",
+    },
+    Key {
+        name: "listen",
+        default: Some("127.0.0.1:7000"),
+        meaning: "address and port on which the node accepts connections from peers",
+    },
+    Key {
+        name: "api",
+        default: Some("127.0.0.1:7100"),
+        meaning: "address and port of the HTTP API; must be a loopback address",
+    },
     Key {
         name: "peers",
         default: Some(""),
-        meaning: "where the others' nodes are: CODE=host:port, separated by commas (several per code are tried in turn); \
-                  CODE=KEY@host:port, where the node key there was replaced before this node joined, or while it was away",
+        meaning: "comma-separated peer addresses as CODE=host:port; repeat a code to give fallback addresses. Use \
+                  CODE=KEY@host:port if the peer's node key was replaced before this node joined or while it was \
+                  offline",
     },
     Key {
         name: "observe",
         default: Some("false"),
-        meaning: "true: the node follows without a vote journal and never votes, for one whose vote journal is lost",
+        meaning: "if true, the node follows the chain without a vote journal and never votes; use it when the vote \
+                  journal is lost",
     },
     Key {
         name: "founder",
         default: Some("true"),
-        meaning: "false: the genesis does not have this node's keys, its institution joined later or governance replaced them",
+        meaning: "set to false if the genesis does not list this node's keys, because its institution joined later or \
+                  governance replaced the keys",
     },
     Key {
         name: "snapshot_every",
         default: Some("600"),
-        meaning: "seconds between the snapshots that this node keeps for those who join, at ends of epochs; 0: none",
+        meaning: "minimum seconds between the snapshots that this node takes at epoch ends for state sync; 0 disables \
+                  snapshots",
     },
     Key {
         name: "keep",
         default: Some("0"),
-        meaning: "seconds for which blocks, receipts and batches are kept, at least 10800; 0: for ever",
+        meaning: "retention of blocks, receipts and batches in seconds, at least 10800; 0 keeps the full history",
     },
     Key {
         name: "begin",
         default: Some("snapshot"),
-        meaning: "how a node without a chain begins: with a snapshot of its peers, or with the genesis, to have everything",
+        meaning: "how a node without a chain starts: `snapshot` uses state sync; `genesis` executes every block and so \
+                  has the full history",
     },
     Key {
         name: "rejoin_after",
         default: Some("cheaper"),
-        meaning: "where not everything is kept: begin anew with a snapshot if that is cheaper, or after so many missed seconds",
+        meaning: "when a node with limited retention resyncs from a snapshot instead of catching up block by block: \
+                  `cheaper` when that is less work, or a number of seconds that it must be behind",
     },
     Key {
         name: "protocol",
         default: Some("newest"),
-        meaning: "newest: all versions of the protocol that the program knows; a number: none above it, to rehearse an upgrade",
+        meaning: "highest protocol version that the node supports: `newest`, or a version number to rehearse an \
+                  upgrade",
     },
     Key {
         name: "ready_behind",
         default: Some("20"),
-        meaning: "a node that was ready stays so up to this number of blocks behind the others, at least 2",
+        meaning: "number of blocks that a ready node may fall behind its peers and still report ready, at least 2",
     },
     Key {
         name: "ready_late",
         default: Some("5"),
-        meaning: "seconds that the next block may be late, beyond idle intervals, before a node is not ready",
+        meaning: "seconds that the next block may be overdue, in addition to four idle intervals, before the node \
+                  reports not ready",
     },
     Key {
         name: "table_every",
         default: Some("8192"),
-        meaning: "kB of what blocks change that become table files together: less takes less memory and writes more",
+        meaning: "flush threshold of the write buffer in KiB; a lower value uses less memory but causes more disk \
+                  writes",
     },
     Key {
         name: "clock_jumps",
         default: Some("ignore"),
-        meaning: "ignore: a jump of the system clock by more than 5 seconds is followed only if the peers agree; follow: always",
+        meaning: "handling of system clock jumps of more than 5 seconds: `ignore` accepts a jump only if it matches \
+                  the peers' time; `follow` accepts every jump",
     },
-    Key { name: "log_level", default: Some("info"), meaning: "error, warn, info, debug or trace" },
-    Key { name: "log_format", default: Some("text"), meaning: "text or json" },
+    Key { name: "log_level", default: Some("info"), meaning: "log level: error, warn, info, debug or trace" },
+    Key { name: "log_format", default: Some("text"), meaning: "log format: text or json" },
 ];
 
 /// A block can list batches of the hour before it, and what it did is looked at for another one.
@@ -200,7 +226,7 @@ pub struct Config {
 #[derive(Debug, thiserror::Error)]
 pub enum ConfigError {
     /// The file can't be read.
-    #[error("{path}: {reason}; {}", cure(reason, "`syndic-node init` writes one"), path = .path.display())]
+    #[error("{path}: {reason}; {}", cure(reason, "create it with `syndic-node init`"), path = .path.display())]
     Unreadable {
         /// The file.
         path: PathBuf,
@@ -226,7 +252,7 @@ pub enum ConfigError {
         hint: String,
     },
     /// A value that must be given.
-    #[error("`{key}` is not set: it is {meaning}")]
+    #[error("required key `{key}` is not set ({meaning})")]
     Missing {
         /// The key.
         key: &'static str,
@@ -305,12 +331,12 @@ impl Values {
                 toml::Value::String(text) => text,
                 toml::Value::Array(items) => {
                     let texts: Option<Vec<&str>> = items.iter().map(toml::Value::as_str).collect();
-                    texts.ok_or_else(|| not_toml(format!("every item of `{key}` must be a text in quotes")))?.join(",")
+                    texts.ok_or_else(|| not_toml(format!("every item of `{key}` must be a quoted string")))?.join(",")
                 }
                 toml::Value::Boolean(is_so) => is_so.to_string(),
                 toml::Value::Integer(number) => number.to_string(),
                 toml::Value::Float(_) | toml::Value::Datetime(_) | toml::Value::Table(_) => {
-                    return Err(not_toml(format!("`{key}` must be a text in quotes or a whole number")));
+                    return Err(not_toml(format!("`{key}` must be a quoted string or an integer")));
                 }
             };
             self.take(&path.display().to_string(), &key, text, Source::File)?;
@@ -345,7 +371,8 @@ impl Values {
         let path = |name: &str| self.parse(name, |text| Ok(directory.join(text)));
         let address = |name: &str| {
             self.parse(name, |text| {
-                text.parse::<SocketAddr>().map_err(|_| "an address and port, such as 127.0.0.1:7100".to_owned())
+                text.parse::<SocketAddr>()
+                    .map_err(|_| "expected an IP address and port, such as 127.0.0.1:7100".to_owned())
             })
         };
         let effective = KEYS
@@ -362,52 +389,54 @@ impl Values {
             api: self.parse("api", read_api_address)?,
             peers,
             peer_keys,
-            observe: self.parse("observe", |text| text.parse().map_err(|_| "true or false".to_owned()))?,
-            founder: self.parse("founder", |text| text.parse().map_err(|_| "true or false".to_owned()))?,
+            observe: self.parse("observe", |text| text.parse().map_err(|_| "expected true or false".to_owned()))?,
+            founder: self.parse("founder", |text| text.parse().map_err(|_| "expected true or false".to_owned()))?,
             snapshot_every: self
-                .parse("snapshot_every", |text| text.parse().map_err(|_| "a number of seconds".to_owned()))?,
+                .parse("snapshot_every", |text| text.parse().map_err(|_| "expected a number of seconds".to_owned()))?,
             keep: self.parse("keep", |text| match text.parse() {
                 Ok(seconds) if seconds == 0 || seconds >= KEEP_MIN => Ok(seconds),
-                _ => Err(format!("0 for everything, or a number of seconds from {KEEP_MIN} on")),
+                _ => Err(format!("expected at least {KEEP_MIN} seconds, or 0 to keep the full history")),
             })?,
             from_genesis: self.parse("begin", |text| match text {
                 "snapshot" => Ok(false),
                 "genesis" => Ok(true),
-                _ => Err("snapshot or genesis".to_owned()),
+                _ => Err("expected snapshot or genesis".to_owned()),
             })?,
             rejoin_after: self.parse("rejoin_after", |text| match text.parse() {
                 Ok(seconds) => Ok(Some(seconds)),
                 Err(_) if text == "cheaper" => Ok(None),
-                Err(_) => Err("cheaper, or a number of seconds".to_owned()),
+                Err(_) => Err("expected `cheaper` or a number of seconds".to_owned()),
             })?,
             protocol: self.parse("protocol", |text| match text.parse() {
                 Ok(version @ 1..=PROTOCOL_NEWEST) => Ok(version),
                 _ if text == "newest" => Ok(PROTOCOL_NEWEST),
-                _ => Err(format!("newest, or a number from 1 to {PROTOCOL_NEWEST}")),
+                _ => Err(format!("expected `newest` or a number from 1 to {PROTOCOL_NEWEST}")),
             })?,
             ready: ReadyBounds {
                 // A lower one would make a node flap that has just become ready.
                 behind: self.parse("ready_behind", |text| match text.parse::<u64>() {
                     Ok(blocks) if blocks >= BLOCKS_BEHIND_SYNCED => Ok(blocks),
-                    _ => Err(format!("a number of blocks from {BLOCKS_BEHIND_SYNCED} on")),
+                    _ => Err(format!("expected at least {BLOCKS_BEHIND_SYNCED} blocks")),
                 })?,
-                late: self.parse("ready_late", |text| text.parse().map_err(|_| "a number of seconds".to_owned()))?,
+                late: self
+                    .parse("ready_late", |text| text.parse().map_err(|_| "expected a number of seconds".to_owned()))?,
             },
             table_every: self.parse("table_every", |text| match text.parse::<u16>() {
                 Ok(kilobytes) if kilobytes > 0 => Ok(usize::from(kilobytes) * 1024),
-                _ => Err("a number of kB from 1 to 65535".to_owned()),
+                _ => Err("expected a size in KiB from 1 to 65535".to_owned()),
             })?,
             follows_clock_jumps: self.parse("clock_jumps", |text| match text {
                 "ignore" => Ok(false),
                 "follow" => Ok(true),
-                _ => Err("ignore or follow".to_owned()),
+                _ => Err("expected ignore or follow".to_owned()),
             })?,
-            log_level: self
-                .parse("log_level", |text| text.parse().map_err(|_| "error, warn, info, debug or trace".to_owned()))?,
+            log_level: self.parse("log_level", |text| {
+                text.parse().map_err(|_| "expected error, warn, info, debug or trace".to_owned())
+            })?,
             log_format: self.parse("log_format", |text| match text {
                 "text" => Ok(LogFormat::Text),
                 "json" => Ok(LogFormat::Json),
-                _ => Err("text or json".to_owned()),
+                _ => Err("expected text or json".to_owned()),
             })?,
             effective,
         };
@@ -436,16 +465,19 @@ fn one_line(error: &toml::de::Error) -> String {
 fn nearest(key: &str) -> String {
     let best = KEYS.iter().min_by_key(|known| strsim::damerau_levenshtein(known.name, key));
     best.map_or_else(String::new, |known| {
-        format!(", did you mean `{}`? (`syndic-node check-config --keys` lists all)", known.name)
+        format!(", did you mean `{}`? (`syndic-node check-config --keys` lists all keys)", known.name)
     })
 }
 
 fn read_api_address(text: &str) -> Result<SocketAddr, String> {
-    let address: SocketAddr = text.parse().map_err(|_| "an address and port, such as 127.0.0.1:7100".to_owned())?;
+    let address: SocketAddr =
+        text.parse().map_err(|_| "expected an IP address and port, such as 127.0.0.1:7100".to_owned())?;
     if !address.ip().is_loopback() {
-        return Err("the API has no access control of its own yet, so it is served on loopback only: \
-                    put a reverse proxy with TLS and authentication in front of 127.0.0.1"
-            .to_owned());
+        return Err(
+            "the API has no access control, so it listens only on a loopback address; for remote clients, put a \
+             reverse proxy with TLS and authentication in front of 127.0.0.1"
+                .to_owned(),
+        );
     }
     Ok(address)
 }
@@ -463,7 +495,7 @@ fn read_peers(text: &str) -> Result<Peers, String> {
         }
         let port = address.rsplit_once(':').and_then(|(_, port)| port.parse::<u16>().ok());
         if port.is_none() {
-            return Err(format!("{entry:?} has no port, such as YZ=node.example:7000"));
+            return Err(format!("{entry:?} has no port; expected a form such as YZ=node.example:7000"));
         }
         peers.entry(code).or_default().push(address.trim().to_owned());
     }
@@ -536,7 +568,7 @@ mod tests {
     fn wrong_values_say_what_is_expected() {
         check_refused("", &[], &[], "`institution` is not set");
         check_refused("institution = \"yz\"", &[], &[], "2 to 8 capital letters");
-        check_refused("institution = 1.5", &[], &[], "must be a text in quotes");
+        check_refused("institution = 1.5", &[], &[], "must be a quoted string");
         assert_eq!(load("institution = \"YZ\"\nready_behind = 31", &[], &[]).unwrap().ready.behind, 31);
         check_refused("institution = \"YZ\"\npeers = [\"AB=x:1\", 5]", &[], &[], "every item of `peers`");
         check_refused("institution = \"YZ\"\napi = \"0.0.0.0:7100\"", &[], &[], "reverse proxy");
@@ -547,11 +579,11 @@ mod tests {
             "institution = \"YZ\"\nobserve = \"yes\"",
             &[],
             &[],
-            "`observe` is \"yes\" (file): true or false",
+            "`observe` is \"yes\" (file): expected true or false",
         );
-        check_refused("institution = \"YZ\"\nready_behind = \"1\"", &[], &[], "a number of blocks from 2 on");
+        check_refused("institution = \"YZ\"\nready_behind = \"1\"", &[], &[], "expected at least 2 blocks");
         check_refused("institution = \"YZ\"", &[], &[("api", "x")], "`api` is \"x\" (--set)");
-        check_refused("institution = \"YZ\"\n[table]\nx = 1", &[], &[], "must be a text in quotes");
+        check_refused("institution = \"YZ\"\n[table]\nx = 1", &[], &[], "must be a quoted string");
     }
 
     #[test]

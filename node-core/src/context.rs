@@ -96,8 +96,8 @@ impl Shared {
     pub fn whole_genesis(&self) -> Result<Genesis, String> {
         match genesis_file::read(ReaderAt(&self.genesis_file, 0)) {
             Ok(genesis) if genesis.chain() == self.chain => Ok(genesis),
-            Ok(_) => Err("the genesis file was changed since the node started: put the right one back".to_owned()),
-            Err(error) => Err(format!("the genesis file can't be read any more: {error}")),
+            Ok(_) => Err("the genesis file was changed after the node started; restore the original file".to_owned()),
+            Err(error) => Err(format!("cannot read the genesis file: {error}")),
         }
     }
 
@@ -139,13 +139,13 @@ impl Shared {
         }
         match invalid_batches::keep(&self.data, invalid) {
             Ok(Some(path)) => tracing::warn!(
-                "the node of {} signed an invalid batch, which nobody counts: {invalid}; {} proves it (syndic evidence check): call its \
-                 operator",
+                "the node of {} signed an invalid batch, which all nodes reject: {invalid}; the evidence is in {} \
+                 (verify it with `syndic evidence check`); contact that node's operator",
                 invalid.batch.content.author,
                 path.display()
             ),
             Ok(None) => {}
-            Err(error) => tracing::warn!("an invalid batch could not be kept as evidence: {error}"),
+            Err(error) => tracing::warn!("failed to save an invalid batch as evidence: {error}"),
         }
     }
 

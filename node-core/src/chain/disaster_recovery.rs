@@ -25,12 +25,11 @@ use syndic_types::state::InstitutionState;
 /// Where they lie in a data directory.
 pub const RECOVERIES: &str = "recoveries";
 /// Where a recovery that is not here can be had.
-const CURE: &str =
-    "get the recovery file from another member, who keeps it with the genesis, and run `syndic-node recover FILE`";
+const CURE: &str = "get the recovery file from another member and run `syndic-node recover FILE`";
 
 /// What to do where too few have signed one.
 const SIGN_MORE: &str =
-    "; have more of them sign (`syndic recovery sign FILE`), and run `syndic-node recover FILE` again";
+    "; collect more operator signatures (`syndic recovery sign FILE`) and run `syndic-node recover FILE` again";
 
 /// Why a recovery can't be followed.
 #[derive(Debug, thiserror::Error)]
@@ -62,9 +61,9 @@ pub enum LostQuorumError {
     },
     /// There are final blocks that it leaves out.
     #[error(
-        "recovery {number} goes on after block {height}, and this node has another final block {found}: what that holds was \
-         promised to somebody. Follow nothing; send the others this node's last block (`syndic block`), and agree on a recovery \
-         that goes on from there, with a higher --number"
+        "recovery {number} continues after block {height}, but this node has finalized block {found}, which the \
+         recovery would discard. Do not apply it. Send this node's last block (`syndic block`) to the other members \
+         and agree on a recovery that continues from that block, with a higher --number"
     )]
     LeavesOut {
         /// The recovery.
@@ -102,9 +101,9 @@ impl Recoveries {
             }
             let text = fs::read_to_string(&path).map_err(|error| file(&path, error.to_string()))?;
             let recovery = RecoveryFile::parse(&text)
-                .map_err(|error| file(&path, format!("the file was damaged ({error}): delete it, {CURE}")))?;
+                .map_err(|error| file(&path, format!("the file is damaged ({error}); delete it, {CURE}")))?;
             if recovery.content.chain != chain {
-                return Err(file(&path, "it is of another chain".to_owned()));
+                return Err(file(&path, "the recovery belongs to a different chain".to_owned()));
             }
             found.push(recovery);
         }
@@ -145,9 +144,10 @@ impl Recoveries {
         let number = |recovery: Option<(u32, Digest)>| recovery.map_or(0, |(number, _)| number);
         let cause = match number(newest).cmp(&number(noted)) {
             Ordering::Less => {
-                "the recovery that this node follows is missing, and it would sign what the consortium has left behind"
+                "the file of the recovery that this node applied is missing; without it the node would sign messages \
+                 for an abandoned epoch"
             }
-            Ordering::Equal => "this is another recovery than the one that this node follows: delete it",
+            Ordering::Equal => "this is not the recovery that this node applied; delete the file",
             Ordering::Greater => {
                 if let Some(newest) = self.newest()
                     && has_begun(newest.content.epoch())?
@@ -253,7 +253,7 @@ pub fn missing(data: &Path, epoch: Epoch) -> LostQuorumError {
     let path = path_of(data, Recovery::count_until(epoch));
     LostQuorumError::File {
         path,
-        reason: format!("the chain goes on by this recovery, and its file is missing: {CURE}"),
+        reason: format!("the chain continues with this recovery, but its file is missing; {CURE}"),
     }
 }
 
@@ -282,7 +282,7 @@ pub fn check_chain(store: &ChainStore, recovery: &SignedRecovery) -> Result<(), 
 /// # Errors
 /// It does not hold by the state here, or the disk fails.
 pub fn follow(store: &ChainStore, recovery: &SignedRecovery, last: &Block) -> Result<EpochInForce, LostQuorumError> {
-    let missing = || StorageError::defect(format!("the terms of epoch {} are missing", last.epoch));
+    let missing = || StorageError::defect(format!("the configuration of epoch {} is missing", last.epoch));
     let before = store.epoch(last.epoch)?.ok_or_else(missing)?;
     let institutions = institutions(store)?;
     let state = (&epochs::parameters(store)?, institutions.as_slice());
@@ -368,9 +368,9 @@ mod tests {
         refused("is missing");
         refused("is missing");
         Recoveries::keep(data, &recovery(2, 8)).unwrap();
-        refused("another recovery");
+        refused("not the recovery that this node applied");
         fs::write(&newest, "{ \"format\"").unwrap();
-        refused("was damaged");
+        refused("is damaged");
         fs::remove_dir_all(data.join(RECOVERIES)).unwrap();
         refused("is missing");
         Recoveries::keep(data, &recovery(2, 9)).unwrap();

@@ -70,9 +70,10 @@ impl EpochInForce {
             |side: &Vec<ValidatorIndex>| side.iter().map(|index| self.code_of(*index)).collect::<Vec<_>>().join(", ");
         let sides: Vec<String> = disagreement.sides.iter().map(names).collect();
         format!(
-            "validators found different results of block {}, and none has a quorum: {}. Their programs differ (syndic-node version), or \
-             their data do; nothing can be proven from there on, and soon nothing is ordered, until the operators agree on one: see \
-             operations.md, \"When a quorum is lost for good\"",
+            "validators computed different results for block {}, and no result has a quorum: {}. They run different \
+             releases (compare `syndic-node version`) or have different data. No proofs are available from this block \
+             on, and the chain will halt until the operators agree on one result: see \"Recover from diverging \
+             results\" in docs/operate/disaster-recovery.md",
             disagreement.height,
             sides.join(" against ")
         )
@@ -123,7 +124,7 @@ impl Epochs {
         if let Some(known) = past.iter().find(|known| is_it(known)) {
             return Ok(known.clone());
         }
-        let missing = || StorageError::defect(format!("the terms of epoch {epoch} are missing"));
+        let missing = || StorageError::defect(format!("the configuration of epoch {epoch} is missing"));
         let found = Arc::new(EpochInForce::of(store.epoch(epoch)?.ok_or_else(missing)?)?);
         past.push_back(found.clone());
         if past.len() > PAST_MAX {
@@ -148,7 +149,7 @@ pub fn resume(store: &ChainStore, first: &EpochTerms) -> Result<EpochInForce, St
     if let Some(next) = store.epoch(head.epoch.saturating_add(1))?.filter(|next| named == Some(next.digest())) {
         return EpochInForce::of(next);
     }
-    let missing = || StorageError::defect(format!("the terms of epoch {} are missing", head.epoch));
+    let missing = || StorageError::defect(format!("the configuration of epoch {} is missing", head.epoch));
     let terms = store.epoch(head.epoch)?.ok_or_else(missing)?;
     let Some(last) = store.block(head.height)?.filter(|block| ends(block, terms.ends)) else {
         return EpochInForce::of(terms);
@@ -189,7 +190,10 @@ pub fn elect(store: &ChainStore, before: &EpochTerms, last: &Block, turns: &Turn
         election::explained_terms(before, last, &parameters, electors(store, before.epoch())?, turns);
     if let Some(reason) = fallback {
         let epoch = next.epoch().get();
-        tracing::warn!(epoch, "the election failed and the sitting validators stay: {reason}; see `syndic candidates`");
+        tracing::warn!(
+            epoch,
+            "the election failed, so the validator set stays unchanged: {reason}; see `syndic candidates`"
+        );
     }
     store.save_epoch(&next)?;
     Ok(next)

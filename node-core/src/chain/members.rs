@@ -132,7 +132,7 @@ pub fn unknown_keys(store: &ChainStore, named: &NamedKeys) -> Result<NamedKeys, 
         tracing::info!(
             institution = %code,
             node_key = %key,
-            "this chain does not know a node key yet that `peers` names, or that was known here before: it is let in"
+            "allowing a node key that the local chain does not list yet, because it is in `peers` or was known earlier"
         );
     }
     Ok(unknown)

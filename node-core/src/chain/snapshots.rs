@@ -66,7 +66,7 @@ impl Snapshots {
             if let Some(files) = wanted.and_then(|height| store.exported(&path, height).ok()?) {
                 taken.push(Arc::new(files));
             } else if let Err(error) = std::fs::remove_dir_all(&path) {
-                tracing::warn!("{}: an old snapshot can't be deleted: {error}", path.display());
+                tracing::warn!("{}: failed to delete an old snapshot: {error}", path.display());
             }
         }
         Self {
@@ -95,9 +95,9 @@ impl Snapshots {
         let write = move || match this.write(&store, || {
             let _ = held.send(());
         }) {
-            Ok(files) => tracing::debug!(height = files.head.height.get(), "a snapshot is there for those who join"),
+            Ok(files) => tracing::debug!(height = files.head.height.get(), "wrote a snapshot for state sync"),
             Err(_) if this.is_ending() => {}
-            Err(error) => tracing::warn!("no snapshot was written: {error}"),
+            Err(error) => tracing::warn!("failed to write a snapshot: {error}"),
         };
         if let Ok(thread) = std::thread::Builder::new().name("snapshot".to_owned()).spawn(write) {
             *lock(&self.writing) = Some(thread);
@@ -173,8 +173,9 @@ impl Snapshots {
                 Proof::NotYet => {}
                 Proof::TooLong => {
                     tracing::warn!(
-                        "the validators changed so often that no snapshot of this node can be proven from the genesis: who \
-                         joins says `begin = \"genesis\"`, or begins with a backup"
+                        "this node cannot serve state sync: the validator set has changed so often that the \
+                         epoch-change proof from the genesis is too long; new nodes must set `begin = \"genesis\"` or \
+                         restore a backup"
                     );
                     lock(&self.taken).retain(|other| other.head.height != files.head.height);
                     // Whoever asks at the same time may have done it.

@@ -41,7 +41,7 @@ impl Health {
 
     /// Why a validator's votes count for nothing now.
     pub fn keeps_from_voting(&self) -> Option<String> {
-        self.problem.clone().or_else(|| self.is_far_behind.then(|| "it is catching up".to_owned()))
+        self.problem.clone().or_else(|| self.is_far_behind.then(|| "the node is catching up".to_owned()))
     }
 }
 
@@ -123,19 +123,20 @@ impl Monitor {
             if epoch.set.is_quorum(heard) { None } else { self.quorum_lost_at.or(Some(standing.final_height)) };
         let no_quorum = self.quorum_lost_at.map(|_| {
             let away: Vec<String> = away.iter().map(|index| epoch.code_of(*index)).collect();
-            format!("this node hears no quorum; not connected or not voting: {}", away.join(", "))
+            format!("this node cannot reach a quorum; validators not connected or not voting: {}", away.join(", "))
         });
         if peers.is_empty() {
             return Some((
                 "no peers",
-                "this node is connected with no peer: check the network and the `peers` setting".to_owned(),
+                "this node is not connected to any peer: check the network and the `peers` setting".to_owned(),
             ));
         }
         let parameters = &epoch.terms.parameters;
         let ahead = standing.head.timestamp.since(now);
         if ahead > parameters.clock_drift_max.saturating_add(clock::STEP_MAX.unsigned_abs()) {
             let text = format!(
-                "the last block is dated {} s ahead of this node's clock: see \"A wrong clock\" in docs/operations.md",
+                "the last block is dated {} s ahead of this node's clock: see \"A wrong clock\" in \
+                 docs/operate/troubleshooting.md",
                 ahead / 1000
             );
             return Some(("chain time", text));
@@ -147,7 +148,7 @@ impl Monitor {
             let cause = shared.board.lack().or(no_quorum);
             let cause = cause
                 .as_deref()
-                .unwrap_or("a quorum is connected; `syndic status` shows warnings and whose votes are missing");
+                .unwrap_or("a quorum is connected; run `syndic status` to see warnings and missing votes");
             return Some((
                 "halt",
                 format!("the chain is halted, and the last block is {} s old: {cause}", idle / 1000),
@@ -161,7 +162,7 @@ impl Monitor {
     fn log(&mut self, found: &Warnings) {
         self.seen.retain(|key, (_, logged)| {
             if logged.is_some() && !found.contains_key(key) {
-                tracing::info!("no longer reported: {key}");
+                tracing::info!("warning cleared: {key}");
             }
             found.contains_key(key)
         });

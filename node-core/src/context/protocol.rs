@@ -22,8 +22,8 @@ const SAY_AGAIN: u32 = 7200;
 /// Why a program can't take part in an epoch whose rules it does not know.
 #[derive(Debug, thiserror::Error)]
 #[error(
-    "from epoch {epoch} on the consortium follows version {needed} of the protocol, this program knows versions up to {known}: \
-     install a newer one and start it; everything up to block {after} is here"
+    "the network uses protocol version {needed} from epoch {epoch}, but this release supports only versions up to \
+     {known}: install a newer release and restart the node; the chain is stored up to block {after}"
 )]
 pub struct TooOld {
     epoch: u64,
@@ -99,11 +99,11 @@ pub async fn watch(shared: Arc<Shared>) {
         if looks.is_multiple_of(SAY_AGAIN) {
             let first = report.wanted_from.unwrap_or_default();
             let ahead = first.0.saturating_sub(shared.epoch().terms.epoch().get());
-            let time = report.wanted_time.map(|time| format!(", at {} at the earliest", utc(Timestamp::new(time.0))));
+            let time = report.wanted_time.map(|time| format!(", not before {}", utc(Timestamp::new(time.0))));
             tracing::warn!(
-                "the consortium goes over to version {wanted} of the protocol from epoch {first} on, {ahead} after this \
-                 one{}, once enough validators know it; this program knows versions up to {}: install a newer one before \
-                 that, or this node stops there",
+                "the network will switch to protocol version {wanted} once enough validators support it, in epoch \
+                 {first} (current epoch + {ahead}) or later{}; this release supports only versions up to {}: install a \
+                 newer release before then, or this node will stop at the switch",
                 time.unwrap_or_default(),
                 report.known
             );

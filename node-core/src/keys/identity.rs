@@ -31,7 +31,7 @@ pub fn read_chain(config: &Config) -> Result<ChainId, RunError> {
 pub fn open_genesis(config: &Config) -> Result<std::fs::File, RunError> {
     let path = config.genesis.display();
     std::fs::File::open(&config.genesis).map_err(|error| {
-        said(format!("{path}: {error}; {}", cure(&error, "get the genesis file that the founders agreed on")))
+        said(format!("{path}: {error}; {}", cure(&error, "get the network's genesis file from a member")))
     })
 }
 
@@ -41,7 +41,7 @@ fn read_genesis_by<T>(
 ) -> Result<T, RunError> {
     let path = config.genesis.display();
     read(open_genesis(config)?)
-        .map_err(|error| said(format!("{path}: {error}: get the genesis file that the founders agreed on")))
+        .map_err(|error| said(format!("{path}: {error}; get the network's genesis file from a member")))
 }
 
 /// What is known before anything is opened.
@@ -77,7 +77,7 @@ impl Identity {
 fn check_founder(config: &Config, genesis: &Genesis, newest: &SecretKey, all: &NodeKeys) -> Result<(), RunError> {
     let institution = genesis.institution(config.institution).ok_or_else(|| {
         RunError::Contradiction(format!(
-            "{} is not in the genesis: check `institution`; one that joins later says `founder = false`",
+            "{} is not in the genesis: check `institution`, or set `founder = false` if the institution joined later",
             config.institution
         ))
     })?;
@@ -85,8 +85,8 @@ fn check_founder(config: &Config, genesis: &Genesis, newest: &SecretKey, all: &N
         return Ok(());
     }
     Err(RunError::Contradiction(format!(
-        "{}: its public half is {}, the genesis lists another node key for {}: put the files of one node and one network \
-         together, do not make new keys; if governance replaced the key, say `founder = false`",
+        "{}: the public key is {}, but the genesis lists a different node key for {}. Use the key file and the genesis \
+         file of the same network; do not create new keys. If governance replaced the key, set `founder = false`",
         config.node_key.display(),
         newest.public(),
         config.institution,

@@ -45,7 +45,7 @@ impl NextKey {
                 known.0.as_ref().filter(is_it).cloned()
             }
             Err(error) => {
-                tracing::warn!("the next vote key can't be used, this node goes on with the present one: {error}");
+                tracing::warn!("cannot use the next vote key, so this node continues with the current one: {error}");
                 None
             }
         }
@@ -81,7 +81,7 @@ impl NextKey {
         next.close()?;
         VoteJournal::succeed(&self.data)?;
         let (journal, content) = VoteJournal::open(&self.data, self.chain)?;
-        tracing::info!(vote_key = %journal.vote_key().public(), "the next vote key votes from now on; the old one is erased");
+        tracing::info!(vote_key = %journal.vote_key().public(), "switched to the next vote key and erased the old one");
         Ok((journal, Some(content)))
     }
 }

@@ -21,13 +21,13 @@ const HEADER: &str = "syndic node key v1 (secret: whoever has it can speak for t
 /// What the file does not have is looked for again after this: somebody may have brought it back.
 const LOOK_AGAIN: Duration = Duration::from_secs(10);
 
-const BRING_BACK: &str = "bring the node key back from where it was kept, the genesis names its public half";
+const BRING_BACK: &str = "restore the node key from your key backup; the genesis lists its public key";
 
 /// Why the node key can't be used.
 #[derive(Debug, thiserror::Error)]
 pub enum NodeKeyError {
     /// The file can't be read or written.
-    #[error("{path}: {reason}: {}", cure(reason, BRING_BACK), path = .path.display())]
+    #[error("{path}: {reason}; {}", cure(reason, BRING_BACK), path = .path.display())]
     File {
         /// The file.
         path: PathBuf,
@@ -35,13 +35,13 @@ pub enum NodeKeyError {
         reason: std::io::Error,
     },
     /// The file holds something else.
-    #[error("{path}: this is no node key file: {BRING_BACK}", path = .path.display())]
+    #[error("{path}: not a node key file; {BRING_BACK}", path = .path.display())]
     NotAKey {
         /// The file.
         path: PathBuf,
     },
     /// Others can read it.
-    #[error("{path}: others can read this file (mode {mode:o}); run chmod 600 on it", path = .path.display())]
+    #[error("{path}: other users can read this file (mode {mode:o}); run chmod 600 on it", path = .path.display())]
     Readable {
         /// The file.
         path: PathBuf,

@@ -91,8 +91,9 @@ impl OwnKey {
             self.lacks = Some(key);
             tracing::warn!(
                 node_key = %key,
-                "the members know this node by a key that is not in its key file, and cut it off when the epoch is over: \
-                 bring the key back, or propose one that is there (`syndic-node new-node-key` makes one)"
+                "the node key registered for this node is not in its key file, so peers will disconnect it when the \
+                 epoch ends: restore the key, or propose a key that is in the file (`syndic-node new-node-key` creates \
+                 one)"
             );
         }
         secret.filter(|_| Instant::now() >= self.again_at)
@@ -106,12 +107,12 @@ impl OwnKey {
         self.again_at = Instant::now() + PAUSE;
         match changed {
             Ok(true) => {
-                tracing::info!(node_key = %key.public(), "this node shows the others another key from now on");
+                tracing::info!(node_key = %key.public(), "this node connects with another key from now on");
                 self.tried = key.public();
                 self.shown = key;
             }
-            Ok(false) => tracing::debug!(node_key = %key.public(), "too few let this node in with this key"),
-            Err(error) => tracing::warn!("this node can't connect with another of its keys yet: {error}"),
+            Ok(false) => tracing::debug!(node_key = %key.public(), "too few peers accepted this node key"),
+            Err(error) => tracing::warn!("cannot switch to a different node key yet: {error}"),
         }
     }
 }

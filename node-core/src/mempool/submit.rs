@@ -79,13 +79,13 @@ pub enum SubmitError {
         repeated: Option<Box<Transfer>>,
     },
     /// The same signers used its reference for another transaction, which was applied or still may be.
-    #[error("transaction {0} has the same signers and reference, but other content")]
+    #[error("transaction {0} has the same signers and reference, but different content")]
     ReferenceReused(TransactionId),
     /// It can't be executed at this time.
     #[error("{0}")]
     Skipped(SkipReason),
     /// The ledger would refuse it in the state that this node knows, which is not the newest.
-    #[error("this node is {behind} blocks behind and can't judge yet: {message}")]
+    #[error("this node is {behind} blocks behind, so its check may be out of date: {message}")]
     Behind {
         /// By how many blocks.
         behind: u64,
@@ -93,33 +93,35 @@ pub enum SubmitError {
         message: String,
     },
     /// The ledger would refuse it in a state that may be older than what was final before the node crashed.
-    #[error("this node crashed, and has yet to execute what was final before: {message}")]
+    #[error(
+        "this node is still re-executing finalized blocks after a crash, so its check may be out of date: {message}"
+    )]
     Crashed {
         /// What the state says that the crash left.
         message: String,
     },
     /// The disk refuses to serve, or the node is about to end.
-    #[error("this node rests, and takes no transactions: its status says why")]
+    #[error("this node is in read-only mode and accepts no transactions; its status gives the reason")]
     Resting,
     /// The queue is full.
-    #[error("{QUEUE_MAX} transactions are waiting already")]
+    #[error("the mempool is full: {QUEUE_MAX} transactions are waiting")]
     QueueFull,
     /// Too much of what this node took in is not final yet.
-    #[error("the batches of this node that are not final yet have as many bytes as it may have outstanding")]
+    #[error("node overloaded: its quota of unfinalized batches is full; retry shortly")]
     Backlog,
     /// The institution is suspended or removed: nobody takes its batches any more.
     #[error(
-        "this node takes no transactions: its institution is suspended or removed, and the others take none from it any more"
+        "this node accepts no transactions: its institution is suspended or removed, so its peers reject its batches"
     )]
     Inactive,
     /// The institution makes no batches in this epoch, or with a key that is not here.
     #[error(
-        "this node takes no transactions in this epoch: its institution was admitted or reinstated since and makes batches from \
-         the next epoch on, or the node key of this epoch is not in its key file"
+        "this node accepts no transactions in this epoch: either its institution was admitted or reinstated during the \
+         epoch and can create batches only from the next one, or the node key for this epoch is not in its key file"
     )]
     NoAuthor,
     /// The state can't be read.
-    #[error("the node can't read its state")]
+    #[error("the node cannot read its state")]
     Unreadable,
 }
 

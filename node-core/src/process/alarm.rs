@@ -11,7 +11,7 @@ use tokio::sync::mpsc;
 /// So many of the last blocks are looked at for one that was attested: of most the last was.
 const LOOKED_BACK_MAX: usize = 1024;
 
-pub const OTHER_RESULT: &str = "this node found another result than a quorum";
+pub const OTHER_RESULT: &str = "this node's result differs from the quorum's";
 
 /// Has the node rest until it ends with a report.
 pub struct Alarm {
@@ -30,7 +30,8 @@ impl Alarm {
     pub fn raise(&self, quorum: AttestationCertificate) {
         let height = quorum.attestation.height;
         self.stopper.rest_to_end(format!(
-            "{OTHER_RESULT} at height {height}: it votes no more, asks its peers where the two part, and ends"
+            "{OTHER_RESULT} at height {height}: the node has stopped voting, and will exit after asking its peers for \
+             the first difference"
         ));
         // Of several differences one is reported.
         let _ = self.raised.try_send(quorum);

@@ -2,7 +2,7 @@
 
 /// The operating system gave no random bytes; nothing that needs a secret can go on.
 #[derive(Debug, thiserror::Error)]
-#[error("the operating system gave no random bytes: {0}")]
+#[error("cannot get random bytes from the operating system: {0}")]
 pub struct NoEntropy(String);
 
 /// Fresh random bytes.

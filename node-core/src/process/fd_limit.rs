@@ -12,8 +12,8 @@ const OTHERS_MAX: u64 = 64;
 /// Why the node does not start.
 #[derive(Debug, thiserror::Error)]
 #[error(
-    "this process may have {limit} files and connections open, {needed} are needed: raise the limit (LimitNOFILE= of \
-     systemd, `ulimit -n` in a shell), then start again"
+    "the open file limit is {limit}, but the node needs {needed}: raise the limit (LimitNOFILE= in systemd, \
+     `ulimit -n` in a shell) and start the node again"
 )]
 pub struct LimitTooLow {
     limit: u64,

@@ -5,5 +5,9 @@ use std::io::{Error, ErrorKind};
 
 /// What to do; `else_do` where the node may read the file.
 pub fn cure<'a>(reason: &Error, else_do: &'a str) -> &'a str {
-    if reason.kind() == ErrorKind::PermissionDenied { "let the user who runs this node read it" } else { else_do }
+    if reason.kind() == ErrorKind::PermissionDenied {
+        "give the user that runs this node permission to read the file"
+    } else {
+        else_do
+    }
 }

@@ -54,8 +54,8 @@ impl Stopper {
     /// Has the node rest because of its disk.
     pub fn rest(&self, error: &StorageError) {
         let report = format!(
-            "{error}; until then this node does not vote and takes no transactions, it answers what it can read, and \
-             goes on by itself"
+            "{error}; the node is in read-only mode: it serves reads, but does not vote or accept transactions, and \
+             resumes automatically once the disk is usable"
         );
         // Several threads meet the same disk; one line is enough.
         if !self.board.is_resting() {
@@ -81,7 +81,7 @@ impl Stopper {
     pub fn meet_journal(&self, error: &JournalError) {
         match error {
             JournalError::Storage(error) => self.meet(error),
-            other => self.fail(format!("the vote journal can't be written, so this node must not vote: {other}")),
+            other => self.fail(format!("cannot write the vote journal, so this node must not vote: {other}")),
         }
     }
 
@@ -114,9 +114,7 @@ impl Stopper {
 
     fn fail_step(&self, name: &str, panic: &(dyn Any + Send)) {
         let words = words_of(panic);
-        self.fail(format!(
-            "the step `{name}` of this node failed, which is a fault in the program: {words}: start it again"
-        ));
+        self.fail(format!("internal error in node task `{name}`: {words}; restart the node and report this bug"));
     }
 
     /// Ends the node in order, to start again in the same process.
@@ -134,7 +132,7 @@ impl Stopper {
 /// What a panic said.
 pub fn words_of(panic: &(dyn Any + Send)) -> String {
     let text = panic.downcast_ref::<&str>().map(|text| (*text).to_owned());
-    text.or_else(|| panic.downcast_ref::<String>().cloned()).unwrap_or_else(|| "it does not say why".to_owned())
+    text.or_else(|| panic.downcast_ref::<String>().cloned()).unwrap_or_else(|| "no panic message".to_owned())
 }
 
 #[cfg(test)]

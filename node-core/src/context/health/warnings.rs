@@ -19,14 +19,15 @@ pub(super) fn of_clock(shared: &Shared, now: Timestamp, warnings: &mut Warnings)
         |offset: i64| format!("{} s {}", offset.unsigned_abs() / 1000, if offset < 0 { "behind" } else { "ahead" });
     if let Some(jump) = clock::review(ahead) {
         let text = format!(
-            "the system clock jumped {}, and this node ignores that: correct the clock, or restart the node if it is right now",
+            "the system clock jumped {}, and this node is ignoring the jump: correct the clock, or restart the node if \
+             the new time is correct",
             words(jump)
         );
         warnings.insert("clock jump".to_owned(), text);
     }
     let tolerated = shared.epoch().terms.parameters.clock_drift_max.max(clock::STEP_MAX.unsigned_abs());
     if let Some(ahead) = ahead.filter(|ahead| ahead.unsigned_abs() > tolerated) {
-        let text = format!("this node's clock is {} compared with its peers': correct the system clock", words(ahead));
+        let text = format!("this node's clock is {} relative to its peers: correct the system clock", words(ahead));
         warnings.insert("clock".to_owned(), text);
     }
 }
@@ -57,20 +58,22 @@ pub(super) fn of_peers(shared: &Shared, peers: &BTreeMap<InstitutionCode, Neighb
     if !missing.is_empty() {
         let pairs: Vec<String> = missing.iter().take(10).map(|(one, other)| format!("{one} and {other}")).collect();
         let text = format!(
-            "validators are running but not connected with each other ({}): the chain may halt if another one stops; check their \
-             `peers` settings and firewalls",
+            "validators are running but not connected to each other ({}): the chain may halt if another validator \
+             stops; check their `peers` settings and firewalls",
             pairs.join(", ")
         );
         warnings.insert("links".to_owned(), text);
     }
     for (code, peer) in peers {
         if let Some(address) = &peer.duplicate {
-            let text = format!("a second process at {address} uses the node key of {code}: tell its operator");
+            let text =
+                format!("a second process at {address} uses the node key of {code}: contact that node's operator");
             warnings.insert(format!("duplicate of {code}"), text);
         }
         if peer.presence.as_ref().is_some_and(|presence| presence.duplicates.contains(&own)) {
             let text = format!(
-                "{code} reports a second process with this node's key: stop it; the log of {code} has its address"
+                "{code} reports a second process with this node's key: stop that process; its address is in the log of \
+                 {code}"
             );
             warnings.entry("duplicate".to_owned()).or_insert(text);
         }
@@ -86,10 +89,11 @@ pub(super) fn of_reveals(shared: &Shared, warnings: &mut Warnings) -> Option<u64
         if is_endless && *left <= u64::from(validator.reveal.links / 4).max(LINKS_LEFT_MIN) {
             let code = validator.institution;
             let text = format!(
-                "{code} can lead only {left} more views, since `epoch_length` is 0 and its reveal chain is never renewed; the chain \
-                 halts when no validator can lead: see \"Reveal chains\" in docs/operations.md"
+                "{code} has only {left} leader slots left, because `epoch_length` is 0 and its reveal chain is never \
+                 renewed; the chain halts when no validator can propose blocks: see \"Reveal chains\" in \
+                 docs/operate/keys.md"
             );
-            warnings.insert(format!("reveals of {code}"), text);
+            warnings.insert(format!("reveal chain of {code}"), text);
         }
     }
     left.into_iter().min()
