@@ -9,20 +9,20 @@ use crate::transaction::TransactionState;
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 
-/// Which accounts.
+/// Filter and pagination for the account list.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct AccountsQuery {
-    /// Only those of this institution.
+    /// Return only accounts of this institution.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(nullable = false)]
     pub institution: Option<String>,
-    /// Only those above this account: the `next` of the page before.
+    /// Return only accounts after this one. Pass `next` from the previous page.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(nullable = false)]
     pub after: Option<String>,
-    /// The most accounts to answer with, 100 if missing. A value above 1000 counts as 1000, and 0 as 1.
+    /// Maximum number of accounts to return (default 100). Values are clamped to the range 1 to 1000.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(nullable = false)]
     pub limit: Option<u32>,
@@ -33,118 +33,118 @@ pub struct AccountsQuery {
 pub struct AccountPage {
     /// The accounts.
     pub accounts: Vec<Account>,
-    /// Give it as `after` to read on; missing at the end.
+    /// Cursor for the next page: pass it as `after`. Absent on the last page.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub next: Option<String>,
 }
 
-/// Whether an account can act.
+/// The status of an account.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum AccountStatus {
-    /// It can.
+    /// The account is open and not frozen.
     Active,
-    /// Its institution froze it.
+    /// The account's institution has frozen it.
     Frozen,
-    /// It is closed for good.
+    /// The account is permanently closed.
     Closed,
 }
 
 /// An account.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Account {
-    /// The account, such as `YZ17-87144583`.
+    /// The account id, such as `YZ17-87144583`.
     pub account: String,
-    /// The institution that opened it.
+    /// The institution that opened the account.
     pub institution: String,
-    /// Its name; empty for none.
+    /// The account's display name; empty if it has none.
     pub label: String,
-    /// Whether it can act.
+    /// The account status.
     pub status: AccountStatus,
-    /// How far it is frozen.
+    /// The freeze grade, if the account is frozen.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub freeze_grade: Option<FreezeGrade>,
-    /// Why it is frozen.
+    /// The reason for the freeze.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub freeze_reason: Option<String>,
-    /// When it was opened, in milliseconds since 1970.
+    /// When the account was opened, in milliseconds since 1970.
     pub opened: Whole,
-    /// The weight that has to sign.
+    /// The total key weight required to authorize a transaction.
     pub threshold: u32,
-    /// Its keys.
+    /// The keys that control the account.
     pub keys: Vec<WeightedKey>,
-    /// How many of its holdings are not zero.
+    /// The number of assets with a non-zero balance.
     pub holdings: u32,
 }
 
-/// What an account holds.
+/// The balances of an account.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Balances {
     /// The account.
     pub account: String,
-    /// After which height.
+    /// The block height at which the state was read.
     pub height: Whole,
-    /// Its holdings, in ascending order of the assets' codes.
+    /// One balance per asset, sorted by asset code.
     pub balances: Vec<Balance>,
-    /// Give it as `after` to read on; missing at the end.
+    /// Cursor for the next page: pass it as `after`. Absent on the last page.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub next: Option<String>,
 }
 
-/// A holding.
+/// An account's balance of one asset.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Balance {
     /// The asset.
     pub asset: String,
-    /// Digits after the decimal sign.
+    /// Number of decimal places.
     pub decimals: u8,
-    /// What can be spent, in minor units.
+    /// The available balance, in minor units.
     pub available: Whole,
-    /// What is reserved, in minor units.
+    /// The reserved balance, in minor units.
     pub held: Whole,
-    /// Set if the issuer froze the holding.
+    /// The freeze grade, if the issuer has frozen the holding.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub frozen: Option<FreezeGrade>,
 }
 
-/// What touched an account, newest first.
+/// A page of an account's transaction history, newest first.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct HistoryPage {
     /// The account.
     pub account: String,
     /// The entries.
     pub entries: Vec<HistoryEntry>,
-    /// Give it as `before` to read on; missing at the end.
+    /// Cursor for the next page: pass it as `before`. Absent on the last page.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub next: Option<String>,
-    /// On the last page of a node that keeps less, or began with a snapshot: what touched the account in blocks up to this one
-    /// may be missing.
+    /// Set on the last page if the node has pruned its history or started from a snapshot. Transactions in blocks up to
+    /// this height may be missing.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub missing_through: Option<Whole>,
 }
 
-/// A transaction that touched an account.
+/// A transaction that affected an account.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct HistoryEntry {
-    /// The height of its block.
+    /// The block height.
     pub height: Whole,
-    /// Its place there, from 0.
+    /// The transaction's zero-based index in the block.
     pub position: u32,
-    /// The time of its block, in milliseconds since 1970.
+    /// The block time, in milliseconds since 1970.
     pub time: Whole,
-    /// The transaction.
+    /// The transaction id.
     pub transaction: String,
-    /// What became of it.
+    /// The outcome.
     pub state: TransactionState,
-    /// What moved on this account, in order.
+    /// The postings to this account, in order.
     pub postings: Vec<Posting>,
-    /// Its instructions in words.
+    /// A human-readable description of each instruction.
     pub meaning: Vec<String>,
 }

@@ -4,7 +4,7 @@ use crate::number::Whole;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-/// What kind of thing an asset is.
+/// The type of an asset.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum AssetKind {
@@ -19,32 +19,32 @@ pub enum AssetKind {
 /// An asset.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Asset {
-    /// Its code, such as `CZK`.
+    /// The asset code, such as `CZK`.
     pub asset: String,
-    /// The institution to which it belongs.
+    /// The issuing institution.
     pub issuer: String,
-    /// What kind of thing it is.
+    /// The asset type.
     pub kind: AssetKind,
-    /// Digits after the decimal sign.
+    /// Number of decimal places.
     pub decimals: u8,
-    /// A name for people.
+    /// The display name.
     pub name: String,
-    /// How much there is, in minor units.
+    /// The current supply, in minor units.
     pub supply: Whole,
-    /// The most there may ever be at a time, in minor units.
+    /// The supply cap, in minor units.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub supply_max: Option<Whole>,
-    /// Whether the issuer may freeze a holder's holding.
+    /// Whether the issuer may freeze holdings of the asset.
     pub can_freeze: bool,
 }
 
-/// Assets, in ascending order of their codes.
+/// A page of assets, sorted by code.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct AssetList {
     /// The assets.
     pub assets: Vec<Asset>,
-    /// Give it as `after` to read on; missing at the end.
+    /// Cursor for the next page: pass it as `after`. Absent on the last page.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub next: Option<String>,

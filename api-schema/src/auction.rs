@@ -5,92 +5,93 @@ use crate::offer::Leg;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-/// Where an auction stands.
+/// The status of an auction.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum AuctionStatus {
-    /// Bids are taken.
+    /// The auction accepts bids.
     Open,
-    /// Sealed bids are revealed.
+    /// Bidding has closed, and bidders can reveal their sealed bids.
     Revealing,
-    /// It is over, and somebody has the lot, or will have it in a moment.
+    /// The auction has a winner. The lot has been delivered, or will be shortly.
     Sold,
-    /// It is over, and nobody has bought.
+    /// The auction ended without a winner.
     Unsold,
 }
 
-/// How bids are made.
+/// The auction format.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum AuctionKind {
-    /// Everybody sees the highest bid and can exceed it.
+    /// Open ascending auction: the highest bid is public, and anyone can outbid it.
     English,
-    /// The price falls until somebody takes the lot.
+    /// Descending auction: the price falls until a bidder accepts it.
     Dutch,
-    /// Nobody sees a bid before all are made; the winner pays its own.
+    /// First-price sealed-bid auction: bids stay hidden until bidding closes, and the winner pays its own bid.
     Sealed,
-    /// The same, and the winner pays what the second bid was.
+    /// Second-price sealed-bid auction: the winner pays the second-highest bid.
     SealedSecondPrice,
 }
 
-/// Something that goes to whoever bids most.
+/// An auction.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Auction {
-    /// Its id: the transaction that made it, a colon, and the place of the instruction.
+    /// The id: the id of the creating transaction, a colon, and the instruction index.
     pub auction: String,
-    /// Where it stands.
+    /// The current status.
     pub status: AuctionStatus,
-    /// How bids are made.
+    /// The auction format.
     pub kind: AuctionKind,
-    /// Who sells.
+    /// The seller's account.
     pub from: String,
-    /// What.
+    /// The asset and amount for sale.
     pub lot: Leg,
-    /// The least that the next bid has to be; in a Dutch auction the price now.
+    /// The minimum next bid. In a Dutch auction, the current price.
     pub least: Leg,
-    /// Until when bids are taken now (exclusive).
+    /// The current bidding deadline (exclusive).
     pub until: Whole,
-    /// Until when sealed bids are revealed (exclusive).
+    /// The deadline for revealing sealed bids (exclusive).
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub reveal_until: Option<Whole>,
-    /// What who seals a bid sets aside, in minor units; the seller has it if the bid is not revealed.
+    /// The deposit reserved for each sealed bid, in minor units. It is forfeited to the seller if the bid is not
+    /// revealed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub deposit: Option<Whole>,
-    /// When the price of a Dutch auction falls next.
+    /// The time of the next price drop in a Dutch auction.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub falls_at: Option<Whole>,
-    /// How many sealed bids there are.
+    /// The number of sealed bids.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub sealed: Option<u32>,
-    /// How many of them are revealed.
+    /// The number of sealed bids that have been revealed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub revealed: Option<u32>,
-    /// Whose bid is the highest; missing if none is known.
+    /// The highest bidder's account; absent if no bid is known.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub best_by: Option<String>,
-    /// How much that is, in minor units.
+    /// The highest bid, in minor units.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub best: Option<Whole>,
-    /// What who has it pays, in minor units, once it is over.
+    /// The price that the winner pays, in minor units. Set once the auction has ended.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub price: Option<Whole>,
-    /// A line from who sells.
+    /// A note from the seller.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub note: Option<String>,
 }
 
-/// The auctions in which something can be done, those that end first before others.
+/// Auctions that accept bids or reveals, sorted by end time, earliest first.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct AuctionList {
-    /// At most a thousand.
+    /// At most 1000 entries.
     pub auctions: Vec<Auction>,
 }

@@ -4,73 +4,73 @@ use crate::number::Whole;
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 
-/// What an audit reads.
+/// The scope of an audit.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct AuditQuery {
-    /// Whether to read the history too: every block, receipt and order.
+    /// Also audit the history: every block, receipt and order.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(nullable = false)]
     pub history: Option<bool>,
 }
 
-/// What an audit of the whole state at one height found.
+/// The result of auditing the whole state at one height.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Audit {
-    /// The height after which the state was read.
+    /// The block height at which the state was read.
     pub height: Whole,
-    /// The state root that was recorded there.
+    /// The state root recorded at that height.
     pub state_root: String,
     /// The state root recomputed from every entry.
     pub recomputed_root: String,
-    /// Whether everything fits.
+    /// Whether the audit found no inconsistencies.
     pub is_sound: bool,
-    /// How many accounts there are.
+    /// The number of accounts.
     pub accounts: Whole,
-    /// How many entries the state has.
+    /// The number of state entries.
     pub entries: Whole,
-    /// Each asset.
+    /// Totals per asset.
     pub assets: Vec<AssetAudit>,
-    /// What of the history was read; missing if it was not asked for.
+    /// Totals of the audited history; absent unless `history` was requested.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub history: Option<HistoryTotals>,
-    /// What does not fit, in words; empty if everything does.
+    /// A description of each inconsistency; empty if there are none.
     pub findings: Vec<String>,
 }
 
-/// What of the history was read.
+/// Totals of the audited history.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct HistoryTotals {
-    /// Blocks, with that of the genesis.
+    /// The number of blocks, including the genesis block.
     pub blocks: Whole,
-    /// Receipts, each of which is the only one of its transaction.
+    /// The number of receipts. The audit checks that no transaction has more than one.
     pub receipts: Whole,
-    /// Postings, which together give every holding and supply.
+    /// The number of postings. The audit checks that they add up to every balance and supply.
     pub postings: Whole,
-    /// Payments with an order's key, each of which is the only one while the key is remembered.
+    /// The number of payments with an idempotency key. The audit checks that no retained key was paid twice.
     pub orders: Whole,
 }
 
-/// One asset, added up.
+/// The totals of one asset.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct AssetAudit {
     /// The asset.
     pub asset: String,
-    /// Digits after the decimal sign.
+    /// Number of decimal places.
     pub decimals: u8,
     /// The recorded supply, in minor units.
     pub supply: Whole,
-    /// What all holdings sum to, in minor units.
+    /// The sum of all holdings, in minor units.
     pub holdings: Whole,
-    /// How many accounts hold some.
+    /// The number of accounts that hold the asset.
     pub holders: Whole,
-    /// What the accounts of each institution hold together, in ascending order of codes.
+    /// Totals per institution, sorted by institution code.
     pub institutions: Vec<InstitutionTotal>,
 }
 
-/// What the accounts of an institution hold together.
+/// The total that an institution's accounts hold of one asset.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct InstitutionTotal {
     /// The institution.

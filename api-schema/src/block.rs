@@ -8,35 +8,35 @@ use utoipa::{IntoParams, ToSchema};
 /// A final block.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Block {
-    /// Its height.
+    /// The block height.
     pub height: Whole,
-    /// Its digest.
+    /// The block digest.
     pub digest: String,
-    /// The digest of the block below.
+    /// The digest of the parent block.
     pub parent: String,
-    /// Its epoch.
+    /// The epoch of the block.
     pub epoch: Whole,
-    /// Its view.
+    /// The consensus view in which the block was proposed.
     pub view: Whole,
-    /// Its time, in milliseconds since 1970.
+    /// The block time, in milliseconds since 1970.
     pub time: Whole,
-    /// The institution that led the view; missing at height 0.
+    /// The institution that proposed the block; absent at height 0.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub leader: Option<String>,
-    /// The digests of the batches that it lists.
+    /// The digests of the block's batches.
     pub batches: Vec<String>,
-    /// How many transactions it executed.
+    /// The number of transactions executed.
     pub transactions: u32,
-    /// How many of them were applied.
+    /// The number of transactions applied, that is, not refused.
     pub applied: u32,
-    /// The root of the state after it.
+    /// The state root after the block.
     pub state_root: String,
-    /// The root of its receipts.
+    /// The Merkle root of the block's receipts.
     pub receipts_root: String,
-    /// The institutions whose attestations are known here.
+    /// The institutions whose attestations of the block this node has.
     pub attested_by: Vec<String>,
-    /// Whether they are a quorum.
+    /// Whether a quorum has attested the block.
     pub is_attested: bool,
 }
 
@@ -45,22 +45,22 @@ pub struct Block {
 pub struct BlockPage {
     /// The blocks.
     pub blocks: Vec<Block>,
-    /// Give it as `before` to read on; missing at the end.
+    /// Cursor for the next page: pass it as `before`. Absent on the last page.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub next: Option<String>,
 }
 
-/// Which of a block's transactions.
+/// Pagination for a block's transactions.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct BlockQuery {
-    /// Only transactions from this place on: the `next` of the answer before.
+    /// Return transactions from this index onwards. Pass `next` from the previous page.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(nullable = false)]
     pub from: Option<u32>,
-    /// The most transactions to answer with, 100 if missing. A value above 1000 counts as 1000, and 0 as 1.
+    /// Maximum number of transactions to return (default 100). Values are clamped to the range 1 to 1000.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(nullable = false)]
     pub limit: Option<u32>,
@@ -71,9 +71,9 @@ pub struct BlockQuery {
 pub struct BlockDetail {
     /// The block.
     pub block: Block,
-    /// Its transactions, in order.
+    /// The block's transactions, in order.
     pub transactions: Vec<BlockTransaction>,
-    /// Give it as `from` to read on; missing at the end.
+    /// Cursor for the next page: pass it as `from`. Absent on the last page.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub next: Option<u32>,
@@ -82,10 +82,10 @@ pub struct BlockDetail {
 /// A transaction of a block.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct BlockTransaction {
-    /// Its place, from 0.
+    /// The transaction's zero-based index in the block.
     pub position: u32,
-    /// Its id.
+    /// The transaction id.
     pub id: String,
-    /// What became of it.
+    /// The outcome.
     pub state: TransactionState,
 }

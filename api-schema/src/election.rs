@@ -4,96 +4,97 @@ use crate::number::Whole;
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 
-/// Optional changes to assume before the trial election.
+/// Optional changes to assume for the election dry run.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct ElectionQuery {
-    /// An institution that stands no longer.
+    /// Assume that this institution withdraws its candidacy.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(nullable = false)]
     pub withdraws: Option<String>,
-    /// An institution that registers another vote key, with which its node has not said yet that it is ready.
+    /// Assume that this institution registers a new vote key, and that its node has not yet reported ready with it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(nullable = false)]
     pub renews: Option<String>,
-    /// An institution that delegates its stake to the candidates of `to`.
+    /// Assume that this institution delegates its stake to the candidates in `to`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(nullable = false)]
     pub delegates: Option<String>,
-    /// With `delegates`: the candidates' codes, separated by commas; nobody if missing.
+    /// With `delegates`: comma-separated candidate codes. If omitted, the institution delegates to no candidate.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(nullable = false)]
     pub to: Option<String>,
 }
 
-/// An election held on trial, over the newest state or what a change would make of it. Who is heard counts as ready as long
-/// as there is time to say so.
+/// A dry run of the next election, on the latest state with any assumed changes. A connected node counts as ready while
+/// it still has time to report ready.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct TrialElection {
-    /// The epoch for which it elects.
+    /// The epoch for which the validators would be elected.
     pub epoch: Whole,
-    /// Those who would validate, in ascending order of their codes.
+    /// The validators that would be elected, sorted by institution code.
     pub validators: Vec<Elected>,
-    /// What they would weigh together.
+    /// Their total voting weight.
     pub weight_total: Whole,
-    /// What those of them would weigh whose nodes this node hears now, itself included.
+    /// The voting weight of those that are connected to this node, including this node itself.
     pub weight_heard: Whole,
-    /// Whether these are a quorum: more than two thirds.
+    /// Whether the connected weight is a quorum: more than two thirds of the total.
     pub is_quorum: bool,
-    /// Whether too few candidates would be ready, so that the sitting validators go on.
+    /// Whether the election would fail, for example for lack of ready candidates, so that the current validator set
+    /// stays in place.
     pub sitting_go_on: bool,
-    /// Why the election would fail and leave the sitting validators in place.
+    /// The reason why the election would fail.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub failure: Option<String>,
-    /// The candidates that would not validate, in ascending order of their codes.
+    /// The candidates that would not be elected, sorted by institution code.
     pub left_out: Vec<LeftOut>,
 }
 
-/// Who would validate.
+/// A validator that would be elected.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Elected {
-    /// Its institution.
+    /// The institution code.
     pub institution: String,
-    /// What its vote would weigh.
+    /// The voting weight that the validator would have.
     pub weight: Whole,
-    /// Whether this node hears its node now.
+    /// Whether the validator's node is connected to this node.
     pub is_heard: bool,
 }
 
-/// A candidate that would not validate.
+/// A candidate that would not be elected.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct LeftOut {
-    /// Its institution.
+    /// The institution code.
     pub institution: String,
-    /// Why.
+    /// The reason, as a code.
     pub reason: LeftOutReason,
-    /// The same in one sentence that says what to do.
+    /// The reason and its remedy, in one sentence.
     pub advice: String,
 }
 
-/// Why a candidate would not validate.
+/// The reason why a candidate would not be elected.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum LeftOutReason {
-    /// The chain has one epoch only.
+    /// The chain has a single epoch and holds no elections.
     NoElections,
-    /// Its institution is suspended.
+    /// The institution is suspended.
     Suspended,
-    /// Evidence bars it.
+    /// The candidate is banned for equivocation.
     Barred,
-    /// It missed too many of its turns.
+    /// The candidate missed too many leader slots.
     Jailed,
-    /// Its node has not said that it is ready.
+    /// The candidate's node has not reported ready.
     NotReady,
-    /// Its node does not know the version of the protocol.
+    /// The candidate's node does not support the required protocol version.
     OldProtocol,
-    /// Too few are ready, and the sitting validators go on.
+    /// The election would fail, so the current validator set stays in place.
     SittingGoOn,
-    /// Nobody with stake delegates to it.
+    /// No stake is delegated to the candidate.
     NoStake,
-    /// Others have more stake behind them.
+    /// Other candidates have more delegated stake.
     LessStake,
 }
 
@@ -101,7 +102,7 @@ impl TrialElection {
     /// What the election would give, in one line.
     pub fn summary(&self) -> String {
         let mut text = format!(
-            "epoch {} would have {} validators; this node hears a weight of {} of {}, {}",
+            "epoch {} would have {} validators; connected voting weight {} of {}, {}",
             self.epoch,
             self.validators.len(),
             self.weight_heard,
@@ -110,7 +111,7 @@ impl TrialElection {
         );
         let away = self.away();
         if !away.is_empty() {
-            text += &format!("; not heard: {}", away.join(", "));
+            text += &format!("; not connected: {}", away.join(", "));
         }
         let is_late = |each: &&LeftOut| each.reason == LeftOutReason::NotReady;
         let late: Vec<&str> = self.left_out.iter().filter(is_late).map(|each| each.institution.as_str()).collect();
@@ -118,7 +119,7 @@ impl TrialElection {
             text += &format!("; not ready: {}", late.join(", "));
         }
         if self.sitting_go_on {
-            text += &format!("; {}, so the sitting validators go on", self.failure_reason());
+            text += &format!("; {}, so the current validator set would stay in place", self.failure_reason());
         }
         text
     }
@@ -132,8 +133,8 @@ impl TrialElection {
     pub fn warning(&self) -> Option<String> {
         (!self.is_quorum).then(|| {
             format!(
-                "of the validators of epoch {} this node would hear a weight of {} of {}, which is no quorum: unless the \
-                 nodes of {} come back, the chain stands still",
+                "the validators of epoch {} would have no quorum (connected voting weight {} of {}): the \
+                 chain will halt unless the nodes of {} reconnect",
                 self.epoch,
                 self.weight_heard,
                 self.weight_total,
@@ -173,9 +174,14 @@ mod tests {
             left_out: vec![late],
         };
         let warning = election.warning().unwrap();
-        assert!(warning.contains("2 of 4, which is no quorum: unless the nodes of CD, JK come back"), "{warning}");
+        assert!(
+            warning.contains(
+                "no quorum (connected voting weight 2 of 4): the chain will halt unless the nodes of CD, JK reconnect"
+            ),
+            "{warning}"
+        );
         let summary = election.summary();
-        assert!(summary.ends_with("2 of 4, NO quorum; not heard: CD, JK; not ready: EF"), "{summary}");
+        assert!(summary.ends_with("2 of 4, NO quorum; not connected: CD, JK; not ready: EF"), "{summary}");
         (election.weight_heard, election.is_quorum) = (Whole(3), true);
         assert_eq!(election.warning(), None);
     }

@@ -9,20 +9,21 @@ use crate::transaction::TransactionState;
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 
-/// Which events.
+/// Filters and the starting point of an event stream.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct EventsQuery {
-    /// Only what comes after this cursor; without it, what happens from now on. A `Last-Event-ID` header wins.
+    /// Resume after this cursor. If omitted, the stream starts with the next block. A `Last-Event-ID` header takes
+    /// precedence.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(nullable = false)]
     pub after: Option<String>,
-    /// Whether to send an event for each transaction too; false if missing.
+    /// Also send an event for each transaction (default false).
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(nullable = false)]
     pub transactions: Option<bool>,
-    /// Only transactions that touched this account; implies `transactions`.
+    /// Send transaction events only for this account. Implies `transactions`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(nullable = false)]
     pub account: Option<String>,
@@ -37,7 +38,7 @@ pub const CHAIN_HEADER: &str = "syndic-chain";
 /// The response header with the cursor after which a stream begins.
 pub const CURSOR_HEADER: &str = "syndic-cursor";
 
-/// What an event is about; also its SSE `event` name.
+/// The event type, which is also the SSE `event` name.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum EventKind {
@@ -52,37 +53,37 @@ pub enum EventKind {
 pub struct Event {
     /// `height:position`; also the SSE id.
     pub cursor: String,
-    /// What it is about.
+    /// The event type.
     pub kind: EventKind,
     /// The height of the block.
     pub height: Whole,
     /// The time of the block, in milliseconds since 1970.
     pub time: Whole,
-    /// At a block: its digest.
+    /// Block events: the block digest.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub block: Option<String>,
-    /// At a block: the institution that led its view.
+    /// Block events: the institution that proposed the block.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub leader: Option<String>,
-    /// At a block: how many transactions it executed.
+    /// Block events: the number of transactions executed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub transactions: Option<u32>,
-    /// At a block: how many of them were applied.
+    /// Block events: the number of transactions applied.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub applied: Option<u32>,
-    /// At a transaction: its id.
+    /// Transaction events: the transaction id.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub transaction: Option<String>,
-    /// At a transaction: what became of it.
+    /// Transaction events: the outcome.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub state: Option<TransactionState>,
-    /// At a transaction: its instructions in words.
+    /// Transaction events: a human-readable description of each instruction.
     #[serde(default)]
     pub meaning: Vec<String>,
 }

@@ -10,13 +10,13 @@ pub enum FieldError {
         field: &'static str,
     },
     /// A field that the kind does not use.
-    #[error("the field {field} does not belong to this kind of instruction: leave it out")]
+    #[error("the field {field} is not used by this kind of instruction: remove it")]
     Unused {
         /// Which.
         field: &'static str,
     },
     /// A field with a value that is not possible.
-    #[error("the field {field}: {reason}")]
+    #[error("invalid field {field}: {reason}")]
     Invalid {
         /// Which.
         field: &'static str,

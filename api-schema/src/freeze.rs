@@ -3,12 +3,12 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-/// How far a freeze goes.
+/// The grade of a freeze: `hold-new` blocks debits, and `hold-all` blocks debits and credits.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum FreezeGrade {
-    /// Nothing leaves; credits arrive and stay frozen.
+    /// Debits are blocked. Credits are accepted and stay frozen.
     HoldNew,
-    /// Nothing moves, in neither direction.
+    /// Debits and credits are blocked.
     HoldAll,
 }

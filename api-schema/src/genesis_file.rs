@@ -21,7 +21,7 @@ use utoipa::ToSchema;
 /// What stands in [`GenesisFile::format`].
 pub const GENESIS_FORMAT: &str = "syndic genesis 1";
 
-/// A genesis, readable.
+/// The genesis in JSON form.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct GenesisFile {
@@ -29,11 +29,11 @@ pub struct GenesisFile {
     pub format: String,
     /// The name of the consortium.
     pub name: String,
-    /// When it was made, in milliseconds since 1970; the time of height 0.
+    /// The creation time, in milliseconds since 1970. It is also the time of block 0.
     pub created: Whole,
     /// The parameters.
     pub parameters: ParametersEntry,
-    /// The founders, in ascending order of their codes.
+    /// The genesis members, sorted by code.
     pub institutions: Vec<InstitutionEntry>,
     /// Assets, in ascending order of their codes.
     pub assets: Vec<AssetEntry>,
@@ -41,63 +41,65 @@ pub struct GenesisFile {
     pub accounts: Vec<AccountEntry>,
 }
 
-/// How an election picks validators.
+/// The election method.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum ElectionEntry {
     /// The candidates with the most stake.
     Top,
-    /// Seats in proportion to the stake that approves them.
+    /// Validator slots are allocated in proportion to delegated stake.
     Proportional,
 }
 
-/// The parameters; times are milliseconds.
+/// The consortium's parameters. Durations are in milliseconds.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ParametersEntry {
-    /// How validators are picked.
+    /// The election method.
     pub election: ElectionEntry,
-    /// The fewest validators.
+    /// The minimum number of validators.
     pub validators_min: u16,
-    /// The most validators.
+    /// The maximum number of validators.
     pub validators_max: u16,
-    /// How long an epoch lasts; 0 for a chain of one epoch.
+    /// The epoch length; 0 for a chain with a single epoch.
     pub epoch_length: Whole,
-    /// How long a leader has.
+    /// How long validators wait for a leader's proposal.
     pub leader_timeout: Whole,
-    /// The same for a leader that missed its last turn.
+    /// The timeout for a leader that missed its last leader slot.
     pub leader_timeout_short: Whole,
-    /// What doubling can make of the timeouts at most.
+    /// The cap on the exponential backoff of the leader timeouts.
     pub leader_timeout_max: Whole,
-    /// An empty block is proposed only after this long without one.
+    /// How long the chain must be idle before an empty block is proposed.
     pub idle_interval: Whole,
-    /// How far a block's time may lie ahead of a voter's clock.
+    /// How far a block's time may be ahead of a validator's clock.
     pub clock_drift_max: Whole,
-    /// How far a block's time may lie behind a voter's clock.
+    /// How far a block's time may be behind a validator's clock.
     pub clock_lag_max: Whole,
-    /// How many heights a proposal with content may be above the newest attested one.
+    /// How many blocks a proposed non-empty block may be ahead of the latest attested block.
     pub execution_lag_max: Whole,
-    /// The most batches of a block.
+    /// The maximum number of batches in a block.
     pub block_batches_max: u16,
-    /// The most bytes of batches of a block.
+    /// The maximum total size of a block's batches, in bytes.
     pub block_bytes_max: Whole,
-    /// How long an order key is remembered.
+    /// The retention period of idempotency keys.
     pub order_retention: Whole,
-    /// How many executed, not yet expired transaction ids an institution's batches may have; what they add to the state counts
-    /// too, for an hour.
+    /// Rate limit per institution: the maximum number of executed, unexpired transactions from its batches. State
+    /// entries that these transactions add also count, for one hour.
     pub ids_per_institution_max: Whole,
-    /// How many entries (accounts, holdings, orders, records and so on) the state may have before nothing can be added.
+    /// The maximum number of state entries (accounts, holdings, orders, records and so on). At this limit, no entries
+    /// can be added.
     pub state_entries_max: Whole,
-    /// The share of all stake that those who approve a proposal must exceed, in hundredths of a per cent.
+    /// The share of the total stake that approvals must exceed for a proposal to pass, in basis points.
     pub approval_share: u16,
-    /// How long a proposal can be voted on.
+    /// The voting period of a proposal.
     pub proposal_lifetime: Whole,
-    /// The share of its turns in an epoch, and of the newest 16, that a leader may miss before it is jailed, in hundredths of a
-    /// per cent.
+    /// The share of leader slots that a validator may miss, in basis points. A validator is jailed if it exceeds this
+    /// share both over the epoch and over its last 16 slots.
     pub jail_share: u16,
-    /// The version of the protocol.
+    /// The protocol version.
     pub protocol: u32,
-    /// The first epoch in which a new version of it can be in force; 0 for as soon as enough validators know it.
+    /// The earliest epoch in which a new protocol version can activate; 0 activates it as soon as enough validators
+    /// support it.
     #[serde(default)]
     pub protocol_from: Whole,
 }
@@ -106,49 +108,49 @@ pub struct ParametersEntry {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct KeysEntry {
-    /// The weight that has to sign.
+    /// The total key weight required to authorize a transaction.
     pub threshold: u32,
     /// The keys.
     pub keys: Vec<WeightedKey>,
 }
 
-/// What makes an institution electable.
+/// The keys that an institution registers to become a candidate.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct CandidateEntry {
-    /// The key that signs its votes.
+    /// The key with which the validator signs consensus messages.
     pub vote_key: String,
-    /// The end of its reveal chain.
+    /// The anchor (last hash) of the validator's reveal chain.
     pub reveal_anchor: String,
-    /// How many turns the chain lasts.
+    /// The number of links in the reveal chain. Each block proposal uses one.
     pub reveal_links: u32,
-    /// The epoch in which it is registered; missing for a founder's.
+    /// The epoch in which the reveal chain is registered; absent for a genesis member.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub reveal_epoch: Option<Whole>,
 }
 
-/// A founding institution.
+/// An institution, as listed in the genesis or in a proposal to admit it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct InstitutionEntry {
-    /// Its code.
+    /// The institution code.
     pub code: String,
-    /// Its name.
+    /// The institution's name.
     pub name: String,
-    /// Its governance keys.
+    /// The institution's operator keys.
     pub operator: KeysEntry,
-    /// The identity of its node, if it runs one.
+    /// The node key, if the institution runs a node.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub node_key: Option<String>,
-    /// Set if it stands for election.
+    /// Set if the institution is a candidate in elections.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub candidate: Option<CandidateEntry>,
-    /// Its stake.
+    /// The institution's stake.
     pub stake: Whole,
-    /// The candidates to which it delegates its stake, ascending.
+    /// The candidates to which the institution delegates its stake, sorted by code.
     pub approvals: Vec<String>,
 }
 
@@ -156,31 +158,31 @@ pub struct InstitutionEntry {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct AssetEntry {
-    /// Its code.
+    /// The asset code.
     pub asset: String,
-    /// The institution to which it belongs.
+    /// The issuing institution.
     pub issuer: String,
-    /// What kind of thing it is.
+    /// The asset type.
     pub kind: AssetKind,
-    /// Digits after the decimal sign.
+    /// Number of decimal places.
     pub decimals: u8,
-    /// A name for people.
+    /// The display name.
     pub name: String,
-    /// The most there may ever be, in minor units.
+    /// The supply cap, in minor units.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub supply_max: Option<Whole>,
-    /// Whether the issuer may freeze a holder's holding.
+    /// Whether the issuer may freeze holdings of the asset.
     pub can_freeze: bool,
 }
 
-/// What an account holds of an asset.
+/// An account's initial balance of one asset.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct HoldingEntry {
     /// The asset.
     pub asset: String,
-    /// How much, in minor units.
+    /// The amount, in minor units.
     pub amount: Whole,
 }
 
@@ -190,11 +192,11 @@ pub struct HoldingEntry {
 pub struct AccountEntry {
     /// The account.
     pub account: String,
-    /// The keys that act for it.
+    /// The keys that control the account.
     pub keys: KeysEntry,
-    /// Its name; empty for none.
+    /// The account's display name; empty if it has none.
     pub label: String,
-    /// What it holds, in ascending order of the assets' codes.
+    /// The initial balances, sorted by asset code.
     pub holdings: Vec<HoldingEntry>,
 }
 
@@ -202,16 +204,16 @@ pub struct AccountEntry {
 #[derive(Debug, thiserror::Error)]
 pub enum GenesisFileError {
     /// It is no JSON of the right shape.
-    #[error("the genesis file: {0}")]
+    #[error("invalid genesis file: {0}")]
     Json(#[from] serde_json::Error),
     /// It has another format.
-    #[error("the genesis file has the format {found:?}, this software knows {GENESIS_FORMAT:?}")]
+    #[error("the genesis file has the unsupported format {found:?}; expected {GENESIS_FORMAT:?}")]
     Format {
         /// As written.
         found: String,
     },
     /// A value that is not possible.
-    #[error("the genesis file: {place}: {reason}")]
+    #[error("invalid genesis file: {place}: {reason}")]
     Value {
         /// Where, such as `institutions.YZ.stake`.
         place: String,
@@ -219,7 +221,7 @@ pub enum GenesisFileError {
         reason: String,
     },
     /// It reads well, but founds no chain.
-    #[error("the genesis: {0}")]
+    #[error("invalid genesis: {0}")]
     Genesis(#[from] GenesisError),
 }
 

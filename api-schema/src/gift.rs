@@ -4,66 +4,66 @@ use crate::number::Whole;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-/// Where a gift stands.
+/// The status of a gift.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum GiftStatus {
-    /// Whoever has the link can claim a share.
+    /// Anyone with the link can claim a share.
     Open,
     /// All shares were claimed.
     Claimed,
-    /// Its time is over, or the giver took back what was left.
+    /// The gift has expired, or the sender has taken back the remainder.
     Over,
 }
 
 /// A share that was claimed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct ClaimedShare {
-    /// The account that has it.
+    /// The account that received the share.
     pub by: String,
-    /// How much, in minor units.
+    /// The amount, in minor units.
     pub amount: Whole,
-    /// When.
+    /// When the share was claimed.
     pub at: Whole,
 }
 
-/// A gift, as everybody may see it who has its link.
+/// A gift, as shown to anyone who has its link.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Gift {
-    /// The public half of the key in its link.
+    /// The public key that corresponds to the secret in the gift link.
     pub gift: String,
-    /// Where it stands.
+    /// The current status.
     pub status: GiftStatus,
-    /// Who gives.
+    /// The sender's account.
     pub from: String,
-    /// The label of the giver's account, if it has one.
+    /// The label of the sender's account, if it has one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub from_label: Option<String>,
-    /// Of what.
+    /// The asset code.
     pub asset: String,
     /// The asset's name.
     pub asset_name: String,
-    /// The asset's digits after the decimal sign.
+    /// The asset's number of decimal places.
     pub decimals: u8,
-    /// How much in all, in minor units.
+    /// The total amount, in minor units.
     pub amount: Whole,
-    /// For how many.
+    /// The total number of shares.
     pub shares: u32,
-    /// How many shares are left.
+    /// The number of unclaimed shares.
     pub shares_left: u32,
-    /// Whether the shares are drawn by chance.
+    /// Whether the share amounts are random.
     pub is_random: bool,
-    /// A line from the giver.
+    /// A note from the sender.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub note: Option<String>,
-    /// Until when it can be claimed (exclusive).
+    /// The deadline for claims (exclusive).
     pub until: Whole,
-    /// Who claimed what, in order.
+    /// The claimed shares, in the order of the claims.
     pub claimed: Vec<ClaimedShare>,
-    /// What went back to the giver, in minor units.
+    /// The amount returned to the sender, in minor units.
     pub returned: Whole,
-    /// How many new accounts the giver's institution lets gifts open.
+    /// How many more accounts gift claims may open at the sender's institution.
     pub accounts_sponsored: u32,
 }

@@ -9,42 +9,42 @@ use syndic_types::governance as types;
 use syndic_types::numbers::Weight;
 use utoipa::ToSchema;
 
-/// What a change does, and which fields it uses.
+/// The type of a change, and the fields that each type uses.
 ///
 /// - `admit`: `admission`.
 /// - `suspend`, `reinstate`, `remove`: `institution`.
 /// - `set-stake`: `institution`, `stake`.
-/// - `set-node-key`: `institution`, `node_key` (missing: it runs no node any more).
+/// - `set-node-key`: `institution`, `node_key` (omit it if the institution no longer runs a node).
 /// - `set-operator-keys`: `institution`, `operator`.
 /// - `set-parameters`: `parameters`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum ChangeKind {
-    /// An institution takes part.
+    /// Admits a new institution.
     Admit,
-    /// An institution no longer acts, until it is reinstated.
+    /// Suspends an institution until it is reinstated.
     Suspend,
-    /// A suspended or barred institution takes part again.
+    /// Reinstates a suspended or banned institution.
     Reinstate,
-    /// An institution has left for good.
+    /// Removes an institution permanently.
     Remove,
-    /// An institution has another stake.
+    /// Changes an institution's stake.
     SetStake,
-    /// An institution's node has another identity.
+    /// Changes an institution's node key.
     SetNodeKey,
-    /// An institution has other governance keys.
+    /// Replaces an institution's operator keys.
     SetOperatorKeys,
-    /// The consortium has other parameters.
+    /// Changes the consortium's parameters.
     SetParameters,
 }
 
-/// One thing that a proposal changes: its `kind`, and the fields that the kind uses.
+/// One change in a proposal: its `kind`, and the fields that the kind uses.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Change {
-    /// What it does.
+    /// The type of change.
     pub kind: ChangeKind,
-    /// Which institution.
+    /// The affected institution.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub institution: Option<String>,
@@ -52,15 +52,15 @@ pub struct Change {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub stake: Option<Whole>,
-    /// The new identity of the node.
+    /// The new node key.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub node_key: Option<String>,
-    /// The new governance keys.
+    /// The new operator keys.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub operator: Option<KeysEntry>,
-    /// Who is admitted; its `approvals` are left out of account, a candidate approves itself at first.
+    /// The institution to admit. Its `approvals` are ignored: a new candidate initially delegates to itself.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub admission: Option<InstitutionEntry>,
@@ -151,60 +151,60 @@ impl TryFrom<&Change> for types::Change {
             || (change.admission.is_some() && used.admission.is_none())
             || (change.parameters.is_some() && used.parameters.is_none());
         if is_unused {
-            return Err(invalid("a change has a field that its kind does not use: leave it out".to_owned()));
+            return Err(invalid("a change has a field that its kind does not use: remove the field".to_owned()));
         }
         Ok(read)
     }
 }
 
-/// What became of a proposal.
+/// The status of a proposal.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum ProposalStatus {
-    /// It can be voted on.
+    /// The proposal is open for voting.
     Open,
-    /// Its changes took effect.
+    /// The proposal passed, and its changes took effect.
     Enacted,
-    /// So much stake is against it that it can't pass.
+    /// So much stake voted against the proposal that it cannot pass.
     Rejected,
-    /// Its time was over before it was decided.
+    /// The voting period ended without a decision.
     Expired,
 }
 
-/// The votes on a proposal, counted by the stakes of one moment.
+/// The votes on a proposal, weighted by the stakes at one point in time.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Tally {
     /// The votes, with the stake of each.
     pub votes: Vec<Ballot>,
-    /// The stake that approved.
+    /// The stake that voted in favour.
     pub stake_in_favour: Whole,
-    /// The stake that was against.
+    /// The stake that voted against.
     pub stake_against: Whole,
-    /// The stake that had to approve.
+    /// The stake required to pass.
     pub stake_needed: Whole,
 }
 
-/// The last vote of an institution on a proposal.
+/// An institution's latest vote on a proposal.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Ballot {
-    /// Who voted.
+    /// The institution that voted.
     pub institution: String,
-    /// Whether it approves.
+    /// Whether the institution voted in favour.
     pub approves: bool,
-    /// Its stake now.
+    /// The stake with which the vote counts.
     pub stake: Whole,
 }
 
-/// One thing that a proposal changes, with what it is now.
+/// A description of one proposed change and of the value that it replaces.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Difference {
-    /// The change in words.
+    /// A human-readable description of the change.
     pub meaning: String,
-    /// What it is now, or was before the change, in words; missing where there is nothing yet, and once the proposal is over.
+    /// The current value. Absent if there is none, or if the proposal is no longer open.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub now: Option<String>,
-    /// How it is taken back once it is in effect, in words; only while the proposal is open.
+    /// How to undo the change after it takes effect. Present only while the proposal is open.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub undo: Option<String>,
@@ -213,48 +213,49 @@ pub struct Difference {
 /// A proposal to change the consortium.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Proposal {
-    /// Its number, from 1.
+    /// The proposal number, starting at 1.
     pub number: Whole,
-    /// Who proposed it.
+    /// The proposing institution.
     pub by: String,
-    /// By which transaction.
+    /// The transaction that created the proposal.
     pub transaction: String,
-    /// When, in milliseconds since 1970.
+    /// The creation time, in milliseconds since 1970.
     pub proposed: Whole,
-    /// Until when it can be voted on (exclusive).
+    /// The voting deadline (exclusive).
     pub until: Whole,
-    /// Why; missing if nothing was said.
+    /// The proposer's reason, if one was given.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub reason: Option<String>,
-    /// What became of it.
+    /// The current status.
     pub status: ProposalStatus,
-    /// When it was decided.
+    /// When the proposal was decided.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub decided: Option<Whole>,
-    /// What it changes, in words.
+    /// A human-readable description of each change.
     pub differences: Vec<Difference>,
-    /// What it changes, in full.
+    /// The changes in structured form.
     pub changes: Vec<Change>,
-    /// Who voted, in ascending order of the codes.
+    /// The votes, sorted by institution code.
     pub votes: Vec<Ballot>,
-    /// The stake that approves it.
+    /// The stake that voted in favour.
     pub stake_in_favour: Whole,
-    /// The stake that is against it.
+    /// The stake that voted against.
     pub stake_against: Whole,
-    /// The stake that has to approve it. Like the other stakes above, it is counted by the present stakes.
+    /// The stake required to pass. Like `stake_in_favour` and `stake_against`, it is based on the current stakes.
     pub stake_needed: Whole,
-    /// For a proposal that is no longer open: the count by the stakes and parameters of that time.
+    /// For a closed proposal: the tally based on the stakes and parameters at the time it closed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub final_tally: Option<Tally>,
-    /// What the next election would give if it took effect now; only of open ones that can, and not in a list.
+    /// A dry run of the next election with the changes applied. Present only for an open proposal that can take effect,
+    /// and omitted in lists.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub election: Option<TrialElection>,
-    /// What speaks against it, or has to be done before: such as that no quorum of the next validators would be there. Only of
-    /// open ones, and not in a list.
+    /// Risks and unmet prerequisites, for example that the next validator set would have no quorum. Present only for an
+    /// open proposal, and omitted in lists.
     pub warnings: Vec<String>,
 }
 
@@ -263,31 +264,31 @@ pub struct Proposal {
 pub struct ProposalList {
     /// The proposals.
     pub proposals: Vec<Proposal>,
-    /// Give it as `before` to read on; missing at the end.
+    /// Cursor for the next page: pass it as `before`. Absent on the last page.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub next: Option<String>,
 }
 
-/// A proposal that is not made yet.
+/// A proposal to check in a dry run.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct TrialRequest {
-    /// Who would propose it.
+    /// The proposing institution.
     pub by: String,
-    /// What it would change, 16 things at most.
+    /// The proposed changes, at most 16.
     pub changes: Vec<Change>,
 }
 
-/// What a proposal would do if it took effect now.
+/// The result of a proposal dry run against the current state.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct TrialAnswer {
-    /// Whether the stake of who proposes it is enough, so that it takes effect at once.
+    /// Whether the proposer's own stake is enough to pass the proposal, so that it would take effect immediately.
     pub is_decided_alone: bool,
-    /// The next election with it; missing if it can't take effect.
+    /// A dry run of the next election with the changes applied; absent if they cannot take effect.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub election: Option<TrialElection>,
-    /// What speaks against it, in words.
+    /// Risks and unmet prerequisites.
     pub warnings: Vec<String>,
 }

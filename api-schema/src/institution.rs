@@ -5,56 +5,56 @@ use crate::number::Whole;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-/// Whether an institution takes part.
+/// The membership status of an institution.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum InstitutionStatus {
-    /// It does.
+    /// The institution is an active member.
     Active,
-    /// It does not, until governance reinstates it.
+    /// The institution is suspended until a proposal reinstates it.
     Suspended,
-    /// It has left for good.
+    /// The institution has been removed permanently.
     Removed,
 }
 
 /// An institution.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Institution {
-    /// Its code, such as `YZ`.
+    /// The institution code, such as `YZ`.
     pub code: String,
-    /// Its name.
+    /// The institution's name.
     pub name: String,
-    /// Whether it takes part.
+    /// The membership status.
     pub status: InstitutionStatus,
-    /// The weight of operator keys that has to sign.
+    /// The total operator key weight required to authorize a transaction.
     pub threshold: u32,
-    /// Its operator keys.
+    /// The institution's operator keys.
     pub operator_keys: Vec<WeightedKey>,
-    /// The identity of its node, if it runs one.
+    /// The node key, if the institution runs a node.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub node_key: Option<String>,
-    /// The key that signs its votes, if it stands for election.
+    /// The vote key, if the institution is a candidate.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub vote_key: Option<String>,
-    /// Its stake.
+    /// The institution's stake.
     pub stake: Whole,
-    /// The candidates to which it delegates its stake.
+    /// The candidates to which the institution delegates its stake.
     pub approvals: Vec<String>,
-    /// The epoch in which its node last said that it is ready to validate.
+    /// The epoch in which the institution's node last reported ready to validate.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub ready_in: Option<Whole>,
-    /// The newest protocol version that its node knows.
+    /// The latest protocol version that the institution's node supports.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub protocol: Option<u32>,
-    /// The epoch in which its validator missed so many turns that it is kept out of elections.
+    /// The epoch in which the validator was jailed (excluded from elections) for missing leader slots.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub jailed_since: Option<Whole>,
-    /// The transaction with the evidence that bars its validator from elections.
+    /// The transaction with the evidence of equivocation for which the validator is banned.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub barred_by: Option<String>,

@@ -44,7 +44,8 @@ macro_rules! kinds {
 }
 
 kinds! {
-    /// What an instruction does, and which fields it uses. One with a value in brackets may be left out, and then has it.
+    /// The instruction type, and the fields that each type uses. A field followed by a default in parentheses is
+    /// optional.
     #[derive(Default)]
     InstructionKind {
         AccountOpen "- `account-open`: `account`, `keys`, `threshold` (1), `label` (empty).",
@@ -57,74 +58,78 @@ kinds! {
             `can_freeze` (false).",
         AssetMint "- `asset-mint`: `asset`, `to`, `amount`.",
         AssetBurn "- `asset-burn`: `asset`, `from`, `amount`.",
-        AssetFreezeHolder "- `asset-freeze-holder`: `asset`, `account`, `grade` (missing: lifts the freeze).",
+        AssetFreezeHolder "- `asset-freeze-holder`: `asset`, `account`, `grade` (omit it to lift the freeze).",
         #[default]
-        Transfer "- `transfer`: `from`, `to`, `asset`, and `amount`, or `amount_min` with `amount_max`, or \
-            `keep`; `run` with `order`, `end_to_end_id`, `remittance`, `refundable_until` if wanted.",
+        Transfer "- `transfer`: `from`, `to`, `asset`, and one of `amount`, `amount_min` with \
+             `amount_max`, or `keep`. Optional: `run` with `order`, `end_to_end_id`, `remittance`, \
+             `refundable_until`.",
         Split "- `split`: `from`, `asset`, `amount`, `parts`.",
         Refund "- `refund`: `payment`, `payment_instruction` (0), `amount`, `sequence`, `reason` (empty).",
-        Require "- `require`: `requirement`, and what it needs: `account`, `asset`, `amount`, `time_from`, `time_until`.",
-        RecordPut "- `record-put`: `by`, `document`, `topic` (empty), `supersedes` if wanted.",
+        Require "- `require`: `requirement`, and the fields that it uses out of `account`, `asset`, \
+             `amount`, `time_from` and `time_until`.",
+        RecordPut "- `record-put`: `by`, `document`, `topic` (empty), and optionally `supersedes`.",
         RecordBatch "- `record-batch`: `by`, `document`, `count`, `topic` (empty).",
         Delegate "- `delegate`: `by` (an institution), `approvals`.",
         Propose "- `propose`: `by` (an institution), `changes`, `reason` (empty).",
         Vote "- `vote`: `by` (an institution), `proposal`, `approves`.",
-        Stand "- `stand`: `by` (an institution), `candidate` (missing: it stands no longer).",
+        Stand "- `stand`: `by` (an institution), `candidate` (omit it to withdraw the candidacy).",
         Ready "- `ready`: `by` (an institution), `protocol`, `reveal_anchor`, `reveal_links`, `reveal_epoch`.",
         Unjail "- `unjail`: `by` (an institution).",
         Accuse "- `accuse`: `accusation`.",
         GiftCreate "- `gift-create`: `from`, `asset`, `amount`, `shares` (1), `is_random` (false), `gift`, `time_until`, `note` (empty).",
-        GiftClaim "- `gift-claim`: `gift`, and `to`, or `institution` with `keys` and `threshold` (1).",
+        GiftClaim "- `gift-claim`: `gift`, and either `to`, or `institution` with `keys` and `threshold` (1).",
         GiftReturn "- `gift-return`: `gift`.",
         Sponsor "- `sponsor`: `by` (an institution), `count`.",
-        OfferCreate "- `offer-create`: `from`, `give`, `want`, `to` (anybody), `is_divisible` (false), `time_until`, `note` (empty).",
-        OfferTake "- `offer-take`: `offer`, `by` (an account), `amount` where parts are taken.",
+        OfferCreate "- `offer-create`: `from`, `give`, `want`, `to` (any account), `is_divisible` (false), \
+             `time_until`, `note` (empty).",
+        OfferTake "- `offer-take`: `offer`, `by` (an account), and `amount` for a partial fill.",
         OfferReturn "- `offer-return`: `offer`.",
         VoucherTerms "- `voucher-terms`: `asset`, `terms`.",
         VoucherShow "- `voucher-show`: `from`, `asset`, `amount` (1), `code`, `time_until`.",
         VoucherAccept "- `voucher-accept`: `code`, `by` (an account), `amount` (of the purchase), `sale` (empty).",
         VoucherReverse "- `voucher-reverse`: `code`.",
         VoucherWithdraw "- `voucher-withdraw`: `code`.",
-        AuctionCreate "- `auction-create`: `from`, `give` (one), `want` (one: the least price), `time_until`, `note` (empty), and for an \
-            English auction `step`, `extension` (0), for a Dutch one `start`, `step`, `every`, for a sealed one `deposit`, \
-            `reveal_until`, `is_second_price` (false).",
+        AuctionCreate "- `auction-create`: `from`, `give` (one entry: the lot), `want` (one entry: the minimum \
+             price), `time_until`, `note` (empty). English auctions add `step` and `extension` (0). \
+             Dutch auctions add `start`, `step` and `every`. Sealed-bid auctions add `deposit`, \
+             `reveal_until` and `is_second_price` (false).",
         AuctionBid "- `auction-bid`: `auction`, `by` (an account), `amount`.",
         AuctionSettle "- `auction-settle`: `auction`.",
         AuctionSeal "- `auction-seal`: `auction`, `by` (an account), `seal`.",
         AuctionReveal "- `auction-reveal`: `auction`, `by` (an account), `amount`, `salt`.",
-        RequestCreate "- `request-create`: `to`, `asset`, `amount` (the payer decides), `from` (anybody), `count` (as often as anybody \
-            wants), `time_until`, `reference` (empty), `note` (empty).",
+        RequestCreate "- `request-create`: `to`, `asset`, `amount` (chosen by the payer), `from` (any account), \
+             `count` (unlimited), `time_until`, `reference` (empty), `note` (empty).",
         RequestPay "- `request-pay`: `request`, `by` (an account), `amount`.",
         RequestCancel "- `request-cancel`: `request`.",
     }
 }
 
 kinds! {
-    /// What a `require` instruction asserts.
+    /// The condition that a `require` instruction checks.
     RequirementKind {
-        BalanceAtLeast "- `balance-at-least`: `account` has at least `amount` of `asset` free.",
-        BalanceAtMost "- `balance-at-most`: `account` has at most `amount` of `asset` free.",
+        BalanceAtLeast "- `balance-at-least`: `account` has at least `amount` of `asset` available.",
+        BalanceAtMost "- `balance-at-most`: `account` has at most `amount` of `asset` available.",
         AccountActive "- `account-active`: `account` is open and not frozen.",
-        SupplyIs "- `supply-is`: there is exactly `amount` of `asset`.",
-        Time "- `time`: the block's time lies in `time_from <= t < time_until`.",
+        SupplyIs "- `supply-is`: the supply of `asset` is exactly `amount`.",
+        Time "- `time`: the block time `t` satisfies `time_from <= t < time_until`.",
     }
 }
 
-/// One part of a split: `amount`, or `basis_points`, or `rest`.
+/// One part of a split payment. Set exactly one of `amount`, `basis_points` and `rest`.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SplitPart {
-    /// Who receives it.
+    /// The payee's account.
     pub to: String,
     /// A fixed amount, in minor units.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub amount: Option<Whole>,
-    /// A part of the whole, in hundredths of a per cent.
+    /// A share of the total, in basis points.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub basis_points: Option<u16>,
-    /// True for what the other parts leave.
+    /// If true, this part receives the remainder after the other parts.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub rest: Option<bool>,
@@ -132,12 +137,12 @@ pub struct SplitPart {
 
 macro_rules! fields {
     ($($(#[$doc:meta])* $name:ident: $type:ty,)*) => {
-        /// An instruction: its `kind`, and the fields that the kind uses, which are said at `InstructionKind`; any other is
-        /// refused. Amounts are in minor units, times in milliseconds since 1970.
+        /// An instruction: its `kind`, and the fields that `InstructionKind` lists for that kind. Any other field is
+        /// rejected. Amounts are in minor units, and times are in milliseconds since 1970.
         #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
         #[serde(deny_unknown_fields)]
         pub struct InstructionFields {
-            /// What it does.
+            /// The instruction type.
             pub kind: InstructionKind,
             $(
                 $(#[$doc])*
@@ -158,146 +163,147 @@ macro_rules! fields {
 }
 
 fields! {
-    /// The account that is opened, changed, frozen or asserted about.
+    /// The account to open, change, freeze or check.
     account: String,
-    /// The keys that will act for the account.
+    /// The keys that will control the account.
     keys: Vec<WeightedKey>,
-    /// The weight of keys that has to sign.
+    /// The total key weight required to authorize a transaction.
     threshold: u32,
-    /// The account's name.
+    /// The account's display name.
     label: String,
-    /// How far a freeze goes.
+    /// The freeze grade.
     grade: FreezeGrade,
-    /// Why, for those concerned.
+    /// A free-text reason.
     reason: String,
     /// The asset.
     asset: String,
     /// The institution that creates the asset.
     issuer: String,
-    /// What kind of thing the asset is.
+    /// The asset type.
     asset_kind: AssetKind,
-    /// The asset's digits after the decimal sign.
+    /// The asset's number of decimal places.
     decimals: u8,
-    /// The asset's name for people.
+    /// The asset's display name.
     name: String,
-    /// The most there may ever be of the asset at a time.
+    /// The asset's supply cap.
     supply_max: Whole,
-    /// Whether the issuer may freeze a holder's holding.
+    /// Whether the issuer may freeze holdings of the asset.
     can_freeze: bool,
-    /// Who pays.
+    /// The payer's account.
     from: String,
-    /// Who receives.
+    /// The payee's account.
     to: String,
-    /// How much.
+    /// The amount, in minor units.
     amount: Whole,
-    /// The least that is worth moving.
+    /// The minimum amount of a variable transfer.
     amount_min: Whole,
-    /// The most to move.
+    /// The maximum amount of a variable transfer.
     amount_max: Whole,
-    /// What stays when all else moves.
+    /// Transfer the whole available balance except this amount.
     keep: Whole,
-    /// The label of the run to which the order belongs.
+    /// The run label. With `order`, it forms the payment's idempotency key.
     run: String,
-    /// The order's id in the run.
+    /// The order id within the run.
     order: String,
-    /// The payer's reference, carried to the payee unchanged.
+    /// The payer's own id for the payment, passed to the payee unchanged.
     end_to_end_id: String,
-    /// A text for the payee.
+    /// Remittance text for the payee.
     remittance: String,
-    /// Until when the payee may refund.
+    /// The deadline for refunds by the payee.
     refundable_until: Whole,
-    /// Who receives what of a split.
+    /// The payees of a split payment and their shares.
     parts: Vec<SplitPart>,
-    /// The transaction of the transfer that is given back.
+    /// The id of the transaction that contains the transfer to refund.
     payment: String,
-    /// That transfer's place in its transaction, from 0.
+    /// The zero-based index of that transfer in its transaction.
     payment_instruction: u8,
-    /// The number of the refund, from 1.
+    /// The refund's sequence number, starting at 1.
     sequence: u32,
-    /// What is asserted.
+    /// The condition to check.
     requirement: RequirementKind,
-    /// From when, inclusive.
+    /// The start time (inclusive).
     time_from: Whole,
-    /// Until when, exclusive.
+    /// The end time (exclusive).
     time_until: Whole,
-    /// The author: an account or an institution's code.
+    /// The acting party: an account id or an institution code.
     by: String,
     /// A document's hash: `sha256:` or `blake3:` and 64 hexadecimal digits.
     document: String,
-    /// What it is about.
+    /// The topic of the record.
     topic: String,
-    /// The document that it replaces.
+    /// The hash of the document that this one replaces.
     supersedes: String,
-    /// How many documents the hash stands for.
+    /// The number of documents (`record-batch`), of sponsored accounts (`sponsor`) or of allowed payments
+    /// (`request-create`).
     count: Whole,
-    /// The candidates that an institution's stake elects, in ascending order of their codes.
+    /// The candidates to which the institution delegates its stake, sorted by code.
     approvals: Vec<String>,
-    /// What a proposal changes.
+    /// The proposed changes.
     changes: Vec<Change>,
     /// The number of a proposal.
     proposal: Whole,
-    /// Whether an institution approves a proposal.
+    /// Whether the institution votes in favour of the proposal.
     approves: bool,
-    /// The key with which an institution's validator will vote.
+    /// The vote key and reveal chain to register.
     candidate: CandidateEntry,
-    /// The newest protocol version that a node knows.
+    /// The latest protocol version that the node supports.
     protocol: u32,
-    /// The end of a new reveal chain.
+    /// The anchor (last hash) of a new reveal chain.
     reveal_anchor: String,
-    /// How many turns it lasts.
+    /// The number of links in the reveal chain.
     reveal_links: u32,
-    /// The epoch in which it is registered.
+    /// The epoch in which the reveal chain is registered.
     reveal_epoch: Whole,
-    /// A gift: the public half of the key in its link.
+    /// The gift's public key, which corresponds to the secret in the gift link.
     gift: String,
-    /// For how many a gift is.
+    /// The number of shares in the gift.
     shares: u16,
-    /// Whether a gift is divided by chance.
+    /// Whether the gift's share amounts are random.
     is_random: bool,
-    /// A line for those who claim a gift.
+    /// A note shown with the gift, offer, auction or payment request.
     note: String,
-    /// An offer: the transaction that made it, a colon, and the place of the instruction.
+    /// The offer id: the id of the creating transaction, a colon, and the instruction index.
     offer: String,
-    /// What is given for something else.
+    /// The assets and amounts offered.
     give: Vec<Leg>,
-    /// What is wanted for that.
+    /// The assets and amounts asked in return.
     want: Vec<Leg>,
-    /// Whether parts of an offer can be taken, at the rate of the two amounts.
+    /// Whether the offer can be filled partially, at the ratio of `give` to `want`.
     is_divisible: bool,
-    /// An auction: the transaction that made it, a colon, and the place of the instruction.
+    /// The auction id: the id of the creating transaction, a colon, and the instruction index.
     auction: String,
-    /// By how much each bid exceeds the one before at least, or by how much a price falls, in minor units.
+    /// The minimum bid increment (English auction) or the size of each price drop (Dutch auction), in minor units.
     step: Whole,
-    /// The price with which a Dutch auction begins, in minor units.
+    /// The starting price of a Dutch auction, in minor units.
     start: Whole,
-    /// How often a price falls, in milliseconds.
+    /// The interval between price drops, in milliseconds.
     every: Whole,
-    /// What who seals a bid sets aside, in minor units.
+    /// The deposit reserved for each sealed bid, in minor units.
     deposit: Whole,
-    /// Until when sealed bids are revealed.
+    /// The deadline for revealing sealed bids.
     reveal_until: Whole,
-    /// Whether the winner pays only what the second bid was.
+    /// Whether the winner pays the second-highest bid.
     is_second_price: bool,
-    /// What stands for a bid: the digest that `docs/reference/wire-format.md` calls the seal of a bid.
+    /// The commitment to a sealed bid: the digest that `docs/reference/wire-format.md` calls the seal.
     seal: String,
     /// The 32 random bytes of a sealed bid, in hexadecimal digits.
     salt: String,
-    /// A payment request: the transaction that made it, a colon, and the place of the instruction.
+    /// The payment request id: the id of the creating transaction, a colon, and the instruction index.
     request: String,
-    /// The number of an invoice.
+    /// The invoice number.
     reference: String,
-    /// For how long a late bid leaves others time to answer, in milliseconds.
+    /// The minimum time that remains after a bid, in milliseconds. A later bid extends the auction.
     extension: Whole,
-    /// What a voucher is worth to merchants.
+    /// The voucher's terms.
     terms: VoucherTerms,
-    /// The public half of the code with which a voucher is shown.
+    /// The public key of the redemption code.
     code: String,
-    /// A merchant's number of a sale.
+    /// The merchant's sale number.
     sale: String,
     /// The institution at which a new account is opened.
     institution: String,
-    /// Two messages of a validator that contradict each other: the encoding of `accusation` in `docs/reference/wire-format.md`, in
-    /// hexadecimal digits.
+    /// Evidence of equivocation: two conflicting messages signed by one validator. The value is the hex encoding of
+    /// `accusation` in `docs/reference/wire-format.md`.
     accusation: String,
 }
 

@@ -4,13 +4,13 @@ use serde::{Deserialize, Serialize};
 use syndic_types::account::KeySet;
 use utoipa::ToSchema;
 
-/// A key and how much its signature counts.
+/// A public key and its signing weight.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct WeightedKey {
     /// The public key: `ed25519:` and 64 hexadecimal digits.
     pub key: String,
-    /// How much its signature counts towards the threshold.
+    /// The weight that this key's signature contributes towards the threshold.
     pub weight: u32,
 }
 

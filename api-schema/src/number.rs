@@ -13,9 +13,7 @@ pub struct Whole(pub u64);
 
 /// A text is no [`Whole`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error(
-    "a whole number is written as a string of decimal digits without sign, blanks or leading zeros, such as \"12500\""
-)]
+#[error("expected a string of decimal digits without a sign, spaces or leading zeros, such as \"12500\"")]
 pub struct NotWhole;
 
 impl fmt::Display for Whole {
@@ -72,7 +70,7 @@ impl utoipa::PartialSchema for Whole {
         ObjectBuilder::new()
             .schema_type(SchemaType::Type(Type::String))
             .pattern(Some("^(0|[1-9][0-9]{0,19})$"))
-            .description(Some("A whole number of up to 64 bits, written as a string of decimal digits."))
+            .description(Some("An unsigned 64-bit integer, encoded as a string of decimal digits."))
             .into()
     }
 }

@@ -9,52 +9,52 @@ use utoipa::ToSchema;
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Leg {
-    /// Of what.
+    /// The asset code.
     pub asset: String,
-    /// How much, in minor units.
+    /// The amount, in minor units.
     pub amount: Whole,
 }
 
-/// Where an offer stands.
+/// The status of an offer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum OfferStatus {
-    /// It can be taken.
+    /// The offer can be taken.
     Open,
-    /// All of it was taken.
+    /// The offer was filled completely.
     Taken,
-    /// Its time is over, or it was taken back.
+    /// The offer has expired or was withdrawn.
     Over,
 }
 
 /// An offer.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Offer {
-    /// Its id: the transaction that made it, and the place of the instruction there.
+    /// The id: the id of the creating transaction, a colon, and the instruction index.
     pub offer: String,
-    /// Where it stands.
+    /// The current status.
     pub status: OfferStatus,
-    /// Who offers.
+    /// The account that made the offer.
     pub from: String,
-    /// Who may take it; anybody if it is missing.
+    /// The only account that may take the offer. If absent, any account may.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub to: Option<String>,
-    /// What it gives in all.
+    /// The total assets and amounts offered.
     pub give: Vec<Leg>,
-    /// What it wants for that.
+    /// The assets and amounts asked in return.
     pub want: Vec<Leg>,
-    /// What is left of what it gives, in the same order.
+    /// The unfilled remainder of `give`, in the same order.
     pub left: Vec<Leg>,
-    /// Whether parts can be taken, at the rate of the two amounts.
+    /// Whether the offer can be filled partially, at the ratio of `give` to `want`.
     pub is_divisible: bool,
-    /// Until when it can be taken (exclusive).
+    /// The expiry time (exclusive).
     pub until: Whole,
-    /// A line from who offers.
+    /// A note from the account that made the offer.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub note: Option<String>,
-    /// Who took from it last.
+    /// The account that most recently took the offer or a part of it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub taken_by: Option<String>,
@@ -63,7 +63,7 @@ pub struct Offer {
 /// The open offers, newest first.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct OfferList {
-    /// At most a thousand.
+    /// At most 1000 entries.
     pub offers: Vec<Offer>,
 }
 
@@ -78,7 +78,7 @@ pub fn id_text(id: &PaymentId) -> String {
 /// It is none.
 pub fn parse_id(text: &str) -> Result<PaymentId, String> {
     let (transaction, place) = text.split_once(':').unwrap_or((text, "0"));
-    let fault = || "it is written as the id of its transaction, a colon and a number".to_owned();
+    let fault = || "expected a transaction id, a colon and an instruction index".to_owned();
     Ok(PaymentId {
         transaction: transaction.parse().map_err(|_| fault())?,
         instruction: place.parse().map_err(|_| fault())?,

@@ -7,52 +7,52 @@ use utoipa::{IntoParams, ToSchema};
 /// The most orders of one [`OrdersRequest`].
 pub const ORDERS_QUERY_MAX: usize = 1_000;
 
-/// An order key of a payer.
+/// A payer and one of its idempotency keys (a run and an order id).
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct OrderQuery {
     /// The payer's account.
     pub payer: String,
-    /// The label of the run.
+    /// The run label.
     pub run: String,
-    /// The order's id in it.
+    /// The order id within the run.
     pub id: String,
 }
 
-/// Many order keys, at most 1000.
+/// A lookup of up to 1000 idempotency keys.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct OrdersRequest {
-    /// The order keys.
+    /// The idempotency keys to look up.
     pub orders: Vec<OrderQuery>,
 }
 
-/// The answer to [`OrdersRequest`], in its order.
+/// The result for each idempotency key, in request order.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct OrdersAnswer {
-    /// After which height.
+    /// The block height at which the state was read.
     pub height: Whole,
     /// The orders.
     pub orders: Vec<OrderState>,
 }
 
-/// Whether an order was paid.
+/// The payment status of an order.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct OrderState {
     /// The payer's account.
     pub payer: String,
-    /// The label of the run.
+    /// The run label.
     pub run: String,
-    /// The order's id in it.
+    /// The order id within the run.
     pub id: String,
-    /// Whether it was.
+    /// Whether the order was paid within the retention period of idempotency keys.
     pub is_paid: bool,
-    /// By which transaction.
+    /// The transaction that paid the order.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub transaction: Option<String>,
-    /// By which of its instructions, from 0.
+    /// The zero-based index of the transfer in that transaction.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub instruction: Option<u8>,
@@ -60,7 +60,7 @@ pub struct OrderState {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub height: Option<Whole>,
-    /// Until when the ledger remembers it, in milliseconds since 1970.
+    /// When the ledger's record of the idempotency key expires, in milliseconds since 1970.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub remembered_until: Option<Whole>,
@@ -69,25 +69,25 @@ pub struct OrderState {
 /// An order that the ledger paid.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct PaidOrder {
-    /// The label of the run.
+    /// The run label.
     pub run: String,
-    /// The order's id in it.
+    /// The order id within the run.
     pub id: String,
-    /// The account that was paid.
+    /// The payee's account.
     pub payee: String,
     /// The asset.
     pub asset: String,
-    /// What moved, in minor units.
+    /// The amount paid, in minor units.
     pub amount: Whole,
-    /// The payer's own id of the payment.
+    /// The payer's own id for the payment.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub end_to_end_id: Option<String>,
-    /// The text for the payee.
+    /// The remittance text for the payee.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub remittance: Option<String>,
-    /// The transaction that paid it.
+    /// The transaction that paid the order.
     pub transaction: String,
     /// The height of that transaction's block.
     pub height: Whole,
@@ -95,12 +95,12 @@ pub struct PaidOrder {
     pub time: Whole,
 }
 
-/// Orders that an account paid and that the ledger still remembers, newest first.
+/// A page of an account's paid orders whose idempotency keys are still retained, newest first.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct PaidOrderPage {
-    /// The orders. A page may be empty and not be the last.
+    /// The orders. A page can be empty even if more pages follow.
     pub orders: Vec<PaidOrder>,
-    /// Give it as `before` to read on; missing at the end.
+    /// Cursor for the next page: pass it as `before`. Absent on the last page.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub next: Option<String>,

@@ -15,34 +15,34 @@ pub const PAGE_LIMIT_DEFAULT: u32 = 100;
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct WaitQuery {
-    /// Milliseconds to wait for the outcome before answering `unknown`. A value above 60000 counts as 60000.
+    /// How long to wait for the outcome before returning `unknown`, in milliseconds. Capped at 60000.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(nullable = false)]
     pub wait: Option<u32>,
 }
 
-/// A page of what is newest first.
+/// Pagination for a list that is sorted newest first.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct BeforeQuery {
-    /// Only what is older than this: the `next` of the page before.
+    /// Return only entries older than this cursor. Pass `next` from the previous page.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(nullable = false)]
     pub before: Option<String>,
-    /// The most entries to answer with, 100 if missing. A value above 1000 counts as 1000, and 0 as 1.
+    /// Maximum number of entries to return (default 100). Values are clamped to the range 1 to 1000.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(nullable = false)]
     pub limit: Option<u32>,
 }
 
-/// A page of what belongs to assets. It has 1000 entries at most, in ascending order; pages follow each other in the order in which the
-/// node stores the codes.
+/// Pagination for a list keyed by asset code. A page has at most 1000 entries, sorted by code. The pages themselves
+/// follow the node's storage order.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct AfterQuery {
-    /// Where to read on: the `next` of the page before.
+    /// The pagination cursor. Pass `next` from the previous page.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(nullable = false)]
     pub after: Option<String>,

@@ -14,27 +14,27 @@ pub const VALID_FOR_SECONDS_MAX: u32 = 3_600;
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct PrepareRequest {
-    /// What to do, 1 to 64 instructions.
+    /// The instructions, 1 to 64.
     pub instructions: Vec<InstructionFields>,
     /// The public keys that will sign, in any order: each `ed25519:` and 64 hexadecimal digits.
     pub signers: Vec<String>,
-    /// How long it may be executed, in seconds: 1 to 3600, 300 if missing.
+    /// The validity period, in seconds: 1 to 3600 (default 300).
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub valid_for_seconds: Option<u32>,
-    /// When it expires, in milliseconds since 1970, instead of `valid_for_seconds`. With the `reference` and
-    /// `valid_until` of an earlier answer, the same request gives the same transaction at every node.
+    /// The expiry time, in milliseconds since 1970, as an alternative to `valid_for_seconds`. Repeating a request with
+    /// the `reference` and `valid_until` of an earlier response produces the same transaction on every node.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub valid_until: Option<Whole>,
-    /// The client's reference, 32 hexadecimal digits; random if missing. A node that has seen a transaction with the
-    /// same signers and reference answers with that transaction, or with `reference_reused` if the instructions differ.
+    /// The client's reference, 32 hexadecimal digits; random if omitted. If the node has seen a transaction with the
+    /// same signers and reference, it returns that transaction, or `reference_reused` if the instructions differ.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub reference: Option<String>,
 }
 
-/// The bytes to sign and their meaning.
+/// An unsigned transaction, with the bytes to sign and a description.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct PrepareAnswer {
     /// The encoded unsigned content, in hexadecimal digits; send it back with the signatures.
@@ -43,9 +43,9 @@ pub struct PrepareAnswer {
     pub id: String,
     /// The 32 bytes that each signer signs with Ed25519, in hexadecimal digits.
     pub signing_bytes: String,
-    /// The signers in the order of the content.
+    /// The signers, in the order in which `content` lists them.
     pub signers: Vec<String>,
-    /// Each instruction in words, made from the content.
+    /// A human-readable description of each instruction, derived from `content`.
     pub meaning: Vec<String>,
     /// The transaction's reference.
     #[serde(default)]

@@ -6,61 +6,61 @@ use utoipa::ToSchema;
 /// The media type of a [`Problem`].
 pub const PROBLEM_MEDIA_TYPE: &str = "application/problem+json";
 
-/// What kind of error it is; a client decides by this.
+/// The error code. Clients should branch on this code, not on the message text.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum ProblemKind {
-    /// The request, or the transaction in it, is not well formed or a signature does not hold. Nothing was queued.
+    /// The request or its transaction is malformed, or a signature is invalid. Nothing was queued.
     Malformed,
-    /// The dry run says that the ledger would refuse it now. Not final: nothing was queued, and the same
-    /// transaction may be applied later.
+    /// The dry run shows that the ledger would refuse the transaction now. This is not final: nothing was queued, and
+    /// the same transaction may be applied later.
     RefusedDryRun,
-    /// The transaction was executed before; ask for its outcome.
+    /// The transaction was already executed. Query its outcome.
     Duplicate,
-    /// The transaction was not executed and never will be: what it was to do may be signed anew. Never said while an
-    /// earlier sending may still be on its way into a block.
+    /// The transaction was not executed and never will be, so it is safe to sign a replacement. Never returned while an
+    /// earlier submission could still be included in a block.
     Expired,
     /// The transaction's `valid_until` is more than an hour ahead.
     TooFarAhead,
-    /// A queue or table is full, or what became of a transaction is not known yet; the same request may succeed later.
+    /// The node is overloaded, or the transaction's outcome is not known yet. The same request may succeed later.
     TryLater,
-    /// There is no such thing.
+    /// The resource does not exist.
     NotFound,
-    /// The node can't answer yet: it starts, catches up, or nothing of the kind exists so far.
+    /// The node cannot serve the request yet: it is starting or catching up, or the data is not available yet.
     NotReady,
-    /// The caller may not do this.
+    /// The request is not allowed.
     NotAllowed,
-    /// The node failed; what became of the request is not known.
+    /// An internal error occurred. The request may or may not have taken effect.
     Failed,
 }
 
-/// An error.
+/// An error response (RFC 9457 problem details).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Problem {
-    /// A URI that names the kind: `urn:syndic:problem:` and the code.
+    /// A URI that identifies the problem type: `urn:syndic:problem:` followed by the code.
     #[serde(rename = "type")]
     pub uri: String,
-    /// The kind in words.
+    /// A short summary of the problem type.
     pub title: String,
     /// The HTTP status.
     pub status: u16,
-    /// What was wrong, with the values involved.
+    /// A description of this error, with the values involved.
     pub detail: String,
-    /// What kind of error it is.
+    /// The error code.
     pub code: ProblemKind,
-    /// What it is about: a transaction id, a path.
+    /// The resource concerned, such as a transaction id or a path.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub instance: Option<String>,
-    /// What to do.
+    /// A suggested remedy.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub hint: Option<String>,
-    /// Which field of the request is at fault.
+    /// The request field that caused the error.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub field: Option<String>,
-    /// At a refusal by the dry run: why, as the receipt would say.
+    /// For `refused-dry-run`: the refusal, as it would appear in a receipt.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub refusal: Option<crate::refusal::Refusal>,
@@ -86,16 +86,16 @@ impl ProblemKind {
     /// The kind in words.
     pub const fn title(self) -> &'static str {
         match self {
-            Self::Malformed => "the request is not well formed",
-            Self::RefusedDryRun => "the dry run refuses the transaction; this is not final",
-            Self::Duplicate => "the transaction was executed before",
-            Self::Expired => "the transaction has expired",
+            Self::Malformed => "malformed request",
+            Self::RefusedDryRun => "transaction refused in the dry run (not final)",
+            Self::Duplicate => "transaction already executed",
+            Self::Expired => "transaction expired",
             Self::TooFarAhead => "the transaction's valid_until is more than an hour ahead",
-            Self::TryLater => "too busy, try later",
-            Self::NotFound => "there is no such thing",
-            Self::NotReady => "the node can't answer yet",
-            Self::NotAllowed => "this is not allowed",
-            Self::Failed => "the node failed",
+            Self::TryLater => "temporarily unavailable, try later",
+            Self::NotFound => "not found",
+            Self::NotReady => "node not ready",
+            Self::NotAllowed => "request not allowed",
+            Self::Failed => "internal node error",
         }
     }
 

@@ -17,7 +17,7 @@ use utoipa::{IntoParams, ToSchema};
 /// What stands in [`ProofDocument::format`].
 pub const PROOF_FORMAT: &str = "syndic proof 1";
 
-/// Of which holding.
+/// The balance to prove.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
@@ -26,122 +26,123 @@ pub struct BalanceProofQuery {
     pub account: String,
     /// The asset.
     pub asset: String,
-    /// The epoch whose validators the checker trusts, as a checkpoint names it; that of the genesis if missing.
+    /// The epoch of the validator set that the verifier trusts, as given in its checkpoint. Defaults to the genesis
+    /// epoch.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(nullable = false)]
     pub since: Option<String>,
 }
 
-/// Of which receipt.
+/// The receipt to prove.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct ReceiptProofQuery {
-    /// The transaction.
+    /// The transaction id.
     pub transaction: String,
-    /// The epoch whose validators the checker trusts, as a checkpoint names it; that of the genesis if missing.
+    /// The epoch of the validator set that the verifier trusts, as given in its checkpoint. Defaults to the genesis
+    /// epoch.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(nullable = false)]
     pub since: Option<String>,
 }
 
-/// From which validators on.
+/// The starting point of an epoch-change proof.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct StepsQuery {
-    /// The epoch whose validators are trusted.
+    /// The epoch of the trusted validator set.
     pub since: String,
 }
 
-/// The way from the validators of an epoch to later ones.
+/// An epoch-change proof: signed steps from one validator set to later ones.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct StepList {
-    /// The encoded steps in their order, in hexadecimal digits. There may be more than one answer has: ask again from the epoch
-    /// to which they lead, until there are none.
+    /// The hex-encoded steps, in order. A response may be partial: repeat the request from the last epoch reached until
+    /// the list is empty.
     pub steps: Vec<String>,
 }
 
-/// What a proof is about.
+/// The subject of a proof.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum ProofSubject {
-    /// What an account holds of an asset.
+    /// An account's balance of one asset.
     Balance,
     /// A transaction's receipt.
     Receipt,
-    /// Another entry of the state.
+    /// Any other state entry.
     State,
 }
 
-/// A proof.
+/// A Merkle proof with the attestations and epoch changes needed to verify it offline.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ProofDocument {
     /// `syndic proof 1`.
     pub format: String,
-    /// What it is about.
+    /// The subject of the proof.
     pub subject: ProofSubject,
     /// The chain id.
     pub chain: String,
-    /// The epoch whose validators attest it.
+    /// The epoch of the attesting validator set.
     pub epoch: Whole,
-    /// The height after which it holds.
+    /// The block height to which the proof applies.
     pub height: Whole,
-    /// The digest of the block there.
+    /// The digest of the block at that height.
     pub block: String,
-    /// The root of the state.
+    /// The state root after that block.
     pub state_root: String,
-    /// The root of the block's receipts.
+    /// The Merkle root of the block's receipts.
     pub receipts_root: String,
-    /// The indices of the validators that attest it.
+    /// The indices of the attesting validators.
     pub attested_by: Vec<u16>,
-    /// At a balance: the account.
+    /// Balance proofs: the account.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub account: Option<String>,
-    /// At a balance: the asset.
+    /// Balance proofs: the asset.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub asset: Option<String>,
-    /// At a balance: what can be spent, in minor units.
+    /// Balance proofs: the available balance, in minor units.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub available: Option<Whole>,
-    /// At a balance: what is reserved, in minor units.
+    /// Balance proofs: the reserved balance, in minor units.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub held: Option<Whole>,
-    /// At a balance: set if the issuer froze the holding.
+    /// Balance proofs: the freeze grade, if the issuer has frozen the holding.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub frozen: Option<FreezeGrade>,
-    /// At a receipt: the transaction.
+    /// Receipt proofs: the transaction id.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub transaction: Option<String>,
-    /// At a receipt: its place in the block, from 0.
+    /// Receipt proofs: the transaction's zero-based index in the block.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub position: Option<u32>,
-    /// At a receipt: what became of the transaction.
+    /// Receipt proofs: the outcome.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub state: Option<TransactionState>,
-    /// At a receipt: why it was refused.
+    /// Receipt proofs: the refusal, if the transaction was refused.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub refusal: Option<Refusal>,
-    /// At a receipt: what moved.
+    /// Receipt proofs: the postings.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub postings: Option<Vec<Posting>>,
-    /// At another entry of the state: the encoded key and, if there is one, the encoded value, in hexadecimal
-    /// digits.
+    /// State proofs: the hex-encoded key, followed by the hex-encoded value if the entry exists.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub entry: Option<Vec<String>>,
-    /// The canonical bytes of the proof, in hexadecimal digits; all else is made from them.
+    /// The canonical bytes of the proof, hex-encoded. All other fields are derived from them.
     pub proof: String,
 }
 

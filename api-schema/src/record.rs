@@ -4,7 +4,7 @@ use crate::number::Whole;
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 
-/// A document of an author.
+/// The author and document hash of a record.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
@@ -22,16 +22,16 @@ pub struct Record {
     pub author: String,
     /// The document's hash.
     pub document: String,
-    /// When it was recorded, in milliseconds since 1970.
+    /// When the document was recorded, in milliseconds since 1970.
     pub recorded: Whole,
-    /// By which transaction.
+    /// The transaction that recorded the document.
     pub transaction: String,
-    /// What it is about; empty for nothing.
+    /// The topic; empty if there is none.
     pub topic: String,
-    /// The document that it replaces.
+    /// The hash of the document that this one replaces.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub supersedes: Option<String>,
-    /// How many documents it stands for; 1 for a single one.
+    /// The number of documents that the hash covers; 1 for a single document.
     pub count: Whole,
 }

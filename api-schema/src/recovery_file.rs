@@ -61,10 +61,10 @@ pub struct RecoveryFile {
 #[derive(Debug, thiserror::Error)]
 pub enum RecoveryFileError {
     /// It has another form.
-    #[error("this is no recovery file: {0}")]
+    #[error("not a valid recovery file: {0}")]
     Form(#[from] serde_json::Error),
     /// It is of another format.
-    #[error("the format is {0:?}, this program reads {FORMAT:?}")]
+    #[error("unsupported recovery file format {0:?}; expected {FORMAT:?}")]
     Format(String),
     /// A field says nothing usable.
     #[error("{field}: {reason}")]
@@ -123,7 +123,7 @@ impl RecoveryFile {
             validators.push((institution, validator.candidate.read("validators")?));
         }
         if !validators.is_sorted_by(|(left, _), (right, _)| left < right) {
-            let reason = "they are not in ascending order, or one occurs twice".to_owned();
+            let reason = "must be sorted by institution code, without duplicates".to_owned();
             return Err(RecoveryFileError::Field { field: "validators", reason });
         }
         let count = |error: TooMany| RecoveryFileError::Field { field: "validators", reason: error.to_string() };
@@ -138,7 +138,7 @@ impl RecoveryFile {
             validators: List::try_from(validators).map_err(count)?,
         };
         if !content.has_epoch() {
-            let reason = format!("{} is the number of no recovery: they are counted from 1", content.number);
+            let reason = format!("{} is out of range: recoveries are numbered from 1", content.number);
             return Err(RecoveryFileError::Field { field: "number", reason });
         }
         let signature = |signed: &OperatorSignature| {

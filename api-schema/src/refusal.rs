@@ -14,53 +14,54 @@ pub const REFERENCE_REUSED: &str = "reference_reused";
 /// Why the ledger refused a transaction.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Refusal {
-    /// The reason's name, such as `short`: see `docs/reference/ledger/README.md`.
+    /// The refusal code, such as `short` (insufficient funds). See `docs/reference/ledger/README.md`.
     pub code: String,
-    /// The place of the instruction, from 0.
+    /// The zero-based index of the refused instruction.
     pub instruction: u8,
-    /// The reason in words, with the values involved.
+    /// A human-readable reason, with the values involved.
     pub message: String,
-    /// At `order_repeated`: the transaction that paid the order. At `reference_reused`: the one that has the reference.
+    /// For `order_repeated`: the transaction that paid the order. For `reference_reused`: the transaction that first
+    /// used the reference.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub payment_transaction: Option<String>,
-    /// At `order_repeated`, in the answer to a submission: what was paid, if the node still has that transaction.
+    /// For `order_repeated` in response to a submission: the original payment, if the node still has that transaction.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub first_payment: Option<Box<PaidOrder>>,
-    /// With `first_payment`: which of `payee`, `asset`, `amount`, `end_to_end_id` and `remittance` differ from it.
-    /// Empty if the order was repeated unchanged.
+    /// With `first_payment`: which of `payee`, `asset`, `amount`, `end_to_end_id` and `remittance` differ from the
+    /// original payment. Empty if the order was repeated unchanged.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub differs: Option<Vec<String>>,
 }
 
-/// Added or taken.
+/// Credit or debit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum Direction {
-    /// Added.
+    /// The balance increased.
     Credit,
-    /// Taken.
+    /// The balance decreased.
     Debit,
 }
 
-/// One side of a movement.
+/// One debit or credit.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Posting {
-    /// The place of the instruction that caused it, from 0.
+    /// The zero-based index of the instruction that caused the posting.
     pub instruction: u8,
-    /// The account; missing for the issuer's side of a mint or burn.
+    /// The account; absent for the issuer's side of a mint or burn.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub account: Option<String>,
     /// The asset.
     pub asset: String,
-    /// How much, in minor units.
+    /// The amount, in minor units.
     pub amount: Whole,
-    /// Added or taken.
+    /// Credit or debit.
     pub direction: Direction,
-    /// What the account holds afterwards (at the issuer's side: the supply), in minor units.
+    /// The account's balance after the posting, in minor units. For the issuer's side, the asset's supply.
     pub after: Whole,
 }
 

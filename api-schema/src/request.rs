@@ -4,81 +4,81 @@ use crate::number::Whole;
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 
-/// Where a request stands.
+/// The status of a payment request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum RequestStatus {
-    /// It can be paid.
+    /// The request can be paid.
     Open,
-    /// It was paid as often as it can be.
+    /// The request has been paid the maximum number of times.
     Paid,
-    /// Its time is over, or it was taken back.
+    /// The request has expired or was cancelled.
     Over,
 }
 
-/// Somebody asks for a payment.
+/// A payment request.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct PaymentRequest {
-    /// Its id: the transaction that made it, a colon, and the place of the instruction.
+    /// The id: the id of the creating transaction, a colon, and the instruction index.
     pub request: String,
-    /// Where it stands.
+    /// The current status.
     pub status: RequestStatus,
-    /// Who is paid.
+    /// The payee's account.
     pub to: String,
     /// The label of that account, if it has one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub to_label: Option<String>,
-    /// In what.
+    /// The asset code.
     pub asset: String,
-    /// The asset's digits after the decimal sign.
+    /// The asset's number of decimal places.
     pub decimals: u8,
-    /// How much, in minor units; missing if the payer decides.
+    /// The amount, in minor units; absent if the payer chooses it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub amount: Option<Whole>,
-    /// Who may pay it; anybody if it is missing.
+    /// The only account that may pay the request. If absent, any account may.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub from: Option<String>,
-    /// How often it can be paid; as often as anybody wants if it is missing.
+    /// The maximum number of payments; absent if unlimited.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub times: Option<u32>,
-    /// How often it was paid.
+    /// The number of payments so far.
     pub paid: u32,
-    /// Who paid it last.
+    /// The account that made the latest payment.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub paid_by: Option<String>,
-    /// When.
+    /// The time of the latest payment.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub paid_at: Option<Whole>,
-    /// Until when it can be paid (exclusive).
+    /// The expiry time (exclusive).
     pub until: Whole,
-    /// The number of the invoice.
+    /// The invoice number.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub reference: Option<String>,
-    /// What it is for.
+    /// A note from the payee.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub note: Option<String>,
 }
 
-/// Whose requests are wanted.
+/// The account whose payment requests to list.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct RequestsQuery {
-    /// The account that asks, or is asked.
+    /// The account, as payee or as payer.
     pub account: String,
 }
 
-/// What an account asks for, and is asked for, now; newest first.
+/// The open payment requests from or to an account, newest first.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct RequestList {
-    /// At most a thousand.
+    /// At most 1000 entries.
     pub requests: Vec<PaymentRequest>,
 }

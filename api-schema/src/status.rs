@@ -4,102 +4,103 @@ use crate::number::Whole;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-/// The state of a node.
+/// The status of a node.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Status {
     /// The chain id.
     pub chain: String,
     /// The name of the consortium.
     pub name: String,
-    /// The institution whose node this is.
+    /// The institution that runs this node.
     pub institution: String,
     /// The version of the software.
     pub version: String,
-    /// The newest executed height.
+    /// The latest executed height.
     pub height: Whole,
-    /// The digest of the block there.
+    /// The digest of the block at that height.
     pub block: String,
-    /// The state root after it.
+    /// The state root after that block.
     pub state_root: String,
     /// The time of that block, in milliseconds since 1970.
     pub block_time: Whole,
     /// The epoch of that block.
     pub block_epoch: Whole,
-    /// The newest final height, which may be a little above the executed one.
+    /// The latest final height, which may be slightly ahead of the executed height.
     pub final_height: Whole,
-    /// The newest attested height.
+    /// The latest attested height.
     pub attested_height: Whole,
-    /// The present epoch.
+    /// The current epoch.
     pub epoch: Whole,
-    /// The version of the protocol, and the one to come.
+    /// The active protocol version and any pending upgrade.
     pub protocol: ProtocolReport,
-    /// The present view.
+    /// The current consensus view.
     pub view: Whole,
     /// The node's own clock, in milliseconds since 1970.
     pub node_time: Whole,
-    /// Whether the node has executed all that it knows to be final, and there is no `problem`.
+    /// Whether the node has executed every block that it knows to be final, and reports no `problem`.
     pub is_synced: bool,
-    /// Why the node does not follow a living chain: it has no peers or hears no quorum, the chain is halted or ahead of its
-    /// clock, or its threads are stalled.
+    /// The reason why the node is not making progress: it has no peers or no connected quorum, the chain is halted or
+    /// ahead of the node's clock, or the node's threads are stalled.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub problem: Option<String>,
-    /// What stops nothing now, but needs an operator.
+    /// Conditions that need an operator's attention but do not stop the node yet.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub warnings: Vec<String>,
-    /// What a node that is behind lacks to catch up, or what all validators lack to go on, and what to do; missing if they go on by
-    /// themselves.
+    /// The data that the node needs to catch up, or that all validators need to continue, and how to supply it. Absent
+    /// if no intervention is needed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub lacks: Option<String>,
     /// Whether the node votes, and if not, why.
     pub voting: Voting,
-    /// How far the node's clock is ahead of the median of its peers', in milliseconds; behind is negative.
+    /// The offset of the node's clock from the median of its peers' clocks, in milliseconds. Positive means ahead.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub clock_offset_milliseconds: Option<i32>,
-    /// Institutions whose nodes signed invalid batches: one of each is in `invalid-batches` of the data directory, as evidence.
+    /// Institutions whose nodes have signed invalid batches. One batch from each is kept as evidence under
+    /// `invalid-batches` in the data directory.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub invalid_batches_of: Vec<String>,
     /// The other nodes of the consortium.
     pub peers: Vec<Peer>,
-    /// The last views, newest first.
+    /// The most recent consensus views, newest first.
     pub views: Vec<ViewReport>,
-    /// What waits.
+    /// The node's internal queues.
     pub queues: Vec<Queue>,
-    /// What the data directory takes, by part.
+    /// Disk usage of the data directory, by component.
     pub disk: Vec<DiskPart>,
-    /// Bytes free on the disk of the data directory.
+    /// Free space on the disk of the data directory, in bytes.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub disk_free_bytes: Option<Whole>,
-    /// How many entries the state has; each takes about 100 bytes of the node's memory.
+    /// The number of state entries. Each uses about 100 bytes of the node's memory.
     pub state_entries: Whole,
-    /// How many it may have before nothing can be added: `state_entries_max` of the parameters.
+    /// The maximum number of state entries: the parameter `state_entries_max`.
     pub state_entries_max: Whole,
 }
 
-/// Versions of the protocol.
+/// The active protocol version and any pending upgrade.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct ProtocolReport {
-    /// The one that is in force.
+    /// The active version.
     pub in_force: u32,
-    /// The newest one that this node's program knows.
+    /// The latest version that this node's binary supports.
     pub known: u32,
-    /// The one that governance wants and that is not in force yet.
+    /// A version that governance has approved and that is not active yet.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub wanted: Option<u32>,
-    /// The first epoch in which that one can be in force. It waits for the epoch that governance names, and until
-    /// enough validators know it.
+    /// The earliest epoch in which the pending version can activate. Activation waits for the epoch set by governance
+    /// and for enough validators to support the version.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub wanted_from: Option<Whole>,
-    /// When that epoch begins at the earliest, in milliseconds since 1970.
+    /// The earliest start time of that epoch, in milliseconds since 1970.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub wanted_time: Option<Whole>,
-    /// The candidates whose nodes have not said that they know it.
+    /// The candidates whose nodes have not reported support for the pending version.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub lacking: Vec<String>,
 }
@@ -108,113 +109,113 @@ pub struct ProtocolReport {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum VotingState {
-    /// It votes.
+    /// The node is voting.
     Voting,
-    /// It is a validator, but does not vote now.
+    /// The node is a validator but is not voting at the moment.
     NotVoting,
-    /// It is no validator of this epoch.
+    /// The node is not a validator in this epoch.
     Observer,
 }
 
-/// Whether a node votes, and why not.
+/// The voting status of a node.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Voting {
-    /// Whether it does.
+    /// Whether the node is voting.
     pub state: VotingState,
-    /// Why, in one sentence that says what to do if something is to be done.
+    /// The reason for this state, and any action that the operator should take.
     pub reason: String,
     /// The vote key that the node holds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub vote_key: Option<String>,
-    /// The newest view in which it voted.
+    /// The latest view in which the node voted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub last_vote_view: Option<Whole>,
-    /// The weight of the validators that this node hears, itself included.
+    /// The voting weight of the validators connected to this node, including this node itself.
     pub weight_heard: Whole,
-    /// The weight of all validators; more than two thirds must be heard.
+    /// The total voting weight. A quorum requires more than two thirds of it.
     pub weight_total: Whole,
 }
 
 /// Another node of the consortium.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Peer {
-    /// Its institution.
+    /// The institution code.
     pub institution: String,
-    /// Whether there is a connection.
+    /// Whether the peer is connected.
     pub is_connected: bool,
-    /// Whether it is a validator of this epoch.
+    /// Whether the peer is a validator in this epoch.
     pub is_validator: bool,
-    /// Whether it votes, by its own word; missing if it is not connected or does not say.
+    /// Whether the peer reports that it is voting; absent if it is disconnected or has not reported.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub is_voting: Option<bool>,
-    /// The validators that it is connected with, by its own word; missing likewise.
+    /// The validators to which the peer reports a connection; absent if it is disconnected or has not reported.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub linked_to: Option<Vec<String>>,
-    /// Its address, if known.
+    /// The peer's address, if known.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub address: Option<String>,
-    /// The newest height that it reported.
+    /// The latest height that the peer reported.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub height: Option<Whole>,
-    /// How far its clock is ahead of this node's, in milliseconds; behind is negative.
+    /// The offset of the peer's clock from this node's clock, in milliseconds. Positive means ahead.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub clock_offset_milliseconds: Option<i32>,
-    /// When it was last heard, in milliseconds since 1970.
+    /// When the peer last reported its status, in milliseconds since 1970.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub last_heard: Option<Whole>,
 }
 
-/// How a view ended.
+/// The outcome of a consensus view.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum ViewOutcome {
-    /// It goes on.
+    /// The view is in progress.
     Open,
     /// A block was notarized.
     Notarized,
     /// A block was finalized.
     Finalized,
-    /// It ended without a block.
+    /// The view ended without a block.
     Nullified,
 }
 
-/// One of the last views.
+/// A recent consensus view.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct ViewReport {
     /// The view.
     pub view: Whole,
-    /// The institution that led it.
+    /// The leader of the view.
     pub leader: String,
-    /// How it ended.
+    /// The outcome of the view.
     pub outcome: ViewOutcome,
-    /// The validators whose votes did not come.
+    /// The validators whose votes were not received.
     pub missing: Vec<String>,
 }
 
-/// A queue and its bound.
+/// A queue and its capacity.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Queue {
-    /// Its name.
+    /// The queue name.
     pub name: String,
-    /// How much waits in it.
+    /// The number of queued items.
     pub length: Whole,
-    /// The most that may.
+    /// The maximum number of queued items.
     pub limit: Whole,
 }
 
-/// A part of the data directory.
+/// A component of the data directory.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct DiskPart {
-    /// Its name.
+    /// The component name.
     pub part: String,
-    /// What it takes, in bytes.
+    /// The disk usage, in bytes.
     pub bytes: Whole,
 }

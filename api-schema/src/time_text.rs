@@ -9,7 +9,7 @@ pub use syndic_types::time_text::utc;
 /// # Errors
 /// It is none, or is zero.
 pub fn duration(text: &str) -> Result<u64, String> {
-    let fault = || "write a number and m, h or d, such as 3d".to_owned();
+    let fault = || "expected a positive number followed by s, m, h or d, such as 3d".to_owned();
     let (number, unit) = text.split_at_checked(text.len().saturating_sub(1)).ok_or_else(fault)?;
     let seconds = match unit {
         "s" => 1,
@@ -27,5 +27,5 @@ pub fn duration(text: &str) -> Result<u64, String> {
 /// # Errors
 /// It is none.
 pub fn time(text: &str) -> Result<Timestamp, String> {
-    parse_utc(text).ok_or_else(|| "write a day or a time in UTC, such as 2026-11-25 or 2026-11-25T05:00Z".to_owned())
+    parse_utc(text).ok_or_else(|| "expected a UTC date or time, such as 2026-11-25 or 2026-11-25T05:00Z".to_owned())
 }

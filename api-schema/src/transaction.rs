@@ -22,11 +22,11 @@ pub struct SubmitRequest {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub transaction: Option<String>,
-    /// The encoded unsigned content, in hexadecimal digits, as `prepare` answers it.
+    /// The encoded unsigned content, in hexadecimal digits, as returned by `/v1/transactions/prepare`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub content: Option<String>,
-    /// A signature of each key that the content lists, in any order.
+    /// One signature for each signer listed in the content, in any order.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub signatures: Option<Vec<KeySignature>>,
@@ -38,11 +38,11 @@ pub struct SubmitRequest {
 pub struct KeySignature {
     /// The public key: `ed25519:` and 64 hexadecimal digits.
     pub key: String,
-    /// Its signature of the bytes to sign: `ed25519:` and 128 hexadecimal digits.
+    /// The signature over `signing_bytes`: `ed25519:` and 128 hexadecimal digits.
     pub signature: String,
 }
 
-/// Many transactions, at most 1000.
+/// Up to 1000 transactions to submit.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct BatchRequest {
@@ -50,77 +50,76 @@ pub struct BatchRequest {
     pub transactions: Vec<String>,
 }
 
-/// The answer to [`BatchRequest`], an item for each transaction in its order.
+/// The result of a batch submission.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct BatchAnswer {
-    /// What became of each.
+    /// One result per transaction, in request order.
     pub items: Vec<BatchItem>,
 }
 
-/// What became of one of many.
+/// The submission result of one transaction in a batch.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct BatchItem {
-    /// The transaction's id; missing if it did not decode.
+    /// The transaction id; absent if the transaction could not be decoded.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub id: Option<String>,
-    /// Whether the node took it and will have it ordered.
+    /// Whether the node accepted the transaction into its mempool. This does not mean that it was applied.
     pub is_accepted: bool,
-    /// Why not.
+    /// The reason why the transaction was not accepted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub problem: Option<Problem>,
 }
 
-/// Ask for the outcomes of many transactions at once, at most 1000.
+/// A query for the outcomes of up to 1000 transactions.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct StatusesRequest {
-    /// The ids.
+    /// The transaction ids.
     pub ids: Vec<String>,
-    /// Milliseconds to wait until all are known before answering as it stands. A value above 60000 counts as 60000.
+    /// How long to wait for all outcomes before returning those that are known, in milliseconds. Capped at 60000.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub wait: Option<u32>,
 }
 
-/// The answer to [`StatusesRequest`], in its order. It has at most some 20,000 postings; outcomes that do not fit are
-/// answered `unknown`: ask again for those that are, and only for those.
+/// The outcomes, in request order. A response holds about 20,000 postings at most, and outcomes that do not fit are
+/// reported as `unknown`. Repeat the query with only the `unknown` ids.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct StatusesAnswer {
     /// The outcomes, without the transactions' content.
     pub transactions: Vec<TransactionStatus>,
 }
 
-/// What is known of a transaction.
+/// The outcome of a transaction. Every state except `unknown` is final.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum TransactionState {
-    /// It happened. Final.
+    /// The transaction was applied. Final.
     Applied,
-    /// The ledger refused it; nothing happened, and its id is consumed. Final.
+    /// The ledger refused the transaction. It had no effect, and its id cannot be used again. Final.
     Refused,
-    /// It was not executed and never will be. Final.
+    /// The transaction was not executed and never will be. Final.
     Expired,
-    /// Not known yet; to send the same transaction again is safe.
+    /// The outcome is not known yet. It is safe to resubmit the same transaction.
     Unknown,
 }
 
-/// What became of a transaction.
+/// The status of a transaction.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct TransactionStatus {
-    /// Its id.
+    /// The transaction id.
     pub id: String,
-    /// What is known of it.
+    /// The outcome.
     pub state: TransactionState,
-    /// Whether sending the same signed transaction again can do no harm; always true, and said here for those
-    /// who wonder.
+    /// Always true: resubmitting the same signed transaction is idempotent.
     pub is_safe_to_repeat: bool,
     /// The height of its block.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub height: Option<Whole>,
-    /// Its place among the block's transactions, from 0.
+    /// The transaction's zero-based index in the block.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub position: Option<u32>,
@@ -132,30 +131,30 @@ pub struct TransactionStatus {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub time: Option<Whole>,
-    /// Why it was refused.
+    /// The reason for the refusal, if the transaction was refused.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub refusal: Option<Refusal>,
-    /// What moved, in order.
+    /// The debits and credits, in order.
     #[serde(default)]
     pub postings: Vec<Posting>,
-    /// What it asked for, if this node still has it.
+    /// The transaction's content, if this node still has it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub content: Option<TransactionContent>,
 }
 
-/// What a transaction asked for.
+/// The content of a transaction.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct TransactionContent {
     /// The keys that signed.
     pub signers: Vec<String>,
-    /// Until when it could be executed, in milliseconds since 1970.
+    /// The expiry time, in milliseconds since 1970.
     pub valid_until: Whole,
     /// The client's reference, 32 hexadecimal digits.
     pub reference: String,
     /// The instructions.
     pub instructions: Vec<InstructionFields>,
-    /// Each instruction in words.
+    /// A human-readable description of each instruction.
     pub meaning: Vec<String>,
 }

@@ -12,14 +12,15 @@ use utoipa::ToSchema;
 pub struct ValidatorList {
     /// The epoch.
     pub epoch: Whole,
-    /// The digest of the set.
+    /// The digest of the validator set.
     pub digest: String,
-    /// The weight of all.
+    /// The total voting weight.
     pub weight_total: Whole,
-    /// Whether the weights follow from the stakes and delegations that stand here, each cut down so that none reaches a third of
-    /// all. If not, these have changed since the election, or there was none: the sitting validators went on.
+    /// Whether the voting weights follow from the stakes and delegations shown here, with each weight capped below a
+    /// third of the total. If false, stakes or delegations have changed since the election, or the previous validator
+    /// set stayed in place.
     pub is_explained: bool,
-    /// The institutions whose validators lead the present view and those after it.
+    /// The leaders of the current view and of the next views.
     pub next_leaders: Vec<String>,
     /// The validators, by index.
     pub validators: Vec<Validator>,
@@ -68,36 +69,37 @@ impl ValidatorList {
 /// A validator.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Validator {
-    /// Its index in the set.
+    /// The validator's index in the set.
     pub index: u16,
-    /// Its institution.
+    /// The institution code.
     pub institution: String,
-    /// The key that signs its votes.
+    /// The key with which the validator signs consensus messages.
     pub vote_key: String,
-    /// What its vote weighs.
+    /// The validator's voting weight.
     pub weight: Whole,
-    /// Whose stake makes up its weight, in ascending order of the codes.
+    /// The stake delegated to the validator, sorted by institution code.
     pub stake_behind: Vec<StakeShare>,
-    /// How many views it led in this epoch, up to the last executed block; missing until this node has executed one since its
-    /// start.
+    /// The validator's leader slots in this epoch, up to the last executed block. Absent until this node has executed a
+    /// block since it started.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub views_led: Option<Whole>,
-    /// How many of them ended without a block.
+    /// The number of those slots that ended without a block.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub views_missed: Option<Whole>,
-    /// How many of the newest 16 of them did: who misses more than the share `jail_share` of these and of all is jailed.
+    /// The number of missed slots among the validator's last 16. A validator is jailed if it misses more than
+    /// `jail_share` both of these and of all its slots in the epoch.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub recent_missed: Option<Whole>,
 }
 
-/// What an institution delegates to a validator.
+/// The stake that an institution delegates to a validator.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct StakeShare {
-    /// The institution.
+    /// The delegating institution.
     pub by: String,
-    /// The part of its stake.
+    /// The part of its stake that goes to this validator.
     pub stake: Whole,
 }

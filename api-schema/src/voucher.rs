@@ -7,45 +7,47 @@ use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::voucher::{self, Worth};
 use utoipa::ToSchema;
 
-/// What holds for all vouchers of a kind, for ever.
+/// The terms of a voucher asset. They apply to all its vouchers and cannot be changed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct VoucherTerms {
     /// The asset in which merchants are paid.
     pub currency: String,
-    /// What one is worth at most, in minor units; missing if it has a balance, of which a purchase takes what it needs.
+    /// The maximum value of one voucher, in minor units. Absent for a stored-balance voucher, from which each purchase
+    /// deducts the amount needed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub worth: Option<Whole>,
-    /// The part of a purchase that it is worth, in hundredths of a per cent; missing if it is worth all of `worth`.
+    /// The share of the purchase that the voucher covers, in basis points, up to `worth`. Absent for a fixed-value
+    /// voucher.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub basis_points: Option<u16>,
-    /// What has to be bought for at least.
+    /// The minimum purchase amount, in minor units.
     pub spend_min: Whole,
-    /// From when it can be redeemed.
+    /// The start of the redemption period.
     pub from: Whole,
-    /// Until when (exclusive).
+    /// The end of the redemption period (exclusive).
     pub until: Whole,
-    /// The accounts of the merchants who redeem it, in ascending order.
+    /// The accounts of the merchants that may redeem the voucher, in ascending order.
     pub redeemers: Vec<String>,
-    /// The account that pays them.
+    /// The account from which merchants are paid.
     pub fund: String,
-    /// For how long a redemption can be reversed, in milliseconds.
+    /// How long a redemption can be reversed, in milliseconds.
     pub reversible: Whole,
-    /// How often one can be passed on; as often as anybody wants if it is missing.
+    /// The transfer limit: how often a voucher may change hands. Absent if unlimited.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub passes: Option<u8>,
-    /// How many one holder can redeem; any number if it is missing.
+    /// The maximum number of redemptions per holder. Absent if unlimited.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub per_holder: Option<u32>,
-    /// A sale takes one voucher of a group; missing if it belongs to none.
+    /// The voucher's group, if it has one. A sale accepts at most one voucher from each group.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub group: Option<String>,
-    /// The most that the fund pays in all, in minor units.
+    /// The maximum total that the fund pays out, in minor units.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub budget: Option<Whole>,
@@ -86,7 +88,9 @@ impl TryFrom<&VoucherTerms> for voucher::VoucherTerms {
             currency: terms.currency.parse().map_err(|reason| format!("currency: {reason}"))?,
             worth: match (terms.worth, terms.basis_points) {
                 (None, None) => Worth::Balance,
-                (None, Some(_)) => return Err("worth: with basis_points it says how much at most".to_owned()),
+                (None, Some(_)) => {
+                    return Err("worth: required with basis_points, as the maximum value of the voucher".to_owned());
+                }
                 (Some(face), None) => Worth::Face(Amount::new(face.0)),
                 (Some(most), Some(basis_points)) => Worth::Share { basis_points, most: Amount::new(most.0) },
             },
@@ -105,82 +109,82 @@ impl TryFrom<&VoucherTerms> for voucher::VoucherTerms {
     }
 }
 
-/// A kind of voucher, and what became of it.
+/// A voucher asset, with its terms and redemption totals.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Voucher {
     /// The asset whose units are the vouchers.
     pub asset: String,
-    /// Its name.
+    /// The display name.
     pub name: String,
-    /// The institution to which it belongs.
+    /// The issuing institution.
     pub issuer: String,
-    /// Digits after the decimal sign: none, unless it has a balance.
+    /// Number of decimal places: 0, except for a stored-balance voucher.
     pub decimals: u8,
-    /// What holds for all of them.
+    /// The voucher's terms.
     pub terms: VoucherTerms,
-    /// How many there are now, in minor units.
+    /// The current supply, in minor units.
     pub supply: Whole,
-    /// How many redemptions there were, without those that were reversed.
+    /// The number of redemptions, excluding reversed ones.
     pub redeemed: Whole,
-    /// What merchants were paid for them, in minor units of the currency.
+    /// The total paid to merchants, in minor units of the currency.
     pub paid: Whole,
 }
 
-/// Kinds of vouchers, in ascending order of their codes.
+/// A page of voucher assets, sorted by code.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct VoucherList {
     /// The vouchers.
     pub vouchers: Vec<Voucher>,
-    /// Give it as `after` to read on; missing at the end.
+    /// Cursor for the next page: pass it as `after`. Absent on the last page.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub next: Option<String>,
 }
 
-/// Where a voucher stands that was shown.
+/// The status of a redemption code.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum ShownStatus {
-    /// It can be accepted.
+    /// A merchant can accept the code.
     Open,
-    /// It was redeemed.
+    /// The voucher was redeemed.
     Redeemed,
     /// The redemption was reversed.
     Reversed,
-    /// It was taken back, or nobody accepted it in time.
+    /// The code was withdrawn or has expired.
     Withdrawn,
 }
 
-/// A voucher that was shown to a cashier.
+/// A voucher that its holder has presented with a redemption code.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct ShownVoucher {
-    /// The public half of the code.
+    /// The public key of the redemption code.
     pub code: String,
-    /// Where it stands.
+    /// The current status.
     pub status: ShownStatus,
-    /// Of which kind.
+    /// The voucher asset.
     pub asset: String,
-    /// How many units of it, in minor units: one, unless it has a balance.
+    /// The amount presented, in minor units: 1, except for a stored-balance voucher.
     pub amount: Whole,
-    /// Whose.
+    /// The holder's account.
     pub from: String,
-    /// Until when it can be accepted (exclusive).
+    /// The expiry time of the code (exclusive).
     pub until: Whole,
-    /// What its kind is worth.
+    /// The voucher's terms.
     pub terms: VoucherTerms,
-    /// The merchant's account, if it was redeemed.
+    /// The merchant's account, if the voucher was redeemed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub redeemed_by: Option<String>,
-    /// When.
+    /// The time of the redemption.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub redeemed_at: Option<Whole>,
-    /// What the merchant was paid.
+    /// The amount paid to the merchant, in minor units of the currency.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub paid: Option<Whole>,
-    /// The merchant's number of the sale.
+    /// The merchant's sale number.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub sale: Option<String>,

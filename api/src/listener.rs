@@ -81,6 +81,6 @@ pub(super) async fn serve_router(
 /// Takes the address of the API.
 pub async fn bind(config: &Config) -> Result<TcpListener, RunError> {
     let taken =
-        |error| said(format!("the API address {} can't be used: {error}; is another process there?", config.api));
+        |error| said(format!("cannot listen on the API address {}: {error}; is another process using it?", config.api));
     TcpListener::bind(config.api).await.map_err(taken)
 }

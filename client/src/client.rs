@@ -65,7 +65,7 @@ pub struct Client {
 #[derive(Debug, thiserror::Error)]
 pub enum ClientError {
     /// The address is none.
-    #[error("{url:?} is no address of a node: write it like http://127.0.0.1:7100")]
+    #[error("invalid node address {url:?}: expected a URL such as http://127.0.0.1:7100")]
     Address {
         /// As given.
         url: String,
@@ -90,7 +90,7 @@ pub enum ClientError {
     #[error("{}", .0.detail)]
     Problem(Box<Problem>),
     /// The answer is not what was expected: another program, or another version.
-    #[error("the answer of {url} can't be read: {reason}")]
+    #[error("invalid response from {url}: {reason}")]
     Answer {
         /// The node.
         url: String,
@@ -172,7 +172,7 @@ impl Client {
         let ask = async || {
             let status = self.status().await?;
             let digest = status.chain.parse();
-            digest.map(ChainId).map_err(|_| self.unreadable("the chain id is no digest"))
+            digest.map(ChainId).map_err(|_| self.unreadable("the chain id is not a valid digest"))
         };
         self.chain.get_or_try_init(ask).await.copied()
     }
@@ -480,7 +480,10 @@ async fn limited_body(node: &str, mut response: reqwest::Response, bytes_max: us
                 bytes.extend_from_slice(&chunk);
             }
             Ok(Some(_)) => {
-                return Err(ClientError::Answer { url: node.to_owned(), reason: "the answer is too long".to_owned() });
+                return Err(ClientError::Answer {
+                    url: node.to_owned(),
+                    reason: "the response is too large".to_owned(),
+                });
             }
             Ok(None) => return Ok(bytes),
             Err(error) => {

@@ -92,10 +92,10 @@ impl Events<'_> {
         let Some(response) = self.response.as_mut() else { return Ok(()) };
         let lost = match tokio::time::timeout(SILENCE_MAX, response.chunk()).await {
             Ok(Ok(Some(chunk))) if self.parser.take(&chunk) => return Ok(()),
-            Ok(Ok(Some(_))) => "an event is too long".to_owned(),
+            Ok(Ok(Some(_))) => "an event exceeds the size limit".to_owned(),
             Ok(Ok(None)) => "the stream ended".to_owned(),
             Ok(Err(error)) => chain_of(&error),
-            Err(_) => "nothing came for a minute".to_owned(),
+            Err(_) => "no data received for 60 seconds".to_owned(),
         };
         self.response = None;
         Err(ClientError::Interrupted { url: self.node.clone(), reason: lost })

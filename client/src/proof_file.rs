@@ -16,25 +16,25 @@ pub const PROOF_FILE_BYTES_MAX: usize = 4 * PROOF_BYTES_MAX;
 #[derive(Debug, thiserror::Error)]
 pub enum ProofFileError {
     /// More than a proof file can have.
-    #[error("the file has {bytes} bytes, a proof file has at most {PROOF_FILE_BYTES_MAX}")]
+    #[error("the file has {bytes} bytes; a proof file has at most {PROOF_FILE_BYTES_MAX} bytes")]
     TooLong {
         /// How many it has.
         bytes: usize,
     },
     /// It is no JSON of the right shape.
-    #[error("this is no proof file: {}", on_one_line(.0))]
+    #[error("not a valid proof file: {}", on_one_line(.0))]
     Json(#[from] serde_json::Error),
     /// The bytes of the proof are no hexadecimal digits.
-    #[error("the field proof: {0}")]
+    #[error("invalid field proof: {0}")]
     Hexadecimal(#[from] hex::FromHexError),
     /// The proof does not hold.
     #[error("{0}")]
     Proof(#[from] ProofError),
     /// The bytes of a checkpoint are no set of validators.
-    #[error("the field set: {0}")]
+    #[error("invalid field set: {0}")]
     Set(String),
     /// The genesis elects nobody.
-    #[error("the genesis: {0}")]
+    #[error("invalid genesis: {0}")]
     Genesis(#[from] ElectionError),
     /// The proof holds, but the text around it is not what it says.
     #[error("line {line} has {found:?}, but the proof says {expected:?}: the file was changed")]

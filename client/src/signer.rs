@@ -9,13 +9,13 @@ use syndic_types::transaction::{SignedTransaction, Transaction};
 #[derive(Debug, thiserror::Error)]
 pub enum SignError {
     /// A listed key has no signer here.
-    #[error("no signer for the key {key}: give its key file too")]
+    #[error("no signer for key {key}: provide its key file too")]
     NoSigner {
         /// The key.
         key: PublicKey,
     },
     /// The signer did not sign.
-    #[error("the signer of {key} did not sign: {reason}")]
+    #[error("signing with key {key} failed: {reason}")]
     Failed {
         /// The key.
         key: PublicKey,

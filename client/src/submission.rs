@@ -44,7 +44,7 @@ pub enum SubmitError {
     #[error("{}", .0.detail)]
     RefusedBeforeSending(Box<Problem>),
     /// The ledger refused it. Final.
-    #[error("the ledger refused it: {}", refusal_text(.0))]
+    #[error("the ledger refused the transaction: {}", refusal_text(.0))]
     Refused(Box<TransactionStatus>),
     /// It expired without being executed. Final.
     #[error("transaction {id} expired and was not executed")]
@@ -66,10 +66,10 @@ pub enum SubmitError {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum BuildError {
     /// Too many or no instructions.
-    #[error("{0} instructions: a transaction has 1 to 64")]
+    #[error("a transaction needs 1 to 64 instructions, but has {0}")]
     Instructions(usize),
     /// Too many or no signers.
-    #[error("{0} signers: a transaction has 1 to 16")]
+    #[error("a transaction needs 1 to 16 signers, but has {0}")]
     Signers(usize),
 }
 

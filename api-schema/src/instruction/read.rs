@@ -227,7 +227,7 @@ fn read(fields: &InstructionFields) -> Result<Instruction, FieldError> {
         },
         InstructionKind::AuctionReveal => {
             let salt = hash::parse_hex(needed("salt", fields.salt.as_deref())?);
-            let salt = salt.ok_or_else(|| invalid("salt", "it has 64 hexadecimal digits"))?;
+            let salt = salt.ok_or_else(|| invalid("salt", "expected 64 hexadecimal digits"))?;
             let by = parse("by", &fields.by)?;
             Instruction::AuctionReveal { auction: auction(fields)?, by, amount: amount()?, salt }
         }
@@ -294,7 +294,7 @@ fn auction_kind(fields: &InstructionFields) -> Result<AuctionKind, FieldError> {
 fn single(field: &'static str, all: &Option<Vec<Leg>>) -> Result<offer::Leg, FieldError> {
     match &legs(field, all)?[..] {
         [leg] => Ok(*leg),
-        _ => Err(invalid(field, "there has to be one of it")),
+        _ => Err(invalid(field, "expected exactly one entry")),
     }
 }
 
@@ -372,7 +372,7 @@ fn split_part(part: &SplitPart) -> Result<types::SplitPart, FieldError> {
         (Some(amount), None, None | Some(false)) => Share::Exact(Amount::new(amount.0)),
         (None, Some(points), None | Some(false)) => Share::BasisPoints(points),
         (None, None, Some(true)) => Share::Rest,
-        _ => return Err(invalid("parts", "each part has one of amount, basis_points and rest")),
+        _ => return Err(invalid("parts", "each part needs exactly one of amount, basis_points and rest")),
     };
     let to = part.to.parse().map_err(|reason| invalid("parts", format!("{}: {reason}", part.to)))?;
     Ok(types::SplitPart { to, share })
@@ -420,7 +420,7 @@ fn actor(field: &'static str, text: &str) -> Result<Actor, FieldError> {
     }
     text.parse()
         .map(Actor::Institution)
-        .map_err(|_| invalid(field, "write an account such as YZ17-87144583, or an institution's code such as YZ"))
+        .map_err(|_| invalid(field, "expected an account id such as YZ17-87144583 or an institution code such as YZ"))
 }
 
 /// Reads a document's hash.
@@ -430,7 +430,7 @@ fn document(field: &'static str, text: &str) -> Result<DocumentHash, FieldError>
         Some(("blake3", digits)) => syndic_types::hash::parse_hex(digits).map(DocumentHash::Blake3),
         _ => None,
     };
-    hash.ok_or_else(|| invalid(field, "write sha256: or blake3: and 64 lower-case hexadecimal digits"))
+    hash.ok_or_else(|| invalid(field, "expected sha256: or blake3: followed by 64 lower-case hexadecimal digits"))
 }
 
 const fn grade(grade: FreezeGrade) -> account::FreezeGrade {

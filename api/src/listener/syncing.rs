@@ -73,7 +73,7 @@ fn router(progress: Arc<Progress>, hosts: Hosts) -> Router {
 
 fn how_far(progress: &Progress) -> Failure {
     Failure::new(ProblemKind::NotReady, format!("the node is joining: {}", progress.text()))
-        .with_hint("it goes on by itself, also if it is stopped and started meanwhile")
+        .with_hint("state sync continues automatically, and resumes after a restart")
 }
 
 /// An answer after which the connection ends.

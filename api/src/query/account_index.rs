@@ -30,7 +30,7 @@ impl AccountIndex {
     /// The accounts in ascending order. Reads all of them if there is no index that is fresh enough, and then
     /// takes its time.
     pub(crate) fn accounts(&self, store: &ChainStore) -> Result<Arc<Vec<AccountId>>, Failure> {
-        let failed = || Failure::failed("the list of accounts could not be made");
+        let failed = || Failure::failed("failed to build the account list");
         // Held while the index is made: whoever asks meanwhile waits for it instead of making another.
         let mut made = self.0.lock().map_err(|_| failed())?;
         if let Some(made) = &*made {

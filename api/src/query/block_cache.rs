@@ -75,7 +75,7 @@ impl Api {
     pub(crate) fn executed_block(&self, height: Height) -> Result<Arc<ExecutedBlock>, Failure> {
         let head = self.shared.store.head().height;
         if height > head {
-            let detail = format!("block {height} is not executed here, the newest is {head}");
+            let detail = format!("this node has not executed block {height}; its latest block is {head}");
             return Err(Failure::not_found(detail).with_instance(height));
         }
         if head.since(height) > HEIGHTS_KEPT {
@@ -118,8 +118,9 @@ fn read(store: &ChainStore, height: Height) -> Result<ExecutedBlock, Failure> {
         (block, _) => {
             if let Some(origin) = store.origin()?.filter(|origin| height <= origin.height) {
                 let first = origin.height.saturating_add(1);
-                let detail = format!("this node's chain begins later: it has the blocks from {first} on");
-                return Err(Failure::not_found(detail).with_hint("ask a node that keeps everything"));
+                let detail =
+                    format!("the block is outside this node's history: it has the blocks from {first} onwards");
+                return Err(Failure::not_found(detail).with_hint("use a node that retains the full history"));
             }
             // The genesis has no receipts, whether or not a list of none is stored.
             (block.filter(|_| height == Height::ZERO).ok_or_else(|| not_whole(height))?, Vec::new())
@@ -129,7 +130,7 @@ fn read(store: &ChainStore, height: Height) -> Result<ExecutedBlock, Failure> {
 }
 
 fn not_whole(height: Height) -> Failure {
-    Failure::failed(format!("block {height} is not stored whole on this node")).with_instance(height)
+    Failure::failed(format!("block {height} is incomplete in this node's storage")).with_instance(height)
 }
 
 #[cfg(test)]

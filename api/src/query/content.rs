@@ -53,7 +53,7 @@ impl<'a> BatchReader<'a> {
         if self.last.as_ref().is_none_or(|(last, _)| last != digest) {
             // Without the batch an answer lacks the content, which is no reason not to answer.
             let batch = self.api.shared.batches.get(digest).unwrap_or_else(|error| {
-                tracing::warn!("a batch can't be read for an answer: {error}");
+                tracing::warn!("failed to read a batch for an API response: {error}");
                 None
             });
             self.last = Some((*digest, batch));

@@ -247,7 +247,7 @@ impl Api {
         wait: Duration,
     ) -> Result<TransactionStatus, Failure> {
         let mut statuses = self.await_outcomes(vec![asked], wait).await?;
-        statuses.pop().ok_or_else(|| Failure::failed("the outcome got lost"))
+        statuses.pop().ok_or_else(|| Failure::failed("the outcome query produced no result"))
     }
 }
 

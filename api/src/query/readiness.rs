@@ -51,11 +51,11 @@ fn judge(bounds: ReadyBounds, was_ready: bool, observed: &Observed) -> Result<()
         return Err(lack.clone());
     }
     if observed.blocks_behind > behind_max {
-        return Err(format!("the node is {} blocks behind and catches up", observed.blocks_behind));
+        return Err(format!("the node is {} blocks behind and catching up", observed.blocks_behind));
     }
     if observed.idle > idle_max {
         let seconds = observed.idle / 1000;
-        return Err(format!("the last block is {seconds} seconds old: see /v1/status for whom this node hears"));
+        return Err(format!("the last block is {seconds} seconds old: check the connected peers in /v1/status"));
     }
     Ok(())
 }

@@ -60,7 +60,7 @@ pub(crate) async fn list_accounts(
     .map(Json)
 }
 
-/// One account.
+/// Returns an account.
 #[utoipa::path(
     get,
     path = routes::ACCOUNT,
@@ -75,13 +75,13 @@ pub(crate) async fn get_account(
     api.account(parsed("account", &account)?).map(Json)
 }
 
-/// What an account holds.
+/// Returns the balances of an account.
 #[utoipa::path(
     get,
     path = routes::ACCOUNT_BALANCES,
     tag = "accounts",
     params(("account" = String, Path, description = "The account."), AfterQuery),
-    responses((status = 200, description = "Its holdings, a thousand at most, all of one height.", body = Balances), Problems)
+    responses((status = 200, description = "Up to 1000 balances, all read at the same height.", body = Balances), Problems)
 )]
 pub(crate) async fn get_balances(
     State(api): State<Arc<Api>>,
@@ -109,10 +109,10 @@ pub(crate) async fn get_balances(
     api.long_read(read).await.map(Json)
 }
 
-/// What touched an account, newest first.
+/// Lists the transactions that affected an account, newest first.
 ///
-/// A page ends with a whole block where it can, so it may have more entries than asked for; it ends early where
-/// transactions moved very much. Its `next` says where to read on.
+/// A page ends at a block boundary where possible, so it may have more entries than `limit`. It may have fewer if the
+/// transactions have many postings. Use `next` to fetch the following page.
 #[utoipa::path(
     get,
     path = routes::ACCOUNT_HISTORY,

@@ -22,7 +22,7 @@ use syndic_types::state::{AssetState, StateKey, StateValue};
     path = routes::ASSETS,
     tag = "assets",
     params(AfterQuery),
-    responses((status = 200, description = "Assets, a thousand at most.", body = AssetList), Problems)
+    responses((status = 200, description = "Up to 1000 assets.", body = AssetList), Problems)
 )]
 pub(crate) async fn list_assets(
     State(api): State<Arc<Api>>,
@@ -42,7 +42,7 @@ pub(crate) async fn list_assets(
     api.long_read(read).await.map(Json)
 }
 
-/// One asset.
+/// Returns an asset.
 #[utoipa::path(
     get,
     path = routes::ASSET,

@@ -23,12 +23,12 @@ use syndic_types::state::{StateKey, StateValue};
 /// The most auctions of an answer.
 const LISTED_MAX: usize = 1_000;
 
-/// Lists the auctions in which something can be done now.
+/// Lists the auctions that accept bids or reveals.
 #[utoipa::path(
     get,
     path = routes::AUCTIONS,
     tag = "auctions",
-    responses((status = 200, description = "The open auctions, those that end first before others, a thousand at most.", body = AuctionList), Problems)
+    responses((status = 200, description = "Up to 1000 open auctions, earliest end first.", body = AuctionList), Problems)
 )]
 pub(crate) async fn list_auctions(State(api): State<Arc<Api>>) -> Result<Json<AuctionList>, Failure> {
     let read = |api: &Api| {
@@ -48,19 +48,21 @@ pub(crate) async fn list_auctions(State(api): State<Arc<Api>>) -> Result<Json<Au
     api.scan(read).await.map(Json)
 }
 
-/// Shows one auction.
+/// Returns an auction.
 #[utoipa::path(
     get,
     path = routes::AUCTION,
     tag = "auctions",
-    params(("auction" = String, Path, description = "Its transaction, a colon, and the place of the instruction.")),
+    params(("auction" = String, Path, description = "The id, as `transaction:instruction-index`.")),
     responses((status = 200, description = "The auction.", body = Auction), Problems)
 )]
 pub(crate) async fn get_auction(State(api): State<Arc<Api>>, Path(id): Path<String>) -> Result<Json<Auction>, Failure> {
     let id = parse_id(&id).map_err(Failure::malformed)?;
     let read = move |api: &Api| match api.shared.store.state(&StateKey::Auction(id))? {
         Some(StateValue::Auction(state)) => Ok(describe(&api.shared, &id, &state)),
-        _ => Err(Failure::not_found("there is no such auction, or it was forgotten long after its end")),
+        _ => Err(Failure::not_found(
+            "auction not found: it does not exist, or it ended and its retention period has passed",
+        )),
     };
     api.long_read(read).await.map(Json)
 }

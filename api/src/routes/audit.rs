@@ -23,16 +23,17 @@ use syndic_types::proof::{key_digest, value_digest};
 use syndic_types::state::{StateKey, StateValue};
 use tokio_util::sync::CancellationToken;
 
-/// Adds up the whole state.
+/// Audits the ledger state.
 ///
-/// Reads every entry of the state at one height, and with `history` every block and receipt up to it; on a large
-/// chain this takes long, and there is no deadline. One audit runs at a time; it ends when the connection does.
+/// Reads every state entry at one height and, with `history`, every block and receipt up to that height. This can take
+/// a long time on a large chain, and there is no timeout. Only one audit runs at a time. Closing the connection cancels
+/// it.
 #[utoipa::path(
     get,
     path = routes::AUDIT,
     tag = "node",
     params(AuditQuery),
-    responses((status = 200, description = "What was found.", body = Audit), Problems)
+    responses((status = 200, description = "The audit result.", body = Audit), Problems)
 )]
 pub(crate) async fn get_audit(
     State(api): State<Arc<Api>>,
@@ -40,14 +41,14 @@ pub(crate) async fn get_audit(
 ) -> Result<Json<Audit>, Failure> {
     let permit = Arc::clone(&api.audits)
         .try_acquire_owned()
-        .map_err(|_| Failure::new(ProblemKind::TryLater, "an audit is running already"))?;
+        .map_err(|_| Failure::new(ProblemKind::TryLater, "another audit is already running"))?;
     let is_gone = CancellationToken::new();
     let _waits = is_gone.clone().drop_guard();
     let task = tokio::task::spawn_blocking(move || {
         let _permit = permit;
         api.audit(query.history.unwrap_or_default(), &is_gone)
     });
-    task.await.unwrap_or_else(|_| Err(Failure::failed("the audit broke off"))).map(Json)
+    task.await.unwrap_or_else(|_| Err(Failure::failed("the audit failed unexpectedly"))).map(Json)
 }
 
 type Sums = BTreeMap<AssetCode, BTreeMap<InstitutionCode, u128>>;
@@ -82,7 +83,7 @@ impl Api {
     /// Fails once nobody waits for an audit any more.
     pub(crate) fn check_wanted(&self, is_gone: &CancellationToken) -> Result<(), Failure> {
         if is_gone.is_cancelled() || *self.shared.stopping.borrow() {
-            return Err(Failure::new(ProblemKind::NotReady, "the audit was given up: the node ends"));
+            return Err(Failure::new(ProblemKind::NotReady, "the audit was cancelled: the node is shutting down"));
         }
         Ok(())
     }
@@ -111,7 +112,7 @@ impl Api {
             findings.push(format!("and {} more", report.violations_omitted));
         }
         if recomputed != state_root {
-            findings.push(format!("the state root is {state_root}, the entries give {recomputed}"));
+            findings.push(format!("state root mismatch: recorded {state_root}, recomputed {recomputed}"));
         }
         let (history, of_history) = history.map(HistoryReading::finish).unzip();
         findings.extend(of_history.unwrap_or_default());

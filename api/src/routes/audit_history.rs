@@ -86,7 +86,9 @@ impl<'a> HistoryReading<'a> {
     fn block(&mut self, block: &Block, parent: Option<&Block>) -> Result<(), Failure> {
         let (store, height) = (&self.api.shared.store, block.height);
         if parent.is_some_and(|parent| parent.digest() != block.parent || parent.timestamp > block.timestamp) {
-            self.find(format!("block {height} does not follow the block before it"));
+            self.find(format!(
+                "block {height} does not follow the previous block: wrong parent digest or earlier timestamp"
+            ));
         }
         self.replay.begin_block(block.timestamp);
         let receipts = match store.receipts(height)? {
@@ -101,7 +103,7 @@ impl<'a> HistoryReading<'a> {
         match store.roots(height)? {
             None => self.find(format!("the roots of block {height} are missing")),
             Some((_, recorded)) if recorded != receipts_root(&leaves) => {
-                self.find(format!("the receipts of block {height} do not give the root that was recorded"));
+                self.find(format!("the receipts of block {height} do not match the recorded receipts root"));
             }
             Some(_) => {}
         }
@@ -130,8 +132,8 @@ impl<'a> HistoryReading<'a> {
         let Some(signed) = signed else {
             let batch = location.batch;
             let finding = format!(
-                "batch {batch} of block {height} is missing or damaged at this node: its orders were not compared, nor any request \
-                 or voucher; audit another node"
+                "batch {batch} of block {height} is missing or damaged on this node, so its orders, payment \
+                 requests and vouchers were not checked; audit another node"
             );
             if self.findings.last() != Some(&finding) {
                 self.find(finding);
@@ -167,7 +169,8 @@ impl<'a> HistoryReading<'a> {
             let (run, id, TransactionId(transaction)) = (&order.run, &order.id, by.transaction);
             let other = named.map_or_else(|| "none".to_owned(), |named| named.transaction.0.to_string());
             self.find(format!(
-                "order {id} of run {run} of {payer} was paid by transaction {transaction}, the state names {other}"
+                "order {id} of run {run} of {payer} was paid by transaction {transaction}, but the state \
+                 records {other}"
             ));
         }
         Ok(())
@@ -194,8 +197,8 @@ fn check_whole(api: &Api) -> Result<(), Failure> {
         return Err(Failure::new(
             ProblemKind::NotReady,
             format!(
-                "this node's chain begins after block {}, and it has no history before that: ask a node that keeps \
-                     everything, or audit the state only",
+                "this node has no history up to block {}: use a node that retains the full history, or \
+                 audit only the state",
                 origin.height
             ),
         ));

@@ -48,7 +48,7 @@ pub(crate) async fn list_blocks(
     api.long_read(read).await.map(Json)
 }
 
-/// One block with its transactions.
+/// Returns a block and its transactions.
 #[utoipa::path(
     get,
     path = routes::BLOCK,

@@ -33,15 +33,16 @@ use syndic_types::numbers::{Epoch, Timestamp, Weight};
 use syndic_types::signature::PublicKey;
 use syndic_types::state::{InstitutionState, InstitutionStatus, StateKey, StateValue};
 
-/// Holds the next election on trial.
+/// Performs a dry run of the next election.
 ///
-/// It shows beforehand what the others have without a validator that stands no longer or changes its vote key.
+/// Use it to check whether the other validators would still have a quorum before a validator withdraws or changes its
+/// vote key.
 #[utoipa::path(
     get,
     path = routes::ELECTION,
     tag = "institutions",
     params(ElectionQuery),
-    responses((status = 200, description = "Who would validate, and who not.", body = TrialElection), Problems)
+    responses((status = 200, description = "The candidates that would and would not be elected.", body = TrialElection), Problems)
 )]
 pub(crate) async fn hold_election(
     State(api): State<Arc<Api>>,
@@ -210,40 +211,45 @@ impl Trial {
     fn advice(&self, code: &InstitutionCode, reason: LeftOutReason, next: &EpochTerms) -> String {
         let jailed = next.jailed.iter().find(|(jailed, _)| jailed == code).map(|(_, since)| *since);
         match reason {
-            LeftOutReason::NoElections => "the chain has one epoch only, so the founders' validators stay".to_owned(),
+            LeftOutReason::NoElections => {
+                "the chain has a single epoch, so the genesis validator set never changes".to_owned()
+            }
             LeftOutReason::Suspended => {
-                format!("it is suspended: a proposal with --reinstate {code} lets it take part again")
+                format!("it is suspended: reinstate it through a proposal with --reinstate {code}")
             }
             LeftOutReason::Barred => format!(
-                "evidence bars it (`syndic evidence show {code}`): a proposal with --reinstate {code} brings it back"
+                "it is banned for equivocation (see `syndic evidence show {code}`): lift the ban through a \
+                 proposal with --reinstate {code}"
             ),
             LeftOutReason::Jailed => match jailed.filter(|since| *since < self.epoch.terms.epoch()) {
                 Some(since) => format!(
-                    "it is jailed since epoch {since} for missed turns: repair the cause, then say \
-                     `syndic institution unjail {code}`"
+                    "it has been jailed since epoch {since} for missed leader slots: fix the cause, then \
+                     run `syndic institution unjail {code}`"
                 ),
-                None => "it missed too many of its last turns and is jailed when the epoch ends: see to its node".into(),
+                None => "it missed too many leader slots and will be jailed when the epoch ends: check its node".into(),
             },
             LeftOutReason::NotReady if self.epoch.terms.node_key_of(code).is_none() => {
-                "it is new in this epoch: its node says in the next one that it is ready, and it can be elected at the end of that"
+                "it is new in this epoch: its node reports ready in the next epoch, and it can be elected \
+                 at the end of that epoch"
                     .to_owned()
             }
             LeftOutReason::NotReady => {
-                "its node has not said in this epoch that it is ready, which it does by itself in the second half of each: \
-                 see that it runs, is synced and has the registered vote key"
-                    .to_owned()
+                "its node has not reported ready in this epoch (nodes do so automatically in the second \
+                 half of each epoch): check that the node is running, is synced and has the registered vote \
+                 key"
+                .to_owned()
             }
             LeftOutReason::OldProtocol => {
                 let needed = next.parameters.protocol;
-                format!("its node does not know version {needed} of the protocol: install a newer program")
+                format!("its node does not support protocol version {needed}: install a newer release")
             }
             LeftOutReason::NoStake => {
-                format!("nobody with stake delegates to it: `syndic delegate CODE --to {code}` does")
+                format!("no stake is delegated to it: delegate with `syndic delegate CODE --to {code}`")
             }
             LeftOutReason::SittingGoOn => {
-                "the election would fail, so the sitting validators go on".to_owned()
+                "the election would fail, so the current validator set would stay in place".to_owned()
             }
-            LeftOutReason::LessStake => "the seats go to candidates with more stake behind them".to_owned(),
+            LeftOutReason::LessStake => "all validator slots go to candidates with more delegated stake".to_owned(),
         }
     }
 }

@@ -42,12 +42,13 @@ const END_OF_BLOCK: u32 = u32::MAX - 1;
 /// A turn takes no further block after so long. It is longer than the pause between turns, so streams that are behind lose no time.
 const TURN: Duration = Duration::from_millis(2);
 
-/// Events: blocks and transactions, as they are executed.
+/// Streams blocks and transactions as server-sent events.
 ///
-/// The stream begins after the cursor in `Last-Event-ID` or `after`, or now, and goes on until either side closes
-/// it. Each message's `data` is an event as JSON. A cursor from before this node's first block is answered with 404,
-/// and so is one beyond the newest block or with another `chain`; a node that is catching up answers 503. A stream without
-/// a cursor begins with an `id` without data, which is also in the header `Syndic-Cursor`: the cursor to come back with until the first event.
+/// The stream starts after the cursor in `Last-Event-ID` or `after`, and continues until either side closes it. Each
+/// message's `data` is an event in JSON. Without a cursor, the stream starts with the next block, and its first message
+/// is an `id` without data. That id, which is also in the `Syndic-Cursor` header, is the cursor to reconnect with until
+/// the first event arrives. The node returns 404 if the cursor is before its first block or after its latest block, or
+/// if `chain` does not match. A node that is still catching up to the cursor returns 503.
 #[utoipa::path(
     get,
     path = routes::EVENTS,
@@ -67,7 +68,9 @@ pub(crate) async fn stream_events(
     let chain = api.shared.chain.to_string();
     if query.chain.as_ref().is_some_and(|named| *named != chain) {
         let detail = format!("this node serves another chain, {chain}");
-        return Err(Failure::not_found(detail).with_field("chain").with_hint("a cursor holds only on its own chain"));
+        return Err(Failure::not_found(detail)
+            .with_field("chain")
+            .with_hint("a cursor is valid only on its own chain"));
     }
     let given = last.or(query.after.as_deref());
     let next = match given {
@@ -120,7 +123,9 @@ pub(crate) fn read_cursor(text: &str) -> Result<(u64, u32), Failure> {
         let (height, position): (Whole, Whole) = (height.parse().ok()?, position.parse().ok()?);
         Some((height.0, u32::try_from(position.0).ok()?.checked_add(1)?))
     });
-    next.ok_or_else(|| Failure::malformed("a cursor is written height:position, such as 1207:0").with_field("after"))
+    next.ok_or_else(|| {
+        Failure::malformed("invalid cursor: expected height:position, such as 1207:0").with_field("after")
+    })
 }
 
 /// What a stream's client wants.
@@ -162,7 +167,7 @@ impl Feed {
             }
             let (api, wants) = (Arc::clone(&self.api), self.wants);
             let read = self.api.streams.read(move || api.events_of_turn((height, first), wants)).await;
-            let read = read.inspect_err(|failure| tracing::warn!("an event stream ends: {}", failure.0.detail));
+            let read = read.inspect_err(|failure| tracing::warn!("closing an event stream: {}", failure.0.detail));
             let (events, last) = read.ok()?;
             (self.ready, self.next) = (events, (last.checked_add(1)?, 0));
         }
@@ -179,12 +184,12 @@ impl Api {
         if height <= newest {
             return Ok(if position > END_OF_BLOCK { (height.saturating_add(1), 0) } else { (height, position) });
         }
-        let detail = format!("the cursor is in block {height}, and this node's newest block is {newest}");
+        let detail = format!("the cursor is in block {height}, but this node's latest block is {newest}");
         Err(if standing.is_synced() && Health::of(&self.shared).problem.is_none() {
             Failure::not_found(detail).with_field("after").with_hint("check that the cursor is from this chain")
         } else {
             Failure::new(ProblemKind::NotReady, detail)
-                .with_hint("this node is behind or cut off: ask again, or ask another")
+                .with_hint("this node is behind or disconnected: retry, or use another node")
         })
     }
 

@@ -14,21 +14,24 @@ use syndic_types::gift::{Claimed, GiftDivision, GiftState};
 use syndic_types::signature::PublicKey;
 use syndic_types::state::{StateKey, StateValue};
 
-/// Shows one gift.
+/// Returns a gift.
 ///
-/// Looking at a gift claims nothing. Its key is the public half of what the link holds behind `#`, which no browser sends.
+/// Reading a gift does not claim it. A gift is identified by the public key of the secret that follows `#` in its link.
+/// Browsers never send that secret to the server.
 #[utoipa::path(
     get,
     path = routes::GIFT,
     tag = "gifts",
-    params(("gift" = String, Path, description = "The public half of the key in its link.")),
+    params(("gift" = String, Path, description = "The gift's public key.")),
     responses((status = 200, description = "The gift.", body = Gift), Problems)
 )]
 pub(crate) async fn get_gift(State(api): State<Arc<Api>>, Path(gift): Path<String>) -> Result<Json<Gift>, Failure> {
     let key: PublicKey = parsed("gift", &gift)?;
     let read = move |api: &Api| match api.shared.store.state(&StateKey::Gift(key))? {
         Some(StateValue::Gift(state)) => describe(api, key, &state),
-        _ => Err(Failure::not_found("there is no gift with this key, or it was forgotten long after its end")),
+        _ => Err(Failure::not_found(
+            "gift not found: it does not exist, or it ended and its retention period has passed",
+        )),
     };
     api.long_read(read).await.map(Json)
 }
@@ -36,7 +39,7 @@ pub(crate) async fn get_gift(State(api): State<Arc<Api>>, Path(gift): Path<Strin
 fn describe(api: &Api, key: PublicKey, state: &GiftState) -> Result<Gift, Failure> {
     let store = &api.shared.store;
     let Some(StateValue::Asset(asset)) = store.state(&StateKey::Asset(state.asset))? else {
-        return Err(Failure::failed("the gift's asset is not in the state"));
+        return Err(Failure::failed("the gift's asset is missing from the state"));
     };
     let label = match store.state(&StateKey::Account(state.from))? {
         Some(StateValue::Account(account)) => Some(account.label.to_string()).filter(|label| !label.is_empty()),

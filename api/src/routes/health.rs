@@ -28,12 +28,12 @@ pub(crate) const LIVE: &str = "/health/live";
 /// Whether the node is of use now.
 pub(crate) const READY: &str = "/health/ready";
 
-/// Whether the process is well.
+/// Liveness probe: checks that the node process is healthy.
 #[utoipa::path(
     get,
     path = LIVE,
     tag = "node",
-    responses((status = 200, description = "It is.", body = Text, content_type = "text/plain"), Problems)
+    responses((status = 200, description = "The node is live.", body = Text, content_type = "text/plain"), Problems)
 )]
 pub(crate) async fn get_live(State(api): State<Arc<Api>>) -> Result<&'static str, Failure> {
     if let Health { is_dead: true, problem: Some(problem), .. } = Health::of(&api.shared) {
@@ -46,12 +46,12 @@ pub(crate) async fn get_live(State(api): State<Arc<Api>>) -> Result<&'static str
     }
 }
 
-/// Whether the node is of use now: synced, and blocks come.
+/// Readiness probe: checks that the node is synced and receives new blocks.
 #[utoipa::path(
     get,
     path = READY,
     tag = "node",
-    responses((status = 200, description = "It is.", body = Text, content_type = "text/plain"), Problems)
+    responses((status = 200, description = "The node is ready.", body = Text, content_type = "text/plain"), Problems)
 )]
 pub(crate) async fn get_ready(State(api): State<Arc<Api>>) -> Result<&'static str, Failure> {
     let (shared, now) = (&api.shared, clock::now());
@@ -67,7 +67,7 @@ pub(crate) async fn get_ready(State(api): State<Arc<Api>>) -> Result<&'static st
     api.readiness.judge(&observed).map(|()| "ready\n").map_err(|reason| Failure::new(ProblemKind::NotReady, reason))
 }
 
-/// Metrics in the text format of Prometheus.
+/// Returns metrics in the Prometheus text format.
 #[utoipa::path(
     get,
     path = METRICS,

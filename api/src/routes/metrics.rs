@@ -117,7 +117,7 @@ fn seconds(milliseconds: u64) -> String {
 /// The text.
 pub fn render(facts: &Facts<'_>) -> String {
     let mut page = Page(String::new());
-    page.family("build_info", Kind::Gauge, "Always 1; the labels say what runs here.");
+    page.family("build_info", Kind::Gauge, "Always 1; the labels give the version, institution and chain id.");
     let version = env!("CARGO_PKG_VERSION");
     let labels = [("version", version), ("institution", &facts.institution), ("chain", &facts.chain)];
     page.sample("build_info", &labels, 1);
@@ -125,12 +125,12 @@ pub fn render(facts: &Facts<'_>) -> String {
     agreement(&mut page, facts);
     page.gauge(
         "problem",
-        "Whether the node is cut off or stalled, or the chain halted: 1 or 0.",
+        "1 if the node is disconnected or stalled, or the chain is halted, otherwise 0.",
         u8::from(facts.has_problem),
     );
-    page.gauge("warnings", "Warnings in the node's status.", facts.warnings);
+    page.gauge("warnings", "Number of warnings in the node's status.", facts.warnings);
     if let Some(left) = facts.reveal_links_left {
-        page.gauge("reveal_links_left", "The fewest views that any validator can still lead in this epoch.", left);
+        page.gauge("reveal_links_left", "Reveal chain links left, minimum over all validators.", left);
     }
     page.counter("log_lines_dropped", "Log lines that could not be written.", facts.log_lines_dropped);
     for (name, meaning, value) in facts.board.tallies.each() {
@@ -140,66 +140,71 @@ pub fn render(facts: &Facts<'_>) -> String {
         page.counter(&format!("network_{name}"), &format!("Network: {}.", name.replace('_', " ")), value);
     }
     peers(&mut page, &facts.peers);
-    page.family("disk_bytes", Kind::Gauge, "What a part of the data directory takes.");
+    page.family("disk_bytes", Kind::Gauge, "Disk usage of the data directory, by component.");
     for (part, bytes) in &facts.disk {
         page.sample("disk_bytes", &[("part", part)], bytes);
     }
-    page.family("store_memory_bytes", Kind::Gauge, "What a store holds in memory.");
+    page.family("store_memory_bytes", Kind::Gauge, "Memory usage of the stores, by component.");
     for (part, bytes) in &facts.memory {
         page.sample("store_memory_bytes", &[("part", part)], bytes);
     }
     if let Some(bytes) = facts.disk_free {
-        page.gauge("disk_free_bytes", "What is free on the disk of the data directory.", bytes);
+        page.gauge("disk_free_bytes", "Free space on the disk of the data directory.", bytes);
     }
     if let Some((open, limit)) = facts.open_files {
-        page.gauge("open_files", "Files and connections that are open.", open);
-        page.gauge("open_files_max", "Files and connections that may be open.", limit);
+        page.gauge("open_files", "Open file descriptors, including connections.", open);
+        page.gauge("open_files_max", "Limit on open file descriptors.", limit);
     }
     page.0
 }
 
 fn chain(page: &mut Page, facts: &Facts<'_>) {
     let board = facts.board;
-    page.gauge("epoch", "The present epoch.", facts.epoch);
-    page.gauge("protocol", "The version of the protocol that is in force.", facts.protocol.in_force);
-    page.gauge("protocol_known", "The newest version that this program knows.", facts.protocol.known);
+    page.gauge("epoch", "Current epoch.", facts.epoch);
+    page.gauge("protocol", "Active protocol version.", facts.protocol.in_force);
+    page.gauge("protocol_known", "Latest protocol version that this binary supports.", facts.protocol.known);
     let wanted = facts.protocol.wanted.unwrap_or(facts.protocol.in_force);
     page.gauge(
         "protocol_wanted",
-        "The version that governance wants: above the known one, this node stops there.",
+        "Protocol version approved by governance. If it exceeds syndic_protocol_known, the node stops at \
+         activation.",
         wanted,
     );
     if let Some(epoch) = facts.protocol.wanted_from {
-        page.gauge("protocol_wanted_epoch", "The first epoch in which that version can be in force.", epoch);
+        page.gauge("protocol_wanted_epoch", "Earliest epoch in which the approved version can activate.", epoch);
     }
-    page.gauge("height", "The newest executed height.", facts.height);
-    page.gauge("final_height", "The newest final height.", facts.final_height);
-    page.gauge("attested_height", "The newest attested height.", board.attested.load(Ordering::Relaxed));
+    page.gauge("height", "Latest executed block height.", facts.height);
+    page.gauge("final_height", "Latest final block height.", facts.final_height);
+    page.gauge("attested_height", "Latest attested block height.", board.attested.load(Ordering::Relaxed));
     let (entries, most) = facts.state_entries;
-    page.gauge("state_entries", "Entries of the state, which the node has in memory.", entries);
-    page.gauge("state_entries_max", "Entries that the state may have before nothing can be added.", most);
-    page.gauge("block_time_seconds", "The time of the last executed block, since 1970.", seconds(facts.block_time));
-    page.gauge("synced", "Whether the node has executed what is final: 1 or 0.", u8::from(facts.is_synced));
-    page.gauge("fault", "Whether the node has met a fault and stops: 1 or 0.", u8::from(board.fault().is_some()));
+    page.gauge("state_entries", "Number of state entries, all of which the node tracks in memory.", entries);
+    page.gauge("state_entries_max", "Maximum number of state entries.", most);
+    page.gauge("block_time_seconds", "Unix time of the latest executed block.", seconds(facts.block_time));
+    page.gauge("synced", "1 if the node has executed all final blocks, otherwise 0.", u8::from(facts.is_synced));
+    page.gauge(
+        "fault",
+        "1 if the node has stopped work because of a fault, otherwise 0.",
+        u8::from(board.fault().is_some()),
+    );
     let waiting = board.waiting_to_seal.load(Ordering::Relaxed);
-    page.gauge("transactions_waiting_to_seal", "Transactions that wait to be sealed into a batch.", waiting);
+    page.gauge("transactions_waiting_to_seal", "Transactions in the mempool, not yet in a batch.", waiting);
     let waiting = board.waiting_to_execute.load(Ordering::Relaxed);
-    page.gauge("blocks_waiting_to_execute", "Final blocks that wait to be executed.", waiting);
-    page.gauge("transactions_waited_for", "Transactions whose outcome a client waits for.", facts.waited_for);
+    page.gauge("blocks_waiting_to_execute", "Final blocks waiting for execution.", waiting);
+    page.gauge("transactions_waited_for", "Transactions whose outcome a client is waiting for.", facts.waited_for);
     if let Some(offset) = facts.clock_offset {
         let sign = if offset < 0 { "-" } else { "" };
         let value = format!("{sign}{}", seconds(offset.unsigned_abs()));
-        page.gauge("clock_offset_seconds", "How far the clock is ahead of the median of the peers'.", value);
+        page.gauge("clock_offset_seconds", "Clock offset from the median of the peers; positive means ahead.", value);
     }
 }
 
 fn agreement(page: &mut Page, facts: &Facts<'_>) {
     let Some(report) = facts.board.agreement() else { return };
-    page.gauge("view", "The present view.", report.view);
+    page.gauge("view", "Current consensus view.", report.view);
     let votes = u8::from(report.voting == VotingState::Voting && facts.can_vote);
-    page.gauge("voting", "Whether the node votes: 1 or 0.", votes);
+    page.gauge("voting", "1 if the node is voting, otherwise 0.", votes);
     if let Some(view) = report.last_vote {
-        page.gauge("last_vote_view", "The newest view in which the node voted.", view);
+        page.gauge("last_vote_view", "Latest view in which the node voted.", view);
     }
 }
 
@@ -207,17 +212,17 @@ fn agreement(page: &mut Page, facts: &Facts<'_>) {
 type PeerFigure = (&'static str, Kind, &'static str, fn(&PeerState) -> Option<String>);
 
 const PEER_FIGURES: &[PeerFigure] = &[
-    ("peer_connected", Kind::Gauge, "Whether a connection with the peer stands: 1 or 0.", |peer| {
+    ("peer_connected", Kind::Gauge, "1 if the peer is connected, otherwise 0.", |peer| {
         Some(u8::from(peer.connected).to_string())
     }),
-    ("peer_round_trip_seconds", Kind::Gauge, "The round trip of the last probe of the peer.", |peer| {
+    ("peer_round_trip_seconds", Kind::Gauge, "Round-trip time of the last probe to the peer.", |peer| {
         peer.round_trip.map(|time| time.as_secs_f64().to_string())
     }),
-    ("peer_bytes_in_total", Kind::Counter, "Bytes that came from the peer.", |peer| Some(peer.bytes_in.to_string())),
-    ("peer_bytes_out_total", Kind::Counter, "Bytes that were sent to the peer directly.", |peer| {
+    ("peer_bytes_in_total", Kind::Counter, "Bytes received from the peer.", |peer| Some(peer.bytes_in.to_string())),
+    ("peer_bytes_out_total", Kind::Counter, "Bytes sent directly to the peer.", |peer| {
         Some(peer.bytes_out.to_string())
     }),
-    ("peer_dropped_messages_total", Kind::Counter, "Messages that were not sent to the peer.", |peer| {
+    ("peer_dropped_messages_total", Kind::Counter, "Outbound messages to the peer that were dropped.", |peer| {
         Some(peer.dropped_messages.to_string())
     }),
 ];

@@ -21,12 +21,12 @@ use syndic_types::state::{StateKey, StateValue};
 /// The most offers of an answer.
 const LISTED_MAX: usize = 1_000;
 
-/// Lists the offers that can be taken now.
+/// Lists the open offers.
 #[utoipa::path(
     get,
     path = routes::OFFERS,
     tag = "offers",
-    responses((status = 200, description = "The open offers, newest first, a thousand at most.", body = OfferList), Problems)
+    responses((status = 200, description = "Up to 1000 open offers, newest first.", body = OfferList), Problems)
 )]
 pub(crate) async fn list_offers(State(api): State<Arc<Api>>) -> Result<Json<OfferList>, Failure> {
     let read = |api: &Api| {
@@ -46,19 +46,21 @@ pub(crate) async fn list_offers(State(api): State<Arc<Api>>) -> Result<Json<Offe
     api.scan(read).await.map(Json)
 }
 
-/// Shows one offer.
+/// Returns an offer.
 #[utoipa::path(
     get,
     path = routes::OFFER,
     tag = "offers",
-    params(("offer" = String, Path, description = "Its transaction, a colon, and the place of the instruction.")),
+    params(("offer" = String, Path, description = "The id, as `transaction:instruction-index`.")),
     responses((status = 200, description = "The offer.", body = Offer), Problems)
 )]
 pub(crate) async fn get_offer(State(api): State<Arc<Api>>, Path(id): Path<String>) -> Result<Json<Offer>, Failure> {
     let id = parse_id(&id).map_err(Failure::malformed)?;
     let read = move |api: &Api| match api.shared.store.state(&StateKey::Offer(id))? {
         Some(StateValue::Offer(state)) => Ok(describe(&id, &state)),
-        _ => Err(Failure::not_found("there is no such offer, or it was forgotten long after its end")),
+        _ => Err(Failure::not_found(
+            "offer not found: it does not exist, or it ended and its retention period has passed",
+        )),
     };
     api.long_read(read).await.map(Json)
 }

@@ -27,10 +27,10 @@ pub(crate) const OPENAPI: &str = "/openapi.json";
 #[openapi(
     info(
         title = "Syndic node",
-        description = "The HTTP API of a node of a Syndic consortium. 64-bit numbers are strings of decimal digits; \
-                       amounts are in minor units; times are milliseconds since 1970; keys and signatures are \
-                       `ed25519:` and hexadecimal digits, 64 and 128. Every error is a problem \
-                       (RFC 9457); decide by its `code`."
+        description = "The HTTP API of a Syndic node. 64-bit integers are strings of decimal digits. Amounts are in \
+             minor units, and times are in milliseconds since 1970 (UTC). Keys and signatures are `ed25519:` \
+             followed by 64 and 128 hexadecimal digits respectively. Errors are RFC 9457 problem details; branch \
+             on their `code`."
     ),
     components(schemas(Problem)),
     paths(
@@ -87,20 +87,20 @@ pub(crate) struct Description;
 pub(crate) struct Problems;
 
 const PROBLEMS: &[(u16, &str)] = &[
-    (400, "`malformed`: the request is not well formed."),
-    (403, "`not-allowed`: the request was meant for another host, or comes from a web page."),
-    (404, "`not-found`: there is no such thing."),
-    (405, "`malformed`: the path does not take this method."),
+    (400, "`malformed`: the request is invalid."),
+    (403, "`not-allowed`: the Host header is not accepted, or the request is cross-origin."),
+    (404, "`not-found`: the resource does not exist."),
+    (405, "`malformed`: the path does not support this method."),
     (408, "`malformed`: the body did not arrive in time."),
-    (409, "`duplicate`: the transaction was executed before."),
+    (409, "`duplicate`: the transaction was already executed."),
     (410, "`expired`: the transaction was not executed and never will be."),
     (413, "`malformed`: the body is too large."),
-    (415, "`malformed`: the body has another media type."),
-    (422, "`refused-dry-run` or `too-far-ahead`: the transaction can't be applied now; nothing was queued."),
-    (429, "`try-later`: a queue or table is full; the same request may succeed later."),
-    (500, "`failed`: the node failed."),
-    (503, "`not-ready` or `try-later`: the node can't answer yet, or has too many connections."),
-    (504, "`failed`: there was no answer in time."),
+    (415, "`malformed`: the media type is not supported."),
+    (422, "`refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued."),
+    (429, "`try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later."),
+    (500, "`failed`: an internal error occurred."),
+    (503, "`not-ready` or `try-later`: the node is not ready, or has too many connections."),
+    (504, "`failed`: the request timed out."),
 ];
 
 impl IntoResponses for Problems {
@@ -138,13 +138,13 @@ macro_rules! opaque {
 opaque! {
     /// The encoded signed transaction.
     EncodedTransaction as Some(SchemaFormat::KnownFormat(KnownFormat::Binary));
-    /// Encoded signed transactions, each behind its length as four bytes, little end first.
+    /// Encoded signed transactions, each prefixed with its length as a 4-byte little-endian integer.
     EncodedTransactions as Some(SchemaFormat::KnownFormat(KnownFormat::Binary));
-    /// A text.
+    /// A text document.
     Text as None;
 }
 
-/// This description.
+/// Returns this OpenAPI document.
 #[utoipa::path(
     get,
     path = OPENAPI,
@@ -154,11 +154,11 @@ opaque! {
 pub(crate) async fn get_openapi() -> Result<impl IntoResponse, Failure> {
     static TEXT: OnceLock<Option<String>> = OnceLock::new();
     let text = TEXT.get_or_init(|| Description::openapi().to_json().ok());
-    let text = text.as_deref().ok_or_else(|| Failure::failed("the description could not be written"))?;
+    let text = text.as_deref().ok_or_else(|| Failure::failed("failed to serialize the OpenAPI document"))?;
     Ok(([(header::CONTENT_TYPE, "application/json")], text))
 }
 
-/// The genesis file, as the founders agreed on it.
+/// Returns the genesis file.
 #[utoipa::path(
     get,
     path = routes::GENESIS,
@@ -166,7 +166,7 @@ pub(crate) async fn get_openapi() -> Result<impl IntoResponse, Failure> {
     responses((status = 200, description = "The genesis file.", body = GenesisFile), Problems)
 )]
 pub(crate) async fn get_genesis(State(api): State<Arc<Api>>) -> Result<impl IntoResponse, Failure> {
-    let unreadable = |error: std::io::Error| Failure::failed(format!("the genesis file can't be read: {error}"));
+    let unreadable = |error: std::io::Error| Failure::failed(format!("cannot read the genesis file: {error}"));
     let length = api.shared.genesis_file.metadata().map_err(unreadable)?.len();
     // With millions of accounts it is large, so it is read as it is sent. It is open once, however many ask.
     let pieces = futures::stream::iter((0..length).step_by(PIECE_BYTES)).then(move |offset| {

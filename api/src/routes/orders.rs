@@ -15,13 +15,13 @@ use syndic_types::account::AccountId;
 use syndic_types::instruction::Order;
 use syndic_types::state::{self, StateKey, StateValue};
 
-/// Whether an order was paid.
+/// Looks up an order by its idempotency key.
 #[utoipa::path(
     get,
     path = routes::ORDERS,
     tag = "orders",
     params(OrderQuery),
-    responses((status = 200, description = "Whether it was, and by what.", body = OrderState), Problems)
+    responses((status = 200, description = "The payment status of the order.", body = OrderState), Problems)
 )]
 pub(crate) async fn get_order(
     State(api): State<Arc<Api>>,
@@ -30,20 +30,20 @@ pub(crate) async fn get_order(
     api.order(query, &api.shared.store.snapshot()?).map(Json)
 }
 
-/// Whether orders were paid.
+/// Looks up many orders by their idempotency keys.
 #[utoipa::path(
     post,
     path = routes::ORDERS_QUERY,
     tag = "orders",
     request_body = OrdersRequest,
-    responses((status = 200, description = "Whether each was, in order.", body = OrdersAnswer), Problems)
+    responses((status = 200, description = "The payment status of each order, in request order.", body = OrdersAnswer), Problems)
 )]
 pub(crate) async fn query_orders(
     State(api): State<Arc<Api>>,
     JsonBody(request): JsonBody<OrdersRequest>,
 ) -> Result<Json<OrdersAnswer>, Failure> {
     if request.orders.len() > ORDERS_QUERY_MAX {
-        let detail = format!("orders: at most {ORDERS_QUERY_MAX} are taken at once");
+        let detail = format!("orders: at most {ORDERS_QUERY_MAX} are allowed per request");
         return Err(Failure::malformed(detail).with_field("orders"));
     }
     let read = move |api: &Api| {

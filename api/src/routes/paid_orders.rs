@@ -27,10 +27,10 @@ use syndic_types::receipt::{Change, Place};
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::transaction::Transaction;
 
-/// The orders that an account paid, newest first.
+/// Lists the orders that an account has paid, newest first.
 ///
-/// The list goes back as far as the ledger remembers order keys. A page covers about `limit` transactions of the
-/// account's history, in whole blocks.
+/// The list covers the retention period of idempotency keys. A page covers about `limit` transactions of the account's
+/// history, in whole blocks.
 #[utoipa::path(
     get,
     path = routes::ACCOUNT_ORDERS,

@@ -23,13 +23,13 @@ use syndic_types::state::{StateKey, StateValue};
 /// The most requests of an answer.
 const LISTED_MAX: usize = 1_000;
 
-/// Lists what an account asks for, and is asked for, now.
+/// Lists the open payment requests from or to an account.
 #[utoipa::path(
     get,
     path = routes::REQUESTS,
     tag = "requests",
     params(RequestsQuery),
-    responses((status = 200, description = "Its open requests, newest first, a thousand at most.", body = RequestList), Problems)
+    responses((status = 200, description = "Up to 1000 open payment requests, newest first.", body = RequestList), Problems)
 )]
 pub(crate) async fn list_requests(
     State(api): State<Arc<Api>>,
@@ -55,12 +55,12 @@ pub(crate) async fn list_requests(
     api.scan(read).await.map(Json)
 }
 
-/// Shows one payment request.
+/// Returns a payment request.
 #[utoipa::path(
     get,
     path = routes::REQUEST,
     tag = "requests",
-    params(("request" = String, Path, description = "Its transaction, a colon, and the place of the instruction.")),
+    params(("request" = String, Path, description = "The id, as `transaction:instruction-index`.")),
     responses((status = 200, description = "The request.", body = PaymentRequest), Problems)
 )]
 pub(crate) async fn get_request(
@@ -70,7 +70,9 @@ pub(crate) async fn get_request(
     let id = parse_id(&id).map_err(Failure::malformed)?;
     let read = move |api: &Api| match api.shared.store.state(&StateKey::Request(id))? {
         Some(StateValue::Request(state)) => describe(api, &id, &state),
-        _ => Err(Failure::not_found("there is no such request, or it was forgotten long after its end")),
+        _ => Err(Failure::not_found(
+            "payment request not found: it does not exist, or it ended and its retention period has passed",
+        )),
     };
     api.long_read(read).await.map(Json)
 }

@@ -35,10 +35,10 @@ const LOOK_AGAIN: Duration = Duration::from_millis(20);
 /// When a certificate of so many heights further on is known, one for this height is no longer waited for.
 const HEIGHTS_PASSED: u64 = 2;
 
-/// Proves what an account holds.
+/// Returns a Merkle proof of an account's balance.
 ///
-/// The proof is of the newest height that a quorum attests, and holds without the node: check it against the
-/// genesis. That an account holds nothing is proven as well.
+/// The proof is for the latest height that a quorum has attested. It can be verified offline against the genesis or a
+/// checkpoint. A zero balance can be proved too.
 #[utoipa::path(
     get,
     path = routes::PROOF_BALANCE,
@@ -56,7 +56,7 @@ pub(crate) async fn prove_balance(
     api.prove_state(StateKey::Holding(account, asset), since).await.map(Json)
 }
 
-/// Proves a transaction's receipt.
+/// Returns a Merkle proof of a transaction's receipt.
 #[utoipa::path(
     get,
     path = routes::PROOF_RECEIPT,
@@ -74,8 +74,8 @@ pub(crate) async fn prove_receipt(
     let read = move |api: &Api| {
         let store = &api.shared.store;
         let missing = || {
-            Failure::not_found(format!("there is no receipt of transaction {id}"))
-                .with_hint("ask for its outcome: it may not be executed yet")
+            Failure::not_found(format!("there is no receipt for transaction {id}"))
+                .with_hint("query the transaction's outcome: it may not have been executed yet")
                 .with_instance(id)
         };
         let location = store.transaction_location(&id)?.ok_or_else(missing)?;
@@ -90,15 +90,15 @@ pub(crate) async fn prove_receipt(
     api.long_read(move |api| api.document(since, attested, statement)).await.map(Json)
 }
 
-/// Leads from the validators of an epoch to the present ones.
+/// Returns an epoch-change proof from a given epoch to the current validator set.
 ///
-/// Whoever trusts the first ones can check each step, and so needs to trust no node.
+/// A client that trusts the starting validator set can verify each step without trusting the node.
 #[utoipa::path(
     get,
     path = routes::PROOF_STEPS,
     tag = "proofs",
     params(StepsQuery),
-    responses((status = 200, description = "The steps, or the first of them.", body = StepList), Problems)
+    responses((status = 200, description = "The steps. A long proof is returned in parts.", body = StepList), Problems)
 )]
 pub(crate) async fn list_steps(
     State(api): State<Arc<Api>>,
@@ -125,14 +125,15 @@ fn epoch(since: Option<&str>) -> Result<Epoch, Failure> {
 }
 
 fn no_way() -> Failure {
-    Failure::failed("this node lacks a certificate on the way from the trusted validators: ask another one").with_hint(
-        "no certificate leads over a recovery of the consortium: then begin with a checkpoint that was made after it",
+    Failure::failed("this node lacks a certificate for the epoch-change proof: try another node").with_hint(
+        "an epoch-change proof cannot cross a disaster recovery: if there was one, use a checkpoint created \
+         after it",
     )
 }
 
 fn not_attested(height: Height) -> Failure {
-    Failure::new(ProblemKind::NotReady, format!("no quorum has attested height {height} as far as this node knows"))
-        .with_hint("ask again in a moment, or ask another node")
+    Failure::new(ProblemKind::NotReady, format!("this node has no quorum attestation for height {height} yet"))
+        .with_hint("retry shortly, or use another node")
 }
 
 impl Api {
@@ -145,14 +146,17 @@ impl Api {
     ) -> Result<ProofDocument, Failure> {
         let epoch = attested.attestation.epoch;
         if since > epoch {
-            let detail = format!("the validators of epoch {epoch} attest this, those of epoch {since} came later");
-            let hint = "check it from an earlier checkpoint, or from the genesis";
+            let detail = format!("the proof is attested in epoch {epoch}, which is before the trusted epoch {since}");
+            let hint = "verify it from an earlier checkpoint or from the genesis";
             return Err(Failure::malformed(detail).with_field("since").with_hint(hint));
         }
         let too_long = || {
-            Failure::malformed(format!("the validators changed too often since epoch {since} for one proof"))
+            Failure::malformed(format!("too many validator set changes since epoch {since} for one proof"))
                 .with_field("since")
-                .with_hint("follow them with `syndic checkpoint`, and ask for a proof from there on (`--checkpoint`)")
+                .with_hint(
+                    "create a newer checkpoint with `syndic checkpoint`, and request the proof with \
+                     `--checkpoint`",
+                )
         };
         let way = self.last_way.since(&self.shared.store, since, &attested)?.ok_or_else(no_way)?;
         let steps: Vec<EpochStep> = way.steps.into_iter().map(EpochStep::with_checksum).collect();
@@ -162,8 +166,8 @@ impl Api {
             return Err(too_long());
         }
         ProofDocument::of(&proof).map_err(|error| {
-            tracing::error!("a proof made of this node's own data does not read: {error}");
-            Failure::failed("the proof could not be made")
+            tracing::error!("failed to decode a proof built from this node's own data: {error}");
+            Failure::failed("failed to build the proof")
         })
     }
 
@@ -177,7 +181,9 @@ impl Api {
                     // The way from an epoch that nobody asked for before takes many reads.
                     return self.long_read(move |api| api.document(since, attested, Statement::State(proof))).await;
                 }
-                Some(_) => return Err(Failure::failed("a quorum attests another state than this node's")),
+                Some(_) => {
+                    return Err(Failure::failed("this node's state root differs from the one that a quorum attested"));
+                }
                 None if Instant::now() >= deadline || *self.shared.stopping.borrow() => {
                     return Err(not_attested(head.height));
                 }

@@ -35,7 +35,7 @@ const NUMBERS_PER_PAGE_MAX: usize = 10_000;
 
 /// Lists the proposals.
 ///
-/// Where many were forgotten a page can be short, or empty, and not the last.
+/// Old proposals are pruned, so a page can be short or empty even if more pages follow.
 #[utoipa::path(
     get,
     path = routes::PROPOSALS,
@@ -65,7 +65,7 @@ pub(crate) async fn list_proposals(
 fn newest_number(snapshot: &StateSnapshot<'_>) -> Result<u64, Failure> {
     match snapshot.get(&StateKey::Roster)? {
         Some(StateValue::Roster(roster)) => Ok(roster.proposals),
-        _ => Err(Failure::failed("the state has no roster")),
+        _ => Err(Failure::failed("the member roster is missing from the state")),
     }
 }
 
@@ -86,19 +86,20 @@ fn walk_down<T>(
     Ok((found, last.filter(|last| *last > 1)))
 }
 
-/// Shows one proposal.
+/// Returns a proposal.
 #[utoipa::path(
     get,
     path = routes::PROPOSAL,
     tag = "institutions",
-    params(("proposal" = String, Path, description = "Its number, from 1.")),
+    params(("proposal" = String, Path, description = "The proposal number, starting at 1.")),
     responses((status = 200, description = "The proposal.", body = Proposal), Problems)
 )]
 pub(crate) async fn get_proposal(
     State(api): State<Arc<Api>>,
     Path(number): Path<String>,
 ) -> Result<Json<Proposal>, Failure> {
-    let number = number.parse().map_err(|_| Failure::malformed("a proposal has a number, such as 7"))?;
+    let number =
+        number.parse().map_err(|_| Failure::malformed("invalid proposal number: expected an integer, such as 7"))?;
     let number = ProposalNumber(number);
     let read = move |api: &Api| match api.shared.store.state(&StateKey::Proposal(number))? {
         Some(StateValue::Proposal(state)) => {
@@ -115,15 +116,15 @@ pub(crate) async fn get_proposal(
     api.long_read(read).await.map(Json)
 }
 
-/// Tries changes before they are proposed.
+/// Performs a dry run of a proposal.
 ///
-/// Nothing is signed or kept.
+/// No signature is needed, and nothing is stored.
 #[utoipa::path(
     post,
     path = routes::PROPOSALS_TRIAL,
     tag = "institutions",
     request_body = TrialRequest,
-    responses((status = 200, description = "What they would do.", body = TrialAnswer), Problems)
+    responses((status = 200, description = "The effects that the proposal would have.", body = TrialAnswer), Problems)
 )]
 pub(crate) async fn try_proposal(
     State(api): State<Arc<Api>>,
@@ -144,15 +145,15 @@ pub(crate) async fn try_proposal(
 pub(crate) fn read_trial(request: &TrialRequest) -> Result<(InstitutionCode, Vec<governance::Change>), Failure> {
     let malformed = |detail: String| Failure::malformed(detail).with_field("changes");
     if request.changes.len() > CHANGES_MAX {
-        return Err(malformed(format!("changes: a proposal has {CHANGES_MAX} at most")));
+        return Err(malformed(format!("changes: a proposal can have at most {CHANGES_MAX} changes")));
     }
     let changes: Result<Vec<_>, _> = request.changes.iter().map(governance::Change::try_from).collect();
     Ok((parsed("by", &request.by)?, changes.map_err(|error| malformed(error.to_string()))?))
 }
 
-/// The consortium's parameters, by the newest state.
+/// Returns the consortium's current parameters.
 ///
-/// Those of agreement and election count from the next epoch on when they are changed.
+/// Changes to consensus and election parameters apply from the next epoch.
 #[utoipa::path(
     get,
     path = routes::PARAMETERS,
@@ -235,7 +236,8 @@ fn reverted(history: &History<'_>, state: &ProposalState) -> Option<String> {
     let unmeant: Vec<String> = unmeant.map(|(name, now, old)| format!("{name} from {now} back to {old}")).collect();
     let other = history.last_parameter_change().filter(|_| !unmeant.is_empty())?;
     Some(format!(
-        "it was made before proposal {other} took effect, and would also set {}: propose it again",
+        "this proposal was created before proposal {other} took effect, and would also set {}: create a new \
+         proposal instead",
         unmeant.join(", ")
     ))
 }
@@ -287,17 +289,18 @@ fn undo(change: &governance::Change, members: &MemberList, now: &Parameters) -> 
     if let governance::Change::SetParameters(parameters) = change {
         let differing = differing(now, parameters);
         let options: Vec<String> = differing.iter().map(|(name, old, _)| format!("--set {name}={old}")).collect();
-        let until = if parameters.protocol > now.protocol { ", until the new version is in force" } else { "" };
+        let until = if parameters.protocol > now.protocol { ", but only before the new version activates" } else { "" };
         return (!options.is_empty()).then(|| format!("a proposal with {}{until}", options.join(" ")));
     }
     let code = change.institution()?;
     let options = match change {
-        governance::Change::Admit(_) => format!("--suspend {code}, or for good with --remove {code}"),
+        governance::Change::Admit(_) => format!("--suspend {code}, or with --remove {code} to remove it permanently"),
         governance::Change::Suspend { .. } => format!("--reinstate {code}"),
         governance::Change::Reinstate { .. } => format!("--suspend {code}"),
         governance::Change::Remove { .. } => {
             return Some(format!(
-                "never: a code is not admitted twice; --suspend {code} in its place can be taken back"
+                "not possible: a removed code cannot be admitted again; use --suspend {code} for a \
+                 reversible change"
             ));
         }
         governance::Change::SetStake { .. } => format!("--stake {code}={}", members.get(&code)?.stake),
@@ -331,7 +334,7 @@ fn present(change: &governance::Change, members: &MemberList) -> Option<String> 
         | governance::Change::Remove { .. }
         | governance::Change::SetParameters(_) => match member.status {
             InstitutionStatus::Active if member.offence.is_some() => {
-                "active, its validator barred by evidence".to_owned()
+                "active, but its validator is banned for equivocation".to_owned()
             }
             InstitutionStatus::Active => format!("active with stake {}", member.stake),
             InstitutionStatus::Suspended => "suspended".to_owned(),
@@ -346,7 +349,7 @@ fn judge(shared: &Shared, changes: &[governance::Change]) -> (Option<TrialElecti
     let moment = shared.epoch().moment(clock::now());
     let written = match shared.store.with_state(|state| syndic_ledger::preview(state, moment, changes)) {
         Ok(Ok(written)) => written,
-        Ok(Err(reason)) => return (None, vec![format!("it can't take effect now: {reason}")]),
+        Ok(Err(reason)) => return (None, vec![format!("the proposal cannot take effect now: {reason}")]),
         Err(error) => return (None, vec![error.to_string()]),
     };
     let (mut parameters, mut members) = (parameters(shared), (*shared.members.present()).clone());
@@ -389,8 +392,9 @@ fn unready(trial: &Trial, (wanted, from): (u32, Epoch)) -> Option<String> {
     let epoch = if from > trial.epoch.terms.epoch() { format!("for epoch {from} and ") } else { String::new() };
     (!old.is_empty()).then(|| {
         format!(
-            "by their last word the nodes of {} do not know version {wanted} of the protocol: it waits {epoch}until \
-             validators with more than two thirds of the weight do, now {} of {}, and then stops those that still do not",
+            "the nodes of {} have not reported support for protocol version {wanted}: activation waits \
+             {epoch}until validators with more than two thirds of the voting weight support it (currently \
+             {} of {}); nodes without support then stop",
             old.join(", "),
             set.weight_of(known),
             set.total()

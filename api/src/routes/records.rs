@@ -13,13 +13,13 @@ use syndic_api_schema::record::{Record, RecordQuery};
 use syndic_api_schema::routes;
 use syndic_types::state::{StateKey, StateValue};
 
-/// A notarised document of an author.
+/// Returns the record of a notarised document.
 #[utoipa::path(
     get,
     path = routes::RECORDS,
     tag = "records",
     params(RecordQuery),
-    responses((status = 200, description = "The document.", body = Record), Problems)
+    responses((status = 200, description = "The record.", body = Record), Problems)
 )]
 pub(crate) async fn get_record(
     State(api): State<Arc<Api>>,
@@ -38,6 +38,6 @@ pub(crate) async fn get_record(
             supersedes: record.supersedes.as_ref().map(document_text),
             count: Whole(record.count),
         })),
-        _ => Err(Failure::not_found(format!("{} has recorded no document {}", query.author, query.document))),
+        _ => Err(Failure::not_found(format!("{} has not recorded document {}", query.author, query.document))),
     }
 }

@@ -34,12 +34,12 @@ use syndic_types::signature::PublicKey;
 /// How long a measurement of the disk serves.
 const DISK_MEASURED_FOR: Duration = Duration::from_secs(10);
 
-/// The state of the node.
+/// Returns the status of the node.
 #[utoipa::path(
     get,
     path = routes::STATUS,
     tag = "node",
-    responses((status = 200, description = "The state of the node.", body = Status), Problems)
+    responses((status = 200, description = "The node status.", body = Status), Problems)
 )]
 pub(crate) async fn get_status(State(api): State<Arc<Api>>) -> Json<Status> {
     let disk = api.disk().await;
@@ -96,13 +96,14 @@ fn voting(shared: &Shared, health: &Health, neighbours: &BTreeMap<InstitutionCod
         (None, None) => (ShownVoting::NotVoting, "the node is starting".to_owned()),
         (None, Some(VotingState::Voting)) => match health.keeps_from_voting() {
             Some(reason) => (ShownVoting::NotVoting, reason),
-            None => (ShownVoting::Voting, "it takes part in every view".to_owned()),
+            None => (ShownVoting::Voting, "the node votes in every view".to_owned()),
         },
         (None, Some(VotingState::Observer)) if listed.is_some() => {
             let reason = match shared.vote_key {
-                None => "it observes and never votes: its configuration says `observe = true`",
+                None => "the node is an observer and never votes: its configuration has `observe = true`",
                 Some(_) => {
-                    "its vote key is newer than the epoch: it votes from an election on, once it is registered (`syndic institution stand`)"
+                    "the node's vote key is not in this epoch's validator set: it votes once the key is \
+                     registered (`syndic institution stand`) and elected"
                 }
             };
             (ShownVoting::Observer, reason.to_owned())
@@ -113,9 +114,10 @@ fn voting(shared: &Shared, health: &Health, neighbours: &BTreeMap<InstitutionCod
         }
         (None, Some(VotingState::WaitingForStartRecords { recorded })) => {
             let names: Vec<String> = recorded.iter().map(|index| epoch.code_of(*index)).collect();
-            let names = if names.is_empty() { "nobody".to_owned() } else { names.join(", ") };
+            let names = if names.is_empty() { "nobody".to_owned() } else { names.join("none") };
             let reason = format!(
-                "it waits until more than two thirds of the weight have recorded its start: {names} did so far"
+                "waiting until validators with more than two thirds of the voting weight have recorded its \
+                 start (so far: {names})"
             );
             (ShownVoting::NotVoting, reason)
         }

@@ -38,11 +38,11 @@ use utoipa::IntoParams;
 
 /// Submits one transaction.
 ///
-/// Sending the same signed transaction again, to this node or another, is always safe: it is executed at most once,
-/// and a repetition is answered with what became of the first one. Answers 200 when the outcome is known, 202 while it
-/// is not (also after `valid_until`: an earlier sending may still be on its way into a block), and 410 only when it is
-/// certain that the transaction was not executed and never will be. After a 202 send it again until its outcome is known: a
-/// block may have had no room for it, and no node repeats it for you.
+/// Submission is idempotent: the same signed transaction can be resubmitted to any node. It is executed at most once,
+/// and a resubmission returns the original outcome. The status is 200 if the outcome is known, and 202 if it is not. A
+/// 202 is possible even after `valid_until`, because an earlier submission may still be included in a block. The status
+/// is 410 only if the transaction was not executed and never will be. After a 202, resubmit until the outcome is known:
+/// a full block may have skipped the transaction, and nodes do not resubmit it for you.
 #[utoipa::path(
     post,
     path = routes::TRANSACTIONS,
@@ -51,7 +51,7 @@ use utoipa::IntoParams;
     request_body(content((SubmitRequest = "application/json"), (EncodedTransaction = "application/octet-stream"))),
     responses(
         (status = 200, description = "The outcome is known.", body = TransactionStatus),
-        (status = 202, description = "The outcome is not known yet; sending the same transaction again is safe.", body = TransactionStatus),
+        (status = 202, description = "The outcome is not known yet; it is safe to resubmit.", body = TransactionStatus),
         Problems,
     )
 )]
@@ -75,7 +75,7 @@ pub(crate) async fn submit_transaction(
     let answer = match api.shared.submitter.submit_all(vec![Ok(signed)], place).await.pop() {
         Some(Ok(_)) => api.await_outcome(asked, wait_of(query.wait)).await,
         Some(Err(error)) => api.known_already(asked, error, wait_of(query.wait)).await,
-        None => return Err(Failure::failed("the transaction got lost: send it again")),
+        None => return Err(Failure::failed("the submission produced no result: send the same transaction again")),
     };
     let mut status = api.with_first_payment(answer, &content).await?;
     status.content = Some(api.content_of(&content));
@@ -111,7 +111,7 @@ impl Api {
 }
 
 fn undecodable(error: DecodeError) -> Failure {
-    Failure::malformed(format!("the transaction does not decode: {error}"))
+    Failure::malformed(format!("cannot decode the transaction: {error}"))
 }
 
 /// Reads a transaction from JSON: whole, or content and signatures apart.
@@ -136,7 +136,7 @@ pub(crate) fn read_submission(request: &SubmitRequest) -> Result<SignedTransacti
             }
             Ok(signed)
         }
-        _ => Err(Failure::malformed("give either transaction, or content and signatures")),
+        _ => Err(Failure::malformed("provide either transaction, or both content and signatures")),
     }
 }
 
@@ -147,7 +147,7 @@ fn read_signatures(content: &Transaction, request: &SubmitRequest) -> Result<Lis
     for signature in request.signatures.iter().flatten() {
         let key: PublicKey = parsed("signatures", &signature.key)?;
         if !content.signers.contains(&key) || given.iter().any(|(other, _)| *other == key) {
-            return Err(fault(format!("the content does not list {key}, or it signs twice")));
+            return Err(fault(format!("key {key} is not a signer of the transaction, or has more than one signature")));
         }
         given.push((key, parsed("signatures", &signature.signature)?));
     }
@@ -166,16 +166,16 @@ fn read_hex(field: &str, text: &str) -> Result<Vec<u8>, Failure> {
 
 /// Submits many transactions.
 ///
-/// Each is taken or refused for itself; the answer does not wait for their outcomes. One that was executed before is
-/// answered `duplicate`: ask for its outcome. `expired` is said only when it is certain that the transaction was not
-/// executed and never will be. As bytes, each encoded transaction stands behind its length as four bytes, little end
-/// first.
+/// Each transaction is accepted or rejected individually, and the response does not wait for outcomes. A transaction
+/// that was already executed is reported as `duplicate`: query its outcome. `expired` is reported only if the
+/// transaction was not executed and never will be. In a binary body, each encoded transaction is prefixed with its
+/// length as a 4-byte little-endian integer.
 #[utoipa::path(
     post,
     path = routes::TRANSACTIONS_BATCH,
     tag = "transactions",
     request_body(content((BatchRequest = "application/json"), (EncodedTransactions = "application/octet-stream"))),
-    responses((status = 200, description = "What became of each, in order.", body = BatchAnswer), Problems)
+    responses((status = 200, description = "One result per transaction, in request order.", body = BatchAnswer), Problems)
 )]
 pub(crate) async fn submit_batch(State(api): State<Arc<Api>>, request: Request) -> Result<Json<BatchAnswer>, Failure> {
     let (parts, body) = request.into_parts();
@@ -270,7 +270,7 @@ fn split_frames(mut bytes: &[u8]) -> Result<Vec<&[u8]>, Failure> {
     while let Some((length, rest)) = bytes.split_first_chunk::<4>() {
         let length = usize::try_from(u32::from_le_bytes(*length)).unwrap_or(usize::MAX);
         let (frame, rest) = rest.split_at_checked(length).ok_or_else(|| {
-            Failure::malformed(format!("transaction {}: the body ends before its {length} bytes do", frames.len()))
+            Failure::malformed(format!("transaction {}: the body is truncated, expected {length} bytes", frames.len()))
         })?;
         frames.push(frame);
         check_count("transactions", frames.len())?;
@@ -279,26 +279,26 @@ fn split_frames(mut bytes: &[u8]) -> Result<Vec<&[u8]>, Failure> {
     if bytes.is_empty() {
         return Ok(frames);
     }
-    Err(Failure::malformed(format!("transaction {}: the body ends within its length", frames.len())))
+    Err(Failure::malformed(format!("transaction {}: the body ends inside the length prefix", frames.len())))
 }
 
 fn check_count(field: &'static str, count: usize) -> Result<(), Failure> {
     if count <= BATCH_SUBMIT_MAX {
         return Ok(());
     }
-    Err(Failure::malformed(format!("{field}: at most {BATCH_SUBMIT_MAX} are taken at once")).with_field(field))
+    Err(Failure::malformed(format!("{field}: at most {BATCH_SUBMIT_MAX} are allowed per request")).with_field(field))
 }
 
-/// What became of many transactions.
+/// Returns the outcomes of many transactions.
 ///
-/// An answer has at most some 20,000 postings: outcomes that do not fit are answered `unknown`, as if they were not known
-/// yet. Ask again for those that are `unknown`, and only for those.
+/// A response holds about 20,000 postings at most. Outcomes that do not fit are reported as `unknown`, like those that
+/// are not known yet. Repeat the query with only the `unknown` ids.
 #[utoipa::path(
     post,
     path = routes::TRANSACTIONS_QUERY,
     tag = "transactions",
     request_body = StatusesRequest,
-    responses((status = 200, description = "The outcomes, in order.", body = StatusesAnswer), Problems)
+    responses((status = 200, description = "The outcomes, in request order.", body = StatusesAnswer), Problems)
 )]
 pub(crate) async fn query_transactions(
     State(api): State<Arc<Api>>,
@@ -310,27 +310,27 @@ pub(crate) async fn query_transactions(
     Ok(Json(StatusesAnswer { transactions: api.await_outcomes(asked, wait_of(request.wait)).await? }))
 }
 
-/// How to ask for an outcome.
+/// Options for an outcome query.
 #[derive(Debug, Default, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub(crate) struct OutcomeQuery {
-    /// Milliseconds to wait for the outcome before answering `unknown`. A value above 60000 counts as 60000.
+    /// How long to wait for the outcome before returning `unknown`, in milliseconds. Capped at 60000.
     #[param(nullable = false)]
     wait: Option<u32>,
-    /// The transaction's `valid_until`, in milliseconds since 1970. With it the node can tell `expired` from
-    /// `unknown` also for a transaction that was handed in elsewhere.
+    /// The transaction's `valid_until`, in milliseconds since 1970. It lets the node distinguish `expired` from
+    /// `unknown` for a transaction that was submitted to another node.
     #[param(nullable = false)]
     valid_until: Option<Whole>,
 }
 
-/// What became of a transaction.
+/// Returns the status of a transaction.
 #[utoipa::path(
     get,
     path = routes::TRANSACTION,
     tag = "transactions",
     params(("transaction" = String, Path, description = "The transaction's id."), OutcomeQuery),
-    responses((status = 200, description = "What is known of it.", body = TransactionStatus), Problems)
+    responses((status = 200, description = "The transaction status.", body = TransactionStatus), Problems)
 )]
 pub(crate) async fn get_transaction(
     State(api): State<Arc<Api>>,
@@ -351,17 +351,17 @@ pub(crate) async fn get_transaction(
     Ok(Json(status))
 }
 
-/// What to sign for some instructions.
+/// Builds an unsigned transaction from instructions.
 ///
-/// For clients without the codec: sign the bytes, and submit the content with the signatures. The meaning is made
-/// from the content, not from the request. To repeat a request safely, send the `reference` and `valid_until` of the
-/// first answer.
+/// For clients that do not implement the wire format: sign `signing_bytes`, then submit `content` with the signatures.
+/// `meaning` is derived from the encoded content, not from the request. To retry safely, send the `reference` and
+/// `valid_until` of the first response.
 #[utoipa::path(
     post,
     path = routes::TRANSACTIONS_PREPARE,
     tag = "transactions",
     request_body = PrepareRequest,
-    responses((status = 200, description = "The bytes to sign, and what they mean.", body = PrepareAnswer), Problems)
+    responses((status = 200, description = "The unsigned transaction and the bytes to sign.", body = PrepareAnswer), Problems)
 )]
 pub(crate) async fn prepare_transaction(
     State(api): State<Arc<Api>>,
@@ -369,16 +369,16 @@ pub(crate) async fn prepare_transaction(
 ) -> Result<Json<PrepareAnswer>, Failure> {
     let seconds = request.valid_for_seconds.unwrap_or(VALID_FOR_SECONDS_DEFAULT);
     if !(1..=VALID_FOR_SECONDS_MAX).contains(&seconds) {
-        let detail = format!("valid_for_seconds is {seconds}, it must be 1 to {VALID_FOR_SECONDS_MAX}");
+        let detail = format!("valid_for_seconds must be 1 to {VALID_FOR_SECONDS_MAX}, but is {seconds}");
         return Err(Failure::malformed(detail).with_field("valid_for_seconds"));
     }
     if request.valid_until.is_some() && request.valid_for_seconds.is_some() {
-        return Err(Failure::malformed("give valid_until or valid_for_seconds, not both").with_field("valid_until"));
+        return Err(Failure::malformed("provide valid_until or valid_for_seconds, not both").with_field("valid_until"));
     }
     let from_now = clock::now().saturating_add(u64::from(seconds).saturating_mul(1000));
     let reference = match &request.reference {
         Some(text) => parse_hex::<16>(text).ok_or_else(|| {
-            Failure::malformed("the reference is 32 lower-case hexadecimal digits").with_field("reference")
+            Failure::malformed("the reference must be 32 lower-case hexadecimal digits").with_field("reference")
         })?,
         None => entropy::bytes().map_err(|error| Failure::new(ProblemKind::NotReady, error.to_string()))?,
     };
@@ -399,7 +399,7 @@ pub(crate) async fn prepare_transaction(
     }
     let bytes = codec::encode(&content);
     if bytes.len() > TRANSACTION_BYTES_MAX {
-        let detail = format!("the content has {} bytes, at most {TRANSACTION_BYTES_MAX} are taken", bytes.len());
+        let detail = format!("the transaction has {} bytes; the limit is {TRANSACTION_BYTES_MAX} bytes", bytes.len());
         return Err(Failure::malformed(detail).with_field("instructions"));
     }
     let id = content.id();
@@ -416,7 +416,7 @@ pub(crate) async fn prepare_transaction(
 
 pub(crate) fn read_instructions(request: &PrepareRequest) -> Result<Vec<Instruction>, Failure> {
     if request.instructions.is_empty() {
-        return Err(Failure::malformed("there is no instruction").with_field("instructions"));
+        return Err(Failure::malformed("at least one instruction is required").with_field("instructions"));
     }
     let read = |(place, fields)| {
         Instruction::try_from(fields).map_err(|error: FieldError| {
@@ -434,7 +434,7 @@ pub(crate) fn read_signers(texts: &[String]) -> Result<List<PublicKey, SIGNERS_M
         texts.iter().map(|text| parsed("signers", text)).collect();
     let keys: Vec<PublicKey> = keys?.into_iter().collect();
     if keys.is_empty() {
-        return Err(fault("name at least one key that will sign".to_owned()));
+        return Err(fault("at least one signer is required".to_owned()));
     }
     List::try_from(keys).map_err(|error| fault(format!("signers: {error}")))
 }

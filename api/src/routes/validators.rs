@@ -21,7 +21,7 @@ const LEADERS_AHEAD: u64 = 8;
 
 /// Lists the validators.
 ///
-/// Turns count up to the last executed block, as they do when validators are jailed for missing them.
+/// Leader slots are counted up to the last executed block, in the same way as for jailing.
 #[utoipa::path(
     get,
     path = routes::VALIDATORS,

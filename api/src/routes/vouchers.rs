@@ -18,13 +18,13 @@ use syndic_types::asset::AssetCode;
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::voucher::{Shown, ShownCode, VoucherTermsState};
 
-/// Lists the kinds of vouchers.
+/// Lists the voucher assets.
 #[utoipa::path(
     get,
     path = routes::VOUCHERS,
     tag = "vouchers",
     params(AfterQuery),
-    responses((status = 200, description = "Kinds of vouchers, a thousand at most.", body = VoucherList), Problems)
+    responses((status = 200, description = "Up to 1000 voucher assets.", body = VoucherList), Problems)
 )]
 pub(crate) async fn list_vouchers(
     State(api): State<Arc<Api>>,
@@ -44,7 +44,7 @@ pub(crate) async fn list_vouchers(
     api.scan(read).await.map(Json)
 }
 
-/// Shows a kind of voucher: its terms, and what became of it.
+/// Returns a voucher asset with its terms and redemption totals.
 #[utoipa::path(
     get,
     path = routes::VOUCHER,
@@ -60,14 +60,14 @@ pub(crate) async fn get_voucher(
     api.long_read(move |api| describe(api, asset, &kind_of(api, asset)?)).await.map(Json)
 }
 
-/// Shows a voucher that its holder shows to a cashier.
+/// Looks up a voucher by its redemption code.
 ///
-/// Looking at it accepts nothing: that takes the secret half of the code, and the merchant's keys.
+/// Reading does not redeem the voucher. Redemption requires the code's secret key and the merchant's keys.
 #[utoipa::path(
     get,
     path = routes::SHOWN,
     tag = "vouchers",
-    params(("code" = String, Path, description = "The public half of the code.")),
+    params(("code" = String, Path, description = "The public key of the redemption code.")),
     responses((status = 200, description = "The voucher.", body = ShownVoucher), Problems)
 )]
 pub(crate) async fn get_shown(
@@ -81,13 +81,13 @@ pub(crate) async fn get_shown(
 fn kind_of(api: &Api, asset: AssetCode) -> Result<VoucherTermsState, Failure> {
     match api.shared.store.state(&StateKey::VoucherTerms(asset))? {
         Some(StateValue::VoucherTerms(state)) => Ok(state),
-        _ => Err(Failure::not_found(format!("{asset} is no voucher"))),
+        _ => Err(Failure::not_found(format!("{asset} is not a voucher"))),
     }
 }
 
 fn describe(api: &Api, code: AssetCode, state: &VoucherTermsState) -> Result<Voucher, Failure> {
     let Some(StateValue::Asset(asset)) = api.shared.store.state(&StateKey::Asset(code))? else {
-        return Err(Failure::failed("the voucher's asset is not in the state"));
+        return Err(Failure::failed("the voucher's asset is missing from the state"));
     };
     Ok(Voucher {
         asset: code.to_string(),
@@ -103,7 +103,9 @@ fn describe(api: &Api, code: AssetCode, state: &VoucherTermsState) -> Result<Vou
 
 fn shown(api: &Api, code: ShownCode) -> Result<ShownVoucher, Failure> {
     let Some(StateValue::Shown(state)) = api.shared.store.state(&StateKey::Shown(code))? else {
-        return Err(Failure::not_found("no voucher is shown with this code, or it was forgotten long ago"));
+        return Err(Failure::not_found(
+            "redemption code not found: it does not exist, or its retention period has passed",
+        ));
     };
     let (status, redemption) = match state.shown {
         Shown::Open if clock::now() < state.until => (ShownStatus::Open, None),

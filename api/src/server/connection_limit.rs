@@ -89,7 +89,7 @@ impl Seats {
         }
         let all_taken = || {
             add(&self.board.tallies.connections_dropped, 1);
-            io::Error::other("all seats are taken")
+            io::Error::other("connection limit reached")
         };
         let _waiting = self.doorway.try_acquire().map_err(|_| all_taken())?;
         if let Some(permit) = self.take().await {
@@ -165,7 +165,8 @@ impl<S: Send + 'static> Accept<TcpStream, S> for Seats {
 
 /// Says that there is no seat, without waiting long for somebody to hear it.
 async fn refuse(stream: &mut TcpStream, connections: usize) {
-    let mut problem = Problem::new(ProblemKind::TryLater, format!("{connections} connections are open already"));
+    let mut problem =
+        Problem::new(ProblemKind::TryLater, format!("connection limit reached: {connections} connections are open"));
     problem.status = 503;
     let body = serde_json::to_string(&problem).unwrap_or_default();
     let answer = format!(

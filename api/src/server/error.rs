@@ -37,8 +37,8 @@ impl Failure {
     /// For a transaction that provably was not executed and never will be: nothing else may be answered like this, since
     /// whoever reads it pays anew.
     pub(crate) fn expired(id: TransactionId) -> Self {
-        Self::new(ProblemKind::Expired, "the transaction expired, was not executed, and never will be")
-            .with_hint("what it was to do can be signed anew")
+        Self::new(ProblemKind::Expired, "the transaction expired: it was not executed and never will be")
+            .with_hint("it is safe to sign and submit a replacement transaction")
             .with_instance(id)
     }
 
@@ -78,9 +78,8 @@ impl IntoResponse for Failure {
 impl From<StorageError> for Failure {
     /// Paths and causes are for the operator's log, not for whoever asks.
     fn from(error: StorageError) -> Self {
-        tracing::error!("the API could not read: {error}");
-        Self::failed("the node can't read its data")
-            .with_hint("ask another node; the operator finds the cause in this node's log")
+        tracing::error!("storage error while serving an API request: {error}");
+        Self::failed("the node cannot read its data").with_hint("use another node; the cause is in this node's log")
     }
 }
 
@@ -91,7 +90,9 @@ impl From<SubmitError> for Failure {
             SubmitError::Malformed(_) => Self::malformed(detail),
             SubmitError::DryRun { refusal, message, .. } => {
                 let hint = match &refusal.reason {
-                    RefusalReason::OrderRepeated(_) => "nothing was queued: the order is paid, do not pay it again",
+                    RefusalReason::OrderRepeated(_) => {
+                        "nothing was queued: the order is already paid, do not pay it again"
+                    }
                     // By this node's clock: a block of an earlier time may still come, with an earlier sending in it.
                     RefusalReason::TimePassed { .. }
                     | RefusalReason::AuctionOver(_)
@@ -100,14 +101,15 @@ impl From<SubmitError> for Failure {
                     | RefusalReason::OfferOver(_)
                     | RefusalReason::ProposalOver(_)
                     | RefusalReason::RequestOver(_) => {
-                        "nothing was queued; if it was sent before, ask for its outcome until that is known"
+                        "nothing was queued; if you sent this transaction before, query its outcome until \
+                         it is final"
                     }
                     reason if may_pass(reason) => {
                         "nothing was queued; the same transaction may be sent again while it is valid"
                     }
                     _ => {
-                        "nothing was queued; the same transaction will not be taken later either: correct it, and sign \
-                         it anew"
+                        "nothing was queued; retrying this transaction will not help: correct it and sign \
+                         it again"
                     }
                 };
                 let mut failure = Self::new(ProblemKind::RefusedDryRun, detail).with_hint(hint);
@@ -115,8 +117,7 @@ impl From<SubmitError> for Failure {
                 failure
             }
             SubmitError::ReferenceReused(first) => {
-                let hint =
-                    format!("nothing was queued; look at transaction {first} before you pay with a new reference");
+                let hint = format!("nothing was queued; check transaction {first} before you pay with a new reference");
                 let mut failure = Self::new(ProblemKind::RefusedDryRun, detail.clone()).with_hint(hint);
                 failure.0.refusal = Some(Refusal {
                     code: REFERENCE_REUSED.to_owned(),
@@ -132,9 +133,9 @@ impl From<SubmitError> for Failure {
             // By this node's clock only: `Failure::expired` is for those of which it is certain.
             SubmitError::Skipped(SkipReason::Expired) => Self::new(
                 ProblemKind::TryLater,
-                "the transaction's valid_until is over, and whether it was executed is not known yet",
+                "the transaction's valid_until has passed, but it is not known yet whether it was executed",
             )
-            .with_hint("ask for its outcome, or send the same transaction again, until that is known"),
+            .with_hint("query its outcome, or send the same transaction again, until the outcome is final"),
             SubmitError::Skipped(SkipReason::TooFarAhead) => Self::new(ProblemKind::TooFarAhead, detail),
             SubmitError::Skipped(SkipReason::Duplicate) => Self::new(ProblemKind::Duplicate, detail),
             SubmitError::Skipped(SkipReason::IdTableFull | SkipReason::BlockFull)

@@ -39,7 +39,8 @@ impl MediaType {
             "application/json" => Ok(Self::Json),
             "application/octet-stream" => Ok(Self::Bytes),
             _ => Err(unsupported(
-                "the Content-Type must be application/json, or application/octet-stream where transactions are taken as bytes",
+                "the Content-Type must be application/json, or application/octet-stream for binary \
+                 transactions",
             )),
         }
     }
@@ -93,17 +94,18 @@ pub(crate) async fn read_body(parts: &Parts, body: Body, bytes_max: usize) -> Re
 }
 
 fn no_room() -> Failure {
-    Failure::new(ProblemKind::TryLater, "the body was arriving for longer than any other when there was no more room")
-        .with_hint("nothing was queued; send the same request again, without pauses")
+    Failure::new(ProblemKind::TryLater, "the node is overloaded and dropped this request, the oldest incomplete upload")
+        .with_hint("nothing was queued; send the same request again, without pausing the upload")
 }
 
 fn too_large(bytes_max: usize) -> Failure {
-    Failure::malformed(format!("the body has more than {bytes_max} bytes")).with_status(StatusCode::PAYLOAD_TOO_LARGE)
+    Failure::malformed(format!("the body exceeds the limit of {bytes_max} bytes"))
+        .with_status(StatusCode::PAYLOAD_TOO_LARGE)
 }
 
 /// Reads JSON of one shape; a field that is not known is refused by the shape.
 pub(crate) fn read_json<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, Failure> {
-    serde_json::from_slice(bytes).map_err(|reason| Failure::malformed(format!("the body: {reason}")))
+    serde_json::from_slice(bytes).map_err(|reason| Failure::malformed(format!("invalid request body: {reason}")))
 }
 
 /// A JSON body.
@@ -130,7 +132,7 @@ impl<T: DeserializeOwned, S: Send + Sync> FromRequestParts<S> for Arguments<T> {
     async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Failure> {
         match Query::<T>::try_from_uri(&parts.uri) {
             Ok(Query(arguments)) => Ok(Self(arguments)),
-            Err(rejection) => Err(Failure::malformed(format!("the query: {}", rejection.body_text()))),
+            Err(rejection) => Err(Failure::malformed(format!("invalid query string: {}", rejection.body_text()))),
         }
     }
 }
@@ -144,7 +146,7 @@ impl<S: Send + Sync> FromRequestParts<S> for Segment {
     async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Failure> {
         match Path::<String>::from_request_parts(parts, state).await {
             Ok(Path(segment)) => Ok(Self(segment)),
-            Err(rejection) => Err(Failure::malformed(format!("the path: {}", rejection.body_text()))),
+            Err(rejection) => Err(Failure::malformed(format!("invalid path: {}", rejection.body_text()))),
         }
     }
 }

@@ -60,7 +60,7 @@ impl Hosts {
         };
         let is_ours = host.to_str().is_ok_and(|host| self.allows(host));
         if !is_ours || uri.authority().is_some_and(|authority| !self.allows(authority.as_str())) {
-            let detail = "the Host header names another machine: this API answers to loopback names only";
+            let detail = "the Host header is not allowed: this API accepts only loopback host names";
             return Err(Failure::new(ProblemKind::NotAllowed, detail)
                 .with_hint("use http://127.0.0.1 and the port; a reverse proxy must set the Host header"));
         }
@@ -92,8 +92,8 @@ fn check(hosts: Hosts, request: &Request) -> Result<(), Failure> {
     // What no page can set itself: the browser says that the page is this node's own.
     let is_own_page = request.headers().get("sec-fetch-site").is_some_and(|site| site == "same-origin");
     if !only_reads && !is_own_page && request.headers().contains_key(header::ORIGIN) {
-        let detail =
-            "the request comes from a web page of another site (it has an Origin header): this API takes none of these";
+        let detail = "cross-origin requests are not allowed: the request has an Origin header and comes from another \
+             site";
         return Err(Failure::new(ProblemKind::NotAllowed, detail));
     }
     Ok(())
@@ -105,10 +105,10 @@ async fn answer(request: Request, next: Next) -> Response {
     match tokio::time::timeout(deadline, work).await {
         Ok(Ok(response)) => response,
         Ok(Err(_)) => {
-            tracing::error!("a handler of the API panicked; the request got no answer of its own");
-            Failure::failed("the node failed at this request").into_response()
+            tracing::error!("an API handler panicked; responding with status 500");
+            Failure::failed("internal error while handling the request").into_response()
         }
-        Err(_) => Failure::failed(format!("there was no answer within {} seconds", deadline.as_secs()))
+        Err(_) => Failure::failed(format!("the request timed out after {} seconds", deadline.as_secs()))
             .with_status(StatusCode::GATEWAY_TIMEOUT)
             .into_response(),
     }
@@ -117,7 +117,7 @@ async fn answer(request: Request, next: Next) -> Response {
 /// Answers where no route is.
 pub(crate) async fn no_such_path(uri: Uri) -> Failure {
     let path: String = uri.path().chars().take(200).collect();
-    Failure::not_found(format!("there is no path {path}"))
+    Failure::not_found(format!("unknown path {path}"))
         .with_hint("the paths are listed at /openapi.json")
         .with_instance(path)
 }
@@ -125,8 +125,8 @@ pub(crate) async fn no_such_path(uri: Uri) -> Failure {
 /// Answers where a route is, but not with this method.
 pub(crate) async fn no_such_method(method: Method, uri: Uri) -> Failure {
     let path: String = uri.path().chars().take(200).collect();
-    Failure::malformed(format!("{path} can't be asked with {method}"))
+    Failure::malformed(format!("{path} does not support the method {method}"))
         .with_status(StatusCode::METHOD_NOT_ALLOWED)
-        .with_hint("the header Allow lists the methods")
+        .with_hint("the Allow header lists the supported methods")
         .with_instance(path)
 }

@@ -61,7 +61,7 @@ pub(crate) async fn read_holding<T: Send + 'static>(
 }
 
 fn unfinished() -> Failure {
-    Failure::failed("the node could not finish reading")
+    Failure::failed("the node failed to complete the read")
 }
 
 #[cfg(test)]

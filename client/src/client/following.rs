@@ -19,7 +19,7 @@ pub enum FollowError {
     #[error("{0}")]
     Client(#[from] ClientError),
     /// The node is of another chain.
-    #[error("the node is of chain {found}, the trusted validators are of chain {expected}")]
+    #[error("the node is on chain {found}, but the trusted validator set belongs to chain {expected}")]
     OtherChain {
         /// The node's chain.
         found: ChainId,
@@ -27,7 +27,7 @@ pub enum FollowError {
         expected: ChainId,
     },
     /// What should be a step is none.
-    #[error("the node's answer has something else than steps: {0}")]
+    #[error("the node returned an invalid epoch-change proof: {0}")]
     NoStep(String),
     /// A step does not hold.
     #[error("{0}")]
@@ -86,6 +86,6 @@ mod tests {
         check(&[&to_changed, &to_later], "epoch 200");
         check(&[&to_later], "validators that are trusted signed for epoch 200 with a weight of 200 of 400");
         check(&[&to_changed, &to_changed], "epoch 100 does not follow epoch 100");
-        check(&["0x"], "the node's answer has something else than steps");
+        check(&["0x"], "the node returned an invalid epoch-change proof");
     }
 }

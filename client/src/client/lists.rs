@@ -70,7 +70,7 @@ impl Client {
                 return Ok(found);
             }
         }
-        Err(self.unreadable("its list has no end"))
+        Err(self.unreadable("the list has too many pages"))
     }
 
     /// The first page with the entries of all others; `parts` are a page's entries, and the cursor that leads to the next.
@@ -89,6 +89,6 @@ impl Client {
             entries.append(more);
             *next = further.take();
         }
-        Err(self.unreadable("its list has no end"))
+        Err(self.unreadable("the list has too many pages"))
     }
 }

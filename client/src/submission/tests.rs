@@ -201,5 +201,5 @@ async fn what_was_sent_before_is_not_refused_by_a_dry_run_or_called_unsent() {
 async fn a_node_that_is_not_believed_gets_no_more_memory_than_a_proof_may_have() {
     let (url, _) = scripted(vec![(200, " ".repeat(PROOF_FILE_BYTES_MAX + 1))]).await;
     let error = Client::new(&url).unwrap().status().await.unwrap_err().to_string();
-    assert!(error.contains("the answer is too long"), "{error}");
+    assert!(error.contains("the response is too large"), "{error}");
 }

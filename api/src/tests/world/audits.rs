@@ -35,5 +35,5 @@ async fn the_state_is_not_added_up_for_somebody_who_is_gone() {
     let (api, is_gone) = (Api::new(Arc::clone(&world.shared)), tokio_util::sync::CancellationToken::new());
     assert!(api.audit(false, &is_gone).unwrap().is_sound);
     is_gone.cancel();
-    assert!(api.audit(false, &is_gone).unwrap_err().0.detail.contains("given up"));
+    assert!(api.audit(false, &is_gone).unwrap_err().0.detail.contains("was cancelled"));
 }

@@ -52,5 +52,5 @@ async fn who_wants_events_that_are_gone_hears_it() {
     for (cursor, expected) in [("0:0", 404), ("2:0", 404), ("3:0", 200), ("4:0", 200)] {
         assert_eq!(status(cursor).await, expected, "{cursor}");
     }
-    assert!(world.problem("/v1/events?after=2:0").await.detail.contains("from 4 on"));
+    assert!(world.problem("/v1/events?after=2:0").await.detail.contains("from 4 onwards"));
 }

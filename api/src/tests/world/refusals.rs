@@ -211,7 +211,7 @@ fn what_is_over_by_this_clock_may_have_been_sent_in_time() {
         let error =
             SubmitError::DryRun { refusal: Refusal { instruction: 0, reason }, message: String::new(), repeated: None };
         let hint = Failure::from(error).0.hint.unwrap();
-        assert!(hint.contains("ask for its outcome") && !hint.contains("anew"), "{hint}");
+        assert!(hint.contains("query its outcome") && !hint.contains("sign"), "{hint}");
     }
 }
 

@@ -59,7 +59,7 @@ async fn an_election_on_trial_counts_the_weight_that_is_there_and_says_who_is_le
     check(&trial(&world, "AA BB CC DD"), "AA BB CC DD, 400 of 400; EE NotReady");
     let few = trial(&world, "AA BB CC");
     check(&few, "AA BB CC DD EE go on, 300 of 500");
-    assert!(few.hold().warning().unwrap().contains("unless the nodes of DD, EE come back"));
+    assert!(few.hold().warning().unwrap().contains("unless the nodes of DD, EE reconnect"));
     // There is no time left to say that one is ready.
     let late = trial(&world, "AA BB CC DD EE");
     check(&Trial { now: late.epoch.terms.ends, ..late }, "AA BB CC DD EE go on, 500 of 500");
@@ -108,7 +108,7 @@ async fn changes_are_tried_before_they_are_proposed() {
     assert_eq!(text(&answer.election.unwrap()), "AA BB CC DD go on, 100 of 400");
     assert!(!answer.is_decided_alone && answer.warnings[0].contains("no quorum"), "{:?}", answer.warnings);
     let (_, answer): (_, TrialAnswer) = world.post(routes::PROPOSALS_TRIAL, &request(2)).await;
-    assert!(answer.election.is_none() && answer.warnings[0].contains("can't take effect"), "{answer:?}");
+    assert!(answer.election.is_none() && answer.warnings[0].contains("cannot take effect"), "{answer:?}");
     let (status, _): (_, Problem) = world.post(routes::PROPOSALS_TRIAL, &request(17)).await;
     assert_eq!(status, 400);
 }
@@ -145,8 +145,8 @@ async fn a_proposal_shows_what_weight_it_leaves_and_how_it_is_taken_back() {
     world.step();
     let proposal: Proposal = world.get("/v1/proposals/1").await;
     assert_eq!(text(&proposal.election.unwrap()), "AA BB CC DD go on, 100 of 400");
-    assert!(proposal.warnings[0].contains("100 of 400, which is no quorum"), "{:?}", proposal.warnings);
+    assert!(proposal.warnings[0].contains("no quorum (connected voting weight 100 of 400)"), "{:?}", proposal.warnings);
     let undo: Vec<String> = proposal.differences.into_iter().filter_map(|difference| difference.undo).collect();
-    assert!(undo[0].starts_with("never: "), "{undo:?}");
+    assert!(undo[0].starts_with("not possible: "), "{undo:?}");
     assert_eq!(undo[1], "a proposal with --stake BB=100");
 }
