@@ -16,10 +16,10 @@ use syndic_types::state::{InstitutionState, InstitutionStatus};
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum RecoveryError {
     /// It goes on from another block.
-    #[error("the recovery goes on from another block at height {0}")]
+    #[error("the recovery continues from a different block at height {0}")]
     OtherBlock(u64),
     /// The chain is past its epoch.
-    #[error("the recovery begins epoch {epoch}, and the chain is in epoch {present}: it needs a higher number")]
+    #[error("the recovery starts epoch {epoch}, but the chain is already in epoch {present}: it needs a higher number")]
     Old {
         /// With which it would begin.
         epoch: Epoch,
@@ -27,11 +27,12 @@ pub enum RecoveryError {
         present: Epoch,
     },
     /// A signature does not hold.
-    #[error("the signature of {0} under the recovery does not hold: the file was changed after it was signed")]
+    #[error("the signature of {0} on the recovery is invalid: the file was changed after it was signed")]
     Signature(PublicKey),
     /// Too little stake agreed.
     #[error(
-        "institutions with a stake of {signed} of {total} have signed the recovery ({by}): more than two thirds are needed"
+        "the recovery is signed by institutions with a stake of {signed} of {total} ({by}), but more than two thirds \
+         are needed"
     )]
     FewSigned {
         /// The stake of those who signed.
@@ -42,10 +43,10 @@ pub enum RecoveryError {
         by: String,
     },
     /// Somebody in it takes no part.
-    #[error("{0} is to validate, but takes no part in the consortium, or has no node")]
+    #[error("the recovery names {0} as a validator, but it is not an active member or has no node")]
     NotAMember(InstitutionCode),
     /// Its validators make no set.
-    #[error("the validators of the recovery: {0}")]
+    #[error("invalid validator set in the recovery: {0}")]
     Validators(#[from] ElectionError),
 }
 
@@ -260,7 +261,8 @@ mod tests {
         check(1, 0, (1, 3), &format!("epoch {first}"));
         let few = |signed: &str, total: &str| {
             format!(
-                "institutions with a stake of {signed} of {total} have signed the recovery (AA, BB): more than two thirds are needed"
+                "the recovery is signed by institutions with a stake of {signed} of {total} (AA, BB), but more than \
+                 two thirds are needed"
             )
         };
         check(1, 0, (1, 2), &few("2", "4"));
@@ -273,7 +275,10 @@ mod tests {
     fn no_epoch_begins_twice() {
         let first = 1u64 << 40;
         let old = |epoch: u64, present: u64| {
-            format!("the recovery begins epoch {epoch}, and the chain is in epoch {present}: it needs a higher number")
+            format!(
+                "the recovery starts epoch {epoch}, but the chain is already in epoch {present}: it needs a higher \
+                 number"
+            )
         };
         check(0, 0, (1, 4), &old(0, 0));
         check(1, first, (1, 4), &old(first, first));

@@ -21,13 +21,13 @@ use std::time::Instant;
 /// Why a connection is refused.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub(crate) enum Refusal {
-    #[error("its key is not on the list of this chain's nodes")]
+    #[error("the peer's node key is not registered on this chain")]
     Unknown,
-    #[error("it is kept out for a while after a violation")]
+    #[error("the peer is temporarily banned for a protocol violation")]
     Banned,
-    #[error("it has too many connections already")]
+    #[error("the peer has too many connections")]
     TooManyOfPeer,
-    #[error("too many handshakes are under way")]
+    #[error("too many handshakes are in progress")]
     TooManyPending,
 }
 

@@ -54,7 +54,7 @@ fn protocol(chain: ChainId, name: &str) -> Result<StreamProtocol, NetworkError> 
 fn with_deadline(stream: tcp::tokio::TcpStream) -> tcp::tokio::TcpStream {
     #[cfg(target_os = "linux")]
     if let Err(error) = socket2::SockRef::from(&stream.0).set_tcp_user_timeout(Some(UNACKNOWLEDGED_MAX)) {
-        tracing::debug!("a connection has no deadline: {error}");
+        tracing::debug!("failed to set the TCP user timeout on a connection: {error}");
     }
     stream
 }

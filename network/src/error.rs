@@ -6,7 +6,7 @@ use std::net::SocketAddr;
 #[derive(Debug, thiserror::Error)]
 pub enum NetworkError {
     /// The address can't be listened on.
-    #[error("cannot listen on {address}: {reason}; choose another address or stop what uses it")]
+    #[error("cannot listen on {address}: {reason}; choose another address or stop the process that uses it")]
     Listen {
         /// The address.
         address: SocketAddr,
@@ -20,7 +20,7 @@ pub enum NetworkError {
         reason: String,
     },
     /// More peers than a consortium can have.
-    #[error("{count} peers are configured, at most {max} are supported")]
+    #[error("{count} peers are configured, but at most {max} are supported")]
     TooManyPeers {
         /// How many.
         count: usize,
@@ -39,7 +39,7 @@ pub enum NetworkError {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum PublishError {
     /// Larger than `BATCH_BYTES_MAX`.
-    #[error("the batch has {bytes} bytes, at most {max} can be published")]
+    #[error("the batch has {bytes} bytes, but at most {max} bytes can be published")]
     TooLarge {
         /// Its size.
         bytes: usize,
@@ -47,10 +47,10 @@ pub enum PublishError {
         max: usize,
     },
     /// Nobody is connected who would take it.
-    #[error("no peer is connected: publish again when one is")]
+    #[error("no peer is connected: retry once a peer connects")]
     NoPeers,
     /// The queues to all peers are full.
-    #[error("the queues to all peers are full: publish again in a moment")]
+    #[error("the send queues to all peers are full: retry shortly")]
     Busy,
     /// The network was shut down.
     #[error("the network was shut down")]
@@ -61,22 +61,22 @@ pub enum PublishError {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum RequestError {
     /// The key is not on the list.
-    #[error("the peer is not on the list")]
+    #[error("the peer is not on the allowlist")]
     UnknownPeer,
     /// The peer is on the list, but not connected.
     #[error("the peer is not connected")]
     NotConnected,
     /// Too many requests to this peer are unanswered.
-    #[error("too many requests to this peer are unanswered: ask another one, or later")]
+    #[error("too many requests to this peer are pending: retry later or ask another peer")]
     Busy,
     /// No whole answer came in time.
     #[error("the peer did not answer in time")]
     TimedOut,
     /// The peer ended the stream without an answer.
-    #[error("the peer closed without an answer")]
+    #[error("the peer closed the stream without a response")]
     Refused,
     /// The answer was too large or no encoding of one; the peer was disconnected for it.
-    #[error("the peer answered with something that does not decode")]
+    #[error("the peer's response cannot be decoded")]
     Undecodable,
     /// The network was shut down.
     #[error("the network was shut down")]
@@ -87,7 +87,7 @@ pub enum RequestError {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum RespondError {
     /// Larger than `ANSWER_BYTES_MAX`: answer with less.
-    #[error("the response has {bytes} bytes, at most {max} can be sent: put less into it")]
+    #[error("the response has {bytes} bytes, but at most {max} bytes can be sent")]
     TooLarge {
         /// Its size.
         bytes: usize,
@@ -95,6 +95,6 @@ pub enum RespondError {
         max: usize,
     },
     /// The queue to the network is full, or the network was shut down; the asker will see no answer.
-    #[error("the network takes no response now")]
+    #[error("cannot send the response: the network queue is full or the network was shut down")]
     Stopped,
 }

@@ -130,7 +130,8 @@ async fn listen(swarm: &mut Swarm<Behaviour>, config: &NetworkConfig, shared: &S
             }
         };
         let bound = tokio::time::timeout(LISTEN_TIMEOUT, bound).await;
-        let bound = bound.map_err(|_| failed("no address in time".to_owned()))?.map_err(failed)?;
+        let bound =
+            bound.map_err(|_| failed("timed out waiting for the listener to bind".to_owned()))?.map_err(failed)?;
         let mut listening = shared.listening.write().unwrap_or_else(PoisonError::into_inner);
         listening.extend(dial::socket_address(&bound));
     }
@@ -224,7 +225,7 @@ impl Driver {
         for peer in peers.iter().take(PEERS_MAX).filter(|peer| peer.key != self.own_key) {
             match behaviour::peer_id(&peer.key) {
                 Ok(id) => drop(listed.insert(id, peer)),
-                Err(error) => tracing::warn!(peer = %peer.name, %error, "the peer is left out"),
+                Err(error) => tracing::warn!(peer = %peer.name, %error, "ignoring a peer with an unusable node key"),
             }
         }
         let gone: Vec<PeerId> = self.slots.keys().filter(|id| !listed.contains_key(*id)).copied().collect();
@@ -305,10 +306,10 @@ impl Driver {
                 self.on_refused(&send_back_addr, &error)
             }
             SwarmEvent::ListenerError { error, .. } => {
-                self.note("listener", |left_out| tracing::error!(%error, left_out, "the listener has trouble"));
+                self.note("listener", |left_out| tracing::error!(%error, left_out, "listener error"));
             }
             SwarmEvent::ListenerClosed { addresses, reason, .. } => {
-                tracing::error!(?addresses, ?reason, "the listener closed: nobody can connect to this node");
+                tracing::error!(?addresses, ?reason, "the listener closed: no peer can connect to this node");
             }
             _ => {}
         }
@@ -328,11 +329,11 @@ impl Driver {
         }
         let source = dial::readable(&address.iter().take(1).collect());
         let reason = refusal.map_or_else(
-            || "the handshake failed: another chain, another protocol, or no end in time".to_owned(),
+            || "the handshake failed: different chain, different protocol, or timeout".to_owned(),
             |refusal| refusal.to_string(),
         );
         let address = dial::readable(address);
-        self.note(&source, |left_out| tracing::warn!(address, reason, left_out, "a connection is refused"));
+        self.note(&source, |left_out| tracing::warn!(address, reason, left_out, "refused an incoming connection"));
     }
 
     fn on_connected(&mut self, peer: PeerId, connection: ConnectionId, endpoint: &ConnectedPoint) {
@@ -421,7 +422,11 @@ impl Driver {
                     slot.reopen.failed(now);
                     let name = slot.record.name();
                     self.note(&name, |left_out| {
-                        tracing::warn!(peer = %name, left_out, "it takes no agreement messages: does it run another version?");
+                        tracing::warn!(
+                            peer = %name,
+                            left_out,
+                            "the peer does not accept consensus messages: it may be running a different release"
+                        );
                     });
                 }
             }
@@ -476,7 +481,7 @@ impl Driver {
         let _ = self.swarm.disconnect_peer_id(peer);
         let seconds = ban.as_secs();
         self.note(&name, |left_out| {
-            tracing::warn!(peer = %name, reason = %violation, seconds, left_out, "disconnected and kept out");
+            tracing::warn!(peer = %name, reason = %violation, seconds, left_out, "disconnected and banned a peer");
         });
     }
 

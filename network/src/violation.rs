@@ -3,16 +3,16 @@
 /// What no honest peer does.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub(crate) enum Violation {
-    #[error("it sent something that does not decode, or that is too large")]
+    #[error("the peer sent a malformed or oversized message")]
     Undecodable,
-    #[error("it began a message and did not end it")]
+    #[error("the peer sent an incomplete message")]
     HalfFrame,
-    #[error("it sent a multiple of its quota")]
+    #[error("the peer far exceeded its rate limit")]
     Flood,
-    #[error("it forwarded an invalid batch")]
+    #[error("the peer forwarded an invalid batch")]
     InvalidBatch,
-    #[error("it sent a signature that does not hold")]
+    #[error("the peer sent an invalid signature")]
     Forgery,
-    #[error("it broke the rules of the gossip protocol again and again")]
+    #[error("the peer repeatedly violated the gossip protocol")]
     Gossip,
 }

@@ -25,8 +25,8 @@ pub fn check_user(config: &Config) -> Result<(), RunError> {
     let other = ["chain", "batches", "journal"].into_iter().filter_map(owner).find(|user| *user != 0);
     match other {
         Some(user) if rustix::process::geteuid().is_root() => Err(RunError::Said(format!(
-            "{}: a node of another user has its data there, and could not read what root leaves: say this as that user, with \
-             sudo -u '#{user}'",
+            "{}: the data belongs to another user, whose node could not read files created by root; run this command \
+             as that user with sudo -u '#{user}'",
             config.data.display()
         ))),
         _ => Ok(()),

@@ -15,7 +15,7 @@ use syndic_types::genesis::PROTOCOL_NEWEST;
 #[global_allocator]
 static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
 
-/// The node of one institution of a Syndic consortium.
+/// Run and maintain an institution's node in a Syndic network.
 #[derive(Parser)]
 #[command(name = "syndic-node", version, about)]
 struct Arguments {
@@ -23,73 +23,74 @@ struct Arguments {
     command: Command,
 }
 
-/// Where the configuration is.
+/// The configuration file and its overrides.
 #[derive(clap::Args)]
 struct Place {
     /// The configuration file.
     #[arg(long, default_value = "node.toml", env = "SYNDIC_CONFIG")]
     config: PathBuf,
-    /// Overrides a key: KEY=VALUE; repeat it for several.
+    /// Override a configuration key, as KEY=VALUE. Can be repeated.
     #[arg(long = "set", value_parser = read_pair)]
     set: Vec<(String, String)>,
 }
 
 #[derive(Subcommand)]
 enum Command {
-    /// Make the keys and the configuration of a new node.
+    /// Create the keys and the configuration file for a new node.
     Init(init::Init),
-    /// Run the node until SIGTERM.
+    /// Run the node until it receives SIGTERM or SIGINT.
     Run(Place),
-    /// Read all that this node has, execute the chain again and compare every root; the node must not be running.
+    /// Check the stored data by re-executing the chain and comparing every state root. Stop the node first.
     Verify(Place),
-    /// Save the chain and its batches, also while the node runs; neither the vote journal nor a key is ever saved.
+    /// Back up the chain and its batches, even while the node runs. Backups never include keys or the vote journal.
     Backup {
         #[command(flatten)]
         place: Place,
-        /// Where to: a new or empty directory, readable by its owner only.
+        /// A new or empty directory for the backup. Only its owner will be able to read it.
         #[arg(value_name = "DIR")]
         directory: PathBuf,
     },
-    /// Put a backup where a chain was lost; the node must not be running. The vote journal stays as it is.
+    /// Restore the chain from a backup, leaving the vote journal unchanged. Stop the node first.
     Restore {
         #[command(flatten)]
         place: Place,
-        /// The directory that `syndic-node backup` made.
+        /// The directory that `syndic-node backup` created.
         #[arg(value_name = "DIR")]
         directory: PathBuf,
     },
-    /// Begin a new vote journal with a new vote key: the old one is lost, damaged, or to be replaced.
+    /// Create a new vote key and vote journal, to rotate the key or to replace a lost or damaged journal.
     NewVoteKey {
         #[command(flatten)]
         place: Place,
-        /// Keep the present key until the new one is elected: the node goes on running, and loses no vote.
+        /// Keep voting with the current key until the new key is elected, without stopping the node.
         #[arg(long)]
         while_running: bool,
     },
-    /// Make another node key, also while the node runs: it goes on with the present one until the members approve the new one.
+    /// Create a new node key, even while the node runs. The node keeps its current key until the members approve the
+    /// new one.
     NewNodeKey(Place),
-    /// Follow a recovery file: a quorum of the validators is lost for good, and operators with more than two thirds of the stake
-    /// agreed how to go on; the node must not be running.
+    /// Apply a disaster recovery file after the quorum is lost permanently. Operators with more than two thirds of the
+    /// stake must have signed it. Stop the node first.
     Recover {
         #[command(flatten)]
         place: Place,
-        /// The file that `syndic recovery new` made and the operators signed.
+        /// The recovery file, created with `syndic recovery new` and signed by the operators.
         file: PathBuf,
     },
-    /// Say what is in force, where it comes from, and what is wrong.
+    /// Validate the configuration and print each effective setting with its source.
     CheckConfig {
         #[command(flatten)]
         place: Place,
-        /// List every key with its default and meaning instead.
+        /// List every configuration key with its description and default instead.
         #[arg(long)]
         keys: bool,
     },
-    /// Print the version and what it speaks.
+    /// Print the release version and the supported protocol and format versions.
     Version,
 }
 
 fn read_pair(text: &str) -> Result<(String, String), String> {
-    let (key, value) = text.split_once('=').ok_or_else(|| "KEY=VALUE is wanted".to_owned())?;
+    let (key, value) = text.split_once('=').ok_or_else(|| "expected KEY=VALUE".to_owned())?;
     Ok((key.to_owned(), value.to_owned()))
 }
 

@@ -93,7 +93,8 @@ impl Stores {
         let (batches, is_new) = BatchStore::open_or_begin(&config.data, chain_id).map_err(said)?;
         if is_new && has_executed {
             tracing::warn!(
-                "the batches of earlier blocks are not here: this node can't give them to others or show their transactions"
+                "the batches of earlier blocks are missing: this node cannot serve them to peers or show their \
+                 transactions"
             );
         }
         let has_crashed = matches!(start, ChainStart::Resumed { clean: false, .. });
@@ -176,7 +177,7 @@ pub async fn run(config: Config, api_workers: &tokio::runtime::Handle) -> Result
     tracing::info!(api = %config.api, listen = %config.listen, institution = %config.institution, chain = %running.shared.chain, "running");
     let served = syndic_api::serve(api_workers, listener, running.shared.clone(), stopping.clone()).await;
     if let Err(error) = served {
-        stopper.fail(format!("the API ended: {error}"));
+        stopper.fail(format!("the API server stopped: {error}"));
     }
     let closed = running.end(&network).await;
     match board.fault() {
@@ -193,7 +194,7 @@ async fn stop_on_signal(stopper: Stopper) {
     use tokio::signal::unix::{SignalKind, signal};
     let (Ok(mut terminate), Ok(mut interrupt)) = (signal(SignalKind::terminate()), signal(SignalKind::interrupt()))
     else {
-        tracing::error!("signals can't be received: stop this node with SIGKILL, which is safe");
+        tracing::error!("cannot install signal handlers: stop this node with SIGKILL, which is safe");
         return;
     };
     tokio::select! {
@@ -381,7 +382,7 @@ fn read_promises(
         promises = recovered.promises.len(),
         certificates = recovered.certificates.len(),
         batches = recovered.batches.len(),
-        "read the vote journal and the batches"
+        "loaded the vote journal and the batches"
     );
     if let Some(attested) = &recovered.attested {
         let height = attested.attestation.height.get();
@@ -401,16 +402,17 @@ fn check_vote_key(shared: &Shared, epoch: &EpochInForce, vote_key: PublicKey) ->
     match owners.first() {
         _ if owners.contains(&shared.institution) => Ok(()),
         Some(owner) => Err(RunError::Contradiction(format!(
-            "{}: the vote journal there is that of {owner}, with the vote key {vote_key}, and this is the node of {}: put back \
-             this node's own, never an older copy of it",
+            "{}: the vote journal belongs to {owner} (vote key {vote_key}), but this is the node of {}; put this \
+             node's own journal back, and never use an older copy of it",
             shared.data.display(),
             shared.institution
         ))),
         None => {
             tracing::warn!(
                 %vote_key,
-                "nobody has registered this node's vote key: it follows, and can't be elected until its institution is \
-                 admitted with it, or its operator registers it: syndic institution stand {} --file institution.json",
+                "this node's vote key is not registered: the node follows the chain, but cannot be elected until its \
+                 institution is admitted with this key or its operator registers it: syndic institution stand {} \
+                 --file institution.json",
                 shared.institution
             );
             Ok(())
@@ -446,7 +448,10 @@ impl Running {
             snapshots.end();
         });
         if tokio::time::timeout(END_PATIENCE, ended).await.is_err() {
-            tracing::warn!("a thread did not end in time; leaving it, which loses nothing that was promised");
+            tracing::warn!(
+                "a thread did not stop in time; shutting down without it, which loses no signed votes or finalized \
+                 blocks"
+            );
         }
         // So that the next start finds no logs to read.
         store.close().and_then(|()| batches.close()).map_err(said)

@@ -51,7 +51,7 @@ impl ChainStore {
         let noted =
             |block: Block| (block.epoch, block.view, block.timestamp) == (head.epoch, head.view, head.timestamp);
         if !self.block(head.height)?.is_some_and(noted) {
-            return Err(self.database.damaged(format!("block {} is not as it is noted of the last one", head.height)));
+            return Err(self.database.damaged(format!("block {} does not match the chain head record", head.height)));
         }
         let (mut committed, mut found) = (IdDigests::default(), IdDigests::default());
         for minute in minute_of(head.timestamp)..=minute_of(head.timestamp.saturating_add(VALIDITY_MILLISECONDS_MAX)) {
@@ -68,7 +68,7 @@ impl ChainStore {
         if found != committed {
             return Err(self
                 .database
-                .damaged("the ids of executed transactions are not those of the state".to_owned()));
+                .damaged("the stored ids of executed transactions do not match the state".to_owned()));
         }
         Ok(())
     }
@@ -82,14 +82,14 @@ impl ChainStore {
         let Some(block) = self.block(height).map_err(named)? else { return Ok(None) };
         let digest = block.digest();
         if self.database.get::<BlockHeights>(&digest)? != Some(height) {
-            return Err(self.damaged(format!("block {height} is not the one that was executed at its height")));
+            return Err(self.damaged(format!("block {height} is not the block that was executed at that height")));
         }
         let roots = self.roots(height).map_err(named)?;
         let leaves = self.database.get::<Receipts>(&height).map_err(named)?.map(|receipts| receipts.leaves());
         if let Some(leaves) = &leaves
             && roots.is_none_or(|(_, expected)| expected != receipts_root(leaves))
         {
-            return Err(self.damaged(format!("the receipts of block {height} are not those that it had")));
+            return Err(self.damaged(format!("the receipts of block {height} do not match its receipts root")));
         }
         Ok(Some(InspectedBlock { block, digest, roots, receipts: leaves.map(|leaves| leaves.len() as u64) }))
     }

@@ -59,7 +59,7 @@ pub enum JournalError {
     Storage(#[from] StorageError),
     /// There is no journal where there was one.
     #[error(
-        "the vote journal of this data directory is missing: {}: {CURE}",
+        "the vote journal of this data directory is missing: {}; {CURE}",
         path.display()
     )]
     Missing {
@@ -68,8 +68,8 @@ pub enum JournalError {
     },
     /// No journal was ever made here.
     #[error(
-        "this data directory has no vote journal: {}: if the configuration names the right directory, the journal is \
-         lost, and its vote key with it: {CURE}",
+        "this data directory has no vote journal: {}; if `data` is set to the right directory, the journal and its \
+         vote key are lost; {CURE}",
         path.display()
     )]
     NeverMade {
@@ -77,18 +77,20 @@ pub enum JournalError {
         path: PathBuf,
     },
     /// There is, or was, a journal already.
-    #[error("this data directory has, or had, a vote journal: {}: a vote key is made once", path.display())]
+    #[error("this data directory has or had a vote journal: {}; refusing to create another vote key in \
+             it", path.display())]
     Exists {
         /// What says so.
         path: PathBuf,
     },
     /// The record contradicts an earlier one; nothing of the group was written, the journal goes on.
-    #[error("refused to sign what contradicts the vote journal: {0:?}")]
+    #[error("refused to sign a message that conflicts with the vote journal: {0:?}")]
     Contradiction(Box<JournalRecord>),
     /// The record is about something so old that the journal no longer knows what was signed then; nothing of
     /// the group was written, the journal goes on.
     #[error(
-        "refused to sign about epoch {epoch}, view {view}, height {height}: older than what the journal still knows"
+        "refused to sign a message for epoch {epoch}, view {view}, height {height}: the vote journal is already pruned \
+         past that point"
     )]
     TooOld {
         /// The record's epoch.
@@ -100,9 +102,9 @@ pub enum JournalError {
     },
 }
 
-const CURE: &str = "the node must not vote with this journal, nor with an older copy, and can't vote again until \
-                    it has a new vote key: `syndic-node new-vote-key` makes one and says how to register it; set \
-                    `observe = true` in node.toml and it follows without voting meanwhile";
+const CURE: &str = "the node cannot vote until it has a new vote key, and must never use this journal or an older copy \
+                    of it. Run `syndic-node new-vote-key`, which also explains how to register the key. Until then, \
+                    set `observe = true` in node.toml to follow the chain without voting";
 
 /// What the journal holds at the start, in the order in which it was written.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -259,7 +261,7 @@ impl VoteJournal {
             (None, false) => return Err(JournalError::NeverMade { path }),
             (None, true) => {
                 return Err(
-                    damaged(&mark_path(data_directory), "the file is missing, though there is a journal").into()
+                    damaged(&mark_path(data_directory), "the file is missing, although a vote journal exists").into()
                 );
             }
             (Some(mark), true) => mark,
@@ -271,12 +273,12 @@ impl VoteJournal {
         };
         // Looked at before it is opened: opening would make a new one.
         if database::is_new(&path).map_err(with_cure)? {
-            return Err(damaged(&path, "the journal is empty, though one was made here").into());
+            return Err(damaged(&path, "the journal is empty, although one was created here").into());
         }
         refuse_damaged_logs(&path).map_err(with_cure)?;
         let (database, is_new) = Database::open(&path, Instance::Journal, &TABLES, chain).map_err(with_cure)?;
         if is_new {
-            return Err(damaged(&path, "the journal is empty, though one was made here").into());
+            return Err(damaged(&path, "the journal is empty, although one was created here").into());
         }
         let (journal, content) = Self::read(database, mark).map_err(with_cure)?;
         Ok((journal, content))
@@ -288,11 +290,11 @@ impl VoteJournal {
         let seed = note(metadata::VOTE_KEY)?.and_then(|seed| <[u8; 32]>::try_from(seed).ok());
         let vote_key = SecretKey::from_seed(&seed.ok_or_else(|| damaged(&path, "the vote key is missing"))?);
         if vote_key.public() != mark.vote_key {
-            return Err(damaged(&path, "it is the journal of another vote key than the mark beside it names"));
+            return Err(damaged(&path, "the journal's vote key differs from the key in vote-journal.mark"));
         }
         let starts = note(metadata::STARTS)?.and_then(|bytes| tables::decode_number(&bytes));
-        let starts = starts.ok_or_else(|| damaged(&path, "the count of starts is missing"))?;
-        let starts = starts.checked_add(1).ok_or_else(|| damaged(&path, "the count of starts overflows"))?;
+        let starts = starts.ok_or_else(|| damaged(&path, "the incarnation number is missing"))?;
+        let starts = starts.checked_add(1).ok_or_else(|| damaged(&path, "the incarnation number overflows"))?;
         let floor = read_floor(&database)?;
         let mut journal = Self {
             promises: Promises::default(),
@@ -318,7 +320,9 @@ impl VoteJournal {
         let mut recovered = RecoveredPromises::pruned(self.floor.place, set);
         for entry in self.database.scan::<JournalGroups>(&KeyRange::default(), Direction::Forward)? {
             let (number, bytes) = entry?;
-            for record in decode_group(&bytes).map_err(|cause| self.damaged(format!("group {number}: {cause}")))? {
+            for record in
+                decode_group(&bytes).map_err(|cause| self.damaged(format!("record group {number}: {cause}")))?
+            {
                 recovered.take(record, set).map_err(|cause| self.damaged(cause))?;
             }
         }
@@ -334,16 +338,19 @@ impl VoteJournal {
         for (number, bytes) in groups {
             if number != self.next_group {
                 let expected = self.next_group;
-                return Err(self.damaged(format!("group {number} follows where group {expected} should be")));
+                return Err(self.damaged(format!("expected record group {expected}, found group {number}")));
             }
-            let records = decode_group(&bytes).map_err(|cause| self.damaged(format!("group {number}: {cause}")))?;
+            let records =
+                decode_group(&bytes).map_err(|cause| self.damaged(format!("record group {number}: {cause}")))?;
             self.take_in(&records);
             all.extend(records);
         }
         let last = self.next_group.saturating_sub(1);
         if last < self.mark.confirmed {
             let confirmed = self.mark.confirmed;
-            return Err(self.damaged(format!("group {confirmed} was confirmed, the journal ends with group {last}")));
+            return Err(self.damaged(format!(
+                "record group {confirmed} was confirmed as written, but the journal ends with group {last}"
+            )));
         }
         Ok(all)
     }
@@ -468,7 +475,8 @@ impl VoteJournal {
         let mut lasting = Vec::new();
         for entry in self.database.scan::<JournalGroups>(&KeyRange::default(), Direction::Forward)? {
             let (number, bytes) = entry?;
-            let records = decode_group(&bytes).map_err(|cause| self.damaged(format!("group {number}: {cause}")))?;
+            let records =
+                decode_group(&bytes).map_err(|cause| self.damaged(format!("record group {number}: {cause}")))?;
             let lasts = |record: &StoredRecord| record.is_lasting() && !record.is_of_epoch_before(place.0);
             lasting.extend(records.into_iter().filter(lasts).map(|record| (number, record)));
         }
@@ -551,7 +559,7 @@ fn read_floor(database: &Database) -> Result<Floor, StorageError> {
     };
     let decoded: Result<EncodedFloor, String> = tables::decode(&bytes);
     let (epoch, view, height, first_group) =
-        decoded.map_err(|cause| damaged(database.path(), format!("the note of what was pruned: {cause}")))?;
+        decoded.map_err(|cause| damaged(database.path(), format!("the pruning record: {cause}")))?;
     Ok(Floor { place: (epoch, view), height, first_group })
 }
 
@@ -567,7 +575,7 @@ fn refuse_damaged_logs(path: &Path) -> Result<(), StorageError> {
         LogsEnd::Torn { file, at } => tracing::warn!(
             file = %file.display(),
             at,
-            "the last write to the vote journal was not finished: dropped; it was never sent"
+            "discarded an incomplete last write to the vote journal; its messages were never sent"
         ),
         LogsEnd::Damaged { file, cause } => return Err(damaged(&file, cause)),
     }

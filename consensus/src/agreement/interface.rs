@@ -298,8 +298,9 @@ pub enum Fetch {
 pub enum StopReason {
     /// Our key announced a start that is not older than ours.
     #[error(
-        "start {newer} of this vote key is known, this process is start {own}: another process runs with the key, \
-         or the disk was rolled back; stop the other one, and give this one a new vote key: `syndic-node new-vote-key`"
+        "incarnation {newer} of this vote key is known, but this process is incarnation {own}: another process is \
+         using the key, or the disk was rolled back; stop any other process, and create a new vote key for this node \
+         with `syndic-node new-vote-key`"
     )]
     NewerStart {
         /// Ours.
@@ -309,8 +310,9 @@ pub enum StopReason {
     },
     /// Our key signed something in a view that we did not sign.
     #[error(
-        "this vote key signed something else in view {view}: another process runs with the key, or the journal \
-         is an older copy; stop any other process, and give this one a new vote key: `syndic-node new-vote-key`"
+        "this vote key signed a message in view {view} that is not in this node's vote journal: another process is \
+         using the key, or the journal is an older copy; stop any other process, and create a new vote key for this \
+         node with `syndic-node new-vote-key`"
     )]
     ForeignVote {
         /// The view.
@@ -318,15 +320,17 @@ pub enum StopReason {
     },
     /// Our key attested something that we did not attest.
     #[error(
-        "this vote key attested another result of height {height}: another process runs with the key, or executing \
-         the block again gave another result"
+        "this vote key attested a different result for height {height}: another process is using the key, or \
+         re-executing the block gave a different result"
     )]
     ForeignAttestation {
         /// The height.
         height: Height,
     },
     /// A block was proven final that contradicts one that is final here: more than a third of the weight lied.
-    #[error("two different blocks are proven final at height {height}: more than a third of the weight lied")]
+    #[error(
+        "two different blocks are proven final at height {height}: more than a third of the voting weight is Byzantine"
+    )]
     ConflictingFinalization {
         /// The height.
         height: Height,

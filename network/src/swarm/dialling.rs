@@ -82,7 +82,11 @@ impl Driver {
 fn dial_reason(error: &DialError) -> String {
     match error {
         DialError::WrongPeerId { obtained, address } => {
-            format!("at {} answers another node, {}: check address and key", dial::readable(address), named(obtained))
+            format!(
+                "a different node answers at {} ({}): check the peer's address and node key",
+                dial::readable(address),
+                named(obtained)
+            )
         }
         DialError::Denied { cause } => {
             cause.downcast_ref::<Refusal>().map_or_else(|| cause.to_string(), ToString::to_string)
@@ -90,7 +94,7 @@ fn dial_reason(error: &DialError) -> String {
         DialError::Transport(errors) => {
             let each = errors.iter().map(|(address, error)| format!("{}: {}", dial::readable(address), causes(error)));
             let each = each.collect::<Vec<_>>().join("; ");
-            format!("{each} (a handshake that fails means another chain or another protocol)")
+            format!("{each} (a failed handshake means a different chain or protocol)")
         }
         other => other.to_string(),
     }

@@ -29,7 +29,12 @@ impl Driver {
         }
         for (name, address) in duplicates {
             self.note(&name, |left_out| {
-                tracing::warn!(peer = %name, address, left_out, "a second process uses this peer's node key, and is turned away");
+                tracing::warn!(
+                    peer = %name,
+                    address,
+                    left_out,
+                    "rejected a second process that uses this peer's node key"
+                );
             });
         }
     }

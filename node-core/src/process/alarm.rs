@@ -11,7 +11,7 @@ use tokio::sync::mpsc;
 /// So many of the last blocks are looked at for one that was attested: of most the last was.
 const LOOKED_BACK_MAX: usize = 1024;
 
-pub const OTHER_RESULT: &str = "this node's result differs from the quorum's";
+pub const OTHER_RESULT: &str = "this node computed a different result than the quorum";
 
 /// Has the node rest until it ends with a report.
 pub struct Alarm {

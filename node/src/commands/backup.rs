@@ -22,7 +22,7 @@ pub fn execute(config: &Config, directory: &Path) -> Result<(), RunError> {
         return Err(said(format!("{} has no chain yet, so there is nothing to back up", data.display())));
     }
     if !copying::is_free(directory)? {
-        return Err(said(format!("{place} is not empty: name a new directory for each backup")));
+        return Err(said(format!("{place} is not empty: use a new directory for each backup")));
     }
     copying::create(directory)?;
     let request = Request::place(data)?;
@@ -41,13 +41,14 @@ pub fn execute(config: &Config, directory: &Path) -> Result<(), RunError> {
     }
     manifest.write(directory).map_err(at(directory))?;
     drop(request);
-    println!("{place} has the chain up to block {} and its batches", manifest.height);
+    println!("backed up the chain and its batches up to block {} to {place}", manifest.height);
     if is_on_same_disk {
-        println!("it lies on the node's own disk, and would be lost with it: copy it to another one");
+        println!("the backup is on the same disk as the node's data: copy it to another disk");
     }
-    println!("the vote journal and the keys are not in it: an older vote journal must never come back");
+    println!("the backup contains neither the keys nor the vote journal; an old vote journal must never be restored");
     println!(
-        "to restore it, stop the node, move {0}/chain and {0}/batches away, and say\n  syndic-node restore {place} --config node.toml",
+        "to restore the backup, stop the node, move {0}/chain and {0}/batches aside, and run\n  syndic-node restore \
+         {place} --config node.toml",
         data.display()
     );
     Ok(())
@@ -56,7 +57,7 @@ pub fn execute(config: &Config, directory: &Path) -> Result<(), RunError> {
 /// No node has the stores open, so this process copies them.
 fn copy_stopped(config: &Config) -> Result<(), RunError> {
     let chain = syndic_node_core::keys::identity::read_chain(config)?;
-    let unfounded = || Err(said("the chain was never founded: start the node first"));
+    let unfounded = || Err(said("the chain is not initialized: start the node first"));
     let (store, start) = ChainStore::open_or_found(&config.data, chain, unfounded)?;
     let made =
         BatchStore::open(&config.data, chain).and_then(|batches| backup::make(&config.data, chain, &store, &batches));

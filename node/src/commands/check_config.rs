@@ -11,7 +11,7 @@ pub fn print_keys() {
         let default = key.default.map_or("must be given".to_owned(), |default| format!("default {default:?}"));
         println!("{:<12} {} ({default})", key.name, key.meaning);
     }
-    println!("\nSYNDIC_NODE_<KEY> in the environment overrides the file, --set KEY=VALUE overrides both.");
+    println!("\nThe environment variable SYNDIC_NODE_<KEY> overrides the file, and --set KEY=VALUE overrides both.");
 }
 
 /// Prints what is in force, and checks all that a start checks before it opens the data.
@@ -32,7 +32,7 @@ pub fn execute(config: &Config) -> Result<(), RunError> {
     for warning in warnings(config, &identity) {
         println!("warning      {warning}");
     }
-    println!("this configuration is usable");
+    println!("the configuration is valid");
     Ok(())
 }
 
@@ -40,9 +40,9 @@ pub fn execute(config: &Config) -> Result<(), RunError> {
 fn warnings(config: &Config, identity: &Identity) -> Vec<String> {
     let (genesis, own) = (&identity.genesis, config.institution);
     let others = genesis.institutions.iter().filter(|other| other.node_key.is_some() && other.code != own);
-    let unnamed = others
-        .filter(|other| !config.peers.contains_key(&other.code))
-        .map(|other| format!("{} runs a node, but `peers` says not where: it must dial this one", other.code));
+    let unnamed = others.filter(|other| !config.peers.contains_key(&other.code)).map(|other| {
+        format!("{} runs a node, but `peers` has no address for it: that node must connect to this one", other.code)
+    });
     let useless = config.peers.keys().filter_map(|code| match genesis.institution(*code) {
         None => Some(format!("`peers` names {code}, which is not in the genesis")),
         Some(other) if other.node_key.is_none() => Some(format!("`peers` names {code}, which runs no node")),
@@ -69,9 +69,9 @@ mod tests {
         };
         let refused = |key: &str, value: &str| execute(&load(&[(key, value)])).unwrap_err().to_string();
         execute(&load(&[])).unwrap();
-        assert!(refused("institution", "CD").contains("another node key for CD"));
+        assert!(refused("institution", "CD").contains("a different node key for CD"));
         assert!(refused("institution", "ZZ").contains("ZZ is not in the genesis"));
-        assert!(refused("node_key", "../CD/node.key").contains("another node key for AB"));
+        assert!(refused("node_key", "../CD/node.key").contains("a different node key for AB"));
         assert!(refused("genesis", "node.toml").contains("genesis file"));
         let config = load(&[("peers", "AB=x:1,ZZ=x:2,CD=x:3,EF=x:4"), ("keep", "10800"), ("snapshot_every", "10801")]);
         let without_epochs = Parameters { epoch_length: 0, ..Parameters::DEFAULT };
@@ -82,7 +82,7 @@ mod tests {
             "`peers` names AB, which is this",
             "`peers` names ZZ, which is not in",
             "GH runs a node, but",
-            "`snapshot_every` is above",
+            "`snapshot_every` is greater than",
         ];
         assert_eq!(said.len(), begins.len(), "{said:?}");
         assert!(said.iter().zip(begins).all(|(said, begin)| said.starts_with(begin)), "{said:?}");

@@ -15,43 +15,43 @@ use syndic_types::numbers::Epoch;
 use syndic_types::reveal::{REVEAL_LINKS_MAX, RevealChain};
 use syndic_types::signature::{PublicKey, SecretKey};
 
-/// Turns that a new reveal chain lasts: weeks of full load, or years of an idle chain (see `docs/operations.md`).
+/// Leader slots that a new reveal chain covers: weeks at full load, or years when idle (see `docs/operate/keys.md`).
 pub const REVEAL_LINKS_DEFAULT: u32 = 1 << 22;
 
-/// What a new node is told.
+/// The options of `syndic-node init`.
 #[derive(Debug, clap::Args)]
 pub struct Init {
     /// The institution's code, 2 to 8 capital letters.
     #[arg(long)]
     pub institution: InstitutionCode,
-    /// The institution's name; its code if missing.
+    /// The institution's name. Defaults to its code.
     #[arg(long)]
     pub name: Option<String>,
-    /// The public half of the institution's operator key, as `syndic keys show` prints it; repeat it for several.
+    /// The institution's public operator key, as printed by `syndic keys show`. Can be repeated.
     #[arg(long = "operator-key", required = true)]
     pub operator_keys: Vec<PublicKey>,
     /// How many of the operator keys must sign together.
     #[arg(long, default_value_t = 1)]
     pub operator_threshold: u32,
-    /// The directory for configuration, keys and data; made if missing.
+    /// The directory for the configuration, keys and data. Created if it does not exist.
     #[arg(long, default_value = ".")]
     pub dir: PathBuf,
-    /// Address and port for other nodes.
+    /// Address and port on which the node accepts connections from peers.
     #[arg(long, default_value = "127.0.0.1:7000")]
     pub listen: String,
     /// Address and port of the HTTP API.
     #[arg(long, default_value = "127.0.0.1:7100")]
     pub api: String,
-    /// Where the others are: CODE=host:port, separated by commas.
+    /// Comma-separated peer addresses, as CODE=host:port.
     #[arg(long, default_value = "")]
     pub peers: String,
-    /// Join a chain that exists: the genesis file that one of its members sent.
+    /// Join an existing network, using the genesis file from one of its members.
     #[arg(long, value_name = "FILE")]
     pub join: Option<PathBuf>,
-    /// Run a node that follows and never votes.
+    /// Create an observer node, which follows the chain and never votes.
     #[arg(long)]
     pub observer: bool,
-    /// Turns that the reveal chain lasts.
+    /// Length of the reveal chain: the number of leader slots that it covers.
     #[arg(long, default_value_t = REVEAL_LINKS_DEFAULT, value_parser = clap::value_parser!(u32).range(1024..=i64::from(REVEAL_LINKS_MAX)))]
     pub reveal_links: u32,
 }
@@ -64,26 +64,29 @@ pub fn execute(init: &Init) -> Result<(), RunError> {
     let [configuration, key_file, founding, genesis, data] =
         ["node.toml", "node.key", "institution.json", "genesis.json", "data"].map(|name| init.dir.join(name));
     if let Some(there) = [&configuration, &key_file, &founding].into_iter().find(|path| path.exists()) {
-        return Err(said(format!("{} exists: this directory has a node already", there.display())));
+        return Err(said(format!("{} exists: this directory already contains a node", there.display())));
     }
     if VoteJournal::is_expected(&data) {
-        let cure = "bring its node.toml and node.key back, or name another --dir";
-        return Err(said(format!("{} has a node's vote journal: {cure}", data.display())));
+        let cure = "restore its node.toml and node.key, or choose another --dir";
+        return Err(said(format!("{} contains a node's vote journal: {cure}", data.display())));
     }
     let text = configuration_text(init);
     Config::parse(&configuration, &text)
-        .map_err(|error| said(format!("nothing was made: {}", option_fault(&error))))?;
+        .map_err(|error| said(format!("no files were created: {}", option_fault(&error))))?;
     let joined = init.join.as_deref().map(read_genesis).transpose()?;
     let has_genesis = genesis.exists();
     if let Some((_, chain)) = &joined
         && has_genesis
         && read_genesis(&genesis)?.1 != *chain
     {
-        return Err(said(format!("{} is of another chain: move it away, or name another --dir", genesis.display())));
+        return Err(said(format!(
+            "{} belongs to a different chain: move it aside, or choose another --dir",
+            genesis.display()
+        )));
     }
     let node_key = SecretKey::from_seed(&entropy::bytes().map_err(said)?);
     let mut entry = entry_of(init, node_key.public());
-    entry.admission().map_err(|error| said(format!("nothing was made: {error}")))?;
+    entry.admission().map_err(|error| said(format!("no files were created: {error}")))?;
 
     std::fs::create_dir_all(&init.dir).map_err(|error| said(format!("{}: {error}", init.dir.display())))?;
     node_key::write(&key_file, &node_key).map_err(said)?;
@@ -92,7 +95,7 @@ pub fn execute(init: &Init) -> Result<(), RunError> {
     }
     write_new(&founding, &format!("{}\n", serde_json::to_string_pretty(&entry).map_err(said)?))?;
     write_new(&configuration, &text)?;
-    println!("made {} and the keys of a node of {}", configuration.display(), init.institution);
+    println!("created {} and the keys for the node of {}", configuration.display(), init.institution);
     if let Some((text, chain)) = joined {
         if !has_genesis {
             write_new(&genesis, &text)?;
@@ -101,10 +104,13 @@ pub fn execute(init: &Init) -> Result<(), RunError> {
         return Ok(());
     }
     println!(
-        "send {} to the founders, who found the chain with `syndic genesis new --founder FILE`;",
+        "send {} to the genesis members, who create the genesis with `syndic genesis new --founder FILE`",
         founding.display()
     );
-    println!("put the genesis file beside node.toml and start: syndic-node run --config {}", configuration.display());
+    println!(
+        "then put the genesis file next to node.toml and start the node: syndic-node run --config {}",
+        configuration.display()
+    );
     Ok(())
 }
 
@@ -142,10 +148,10 @@ fn read_genesis(path: &Path) -> Result<(String, ChainId), RunError> {
 
 fn tell_how_to_join(entry: &InstitutionEntry, file: &Path, configuration: &Path, chain: &ChainId) {
     let InstitutionEntry { code, operator, node_key, candidate, .. } = entry;
-    println!("chain {chain}: compare this with the member who sent the genesis file, by telephone");
-    println!("send {} to a member, who proposes to admit {code}:", file.display());
+    println!("chain {chain}: confirm this chain id by telephone with the member that sent the genesis file");
+    println!("send {} to a member, who then proposes to admit {code}:", file.display());
     println!("  syndic proposal new --admit institution.json --by CODE --key FILE");
-    println!("the others see these keys before they vote; read them out to who asks:");
+    println!("the members see these public keys before they vote; confirm them to any member that asks:");
     println!("  node key  {}", node_key.clone().unwrap_or_default());
     if let Some(candidate) = candidate {
         println!("  vote key  {}", candidate.vote_key);
@@ -154,10 +160,10 @@ fn tell_how_to_join(entry: &InstitutionEntry, file: &Path, configuration: &Path,
         println!("  operator  {}", key.key);
     }
     if operator.keys.len() > 1 {
-        println!("  each operator key has weight 1, and weight {} has to sign", operator.threshold);
+        println!("  each operator key has weight 1; the signing threshold is {}", operator.threshold);
     }
     println!(
-        "start the node at once, it follows as soon as it is admitted: syndic-node run --config {}",
+        "start the node now, and it will sync as soon as the institution is admitted: syndic-node run --config {}",
         configuration.display()
     );
 }

@@ -16,10 +16,8 @@ pub fn execute(config: &Config) -> Result<(), RunError> {
     let key = SecretKey::from_seed(&entropy::bytes().map_err(said)?);
     let (public, institution) = (key.public(), config.institution);
     node_key::add(&config.node_key, key).map_err(said)?;
-    println!("made the node key {public}, the last in {}", config.node_key.display());
-    println!(
-        "the node goes on with the present one, and changes over by itself when the members have approved the new one:"
-    );
+    println!("created the node key {public} and appended it to {}", config.node_key.display());
+    println!("the node keeps using its current key and switches automatically once the members approve the new one:");
     println!("  syndic proposal new --node-key {institution}={public} --by {institution} --key FILE");
     Ok(())
 }

@@ -20,8 +20,8 @@ pub fn execute(config: &Config, is_running: bool) -> Result<(), RunError> {
     let retired = if is_running {
         if VoteJournal::is_expected(&next) {
             return Err(said(format!(
-                "{} has a next vote key already: register that one; to make another, stop the node, delete the \
-                 directory, say this again, and start the node",
+                "{} already contains a next vote key: register that key. To create a different one, stop the node, \
+                 delete that directory, run this command again and start the node",
                 next.display()
             )));
         }
@@ -41,15 +41,19 @@ pub fn execute(config: &Config, is_running: bool) -> Result<(), RunError> {
     let text = serde_json::to_string_pretty(&entry).map_err(said)?;
     std::fs::write(&file, format!("{text}\n")).map_err(|error| said(format!("{}: {error}", file.display())))?;
     if let Some(retired) = retired {
-        println!("the old vote journal is in {}: it must never vote again; delete it", retired.display());
+        println!(
+            "the old vote journal was moved to {}: delete it, because it must never be used again",
+            retired.display()
+        );
     }
-    println!("made the vote key {vote_key}");
+    println!("created the vote key {vote_key}");
     println!(
         "{}",
         if is_running {
-            "the node goes on with the present one; register the new one, and it takes over with the next election:"
+            "the node keeps voting with its current key; register the new key, which takes over after the next \
+             election:"
         } else {
-            "start the node; when it is synced, register the key, and it votes an epoch or two later:"
+            "start the node and register the key once the node is synced; it will vote one or two epochs later:"
         }
     );
     println!("  syndic institution stand {} --file {} --key FILE", config.institution, file.display());

@@ -24,12 +24,13 @@ pub fn execute(config: &Config, file: &Path) -> Result<(), RunError> {
     let recovery = RecoveryFile::parse(&text).map_err(|error| fault(error.to_string()))?;
     let genesis = syndic_node_core::keys::identity::read_genesis(config)?;
     if recovery.content.chain != genesis.chain() {
-        return Err(fault("it is of another chain".to_owned()));
+        return Err(fault("the recovery belongs to a different chain".to_owned()));
     }
     state_sync::end_aside(config)?;
     let (store, start) = ChainStore::open(&config.data, &genesis).map_err(said)?;
     let result = if is_earlier_and_missing(config, &recovery)? {
-        put_back(config, &store, &recovery).map(|()| println!("recovery {} is here again", recovery.content.number))
+        put_back(config, &store, &recovery)
+            .map(|()| println!("restored the file of recovery {}", recovery.content.number))
     } else {
         open_journal(config, &recovery).and_then(|journal| {
             let is_checked = follow(config, &store, &recovery)?;
@@ -83,8 +84,8 @@ fn check_number(content: &Recovery, (number, digest): (u32, Digest)) -> Result<(
         return Ok(());
     }
     Err(said(format!(
-        "this node follows recovery {number} already; another one needs a higher number (`syndic recovery new --number`), \
-         and the signatures of the operators"
+        "this node has already applied recovery {number}; a new recovery needs a higher number (`syndic recovery new \
+         --number`) and the operators' signatures"
     )))
 }
 
@@ -102,8 +103,8 @@ fn follow(config: &Config, store: &ChainStore, recovery: &SignedRecovery) -> Res
         check_ahead(config, store, recovery)?;
         Recoveries::keep(&config.data, recovery).map_err(said)?;
         println!(
-            "kept recovery {}. This node's chain ends at block {}: start it; it fetches what is missing up to block {}, checks who \
-             signed, and goes on from there",
+            "saved recovery {}. This node's chain ends at block {}. Start the node: it will fetch the missing blocks \
+             up to block {}, verify the recovery's signatures and continue from there",
             content.number, head.height, content.height
         );
         return Ok(false);
@@ -112,14 +113,18 @@ fn follow(config: &Config, store: &ChainStore, recovery: &SignedRecovery) -> Res
         if newest != Some((content.number, content.digest())) {
             put_back(config, store, recovery)?;
         }
-        println!("this node follows recovery {} already: its chain is at block {}", content.number, head.height);
+        println!("this node has already applied recovery {}: its chain is at block {}", content.number, head.height);
         return Ok(true);
     }
-    let last = store.block(head.height).map_err(said)?.ok_or_else(|| said("this chain has no block yet"))?;
+    let last = store.block(head.height).map_err(said)?.ok_or_else(|| said("this chain has no blocks yet"))?;
     let next: EpochInForce =
         disaster_recovery::follow(store, recovery, &last).map_err(|error: LostQuorumError| said(error))?;
     Recoveries::keep(&config.data, recovery).map_err(said)?;
-    println!("the chain goes on after block {} with epoch {}, validated by", head.height, next.terms.epoch());
+    println!(
+        "the chain continues after block {} in epoch {}, with this validator set:",
+        head.height,
+        next.terms.epoch()
+    );
     for validator in next.set.validators() {
         println!("  {:<8} weight {} of {}", validator.institution, validator.weight, next.set.total());
     }
@@ -127,17 +132,21 @@ fn follow(config: &Config, store: &ChainStore, recovery: &SignedRecovery) -> Res
     std::fs::write(&checkpoint, Checkpoint::of(&next.set).to_text())
         .map_err(|error| said(format!("{}: {error}", checkpoint.display())))?;
     println!(
-        "no certificate leads from the genesis to them: whoever checks proofs of later blocks needs {} (fingerprint {})",
+        "this validator set cannot be proven from the genesis: to verify proofs of later blocks, clients need the \
+         checkpoint {} (fingerprint {})",
         checkpoint.display(),
         next.set.digest()
     );
     if config.keep > 0 {
         eprintln!(
-            "warning: this node deletes old blocks (`keep`). After a recovery others join by executing the whole chain, or from a \
-             backup: see to it that some member keeps everything"
+            "warning: this node prunes old blocks (`keep`). After a recovery, new nodes must execute the whole chain \
+             or restore a backup, so make sure that at least one member keeps the full history"
         );
     }
-    println!("start the node: it votes if its vote key is among them, and signs nothing of an older epoch any more");
+    println!(
+        "start the node: it will vote if its vote key is in this set, and will no longer sign messages for earlier \
+         epochs"
+    );
     Ok(true)
 }
 
@@ -145,12 +154,15 @@ fn follow(config: &Config, store: &ChainStore, recovery: &SignedRecovery) -> Res
 /// operator keys may change until there, so too few are no reason to refuse it.
 fn check_ahead(config: &Config, store: &ChainStore, recovery: &SignedRecovery) -> Result<(), RunError> {
     if recovery.signatures.is_empty() {
-        return Err(said("nobody has signed the recovery: the operators do so with `syndic recovery sign FILE`"));
+        return Err(said(
+            "the recovery has no signatures: the operators must sign it with `syndic recovery sign FILE`",
+        ));
     }
     match disaster_recovery::vouched(store, recovery) {
         Err(LostQuorumError::Recovery(few @ RecoveryError::FewSigned { .. })) => eprintln!(
-            "warning: by the state at block {}, {few}. Unless stakes or operator keys have changed since, run this again with a \
-             file that enough have signed. This node does not vote meanwhile; to undo that, delete {}",
+            "warning: according to the state at block {}, {few}. Unless stakes or operator keys have changed since \
+             that block, run this command again with a file that has enough signatures. Until then this node does not \
+             vote; to undo the recovery, delete {}",
             store.head().height,
             disaster_recovery::path_of(&config.data, recovery.content.number).display()
         ),
@@ -167,7 +179,7 @@ fn put_back(config: &Config, store: &ChainStore, recovery: &SignedRecovery) -> R
     // A chain that began later does not know the terms.
     let terms = store.epoch(content.epoch()).map_err(said)?;
     if terms.is_some_and(|terms| terms.after != content.height) {
-        return Err(said(format!("the chain did not go on by this recovery after block {}", content.height)));
+        return Err(said(format!("the chain did not continue with this recovery after block {}", content.height)));
     }
     Recoveries::keep(&config.data, recovery).map_err(said)
 }

@@ -28,7 +28,8 @@ pub fn execute(config: &Config, directory: &Path) -> Result<(), RunError> {
         let place = data.join(store);
         if !copying::is_free(&place)? {
             return Err(said(format!(
-                "{} is there, and a backup replaces nothing: stop the node, move chain and batches out of {}, and say the same again",
+                "{} already exists, and a restore never overwrites data: stop the node, move chain and batches out of \
+                 {}, and run this command again",
                 place.display(),
                 data.display()
             )));
@@ -51,16 +52,16 @@ pub fn execute(config: &Config, directory: &Path) -> Result<(), RunError> {
     copying::sync(data)?;
     backup::remove(&unfinished).map_err(at(&unfinished))?;
     println!(
-        "{} has the chain up to block {}: start the node, it fetches what came later",
+        "{} now has the chain up to block {}: start the node, and it will fetch the later blocks",
         data.display(),
         manifest.height
     );
     if VoteJournal::is_expected(data) {
-        println!("the vote journal is the one that was there: the node votes as before");
+        println!("the existing vote journal is unchanged: the node votes as before");
     } else if !config.observe {
         println!(
-            "there is no vote journal, for no backup has one: to vote, this node needs a new vote key before it starts\n  \
-             syndic-node new-vote-key --config node.toml"
+            "there is no vote journal, because backups never include it; to vote, create a new vote key before you \
+             start the node:\n  syndic-node new-vote-key --config node.toml"
         );
     }
     Ok(())
@@ -68,16 +69,17 @@ pub fn execute(config: &Config, directory: &Path) -> Result<(), RunError> {
 
 /// Reads all that was copied, and compares it with what the backup says of itself.
 fn check(copied: &Path, backup: &Path, chain: ChainId, manifest: &Manifest) -> Result<(), RunError> {
-    eprintln!("checking the state after block {}, and reading all blocks and batches", manifest.height);
+    eprintln!("verifying the state at block {} and reading all blocks and batches", manifest.height);
     let unusable = |cause: String| {
         said(format!(
-            "{}: the backup can't be used: {cause}; use another one, or start the node without: it fetches the chain from its peers",
+            "{}: the backup cannot be used: {cause}; use another backup, or start the node without one to fetch the \
+             chain from its peers",
             backup.display()
         ))
     };
     match open(copied, chain) {
         Ok(head) if manifest.ends_with(&head) => Ok(()),
-        Ok(head) => Err(unusable(format!("its chain ends with another block {} than it says", head.height))),
+        Ok(head) => Err(unusable(format!("its last block (height {}) does not match its manifest", head.height))),
         // The cure that goes with damage is for the stores of a node.
         Err(StorageError::Damaged { cause, .. }) => Err(unusable(cause)),
         Err(error) => Err(error.into()),
@@ -91,7 +93,7 @@ fn open(copied: &Path, chain: ChainId) -> Result<Head, StorageError> {
         cause: cause.to_owned(),
         cure: "use another backup",
     };
-    let (store, _) = ChainStore::open_or_found(copied, chain, || Err(damaged("its chain was never founded")))?;
+    let (store, _) = ChainStore::open_or_found(copied, chain, || Err(damaged("its chain is not initialized")))?;
     let (batches, is_new) = BatchStore::open_or_begin(copied, chain)?;
     if is_new {
         return Err(damaged("its batches are missing"));
@@ -152,7 +154,7 @@ mod tests {
         assert!(names(&config.data).iter().eq(["batches", "chain", "journal", "vote-journal.mark"]));
         let again = crate::commands::backup::execute(&config, &backup).unwrap_err().to_string();
         assert!(again.contains("is not empty"), "{again}");
-        check_refused(&config, &backup, "a backup replaces nothing");
+        check_refused(&config, &backup, "a restore never overwrites data");
 
         let (journal, content) =
             VoteJournal::open(&config.data, syndic_node_core::keys::identity::read_chain(&config).unwrap()).unwrap();
@@ -181,13 +183,13 @@ mod tests {
         let manifest = backup.join("backup.json");
         let text = std::fs::read_to_string(&manifest).unwrap();
         std::fs::write(&manifest, text.replace("\"height\": \"0\"", "\"height\": \"1\"")).unwrap();
-        check_refused(&config, &backup, "ends with another block");
+        check_refused(&config, &backup, "does not match its manifest");
         std::fs::write(&manifest, text.replace("\"format\": \"", "\"format\": \"0")).unwrap();
-        check_refused(&config, &backup, "this software knows format");
+        check_refused(&config, &backup, "this release supports format");
         std::fs::write(&manifest, &text[..text.len() / 2]).unwrap();
-        check_refused(&config, &backup, "was interrupted or changed");
+        check_refused(&config, &backup, "was interrupted or modified");
         std::fs::remove_file(&manifest).unwrap();
-        check_refused(&config, &backup, "it is no backup, or one that was interrupted");
+        check_refused(&config, &backup, "it is not a backup, or the backup was interrupted");
         std::fs::write(&manifest, &text).unwrap();
         let files = STORES.iter().flat_map(|store| std::fs::read_dir(backup.join(store)).unwrap());
         let tables =
@@ -198,7 +200,7 @@ mod tests {
             let mut bytes = std::fs::read(&table).unwrap();
             bytes[2] ^= 1;
             std::fs::write(&table, &bytes).unwrap();
-            check_refused(&config, &backup, "the backup can't be used");
+            check_refused(&config, &backup, "the backup cannot be used");
             bytes[2] ^= 1;
             std::fs::write(&table, &bytes).unwrap();
         }
@@ -209,7 +211,7 @@ mod tests {
         std::fs::remove_dir(&batches).unwrap();
         std::fs::rename(&aside, &batches).unwrap();
         std::fs::remove_file(backup.join("chain/CURRENT")).unwrap();
-        check_refused(&config, &backup, "the backup can't be used");
+        check_refused(&config, &backup, "the backup cannot be used");
         std::fs::remove_dir_all(backup.join("batches")).unwrap();
         check_refused(&config, &backup, "batches: ");
     }

@@ -59,7 +59,7 @@ fn start_again() -> RunError {
     // The program as it runs, also if its file was replaced meanwhile.
     let error =
         std::process::Command::new("/proc/self/exe").arg0(name).args(arguments).envs([clock::handover()]).exec();
-    RunError::Said(format!("this node could not start again by itself: {error}: start it"))
+    RunError::Said(format!("the node failed to restart itself: {error}; start it manually"))
 }
 
 /// Logs to standard error, for commands whose answer goes to standard output. Called once in a process.

@@ -62,7 +62,7 @@ fn verify(config: &Config) -> Result<String, RunError> {
             // Anybody can make a chain that executes well, and leave out of it what he likes.
             let agreed = match attested {
                 Some(height) => format!("a quorum attested the result of block {height}"),
-                None => "nothing here shows that a quorum agreed to any of it".to_owned(),
+                None => "no quorum attestation is stored for any of these blocks".to_owned(),
             };
             format!("verified {blocks} blocks and {transactions} transactions; state root {root}\n{agreed}")
         }
@@ -96,31 +96,34 @@ fn report(stored: &Stored<'_>, origin: &Origin, kept: &Kept, replayed: Option<(H
     let (head, begins) = (stored.store.head(), origin.height);
     let Kept { blocks, receipts, batches, batches_missing, attested, ref recovered } = *kept;
     let mut lines = vec![
-        format!("verified what this node has of a chain that begins after block {begins} here:"),
+        format!("verified this node's part of the chain, which begins after block {begins}:"),
         format!(
-            "{blocks} blocks up to block {} follow each other; their {receipts} receipts and {batches} batches are \
-             whole, and the certificates hold by the validators to whom the genesis leads",
+            "{blocks} blocks up to block {} form an unbroken chain; their {receipts} receipts and {batches} batches \
+             are intact, and their certificates are valid for the validator sets proven from the genesis",
             head.height
         ),
-        format!("the state has root {}, the recorded one; a quorum attested that of block {attested}", head.state_root),
+        format!(
+            "the state root {} matches the recorded root; a quorum attested the state root of block {attested}",
+            head.state_root
+        ),
     ];
     if batches_missing > 0 {
-        lines.push(format!("{batches_missing} batches of these blocks are not here"));
+        lines.push(format!("{batches_missing} batches of these blocks are not stored on this node"));
     }
     // Where that block was executed again, the stake of those who signed was counted.
     for (after, validators) in recovered.iter().filter(|(after, _)| replayed.is_none_or(|(from, _)| from >= *after)) {
         lines.push(format!(
-            "after block {after} a recovery file alone says who validates, and nothing here tells whether enough \
-             operators signed it: compare it with the others', and the validators' fingerprint {validators}"
+            "after block {after} the validator set comes from a recovery file, and this node cannot check that enough \
+             operators signed it: compare the file and the validator set fingerprint {validators} with other members"
         ));
     }
     lines.push(match replayed {
         Some((from, transactions)) => {
-            format!("executed again: {transactions} transactions, from the snapshot of block {from} on")
+            format!("re-executed {transactions} transactions, starting from the snapshot of block {from}")
         }
-        None => "not executed again: this node has no earlier state to begin with".to_owned(),
+        None => "not re-executed: this node has no earlier state to start from".to_owned(),
     });
-    lines.push(format!("what was before block {begins} only a node can verify that keeps everything"));
+    lines.push(format!("only a node with the full history can verify the chain before block {begins}"));
     lines.join("\n")
 }
 
@@ -153,7 +156,7 @@ impl Stored<'_> {
         let found = self.store.inspect_block(height).map_err(said)?;
         let found = found.ok_or_else(|| self.damaged(format!("block {height} is missing")))?;
         if parent.is_some_and(|parent| found.block.parent != parent) {
-            return Err(self.damaged(format!("block {height} does not follow the one below it")));
+            return Err(self.damaged(format!("block {height} does not link to the previous block")));
         }
         Ok(found)
     }
@@ -173,22 +176,24 @@ impl Stored<'_> {
         let height = found.block.height;
         let wrong = |reason: String| self.damaged(format!("block {height}: {reason}"));
         if let Some(finalization) = self.store.finalization(height).map_err(said)? {
-            let finalization =
-                finalization.verify(set).map_err(|error| wrong(format!("its finalization does not hold: {error}")))?;
+            let finalization = finalization
+                .verify(set)
+                .map_err(|error| wrong(format!("its finalization certificate is invalid: {error}")))?;
             if finalization.subject != Subject::Finalize(found.digest) {
-                return Err(wrong("its finalization is of another block".to_owned()));
+                return Err(wrong("its finalization certificate is for a different block".to_owned()));
             }
         }
         let Some(certificate) = self.store.attested(height).map_err(said)? else { return Ok(None) };
-        let certificate =
-            certificate.verify(set).map_err(|error| wrong(format!("its attestation does not hold: {error}")))?;
+        let certificate = certificate
+            .verify(set)
+            .map_err(|error| wrong(format!("its attestation certificate is invalid: {error}")))?;
         let attestation = certificate.attestation;
         if (attestation.height, attestation.block) != (height, found.digest) {
-            return Err(wrong("its attestation is of another block".to_owned()));
+            return Err(wrong("its attestation certificate is for a different block".to_owned()));
         }
         if (attestation.state_root, attestation.receipts_root) != roots {
             let (own, attested) = (roots.0, attestation.state_root);
-            return Err(wrong(format!("it has state root {own} here, a quorum attested {attested}")));
+            return Err(wrong(format!("its stored state root is {own}, but a quorum attested {attested}")));
         }
         Ok(Some(attestation))
     }
@@ -199,7 +204,9 @@ impl Stored<'_> {
         if is_recovered && self.recoveries.of_epoch(epoch).is_none() {
             return said(disaster_recovery::missing(&self.config.data, epoch));
         }
-        self.damaged(format!("block {height} is of epoch {epoch}, and nothing here leads to its validators"))
+        self.damaged(format!(
+            "block {height} belongs to epoch {epoch}, whose validator set cannot be proven from the stored data"
+        ))
     }
 }
 

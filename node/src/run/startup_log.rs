@@ -9,17 +9,13 @@ use syndic_storage::{ChainStart, ChainStore, StorageError};
 pub(crate) fn report(chain: &ChainStore, start: &ChainStart) -> Result<bool, StorageError> {
     match start {
         ChainStart::Created { entries, took } => {
-            tracing::info!(
-                entries,
-                took_ms = took.as_millis() as u64,
-                "new chain: the state of the genesis was written"
-            );
+            tracing::info!(entries, took_ms = took.as_millis() as u64, "new chain: wrote the genesis state");
             Ok(false)
         }
         ChainStart::Resumed { head, entries, clean, took } => {
             let is_snapshot = chain.origin()?.is_some_and(|origin| origin.height == head.height);
             let found = match (is_snapshot, clean) {
-                (true, _) => "it is as its snapshot left it",
+                (true, _) => "it was imported from a snapshot",
                 (false, true) => "the last shutdown was clean",
                 (false, false) => "the last process was killed or crashed, or this is a backup",
             };
@@ -28,7 +24,7 @@ pub(crate) fn report(chain: &ChainStore, start: &ChainStart) -> Result<bool, Sto
                 entries,
                 state_root = %head.state_root,
                 took_ms = took.as_millis() as u64,
-                "chain found: {found}; the state tree was rebuilt and has the recorded root"
+                "chain found: {found}; the rebuilt state tree matches the recorded root"
             );
             Ok(!is_snapshot)
         }

@@ -289,8 +289,8 @@ impl Host {
         let (last, after) = (self.core.last_final().0, next.terms.after);
         if last != after {
             self.stopper.fail(format!(
-                "the consortium goes on after block {after}, and block {last} is final here: what lies between was promised to \
-                 somebody; agree with the others on a recovery that goes on from this node's last block"
+                "the network continues after block {after}, which would discard this node's finalized block {last}; \
+                 agree with the other members on a recovery that continues from this node's last block"
             ));
             return Ok(Vec::new());
         }
@@ -317,7 +317,7 @@ impl Host {
             validators,
             votes = config.me.is_some(),
             after = next.terms.after.get(),
-            "an epoch begins"
+            "new epoch started"
         );
         self.outstanding.begin(next.terms.epoch());
         self.epochs.enter(next);
@@ -511,7 +511,7 @@ impl Host {
                 if self.board.post_evidence(evidence)
                     && let Some((validator, _, view)) = offence
                 {
-                    tracing::warn!(%validator, %view, "a validator contradicted itself; the evidence is kept");
+                    tracing::warn!(%validator, %view, "a validator equivocated; the evidence was saved");
                 }
             }
             Output::KeepBlock(block) => {

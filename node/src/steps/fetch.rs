@@ -378,8 +378,8 @@ impl Fetcher {
             let LostQuorumError::Recovery(error) = error else { return };
             self.unvouched.call_once(|| {
                 tracing::warn!(
-                    "after block {own} this node needs the operators' word, but by its state {error}; if it gets no further, \
-                     have more of them sign, and run `syndic-node recover FILE` again"
+                    "this node needs the recovery to sync past block {own}, but according to its state {error}; if the \
+                     node makes no progress, collect more operator signatures and run `syndic-node recover FILE` again"
                 );
             });
         };

@@ -132,7 +132,7 @@ pub fn messages(
                 if Recovery::count_until(status.epoch) > Recovery::count_until(epoch.terms.epoch()) && !has_warned {
                     has_warned = true;
                     tracing::warn!(
-                        "others go on after a recovery that this node does not follow: get the recovery file from their \
+                        "peers have applied a recovery that this node does not have: get the recovery file from their \
                          operators, stop this node, and run `syndic-node recover FILE`"
                     );
                 }
@@ -253,7 +253,7 @@ async fn judge(
         },
         Err(invalid) => {
             shared.arriving.end(&digest);
-            tracing::warn!("a batch of a peer is invalid: {invalid}");
+            tracing::warn!("a peer sent an invalid batch: {invalid}");
             Verdict::Reject
         }
     }

@@ -85,7 +85,8 @@ impl Sealer {
                 // The epoch began after they came, or the members decided. Nobody would take a batch of theirs.
                 tracing::warn!(
                     transactions = count,
-                    "nobody takes batches of this institution now; what waited is dropped: send it to another node"
+                    "dropped transactions from the mempool because peers do not accept this institution's batches now: \
+                     submit them to another node"
                 );
                 self.pending.forget(transactions.iter().map(|transaction| &transaction.id));
                 continue;

@@ -34,7 +34,7 @@ pub async fn requests(shared: Arc<Shared>, open: OpenBlocks, mut incoming: mpsc:
             match answer(&shared, &open, request) {
                 // The asker turns to another peer if it gets no answer.
                 Ok(response) => drop(shared.network.respond(token, &response)),
-                Err(error) => tracing::warn!("a peer's request was not answered: {error}"),
+                Err(error) => tracing::warn!("failed to answer a peer's request: {error}"),
             }
         });
     }

@@ -41,7 +41,10 @@ const SHOWN_BEFORE: usize = 80;
 pub(crate) async fn report(shared: Arc<Shared>, stopper: Stopper, mut heard: mpsc::Receiver<AttestationCertificate>) {
     let Some(quorum) = heard.recv().await else { return };
     if let Err(error) = shared.store.save_attested(&quorum) {
-        tracing::warn!("the next start will not know of it at once: {error}");
+        tracing::warn!(
+            "failed to store the quorum's conflicting attestation; after a restart the divergence will not be detected \
+             immediately: {error}"
+        );
     }
     let inquiry = Inquiry { shared, until: Instant::now() + INQUIRY_MAX };
     stopper.rest_to_end(inquiry.report(&quorum.attestation).await);
@@ -62,14 +65,17 @@ impl Inquiry {
         let own = self.shared.store.roots(first.height).ok().flatten().unwrap_or_default();
         let (mut receipt, mut entry) = ("none".to_owned(), None);
         if own == roots_of(&first) {
-            entry = Some("none: the state is the same, and elects others for the next epoch here".to_owned());
+            entry = Some(
+                "none: the state is the same, but this node elected a different validator set for the next epoch"
+                    .to_owned(),
+            );
         } else if own.1 != first.receipts_root {
             (receipt, entry) = match self.first_receipt(&first).await {
                 Some((position, here, there)) => (
                     format!("{position}: {} here, {} for the quorum", told(here.as_ref()), told(there.as_ref())),
                     here.zip(there).and_then(|(here, there)| other_rest(&here, &there)),
                 ),
-                None => ("not known: no peer gave the quorum's receipts".to_owned(), None),
+                None => ("unknown: no peer provided the quorum's receipts".to_owned(), None),
             };
         }
         let entry = match entry {
@@ -77,19 +83,23 @@ impl Inquiry {
             None if self.shared.store.head().state_root == noticed.state_root => "none".to_owned(),
             None => self.first_entry(noticed).await.unwrap_or_else(|| {
                 let height = noticed.height;
-                format!("not known: that takes a peer whose last block is {height}, and this node must stand there too")
+                format!(
+                    "unknown: the comparison needs this node and a peer to both have block {height} as their last block"
+                )
             }),
         };
         let (height, block, chain) = (first.height, first.block, self.shared.data.join("chain"));
         [
-            format!("{OTHER_RESULT}, and stopped: its software or its data is faulty"),
-            format!("first block with another result: {height}, {block}; the same is known up to block {same}"),
+            format!("{OTHER_RESULT}, so the node stopped: its software or its data is faulty"),
+            format!(
+                "first block with a different result: {height}, {block}; results are known to match up to block {same}"
+            ),
             format!("state root: {} here, {} for the quorum", own.0, first.state_root),
             format!("first receipt that differs: {receipt}"),
-            format!("first entry of the state that differs: {entry}"),
+            format!("first state entry that differs: {entry}"),
             format!(
-                "what to do: run the version that the others run (syndic-node version); move {} away, so that the chain is \
-                 fetched and executed anew; leave the vote journal where it is",
+                "what to do: install the release that the other members run (compare `syndic-node version`); move {} \
+                 aside so that the node fetches and re-executes the chain; leave the vote journal in place",
                 chain.display()
             ),
         ]
@@ -146,11 +156,12 @@ impl Inquiry {
             let there = self.proof(after, key).await?;
             let Some(digest) = search.compare(&here, &there) else { continue };
             if !here.bucket.iter().any(|(known, _)| *known == digest) {
-                return Some(format!("one that is missing here; the digest of its key is {digest}"));
+                return Some(format!("an entry that is missing on this node; the digest of its key is {digest}"));
             }
             let key = self.key_of(digest).await?;
             let here = value(&self.own_proof(after, &key)?);
-            let there = self.proof(after, key).await.map_or_else(|| "another value".to_owned(), |proof| value(&proof));
+            let there =
+                self.proof(after, key).await.map_or_else(|| "a different value".to_owned(), |proof| value(&proof));
             let [here, there] = from_difference(&here, &there);
             return Some(format!("{key:?}: {here} here, {there} for the quorum"));
         }
@@ -244,8 +255,7 @@ fn other_rest(here: &Receipt, there: &Receipt) -> Option<String> {
         Place::Issue => StateKey::Asset(ours.asset),
     };
     let (ours, theirs) = (ours.after, theirs.after);
-    (is_of_same && ours != theirs)
-        .then(|| format!("{key:?}: {ours} here, {theirs} for the quorum, in the smallest unit"))
+    (is_of_same && ours != theirs).then(|| format!("{key:?}: {ours} here, {theirs} for the quorum, in minor units"))
 }
 
 fn value(proof: &StateProof) -> String {

@@ -112,7 +112,7 @@ pub(crate) async fn watch(shared: Arc<Shared>, stopper: Stopper, config: Config,
             tracing::info!(
                 height = height.get(),
                 missed_seconds = time.since(standing.head.timestamp) / 1000,
-                "this node was away for long: it starts again, in the same process, and begins anew with a snapshot"
+                "this node is far behind: restarting in the same process to resync from a snapshot"
             );
             return stopper.start_again();
         }

@@ -103,7 +103,7 @@ pub(crate) async fn join(config: &Config, identity: &Identity) -> Result<(), Run
     let listener = syndic_api::bind(config).await?;
     // What agreement says is not for a node without a chain: it waits in its queues.
     let (network, _incoming) = Network::start(own_key.network(allowed.clone())).await.map_err(said)?;
-    let progress = Arc::new(Progress::new("it looks for a peer with a snapshot".to_owned()));
+    let progress = Arc::new(Progress::new("looking for a peer with a snapshot".to_owned()));
     let answering = tokio::spawn(syndic_api::serve_joining(listener, progress.clone()));
     let joining = Joining {
         config,
@@ -138,7 +138,10 @@ pub(crate) async fn join(config: &Config, identity: &Identity) -> Result<(), Run
 /// Another process is about it, or the disk fails.
 pub(crate) fn end_aside(config: &Config) -> Result<(), RunError> {
     if let Some(kept) = ChainStore::restore_aside(&config.data, config.keep == 0)? {
-        tracing::info!("{}: the chain that ended here is kept there, and nobody needs it to go on", kept.display());
+        tracing::info!(
+            "{}: the chain from before the resync was moved here; the node no longer needs it",
+            kept.display()
+        );
     }
     Ok(())
 }
@@ -164,12 +167,12 @@ impl Joining<'_> {
     async fn run(&self) -> Result<(), RunError> {
         loop {
             let Some((source, snapshot)) = self.newest().await else {
-                tracing::info!("no peer has a snapshot: what is missing of the chain is fetched block by block");
+                tracing::info!("no peer has a snapshot: fetching the missing blocks one by one");
                 let _ = std::fs::remove_dir_all(self.config.data.join("joining"));
                 return Ok(());
             };
             let (height, parts) = (snapshot.block.height.get(), snapshot.parts());
-            tracing::info!(height, parts, "joining from a snapshot");
+            tracing::info!(height, parts, "starting state sync from a snapshot");
             let directory = self.config.data.join("joining").join(snapshot.attested.attestation.state_root.short());
             std::fs::create_dir_all(&directory).map_err(|error| said(format!("{}: {error}", directory.display())))?;
             let place = (source, snapshot.block.height);
@@ -177,10 +180,10 @@ impl Joining<'_> {
                 self.withheld.lock().unwrap_or_else(PoisonError::into_inner).insert(place);
                 continue;
             }
-            tracing::info!("all parts of the snapshot are there: taking them in");
+            tracing::info!("downloaded all parts of the snapshot; importing them");
             if self.adopt(&source, snapshot, &directory).await? {
                 let _ = std::fs::remove_dir_all(self.config.data.join("joining"));
-                tracing::info!(height, "the chain begins with the snapshot");
+                tracing::info!(height, "state sync complete: the chain starts from the snapshot");
                 return Ok(());
             }
         }
@@ -198,7 +201,7 @@ impl Joining<'_> {
     }
 
     fn shun(&self, peer: &PublicKey, reason: &str) {
-        tracing::warn!(%peer, "a peer is not asked again: {reason}");
+        tracing::warn!(%peer, "excluding a peer from state sync: {reason}");
         self.shunned.lock().unwrap_or_else(PoisonError::into_inner).insert(*peer);
     }
 
@@ -217,9 +220,12 @@ impl Joining<'_> {
             }
             let is_alone = self.peers().is_empty();
             let waits_for = if is_alone {
-                format!("no peer has let this node in so far: has {} been admitted?", self.config.institution)
+                format!(
+                    "no peer has accepted a connection from this node yet: has {} been admitted?",
+                    self.config.institution
+                )
             } else {
-                "none of its peers has answered with a snapshot so far".to_owned()
+                "no peer has offered a snapshot yet".to_owned()
             };
             self.progress.say(SAY_EVERY, waits_for);
             tokio::time::sleep(if is_alone { FIRST_PEER_PAUSE } else { PAUSE }).await;
@@ -245,7 +251,7 @@ impl Joining<'_> {
                 }
             };
             if offered.id_parts > ID_PARTS_MAX || offered.block_parts > BLOCK_PARTS_MAX {
-                self.shun(&peer, "its snapshot has more parts than there can be");
+                self.shun(&peer, "its snapshot has too many parts");
                 continue;
             }
             let height = offered.block.height;
@@ -410,7 +416,7 @@ impl Joining<'_> {
                 return Ok(None);
             }
             if !is_elsewhere && !incoming.admits(bytes, snapshot, number) {
-                self.shun(peer, &format!("its part {number} can't be of the snapshot that a quorum attested"));
+                self.shun(peer, &format!("its part {number} does not belong to the snapshot that a quorum attested"));
                 return Ok(None);
             }
             // Whole or not at all: what is there is not fetched again.
@@ -433,10 +439,10 @@ impl Joining<'_> {
         let work = tokio::task::spawn_blocking(move || {
             let tell = |done| {
                 let left = progress::left(done, parts, begun.elapsed());
-                progress.say(PROGRESS_EVERY, format!("took in {done} of {parts} parts of the snapshot{left}"));
+                progress.say(PROGRESS_EVERY, format!("imported {done} of {parts} parts of the snapshot{left}"));
                 if done == parts {
                     // This has no parts any more, and takes a while with millions of accounts.
-                    progress.say(Duration::ZERO, "checking the snapshot as a whole, and writing it out".to_owned());
+                    progress.say(Duration::ZERO, "verifying the complete snapshot and writing it to disk".to_owned());
                 }
             };
             let part = |number| load(&directory, number);

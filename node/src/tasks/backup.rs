@@ -117,10 +117,10 @@ fn answer(data: &Path, id: ChainId, chain: &ChainStore, batches: &BatchStore) {
                 Ok(head) => tracing::info!(
                     height = head.height.get(),
                     took_ms = begun.elapsed().as_millis() as u64,
-                    "copied chain and batches for a backup"
+                    "copied the chain and the batches for a backup"
                 ),
                 Err(error) => {
-                    tracing::warn!("no copy for a backup could be made: {error}");
+                    tracing::warn!("failed to copy the chain for a backup: {error}");
                     refuse(data);
                 }
             }
@@ -165,7 +165,7 @@ impl Request {
         });
         // Who had it until now has deleted it.
         if !is_locked || !path.exists() {
-            return Err(said("another backup of this node is being made: wait until it is done"));
+            return Err(said("another backup of this node is in progress: wait until it has finished"));
         }
         let placed = Self { data: data.to_owned(), _locked: file };
         // That of somebody who was killed.
@@ -179,7 +179,7 @@ impl Request {
     /// The node has refused.
     pub(crate) fn check_standing(&self) -> Result<(), RunError> {
         if !request(&self.data).exists() {
-            return Err(said("the node can't copy its chain now: its log says why"));
+            return Err(said("the node cannot copy its chain now: see its log for the reason"));
         }
         Ok(())
     }
@@ -193,12 +193,12 @@ impl Request {
         while !copy(&self.data).exists() {
             self.check_standing()?;
             if !ChainStore::is_in_use(&self.data) {
-                return Err(said("the node ended before its chain was copied: say the same again"));
+                return Err(said("the node stopped before its chain was copied: run this command again"));
             }
             if begun.elapsed() > PATIENCE && !unfinished(&self.data).exists() {
                 return Err(said(format!(
-                    "the process that uses {} does not answer: if it is a node that starts or prunes its chain, or another command, \
-                     try again later",
+                    "the process that uses {} does not respond: if the node is starting or pruning, or another command \
+                     is running, try again later",
                     self.data.display()
                 )));
             }

@@ -33,7 +33,7 @@ pub(crate) async fn remove(shared: Arc<Shared>, stopper: Stopper) {
             let looked = tokio::task::spawn_blocking(move || looking.batches.remove_abandoned(&looking.store)).await;
             match looked {
                 Ok(Ok(Some(0))) => {}
-                Ok(Ok(Some(removed))) => tracing::info!(removed, "batches that no block had listed in time are gone"),
+                Ok(Ok(Some(removed))) => tracing::info!(removed, "removed expired batches that no block included"),
                 Ok(Ok(None)) | Err(_) => break,
                 Ok(Err(error)) => {
                     stopper.meet(&error);

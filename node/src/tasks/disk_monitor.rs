@@ -51,7 +51,7 @@ pub(crate) async fn watch(shared: Arc<Shared>, stopper: Stopper) {
         if rests_since.get_or_insert_with(Instant::now).elapsed() >= REST_MIN
             && tokio::task::spawn_blocking(move || serves_again(&looking)).await.unwrap_or(false)
         {
-            tracing::info!("the disk serves again: this node starts again, in the same process");
+            tracing::info!("the disk is usable again: restarting in the same process to leave read-only mode");
             return stopper.start_again();
         }
     }
@@ -65,7 +65,7 @@ pub(crate) fn check_room(data: &Path) -> Result<(), StorageError> {
     match free_bytes(data) {
         Ok(free) if free < FREE_BYTES_MIN => Err(StorageError::Disk {
             path: data.to_owned(),
-            cause: format!("only {free} bytes are free, {FREE_BYTES_MIN} must stay free"),
+            cause: format!("only {free} bytes are free, but at least {FREE_BYTES_MIN} bytes are required"),
         }),
         // Where the system does not say, the first write that fails does.
         _ => Ok(()),

@@ -44,8 +44,8 @@ pub(crate) async fn run(shared: Arc<Shared>, own: SecretKey, next: Arc<NextKey>)
         let jail = shared.epoch().terms.jailed.iter().find(|(code, _)| *code == shared.institution).copied();
         if jail != known_jail && jail.is_some() {
             tracing::warn!(
-                "this validator missed too many of its turns and is not elected any more: repair the cause, then say \
-                 `syndic institution unjail {}`",
+                "this validator is jailed for missing too many leader slots and cannot be elected: fix the cause, then \
+                 run `syndic institution unjail {}`",
                 shared.institution
             );
         }
@@ -150,7 +150,7 @@ async fn say(shared: &Shared, vote_key: &SecretKey, instructions: Vec<Instructio
         for verdict in shared.submitter.submit_all(vec![Ok(transaction.sign(&keys))], None).await {
             // It is tried again; another node may have brought the same accusation.
             if let Err(error) = verdict {
-                tracing::debug!("a duty of this node's validator was not taken: {error}");
+                tracing::debug!("this validator's readiness or evidence transaction was not accepted: {error}");
             }
         }
     }

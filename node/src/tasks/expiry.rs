@@ -50,7 +50,7 @@ pub(crate) async fn run(shared: Arc<Shared>, overdue: Arc<Overdue>, node_key: Se
         for (some, verdict) in due.iter().zip(shared.submitter.submit_all(transactions, None).await) {
             // It is tried again; another node may have done it.
             let Err(error) = verdict else { continue };
-            tracing::debug!("what is over was not returned yet: {error}");
+            tracing::debug!("the transaction that releases expired reservations was not accepted: {error}");
             // A share that is used up says nothing about them either.
             let is_judged = match error {
                 SubmitError::Skipped(reason) => reason != SkipReason::IdTableFull,

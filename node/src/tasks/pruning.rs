@@ -16,9 +16,11 @@ pub(crate) fn warning(config: &Config, parameters: &Parameters) -> Option<&'stat
     if config.keep == 0 {
         None
     } else if parameters.epoch_length == 0 {
-        Some("`keep` has no effect: only epochs that are over are forgotten, and this chain has no `epoch_length`")
+        Some("`keep` has no effect: only completed epochs are pruned, and this chain has no `epoch_length`")
     } else if config.snapshot_every > config.keep {
-        Some("`snapshot_every` is above `keep`: at times this node has no snapshot for those who join")
+        Some(
+            "`snapshot_every` is greater than `keep`: at times this node will have no snapshot to serve for state sync",
+        )
     } else {
         None
     }
@@ -48,7 +50,7 @@ pub(crate) async fn prune(shared: Arc<Shared>, stopper: Stopper, keep: u64) {
                 height = pruned.height.get(),
                 blocks = pruned.blocks,
                 batches = pruned.batches,
-                "what is older than `keep` is gone: the chain begins after this height"
+                "pruned history older than `keep`: the stored chain now begins after this height"
             ),
             Ok(Ok(None)) | Err(_) => {}
             Ok(Err(error)) => stopper.meet(&error),

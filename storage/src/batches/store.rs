@@ -115,7 +115,7 @@ impl BatchStore {
         let batch = Batch::decode(&body);
         let batch = batch.map_err(|error| self.database.damaged(format!("batch {digest}: {error}")))?;
         if batch.content.digest() != *digest {
-            return Err(self.database.damaged(format!("batch {digest} has other content than when it was stored")));
+            return Err(self.database.damaged(format!("the content of batch {digest} does not match its digest")));
         }
         let ids = batch.content.transactions.iter().map(|transaction| transaction.content.id()).collect();
         Ok(Some(StoredBatch(CheckedBatch { digest: *digest, ids, batch, bytes: body.len() })))
@@ -165,7 +165,7 @@ impl BatchStore {
     pub(crate) fn looked_through(&self) -> Result<Option<LookedThrough>, StorageError> {
         let Some(note) = self.database.get::<Metadata>(&metadata::LOOKED_THROUGH)? else { return Ok(None) };
         let (before, height) = tables::decode::<EncodedLookedThrough>(&note)
-            .map_err(|cause| self.database.damaged(format!("the note of abandoned batches: {cause}")))?;
+            .map_err(|cause| self.database.damaged(format!("the batch garbage collection record: {cause}")))?;
         Ok(Some(LookedThrough { before, height }))
     }
 

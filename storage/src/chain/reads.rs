@@ -68,11 +68,11 @@ impl ChainStore {
         let head = published.head;
         drop(published);
         let value = value.map(|value| Bytes::try_from(codec::encode(&value))).transpose();
-        let value = value.map_err(|error| StorageError::defect(format!("a value of the state: {error}")))?;
-        let bucket = List::try_from(bucket)
-            .map_err(|error| StorageError::defect(format!("a bucket of the state tree: {error}")))?;
-        let siblings = List::try_from(siblings)
-            .map_err(|error| StorageError::defect(format!("a path of the state tree: {error}")))?;
+        let value = value.map_err(|error| StorageError::defect(format!("state value: {error}")))?;
+        let bucket =
+            List::try_from(bucket).map_err(|error| StorageError::defect(format!("state tree bucket: {error}")))?;
+        let siblings =
+            List::try_from(siblings).map_err(|error| StorageError::defect(format!("state tree path: {error}")))?;
         Ok((head, StateProof { key: *key, value, bucket, siblings }))
     }
 
@@ -215,8 +215,8 @@ impl ChainStore {
         let Some((height, position, batch, place)) = found else { return Ok(None) };
         let block = self.block(height)?;
         let batch = block.and_then(|block| block.batches.get(usize::from(batch)).copied());
-        let batch =
-            batch.ok_or_else(|| self.database.damaged(format!("the block of transaction {id} lacks its batch")))?;
+        let batch = batch
+            .ok_or_else(|| self.database.damaged(format!("the block of transaction {id} does not list its batch")))?;
         Ok(Some(TransactionLocation { height, position, batch, place }))
     }
 

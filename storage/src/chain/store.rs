@@ -308,7 +308,7 @@ impl ChainStore {
 /// Writes the genesis. If it is interrupted the instance still counts as new, and the next start begins again.
 fn create(database: &Database, chain: ChainId, genesis: Genesis) -> Result<Published, StorageError> {
     if genesis.chain() != chain {
-        return Err(StorageError::defect("the genesis changed while the chain was founded"));
+        return Err(StorageError::defect("the genesis changed while the chain was being initialized"));
     }
     let created = genesis.created;
     let mut writes = Writes::default();
@@ -336,7 +336,8 @@ fn create(database: &Database, chain: ChainId, genesis: Genesis) -> Result<Publi
     let head = Head::after(&block, tree.root(), receipts_root(&[]));
     writes.put::<Blocks>(database, &head.height, &block)?;
     writes.put::<BlockHeights>(database, &head.block, &head.height)?;
-    let no_receipts = BlockReceipts::new(&[]).ok_or_else(|| StorageError::defect("no receipts fit"))?;
+    let no_receipts = BlockReceipts::new(&[])
+        .ok_or_else(|| StorageError::defect("cannot encode the receipts of the genesis block"))?;
     writes.put::<Receipts>(database, &head.height, &no_receipts)?;
     writes.put::<Roots>(database, &head.height, &(head.state_root, head.receipts_root))?;
     writes.put::<Metadata>(database, &metadata::HEAD, &encode_head(&head))?;
@@ -347,9 +348,9 @@ fn create(database: &Database, chain: ChainId, genesis: Genesis) -> Result<Publi
 /// The note of the last block, with the roots that are in a table of their own.
 fn stored_head(database: &Database) -> Result<Head, StorageError> {
     let note = database.get::<Metadata>(&metadata::HEAD)?;
-    let note = note.ok_or_else(|| database.damaged("the note of the last block is missing"))?;
+    let note = note.ok_or_else(|| database.damaged("the chain head record is missing"))?;
     let decoded: Result<EncodedHead, String> = tables::decode(&note);
-    let head = decoded.map_err(|cause| database.damaged(format!("the note of the last block: {cause}")))?;
+    let head = decoded.map_err(|cause| database.damaged(format!("the chain head record: {cause}")))?;
     let (epoch, view, height, block, timestamp) = head;
     let roots = database.get::<Roots>(&height)?;
     let (state_root, receipts_root) =
@@ -374,12 +375,15 @@ fn resume(database: &Database) -> Result<Published, StorageError> {
     if tree.root() != head.state_root {
         let (found, height, expected) = (tree.root(), head.height, head.state_root);
         return Err(database.damaged(format!(
-            "the stored state has root {found}, after block {height} it had {expected}: an entry was changed or lost"
+            "the stored state has root {found}, but the root recorded for block {height} is {expected}: an entry was \
+             changed or lost"
         )));
     }
     let block = database.get::<Blocks>(&head.height)?;
     if block.is_none_or(|block| block.digest() != head.block) {
-        return Err(database.damaged(format!("block {} is missing or another than the one executed", head.height)));
+        return Err(
+            database.damaged(format!("block {} is missing or differs from the block that was executed", head.height))
+        );
     }
     let mut executed = ExecutedIdSet::default();
     for entry in database.scan::<ExecutedIds>(&all, Direction::Forward)? {

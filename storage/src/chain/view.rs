@@ -51,7 +51,7 @@ impl<'a> StateView<'a> {
     }
 
     fn value_at(&self, key: &StateKey, digest: &Digest) -> Result<Option<StateValue>, StorageError> {
-        let damaged = |cause| self.store.database.damaged(format!("a value of the state: {cause}"));
+        let damaged = |cause| self.store.database.damaged(format!("state value: {cause}"));
         let digest = match self.published.tree.kept(digest) {
             None => return Ok(None),
             Some(Kept::Value(bytes)) => return codec::decode_trusted(bytes).map(Some).map_err(damaged),
@@ -246,8 +246,7 @@ impl<'a> StateSnapshot<'a> {
         }
         Ok(self.entries(&range)?.map(|entry| {
             let (key, value) = entry?;
-            let key =
-                tables::decode(&key).map_err(|cause| self.database.damaged(format!("a key of the state: {cause}")))?;
+            let key = tables::decode(&key).map_err(|cause| self.database.damaged(format!("state key: {cause}")))?;
             Ok((key, self.database.decode::<State>(&value)?))
         }))
     }

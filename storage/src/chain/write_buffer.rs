@@ -210,7 +210,7 @@ impl Writer {
         };
         let result = done.thread.join();
         result
-            .map_err(|_| StorageError::defect("the thread that makes table files panicked"))?
+            .map_err(|_| StorageError::defect("the thread that writes table files panicked"))?
             .map(|()| Some(done.until))
     }
 }

@@ -198,7 +198,7 @@ impl Database {
                 Ok((database, false))
             }
             Some(Some(found)) => Err(StorageError::WrongChain { path: path.to_owned(), found, expected: chain }),
-            Some(None) | None => Err(database.damaged("the note of the chain id is missing or unreadable")),
+            Some(None) | None => Err(database.damaged("the chain id record is missing or unreadable")),
         }
     }
 
@@ -568,14 +568,14 @@ fn with_log(error: StorageError, logs: &LogsEnd) -> StorageError {
 const fn lost_with_log(instance: Instance) -> &'static str {
     match instance {
         Instance::Chain => {
-            "the blocks after that are gone here, and are fetched and executed again if what is left fits together; \
-             unless the power failed, have the disk examined"
+            "the blocks after that point are lost on this node, which will fetch and re-execute them if the remaining \
+             data is consistent; check the disk unless there was a power failure"
         }
         Instance::Batches => {
-            "the batches after that are gone here, and fetched again where a block lists them; unless the power \
-             failed, have the disk examined"
+            "the batches after that point are lost on this node, which will fetch those that a block lists; check the \
+             disk unless there was a power failure"
         }
-        Instance::Journal => "the journal must not vote",
+        Instance::Journal => "the journal must not be used for voting",
     }
 }
 
@@ -589,8 +589,8 @@ fn check_families(path: &Path, instance: Instance, tables: &[Family]) -> Result<
         None => Ok(()),
         Some(foreign) => Err(StorageError::Damaged {
             path: path.to_owned(),
-            cause: format!("it holds the table {foreign}, which belongs elsewhere"),
-            cure: "put the directories back in their places: chain, batches and journal each hold their own tables",
+            cause: format!("it contains the table {foreign}, which belongs to a different store"),
+            cure: "move the chain, batches and journal directories back to their original places",
         }),
     }
 }

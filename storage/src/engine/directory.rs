@@ -18,7 +18,7 @@ pub(crate) fn files(path: &Path) -> Result<Vec<(String, u64)>, StorageError> {
     let entries = std::fs::read_dir(path).map_err(|error| match error.kind() {
         std::io::ErrorKind::NotADirectory => StorageError::Damaged {
             path: path.to_owned(),
-            cause: "it is a file, and should be a directory".to_owned(),
+            cause: "expected a directory, found a file".to_owned(),
             cure: CURE_RESYNC,
         },
         _ => disk_error(path, &error),
@@ -74,7 +74,7 @@ pub(crate) fn is_new(path: &Path) -> Result<bool, StorageError> {
         None => Ok(true),
         Some((name, _)) => Err(StorageError::Damaged {
             path: path.join("CURRENT"),
-            cause: format!("the file is missing, though {name} is there"),
+            cause: format!("the file is missing, although {name} exists"),
             cure: CURE_RESYNC,
         }),
     }

@@ -10,13 +10,14 @@ use syndic_types::genesis::ChainId;
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum StorageError {
     /// A file that the storage engine would mistake for one of its own.
-    #[error("{} does not belong to this store: move it elsewhere and start again; nothing is lost", path.display())]
+    #[error("{} does not belong to this store: move it elsewhere and start the node again; no data is \
+             lost", path.display())]
     Stray {
         /// The file.
         path: PathBuf,
     },
     /// The disk refused: full, failing, read-only, not permitted. What was promised is still there.
-    #[error("the disk refused to serve {}: {cause}: {}; nothing is lost", path.display(), disk_cure(cause))]
+    #[error("disk error at {}: {cause}; {}; no data is lost", path.display(), disk_cure(cause))]
     Disk {
         /// The directory or file.
         path: PathBuf,
@@ -24,7 +25,7 @@ pub enum StorageError {
         cause: String,
     },
     /// What is stored is not what was written.
-    #[error("damaged: {}: {cause}: {}", path.display(), cure_text(cure, path))]
+    #[error("damaged: {}: {cause}; {}", path.display(), cure_text(cure, path))]
     Damaged {
         /// The directory or file.
         path: PathBuf,
@@ -34,7 +35,8 @@ pub enum StorageError {
         cure: &'static str,
     },
     /// The directory belongs to another chain.
-    #[error("{} belongs to chain {found}, the genesis is of chain {expected}: name the directory of this chain, or an empty one", path.display())]
+    #[error("{} belongs to chain {found}, but the genesis is for chain {expected}: use this chain's data directory or \
+             an empty one", path.display())]
     WrongChain {
         /// The directory.
         path: PathBuf,
@@ -44,7 +46,8 @@ pub enum StorageError {
         expected: ChainId,
     },
     /// The directory was written by software that stores things differently.
-    #[error("{} has format {found}, this software knows format {known}: run the version that wrote it, or start with an empty directory", path.display())]
+    #[error("{} has data format {found}, but this release supports format {known}: run the release that wrote it, or \
+             start with an empty directory", path.display())]
     WrongFormat {
         /// The directory.
         path: PathBuf,
@@ -60,7 +63,7 @@ pub enum StorageError {
         path: PathBuf,
     },
     /// Our own bug: the node must stop.
-    #[error("defect in the software: {what}: stop the node and report this")]
+    #[error("internal error: {what}; stop the node and report this bug")]
     Defect {
         /// What can't be.
         what: String,
@@ -71,16 +74,17 @@ pub enum StorageError {
 fn disk_cure(cause: &str) -> &'static str {
     let says = |words: &str| cause.contains(words);
     if says("Permission denied") || says("Operation not permitted") {
-        "let the user who runs this node read and write it"
+        "give the user that runs this node permission to read and write it"
     } else if says("Read-only file system") {
         "find out why the file system is read-only, and mount it for writing"
     } else {
-        "free space or mend the disk"
+        "free disk space or repair the disk"
     }
 }
 
 /// What to do about damage to the ledger or the batches.
-pub(crate) const CURE_RESYNC: &str = "check the disk, then move {directory} away and start again: the node fetches it anew from its peers, the vote journal stays as it is";
+pub(crate) const CURE_RESYNC: &str = "check the disk, then move {directory} aside and restart the node, which will \
+                                      fetch the data from its peers; leave the vote journal in place";
 
 /// The cure with the directory to act on: that of the damaged file, if it is one.
 fn cure_text(cure: &str, path: &Path) -> String {

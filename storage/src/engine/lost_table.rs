@@ -21,7 +21,11 @@ pub(crate) fn with_lost_table(
     std::fs::hard_link(&newest, &missing).ok()?;
     let opened = open();
     if opened.is_ok() {
-        tracing::warn!("{} was lost when the disk failed, and is back from {}", missing.display(), newest.display());
+        tracing::warn!(
+            "{} was lost in a disk failure and has been restored from {}",
+            missing.display(),
+            newest.display()
+        );
     } else {
         // It was another one, and the first fault is the one to tell. A link more does no harm.
         let _ = std::fs::remove_file(&missing);

@@ -96,7 +96,7 @@ pub(crate) fn check_logs(path: &Path) -> Result<LogsEnd, StorageError> {
         let LogContent { end, first, next } = check_log(log).map_err(|error| disk_error(&file, &error))?;
         if let (Some((file, at)), Some(first)) = (&torn, first) {
             if expected != Some(first) {
-                let cause = format!("it breaks off at byte {at}, though later writes follow");
+                let cause = format!("the write-ahead log is truncated at byte {at}, although later writes exist");
                 return Ok(LogsEnd::Damaged { file: file.clone(), cause });
             }
             torn = None;
@@ -106,7 +106,7 @@ pub(crate) fn check_logs(path: &Path) -> Result<LogsEnd, StorageError> {
             LogEnd::Whole => {}
             LogEnd::Torn { at } => torn = Some((file, at)),
             LogEnd::Damaged { at } => {
-                let cause = format!("the record at byte {at} is bad, though later ones follow");
+                let cause = format!("the record at byte {at} is corrupt, although later records exist");
                 return Ok(LogsEnd::Damaged { file, cause });
             }
         }

@@ -133,7 +133,7 @@ impl SubtreeWriter {
     }
 
     fn add(&mut self, key: Vec<u8>, value: Vec<u8>) -> Result<(), StorageError> {
-        let too_long = |_| StorageError::defect("an entry of the state is too long for a snapshot");
+        let too_long = |_| StorageError::defect("a state entry is too large for a snapshot");
         let entry: StateEntry = (Bytes::try_from(key).map_err(too_long)?, Bytes::try_from(value).map_err(too_long)?);
         let entry = codec::encode(&entry);
         let fits = |(bytes, count): &(usize, u64)| {
@@ -233,7 +233,10 @@ impl ChainStore {
             if has_room() {
                 return Ok(());
             }
-            Err(disk_error(directory, &std::io::Error::new(std::io::ErrorKind::StorageFull, "too little is free")))
+            Err(disk_error(
+                directory,
+                &std::io::Error::new(std::io::ErrorKind::StorageFull, "not enough free disk space"),
+            ))
         };
         let entries = snapshot.entries(&KeyRange { is_read_once: true, ..KeyRange::default() })?;
         for (count, entry) in entries.enumerate() {
@@ -263,7 +266,8 @@ impl ChainStore {
         write_ids(&snapshot, &mut write)?;
         let heights = self.recent_heights(&head)?;
         for part in heights.chunks(PART_BLOCKS) {
-            let gone = |height| StorageError::defect(format!("block {height} went while a snapshot was written"));
+            let gone =
+                |height| StorageError::defect(format!("block {height} was removed while a snapshot was being written"));
             let blocks = part.iter().map(|height| self.block(*height)?.ok_or_else(|| gone(*height)));
             let blocks: Vec<Block> = blocks.collect::<Result<_, _>>()?;
             write(SnapshotPart::Blocks(List::try_from(blocks).unwrap_or_default()))?;
@@ -325,7 +329,7 @@ impl ChainStore {
         let Some(bytes) = self.database.get::<Metadata>(&metadata::ORIGIN)? else { return Ok(None) };
         let origin: Result<EncodedOrigin, _> = crate::tables::decode(&bytes);
         let (height, timestamp, steps) =
-            origin.map_err(|cause| self.database.damaged(format!("the note of its first block: {cause}")))?;
+            origin.map_err(|cause| self.database.damaged(format!("the record of the first stored block: {cause}")))?;
         Ok(Some(Origin { height, timestamp, steps: steps.into_vec() }))
     }
 }

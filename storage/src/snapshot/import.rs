@@ -148,7 +148,7 @@ impl ChainStore {
         tell: impl Fn(u32),
     ) -> Result<(), StorageError> {
         if Self::is_there(data_directory)? {
-            return Err(StorageError::defect("a snapshot was to replace a chain"));
+            return Err(StorageError::defect("attempted to import a snapshot over an existing chain"));
         }
         let path = data_directory.join(Instance::Chain.directory_name());
         // A chain is there whole or not at all.
@@ -161,7 +161,9 @@ impl ChainStore {
             let writer = std::thread::Builder::new().spawn_scoped(scope, || write_ids(&database, checked));
             let writer = writer.map_err(|error| disk_error(&unfinished, &error))?;
             let taken = Adopted::new(&database, snapshot, ids).take_all(part, tell);
-            writer.join().map_err(|_| StorageError::defect("the thread that writes a snapshot's ids panicked"))??;
+            writer
+                .join()
+                .map_err(|_| StorageError::defect("the thread that writes a snapshot's transaction ids panicked"))??;
             taken
         })?;
         let (mut writes, attestation) = (Writes::default(), &snapshot.attested.attestation);
@@ -266,10 +268,10 @@ impl<'a> Adopted<'a> {
         // The last ids are written meanwhile.
         drop(ids);
         if tree.finish().root() != snapshot.attested.attestation.state_root {
-            return damaged(database, "its state has another root than the attested one");
+            return damaged(database, "its state root differs from the attested root");
         }
         if came != committed {
-            return damaged(database, "its executed ids are not those to which the state commits");
+            return damaged(database, "its executed transaction ids do not match its state");
         }
         let is_over = first.timestamp.saturating_add(BATCH_WINDOW_MILLISECONDS) <= snapshot.block.timestamp;
         if !is_over && first.height != Height::new(1) {
@@ -298,31 +300,36 @@ impl<'a> Adopted<'a> {
         let mut changes: Vec<Change<'_>> = waiting.iter().map(|(key, value)| (&**key, Some(&**value))).collect();
         changes.sort_by_cached_key(|(key, _)| sort_key(key));
         if !changes.is_sorted_by(|left, right| left.0 < right.0) {
-            return damaged(self.database, "its state has a key twice");
+            return damaged(self.database, "its state contains a duplicate key");
         }
         self.database.add_file::<State>(&changes)
     }
 
     fn take_ids(&mut self, ids: Ids) -> Result<(), StorageError> {
         let Some(left) = self.ids_left.checked_sub(ids.len() as u64) else {
-            return damaged(self.database, "it has more executed ids than those to which the state commits");
+            return damaged(self.database, "it has more executed transaction ids than its state records");
         };
         self.ids_left = left;
         for (minute, id) in &ids {
             // Else a minute's first value would be written again; and each minute makes a file.
             if self.came.0.last_key_value().is_some_and(|(last, _)| last > minute) || self.came.0.len() > MINUTES_MAX {
-                return damaged(self.database, "its executed ids are not those of an hour, minute by minute");
+                return damaged(
+                    self.database,
+                    "its executed transaction ids are out of order or span more than an hour",
+                );
             }
             self.came.add(*minute, id);
         }
-        self.ids.send(ids).map_err(|_| StorageError::defect("nobody writes a snapshot's ids"))
+        self.ids
+            .send(ids)
+            .map_err(|_| StorageError::defect("the thread that writes a snapshot's transaction ids has stopped"))
     }
 
     fn take_blocks(&mut self, blocks: Vec<Block>) -> Result<(), StorageError> {
         let mut writes = Writes::default();
         for block in blocks.into_iter().rev() {
             if self.first.parent != block.digest() {
-                return damaged(self.database, "its blocks do not hang together");
+                return damaged(self.database, "its blocks do not form a chain");
             }
             put_block(self.database, &mut writes, &block)?;
             self.first = block;

@@ -46,7 +46,7 @@ impl Table for ExecutedIds {
     fn decode_value(bytes: &[u8]) -> Result<Vec<TransactionId>, String> {
         let (ids, rest) = bytes.as_chunks::<ID_BYTES>();
         if !rest.is_empty() {
-            return Err(format!("{} bytes are no whole number of ids", bytes.len()));
+            return Err(format!("{} bytes is not a whole number of ids", bytes.len()));
         }
         Ok(ids.iter().map(|id| TransactionId(Digest::from_bytes(*id))).collect())
     }

@@ -85,6 +85,6 @@ impl Table for Receipts {
             let fits = ends.is_sorted() && last == encodings.len();
             fits.then(|| BlockReceipts { ends, encodings: encodings.to_vec() })
         };
-        parse().ok_or_else(|| "the ends of the receipts do not fit their bytes".to_owned())
+        parse().ok_or_else(|| "the receipt offsets do not match the stored bytes".to_owned())
     }
 }

@@ -30,6 +30,6 @@ impl Table for Runs {
     }
 
     fn decode_value(bytes: &[u8]) -> Result<Run, String> {
-        Run::parse(bytes.to_vec()).ok_or_else(|| "an entry of a run breaks off".to_owned())
+        Run::parse(bytes.to_vec()).ok_or_else(|| "a write buffer entry is truncated".to_owned())
     }
 }

@@ -21,7 +21,7 @@ impl VoteJournal {
             return Ok(None);
         };
         let followed = tables::decode::<EncodedFollowed>(&note);
-        Ok(Some(followed.map_err(|cause| self.damaged(format!("the note of the recovery that it follows: {cause}")))?))
+        Ok(Some(followed.map_err(|cause| self.damaged(format!("the record of the applied recovery: {cause}")))?))
     }
 
     /// Notes a recovery, durably when it returns.

@@ -74,7 +74,7 @@ impl Mark {
         };
         let (vote_key, confirmed) = parse(&text).ok_or_else(|| StorageError::Damaged {
             path: path.clone(),
-            cause: "it is not the mark of a vote journal".to_owned(),
+            cause: "not a valid vote journal mark file".to_owned(),
             cure: super::CURE,
         })?;
         Ok(Some(Self { file, path, vote_key, confirmed }))

@@ -123,9 +123,9 @@ impl StoredRecord {
             7 => value(bytes, Self::Start),
             8 => {
                 let stop: EncodedStop = tables::decode(bytes)?;
-                decode_stop(stop).map(Self::Stopped).ok_or_else(|| format!("a stop of the unknown kind {}", stop.0))
+                decode_stop(stop).map(Self::Stopped).ok_or_else(|| format!("unknown stop reason {}", stop.0))
             }
-            other => Err(format!("a record of the unknown kind {other}")),
+            other => Err(format!("unknown record type {other}")),
         }
     }
 }
@@ -172,7 +172,7 @@ pub(crate) fn decode_group(mut group: &[u8]) -> Result<Vec<StoredRecord>, String
             let (length, rest) = rest.split_first_chunk::<4>()?;
             rest.split_at_checked(usize::try_from(u32::from_be_bytes(*length)).ok()?)
         };
-        let (bytes, rest) = split().ok_or("a record breaks off")?;
+        let (bytes, rest) = split().ok_or("a record is truncated")?;
         records.push(StoredRecord::decode(*tag, bytes)?);
         group = rest;
     }
@@ -209,7 +209,7 @@ impl RecoveredPromises {
 
     /// Takes in a record if it is of the set's epoch.
     pub(crate) fn take(&mut self, record: StoredRecord, set: &ValidatorSet) -> Result<(), String> {
-        let text = |error: &dyn std::fmt::Display| format!("a signature that was checked no longer holds: {error}");
+        let text = |error: &dyn std::fmt::Display| format!("a previously verified signature is now invalid: {error}");
         let epoch = set.epoch();
         match record {
             StoredRecord::Proposal(value) if value.block.epoch == epoch => {

@@ -88,7 +88,10 @@ fn confirmed_batches_outlive_a_torn_last_group_and_damage_behind_them() {
         flipped[place] ^= 1 << (place % 8);
         let (found, said) = start(&flipped);
         assert_eq!((&found[..], said.len()), (&digests[..2], 1), "{place}: {said:?}");
-        assert!(said[0].contains(name.to_str().unwrap()) && said[0].contains("fetched again"), "{said:?}");
+        assert!(
+            said[0].contains(name.to_str().unwrap()) && said[0].contains("will fetch those that a block lists"),
+            "{said:?}"
+        );
     }
 }
 

@@ -188,7 +188,7 @@ fn damage_in_the_middle_of_the_log_is_said_with_its_place_and_what_it_costs() {
     assert_eq!((height, said), (3, Vec::new()), "after a power cut the end is torn");
     let (height, said, path) = start(&|log| log[ends[1] + 20] ^= 1);
     assert_eq!((height, said.len()), (2, 1), "{said:?}");
-    for words in [&*path, "the record at byte", "executed again"] {
+    for words in [&*path, "the record at byte", "fetch and re-execute them"] {
         assert!(said[0].contains(words), "{said:?}");
     }
 }
@@ -218,12 +218,12 @@ fn damage_in_the_log_before_a_newer_table_file_ends_the_start_and_is_named() {
     std::fs::write(&log, bytes).unwrap();
     let start = || text(ChainStore::open(directory.path(), &genesis));
     let (said, path) = (start(), log.display().to_string());
-    for words in [&*path, "the record at byte", "after block 4", "away and start again"] {
+    for words in [&*path, "the record at byte", "recorded for block 4", "aside and restart the node"] {
         assert!(said.contains(words), "{words}: {said}");
     }
     // By now the log is gone.
     let said = start();
-    assert!(said.contains("damaged: ") && said.contains("away and start again"), "{said}");
+    assert!(said.contains("damaged: ") && said.contains("aside and restart the node"), "{said}");
 }
 
 #[test]
@@ -385,7 +385,7 @@ fn a_directory_of_another_chain_in_use_or_swapped_is_refused_and_named() {
     std::fs::rename(&chain, &aside).unwrap();
     std::fs::rename(&batches, &chain).unwrap();
     let message = text(ChainStore::open(directory.path(), &ours));
-    assert!(message.contains("belongs elsewhere"), "{message}");
+    assert!(message.contains("belongs to a different store"), "{message}");
 }
 
 #[test]

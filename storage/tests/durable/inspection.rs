@@ -47,7 +47,7 @@ fn a_changed_block_receipt_or_state_is_named_and_the_others_are_whole() {
         let copied = changed(table, entry);
         let found = bad(&open(copied.path(), &genesis).0);
         assert_eq!(found.iter().map(|(height, _)| *height).collect::<Vec<_>>(), [entry as u64], "{found:?}");
-        assert!(found[0].1.contains(expected) && found[0].1.contains("away and start again"), "{found:?}");
+        assert!(found[0].1.contains(expected) && found[0].1.contains("aside and restart the node"), "{found:?}");
     }
     let message = text(ChainStore::open(changed("state", 5).path(), &genesis));
     assert!(message.contains("an entry was changed or lost"), "{message}");
@@ -66,6 +66,9 @@ fn a_changed_batch_is_named() {
     change(&directory.path().join("batches"), "batch_bodies", 1);
     let store = BatchStore::open(directory.path(), genesis.chain()).unwrap();
     let message = text(store.get(&batches[1].digest));
-    assert!(message.contains(&batches[1].digest.to_string()) && message.contains("away and start again"), "{message}");
+    assert!(
+        message.contains(&batches[1].digest.to_string()) && message.contains("aside and restart the node"),
+        "{message}"
+    );
     assert!(store.get(&batches[0].digest).unwrap().is_some() && store.get(&batches[2].digest).unwrap().is_some());
 }

@@ -218,7 +218,7 @@ fn a_confirmed_write_that_is_gone_is_damage() {
             assert!(error.to_string().contains("until it has a new vote key"), "{error}");
         }
     };
-    check(Some(&before), "group 2 was confirmed, the journal ends with group 1");
+    check(Some(&before), "record group 2 was confirmed as written, but the journal ends with group 1");
     check(Some(&[]), "the journal ends with group 0");
     for place in (0..before.len()).step_by(3) {
         let mut flipped = whole.clone();
@@ -247,7 +247,7 @@ fn a_bit_flipped_before_the_end_is_damage_even_without_the_mark() {
         flipped[place_of_bit] ^= 1 << (place_of_bit % 8);
         std::fs::write(&log, flipped).unwrap();
         let error = VoteJournal::open(place.path(), place.genesis.chain()).err().unwrap();
-        assert!(error.to_string().contains("is bad, though later ones follow"), "{place_of_bit}: {error}");
+        assert!(error.to_string().contains("is corrupt, although later records exist"), "{place_of_bit}: {error}");
     }
     std::fs::write(&log, whole).unwrap();
     assert_eq!(place.recovered(place.path()).promises.len(), 39);
@@ -273,7 +273,7 @@ fn a_missing_swapped_or_second_journal_is_refused_with_instructions() {
     assert!(message.contains("is missing") && message.contains("until it has a new vote key"), "{message}");
     assert!(!place.path().join("journal").exists());
     copy(&other.path().join("journal"), &place.path().join("journal"));
-    assert!(refused(place.path()).contains("another vote key than the mark"));
+    assert!(refused(place.path()).contains("vote key differs from the key in vote-journal.mark"));
     std::fs::remove_file(other.path().join("vote-journal.mark")).unwrap();
     assert!(refused(other.path()).contains("vote-journal.mark"));
 }

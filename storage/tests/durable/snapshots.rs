@@ -109,7 +109,7 @@ fn a_snapshot_with_other_ids_blocks_or_entries_makes_no_chain() {
             SnapshotPart::Ids(ids) => SnapshotPart::Ids(List::try_from(ids[1..].to_vec()).unwrap()),
             other => other,
         },
-        "executed ids",
+        "executed transaction ids",
     );
     check(
         &|part| match part {
@@ -125,7 +125,7 @@ fn a_snapshot_with_other_ids_blocks_or_entries_makes_no_chain() {
             }
             other => other,
         },
-        "do not hang together",
+        "do not form a chain",
     );
     check(
         &|part| match part {
@@ -137,7 +137,7 @@ fn a_snapshot_with_other_ids_blocks_or_entries_makes_no_chain() {
             }
             other => other,
         },
-        "another root",
+        "state root differs",
     );
     // A false value before the true one, or behind it; an id twice in the place of another.
     for is_before in [true, false] {
@@ -149,14 +149,14 @@ fn a_snapshot_with_other_ids_blocks_or_entries_makes_no_chain() {
             }
             other => other,
         };
-        check(&with_false, "a key twice");
+        check(&with_false, "a duplicate key");
     }
     check(
         &|part| match part {
             SnapshotPart::Ids(ids) => SnapshotPart::Ids(List::try_from([&ids[1..2], &ids[1..]].concat()).unwrap()),
             other => other,
         },
-        "executed ids",
+        "executed transaction ids",
     );
     check(
         &|part| match part {
@@ -166,7 +166,7 @@ fn a_snapshot_with_other_ids_blocks_or_entries_makes_no_chain() {
             }
             other => other,
         },
-        "minute by minute",
+        "out of order or span more than an hour",
     );
     // A key of no bytes reaches a table file before the root is known.
     let is_first = std::cell::Cell::new(true);
@@ -178,7 +178,7 @@ fn a_snapshot_with_other_ids_blocks_or_entries_makes_no_chain() {
         }
         other => other,
     };
-    check(&with_empty_key, "another root");
+    check(&with_empty_key, "state root differs");
     // What failed left nothing behind.
     adopt(second.path(), &genesis, &snapshot, |number| part(&files, number)).unwrap();
     assert_eq!(open(second.path(), &genesis).0.head(), store.head());

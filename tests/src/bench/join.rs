@@ -56,7 +56,7 @@ pub fn join(extent: &Extent, report: &mut Report) {
     let disturbed = begin_with(node, "snapshot", height, |node| {
         // A short chain is not worth a snapshot, and then nobody is asked for one.
         until(PATIENCE, || {
-            was_lied_to = node.log().contains("a peer is not asked again");
+            was_lied_to = node.log().contains("excluding a peer from state sync");
             (was_lied_to || node.height() >= height).then_some(())
         });
         honest.freeze(false);
@@ -103,7 +103,10 @@ fn begin_with(node: &mut Node, what: &str, height: u64, meanwhile: impl FnOnce(&
     eprintln!("  beginning with the {what}: block {height} is there after {took:.1} s");
     if what == "snapshot" {
         let log = node.log();
-        eprintln!("  {}", log.lines().rfind(|line| line.contains("joining from a snapshot")).unwrap_or("it took none"));
+        eprintln!(
+            "  {}",
+            log.lines().rfind(|line| line.contains("starting state sync from a snapshot")).unwrap_or("it took none")
+        );
     }
     took
 }

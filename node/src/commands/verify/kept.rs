@@ -52,7 +52,7 @@ pub(super) fn check(
             epoch = kept.reach(stored, epoch, &found.block)?;
             kept.take(stored, &found, &epoch.set, height > origin.height)?;
         }
-        progress.show(|| format!("compared block {height} of {head}"));
+        progress.show(|| format!("checked block {height} of {head}"));
     }
     Ok(kept)
 }
@@ -103,11 +103,20 @@ fn led_to(stored: &Stored<'_>, genesis: &ValidatorSet, origin: &Origin) -> Resul
     let mut set = genesis.clone();
     for step in &origin.steps {
         let next = step.follow(&set);
-        set = next.map_err(|error| stored.damaged(format!("the way from the genesis to its first block: {error}")))?;
+        set = next.map_err(|error| {
+            stored.damaged(format!(
+                "the epoch-change proof from the genesis to the first stored block is invalid: {error}"
+            ))
+        })?;
     }
     let terms = stored.store.epoch(set.epoch()).map_err(said)?;
     let epoch = terms.filter(|terms| terms.validators == *set.content()).map(EpochInForce::of);
-    let missing = || stored.damaged(format!("the validators of epoch {} are not those of its terms", set.epoch()));
+    let missing = || {
+        stored.damaged(format!(
+            "the validator set of epoch {} does not match the stored epoch configuration",
+            set.epoch()
+        ))
+    };
     epoch.ok_or_else(missing)?.map_err(said)
 }
 

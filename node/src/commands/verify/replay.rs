@@ -108,7 +108,9 @@ impl Replay {
         }
         if self.root() != head.state_root {
             let (found, expected) = (self.root(), head.state_root);
-            return Err(stored.damaged(format!("the chain gives state root {found}, the store has {expected}")));
+            return Err(
+                stored.damaged(format!("re-execution gives state root {found}, but the stored root is {expected}"))
+            );
         }
         Ok((self.transactions, self.attested))
     }
@@ -124,7 +126,7 @@ impl Replay {
         protocol::check(terms, stored.config.protocol).map_err(said)?;
         let effects = syndic_ledger::execute(&self.state, block, terms.parameters.protocol, &borrowed).map_err(said)?;
         if stored.store.receipts(height).map_err(said)?.as_ref() != Some(&effects.receipts) {
-            return Err(stored.damaged(format!("block {height}: the stored receipts are not those of its execution")));
+            return Err(stored.damaged(format!("block {height}: the stored receipts do not match re-execution")));
         }
         let changes = effects.changes.iter();
         let digests = changes.map(|(key, value)| (proof::key_digest(key), value.as_ref().map(proof::value_digest)));
@@ -132,9 +134,9 @@ impl Replay {
         let roots = (self.root(), effects.receipts_root);
         if found.roots != Some(roots) {
             let root = roots.0;
-            return Err(
-                stored.damaged(format!("block {height}: execution gives state root {root}, the store has another"))
-            );
+            return Err(stored.damaged(format!(
+                "block {height}: re-execution gives state root {root}, which differs from the stored root"
+            )));
         }
         self.transactions += effects.receipts.len() as u64;
         self.state.ids.extend(effects.entries.iter().map(|entry| entry.id));
@@ -148,7 +150,8 @@ impl Replay {
         let next = self.elect_after(block)?;
         let attested = stored.attested(&found, &self.epoch.set, roots)?;
         if attested.is_some_and(|attested| attested.next_terms != epochs::digest_of(&next)) {
-            return Err(stored.damaged(format!("block {height}: a quorum attested other terms for the next epoch")));
+            return Err(stored
+                .damaged(format!("block {height}: a quorum attested a different configuration for the next epoch")));
         }
         self.attested = attested.map(|attested| attested.height).or(self.attested);
         let recovered =
@@ -166,7 +169,9 @@ impl Replay {
     fn compare_terms(&self, stored: &Stored<'_>) -> Result<(), RunError> {
         let (terms, epoch) = (&self.epoch.terms, self.epoch.terms.epoch());
         if stored.store.epoch(epoch).map_err(said)?.is_some_and(|found| found != *terms) {
-            return Err(stored.damaged(format!("the stored terms of epoch {epoch} are not those that the chain gives")));
+            return Err(
+                stored.damaged(format!("the stored configuration of epoch {epoch} does not match re-execution"))
+            );
         }
         Ok(())
     }
@@ -202,8 +207,8 @@ fn load(stored: &Stored<'_>, block: &Block) -> Result<Vec<CheckedBatch>, RunErro
     let load = |digest: &Digest| {
         stored.batch(digest)?.ok_or_else(|| {
             said(format!(
-                "{}: batch {digest} of block {} is missing: to have everything again, move chain and batches away, and \
-                 start with `begin = \"genesis\"`",
+                "{}: batch {digest} of block {} is missing; to fetch the full history again, move chain and batches \
+                 aside and start the node with `begin = \"genesis\"`",
                 stored.config.data.display(),
                 block.height
             ))

@@ -284,7 +284,7 @@ fn a_chain_to_which_no_quorum_agreed_is_said_to_be_one() {
     world.knows_vote_keys = false;
     world.blocks(3);
     let found = verified(world.close().path()).unwrap();
-    assert!(found.ends_with("\nnothing here shows that a quorum agreed to any of it"), "{found}");
+    assert!(found.ends_with("\nno quorum attestation is stored for any of these blocks"), "{found}");
 }
 
 #[test]
@@ -298,16 +298,16 @@ fn a_chain_that_begins_later_is_compared_and_executed_from_an_earlier_snapshot()
     let directory = world.close();
     let found = verified(directory.path()).unwrap();
     let expected = [
-        "verified what this node has of a chain that begins after block 8",
-        "7 blocks up to block 14 follow each other; their 7 receipts and 7 batches are whole",
-        "a quorum attested that of block 14",
-        "executed again: 6 transactions, from the snapshot of block 8 on",
-        "what was before block 8 only a node can verify that keeps everything",
+        "verified this node's part of the chain, which begins after block 8",
+        "7 blocks up to block 14 form an unbroken chain; their 7 receipts and 7 batches are intact",
+        "a quorum attested the state root of block 14",
+        "re-executed 6 transactions, starting from the snapshot of block 8",
+        "only a node with the full history can verify the chain before block 8",
     ];
     assert!(expected.iter().all(|line| found.contains(*line)), "{found}");
     // One that was not finished serves nobody.
     std::fs::remove_file(syndic_storage::part_path(&snapshot, 1024)).unwrap();
-    assert!(verified(directory.path()).unwrap().contains("not executed again"));
+    assert!(verified(directory.path()).unwrap().contains("not re-executed"));
 }
 
 #[test]
@@ -318,7 +318,7 @@ fn where_a_recovery_file_alone_leads_on_it_is_said() {
     world.recover();
     world.blocks(2);
     let found = verified(world.close().path()).unwrap();
-    assert!(found.contains("after block 10 a recovery file alone says who validates"), "{found}");
+    assert!(found.contains("after block 10 the validator set comes from a recovery file"), "{found}");
 }
 
 #[test]
@@ -332,7 +332,8 @@ fn a_recovery_before_the_first_block_that_is_kept_is_said_too() {
     world.prune();
     let found = verified(world.close().path()).unwrap();
     assert!(
-        found.contains("after block 2 a recovery file alone") && found.contains(&validators.to_string()),
+        found.contains("after block 2 the validator set comes from a recovery file")
+            && found.contains(&validators.to_string()),
         "{found}"
     );
 }
@@ -347,7 +348,10 @@ fn validators_that_somebody_put_into_a_genuine_chain_are_found() {
         terms.validators.validators = List::try_from(validators).unwrap();
         world.store.save_epoch(&terms).unwrap();
         let said = verified(world.close().path()).unwrap_err();
-        assert!(said.contains(&format!("the stored terms of epoch {} are not", terms.epoch())), "{said}");
+        assert!(
+            said.contains(&format!("the stored configuration of epoch {} does not match", terms.epoch())),
+            "{said}"
+        );
     }
 }
 
@@ -359,7 +363,7 @@ fn an_executed_id_that_the_store_would_not_find_is_missed() {
     world.hides_ids = true;
     world.block();
     let said = verified(world.close().path()).unwrap_err();
-    assert!(said.contains("the ids of executed transactions are not those of the state"), "{said}");
+    assert!(said.contains("the stored ids of executed transactions do not match the state"), "{said}");
 }
 
 #[test]
@@ -386,7 +390,7 @@ fn a_changed_bit_in_any_table_is_found_and_its_file_named() {
         std::fs::write(&path, bytes).unwrap();
         let said = verified(copied.path()).unwrap_err();
         assert!(said.contains(&path.display().to_string()) && !said.contains('\n'), "{said}");
-        assert!(said.contains("away and start again"), "{said}");
+        assert!(said.contains("aside and restart the node"), "{said}");
     }
 }
 
@@ -398,22 +402,22 @@ fn a_certificate_of_another_result_and_validators_whom_nobody_named_are_found() 
         world.prune();
         change(&world);
         let said = verified(world.close().path()).unwrap_err();
-        assert!(said.contains(expected) && said.contains("away and start again"), "{said}");
+        assert!(said.contains(expected) && said.contains("aside and restart the node"), "{said}");
     };
     let attested = |world: &World| world.store.attested(Height::new(9)).unwrap().unwrap().attestation;
     check(
         &|world| world.attest(Attestation { state_root: Digest::ZERO, ..attested(world) }, &world.epoch.set),
-        "block 9: it has state root",
+        "block 9: its stored state root is",
     );
     check(
         &|world| world.attest(Attestation { block: Digest::ZERO, ..attested(world) }, &world.epoch.set),
-        "block 9: its attestation is of another block",
+        "block 9: its attestation certificate is for a different block",
     );
     check(
         &|world| {
             let terms = EpochTerms { ends: Timestamp::MAX, ..world.epoch.terms.clone() };
             world.store.save_epoch(&terms).unwrap();
         },
-        "block 9 is of epoch 2, and nothing here leads to its validators",
+        "block 9 belongs to epoch 2, whose validator set cannot be proven",
     );
 }

@@ -27,11 +27,15 @@ pub enum RecoverError {
     Journal(#[from] JournalError),
     /// The newest attestation certificate is damaged.
     #[error(
-        "the newest attestation certificate on the disk does not hold: the chain is damaged; move it away, it is fetched anew"
+        "the newest stored attestation certificate is invalid, so the chain is damaged; move the chain directory aside \
+         and restart the node to fetch it again"
     )]
     Attested,
     /// The chain lacks its own head.
-    #[error("the chain has no block at its own height {0}: it is damaged; move it away, it is fetched anew")]
+    #[error(
+        "the chain's last block {0} is missing, so the chain is damaged; move the chain directory aside and restart \
+         the node to fetch it again"
+    )]
     NoHead(Height),
 }
 

@@ -15,9 +15,9 @@ use syndic_types::transaction::TransactionId;
 /// Where a rule failed.
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
 #[error(
-    "block {height}, {block}, can't be executed: a rule of the ledger failed {}, which is a fault in the program: {words}. Nothing of \
-     the block was stored. Ask the others: if their nodes go on, install what they run (syndic-node version); if not, all need a \
-     version without the fault. Then start this node: it goes on with the same block",
+    "cannot execute block {height} ({block}): a ledger rule panicked {}: {words}. This is a bug; nothing from the \
+     block was stored. If the other members' nodes continue, install their release (compare `syndic-node version`); \
+     otherwise all nodes need a fixed release. Then start this node, and it will resume at the same block",
     place(*.transaction)
 )]
 pub struct RuleFailed {
@@ -32,7 +32,7 @@ pub struct RuleFailed {
 }
 
 fn place(transaction: Option<TransactionId>) -> String {
-    transaction.map_or_else(|| "before its first transaction".to_owned(), |id| format!("at transaction {id}"))
+    transaction.map_or_else(|| "before the block's first transaction".to_owned(), |id| format!("at transaction {id}"))
 }
 
 /// The state, which also knows the transaction that was begun last: the ledger asks of each whether it was executed before.

@@ -32,9 +32,9 @@ fn receipts_of_one_transaction_name_the_holding_or_supply_that_came_out_differen
     let check = |here: &Receipt, there: &Receipt, expected: Option<&str>| {
         assert_eq!(other_rest(here, there).as_deref(), expected);
     };
-    let holding = "Holding(YZ17-87144583, CZK): 7 here, 8 for the quorum, in the smallest unit";
+    let holding = "Holding(YZ17-87144583, CZK): 7 here, 8 for the quorum, in minor units";
     check(&both(7, 1), &both(8, 2), Some(holding));
-    check(&both(7, 1), &both(7, 2), Some("Asset(CZK): 1 here, 2 for the quorum, in the smallest unit"));
+    check(&both(7, 1), &both(7, 2), Some("Asset(CZK): 1 here, 2 for the quorum, in minor units"));
     check(&both(7, 1), &both(7, 1), None);
     // Of others they say nothing that can be compared.
     check(&both(7, 1), &receipt(2, &[(Place::Account(account), 8)]), None);

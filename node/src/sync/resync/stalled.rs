@@ -70,7 +70,7 @@ impl Standstill {
         }
         let (goes_on, advice) = advice(config, waited, has_tried);
         let next = self.height.saturating_add(1);
-        let lack = format!("none of the connected nodes gives block {next}, which this node needs next: {advice}");
+        let lack = format!("no connected peer provides block {next}, which this node needs next: {advice}");
         if self.said.is_none_or(|said| said.elapsed() >= SAY_EVERY) {
             self.said = Some(Instant::now());
             tracing::warn!("{lack}");
@@ -87,10 +87,10 @@ fn is_lost(is_gone: bool, waited: Duration) -> bool {
 
 /// Whether the node goes on without the blocks that nobody has, and what there is to do.
 fn advice(config: &Config, waited: Duration, has_tried: bool) -> (bool, String) {
-    let connect = "connect one that keeps everything (`peers`)";
+    let connect = "add an archive node (one with the full history) to `peers`";
     if config.keep == 0 && config.from_genesis {
-        let restore = "or restore a backup of one (`syndic-node restore`)";
-        let allow = "with `begin = \"snapshot\"` this node would begin anew by itself";
+        let restore = "or restore an archive node's backup (`syndic-node restore`)";
+        let allow = "with `begin = \"snapshot\"` this node would resync from a snapshot automatically";
         return (false, format!("{connect}, {restore}; {allow}"));
     }
     let left = if config.keep == 0 { PATIENCE.saturating_sub(waited) } else { Duration::ZERO };
@@ -98,16 +98,15 @@ fn advice(config: &Config, waited: Duration, has_tried: bool) -> (bool, String) 
         let minutes = left.as_secs().div_ceil(60);
         return (
             false,
-            format!("{connect}, or it begins anew with a snapshot in {minutes} minutes, beside its old chain"),
+            format!(
+                "{connect}; otherwise this node will resync from a snapshot in {minutes} minutes and keep its old chain"
+            ),
         );
     }
     if has_tried {
-        return (
-            false,
-            format!("{connect}; it tried to begin anew with a snapshot, and tries again every ten minutes"),
-        );
+        return (false, format!("{connect}; this node tried to resync from a snapshot and retries every 10 minutes"));
     }
-    (true, "it begins anew with a snapshot as soon as one of them has one".to_owned())
+    (true, "this node will resync from a snapshot as soon as a peer has one".to_owned())
 }
 
 /// The connected peers that say they are above a height.
@@ -151,13 +150,13 @@ mod tests {
             assert_eq!(found, goes_on, "{settings}: {advice}");
             assert!(advice.contains(says), "{settings}: {advice}");
         };
-        check("", 0, false, false, "in 60 minutes, beside its old chain");
+        check("", 0, false, false, "in 60 minutes and keep its old chain");
         check("", 59, false, false, "in 1 minutes");
-        check("", 60, false, true, "as soon as one of them has one");
-        check("", 60, true, false, "tries again every ten minutes");
+        check("", 60, false, true, "as soon as a peer has one");
+        check("", 60, true, false, "retries every 10 minutes");
         check("begin = \"genesis\"", 600, false, false, "syndic-node restore");
-        check("keep = \"86400\"", 0, false, true, "as soon as one of them has one");
-        check("keep = \"86400\"\nbegin = \"genesis\"", 0, false, true, "as soon as one of them has one");
+        check("keep = \"86400\"", 0, false, true, "as soon as a peer has one");
+        check("keep = \"86400\"\nbegin = \"genesis\"", 0, false, true, "as soon as a peer has one");
     }
 
     #[test]

@@ -53,13 +53,13 @@ impl Manifest {
         let path = backup.join(NAME);
         let text = std::fs::read_to_string(&path).map_err(|error| match error.kind() {
             ErrorKind::NotFound => said(format!(
-                "{} has no {NAME}: it is no backup, or one that was interrupted; use another one",
+                "{} has no {NAME}: it is not a backup, or the backup was interrupted; use another backup",
                 backup.display()
             )),
             _ => said(format!("{}: {error}", path.display())),
         })?;
         serde_json::from_str(&text).map_err(|error| {
-            said(format!("{}: {error}: the backup was interrupted or changed; use another one", path.display()))
+            said(format!("{}: {error}: the backup was interrupted or modified; use another backup", path.display()))
         })
     }
 
@@ -81,12 +81,15 @@ impl Manifest {
     pub(crate) fn check(&self, backup: &Path, chain: ChainId) -> Result<(), RunError> {
         let backup = backup.display();
         if self.chain != chain.to_string() {
-            return Err(said(format!("{backup} is a backup of chain {}, the genesis is of chain {chain}", self.chain)));
+            return Err(said(format!(
+                "{backup} is a backup of chain {}, but the genesis is for chain {chain}",
+                self.chain
+            )));
         }
         if self.format != DATA_FORMAT {
             return Err(said(format!(
-                "{backup} has format {}, this software knows format {DATA_FORMAT}: restore it with the version that made it, or \
-                 start the node without: it fetches the chain from its peers",
+                "{backup} has data format {}, but this release supports format {DATA_FORMAT}: restore it with the \
+                 release that created it, or start the node without a backup to fetch the chain from its peers",
                 self.format
             )));
         }

@@ -334,7 +334,7 @@ fn check_no_contradiction(network: &Network) {
         let line = metrics.lines().find(|line| !line.starts_with('#') && line.contains("evidence_seen"));
         let count = line.and_then(|line| line.rsplit(' ').next());
         assert_eq!(count, Some("0"), "{}: {line:?}", node.code);
-        assert!(!node.log().contains("contradicted itself"), "{}", node.code);
+        assert!(!node.log().contains("equivocated"), "{}", node.code);
     }
 }
 

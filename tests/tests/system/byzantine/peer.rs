@@ -59,7 +59,7 @@ fn a_member_that_lies_about_views_votes_and_blocks_changes_nothing_and_is_shown(
     scene.check_attack("lies about views", |runtime| keep_saying(runtime, &links, pause, lie.clone()));
     for node in scene.honest() {
         assert!(metric(node, "evidence_seen_total") > 0, "{} saw no contradiction", node.code);
-        assert!(node.log().contains("a validator contradicted itself"), "{}", node.log());
+        assert!(node.log().contains("a validator equivocated"), "{}", node.log());
         // What the liar claims of itself is shown as its claim, and moves nobody.
         let status = node.status().unwrap();
         assert_eq!(status["is_synced"], true, "{status}");

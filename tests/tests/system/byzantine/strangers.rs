@@ -143,7 +143,7 @@ fn a_node_that_may_open_too_few_files_says_so_and_does_not_start() {
     let node = &network.nodes[0];
     let said = Said::of(&mut under_limit(node, "-n 256"));
     assert_eq!(said.status, 1, "{said:?}");
-    assert!(said.err.contains("files and connections open") && said.err.contains("ulimit -n"), "{said:?}");
+    assert!(said.err.contains("the open file limit is") && said.err.contains("ulimit -n"), "{said:?}");
     assert!(!node.directory.join("data/chain").exists(), "it made something before it looked");
 }
 

@@ -14,11 +14,11 @@ use syndic_tests::network::processes::{Network, Node, Said, programs, until};
 
 const CODES: [&str; 4] = ["AB", "CD", "EF", "GH"];
 /// The advice for what every member has.
-const FETCHED_ANEW: &str = "away and start again: the node fetches it anew from its peers";
+const FETCHED_ANEW: &str = "aside and restart the node, which will fetch the data from its peers";
 /// The advice for the vote journal.
-const NEVER_VOTE_AGAIN: &str = "the node must not vote with this journal";
+const NEVER_VOTE_AGAIN: &str = "must never use this journal or an older copy";
 /// The advice for what the node may not read.
-const LET_READ: &str = "let the user who runs this node read";
+const LET_READ: &str = "give the user that runs this node permission to read";
 /// What lets root read and write everything.
 const PASSES_PERMISSIONS: &str = "-dac_override,-dac_read_search";
 /// Room for a node's data and for what must stay free.
@@ -229,9 +229,14 @@ fn what_belongs_to_another_node_or_network_is_refused() {
             "the node key of another node",
             "",
             from(second, &["node.key"]),
-            vec!["node.key", "another node key", "together"],
+            vec!["node.key", "a different node key", "of the same network"],
         ),
-        ("the genesis of another network", "", from(other, &["genesis.json"]), vec!["another node key", "together"]),
+        (
+            "the genesis of another network",
+            "",
+            from(other, &["genesis.json"]),
+            vec!["a different node key", "of the same network"],
+        ),
         (
             "the chain of another network",
             "data/journal/IDENTITY",
@@ -248,19 +253,19 @@ fn what_belongs_to_another_node_or_network_is_refused() {
             "the journal of another node",
             "data/chain",
             from(second, &["data/journal"]),
-            vec!["data/journal", "another vote key", NEVER_VOTE_AGAIN],
+            vec!["data/journal", "vote key differs", NEVER_VOTE_AGAIN],
         ),
         (
             "the journal of another node with its mark",
             "node.key",
             from(second, &["data/journal", "data/vote-journal.mark"]),
-            vec!["/data", "is that of CD", "put back this node's own"],
+            vec!["/data", "belongs to CD", "put this node's own journal back"],
         ),
         (
             "the mark of another node",
             "data/chain",
             from(second, &["data/vote-journal.mark"]),
-            vec!["another vote key", NEVER_VOTE_AGAIN],
+            vec!["vote key differs", NEVER_VOTE_AGAIN],
         ),
         (
             "chain and batches in each other's place",
@@ -271,7 +276,7 @@ fn what_belongs_to_another_node_or_network_is_refused() {
                 std::fs::rename(&batches, &chain).unwrap();
                 std::fs::rename(&aside, &batches).unwrap();
             }),
-            vec!["data/chain", "belongs elsewhere", "put the directories back"],
+            vec!["data/chain", "belongs to a different store", "directories back to their original places"],
         ),
     ];
     check(&stage, damages);
@@ -284,15 +289,15 @@ fn a_missing_or_unreadable_file_of_the_node_is_named_with_its_cure() {
     let garbage = |name: &'static str| -> Box<dyn Fn(&Path)> {
         Box::new(move |node| std::fs::write(node.join(name), "?\u{1}\n").unwrap())
     };
-    let genesis = "the genesis file that the founders agreed on";
+    let genesis = "get the network's genesis file from a member";
     let damages: Vec<Damage<'_>> = vec![
         ("no configuration", "", missing("node.toml"), vec!["node.toml", "No such file", "init"]),
-        ("no node key", "", missing("node.key"), vec!["node.key", "No such file", "bring the node key back"]),
+        ("no node key", "", missing("node.key"), vec!["node.key", "No such file", "restore the node key"]),
         (
             "a node key that is none",
             "",
             garbage("node.key"),
-            vec!["node.key", "no node key file", "bring the node key back"],
+            vec!["node.key", "not a node key file", "restore the node key"],
         ),
         ("no genesis", "", missing("genesis.json"), vec!["genesis.json", "No such file", genesis]),
         ("a genesis that is none", "", garbage("genesis.json"), vec!["genesis.json", genesis]),
@@ -361,7 +366,7 @@ fn refused(stage: &Stage) -> Vec<Damage<'_>> {
     let expected = vec!["/data/", "Read-only file system", "mount it for writing"];
     damages.push(("a disk that takes no writes", "", Box::new(read_only), expected));
     let full = move |node: &Path| on_disk("full", node, |disk| drop(disk.fill()));
-    damages.push(("a full disk", "", Box::new(full), vec!["/data", "bytes are free", "free space"]));
+    damages.push(("a full disk", "", Box::new(full), vec!["/data", "bytes are free", "free disk space"]));
     damages
 }
 
@@ -370,7 +375,7 @@ fn refused(stage: &Stage) -> Vec<Damage<'_>> {
 #[test]
 fn a_store_that_was_moved_away_is_begun_anew_and_the_log_says_so() {
     let mut stage = Stage::new();
-    for (store, said) in [("data/chain", "new chain"), ("data/batches", "the batches of earlier blocks are not here")] {
+    for (store, said) in [("data/chain", "new chain"), ("data/batches", "the batches of earlier blocks are missing")] {
         let node = &mut stage.network.nodes[0];
         remove(&node.directory.join(store));
         let before = node.log().len();

@@ -115,7 +115,7 @@ fn a_node_whose_disk_is_full_rests_serves_reads_and_goes_on_by_itself() {
     let ballast = disk.fill();
     let why = network.wait("the node is not ready", || {
         let (status, body) = network.nodes[1].get("/health/ready").ok()?;
-        (status == 503 && body.contains("disk refused to serve")).then_some(body)
+        (status == 503 && body.contains("disk error at")).then_some(body)
     });
     assert!(!why.contains('\n'), "{why}");
     // The others go on, and so does whoever names several nodes.
@@ -127,7 +127,7 @@ fn a_node_whose_disk_is_full_rests_serves_reads_and_goes_on_by_itself() {
     let rests_until = Instant::now() + LONGER_THAN_THE_LIBRARY_WAITS;
     network.wait("the node has rested for long", || {
         let status = network.nodes[1].status().expect("a node that rests answers");
-        assert!(text(&status["voting"], "reason").contains("disk refused"), "{status}");
+        assert!(text(&status["voting"], "reason").contains("disk error"), "{status}");
         (Instant::now() > rests_until).then_some(())
     });
     assert!(network.nodes[1].is_running(), "{}", network.nodes[1].log());

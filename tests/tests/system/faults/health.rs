@@ -47,7 +47,7 @@ fn a_node_without_a_quorum_or_peers_is_not_healthy_and_logs_the_halt() {
     check(&network, "not connected or not voting: EF, GH");
     wait_log(&network, &network.nodes[0], "the chain is halted");
     network.nodes[1].kill();
-    check(&network, "connected with no peer");
+    check(&network, "not connected to any peer");
     network.nodes[1..].iter_mut().for_each(Node::start);
     network.wait_ready();
 }
@@ -68,7 +68,7 @@ fn a_stop_is_approved_only_if_the_others_vote_and_are_connected_with_each_other(
         links.set(from, to, |link| link.is_cut = true);
     }
     wait_verdict(&network, 1, "not connected to all other validators");
-    wait_log(&network, &network.nodes[0], "not connected with each other (CD and EF)");
+    wait_log(&network, &network.nodes[0], "not connected to each other (CD and EF)");
     links.mend();
     wait_verdict(&network, 0, "3 of 4");
     assert!(network.nodes[3].stop().success());
@@ -85,7 +85,7 @@ fn all_clocks_jump_a_day_ahead_and_chain_time_does_not() {
     network.start_all();
     let mut payments = Payments::prepare(&network);
     clocks.iter().for_each(|clock| clock.set_ahead(86_400));
-    wait_log(&network, &network.nodes[0], "s ahead, and this node ignores that");
+    wait_log(&network, &network.nodes[0], "s ahead, and this node is ignoring the jump");
     payments.pay(&network.nodes[0]);
     let block_time = number(&network.nodes[0].status().unwrap(), "block_time").unwrap();
     assert!(block_time < syndic_client::submission::now().get() + 60_000);
@@ -96,7 +96,7 @@ fn all_clocks_jump_a_day_ahead_and_chain_time_does_not() {
     clocks[3].set_ahead(-3_600);
     network.nodes[3].start();
     wait_status(&network, &network.nodes[3], "s ahead of this node's clock");
-    wait_status(&network, &network.nodes[3], "behind compared with its peers'");
+    wait_status(&network, &network.nodes[3], "behind relative to its peers");
     clocks[3].set_ahead(0);
     network.wait_ready();
 }
@@ -138,7 +138,7 @@ fn a_second_process_takes_neither_a_validators_port_nor_its_connections() {
     std::thread::sleep(std::time::Duration::from_secs(5));
     let before = real.log().matches("disconnected").count();
     let _second = Extra(second(0).stdout(Stdio::null()).spawn().unwrap());
-    wait_log(&network, &network.nodes[0], "a second process uses this peer's node key");
+    wait_log(&network, &network.nodes[0], "a second process that uses this peer's node key");
     wait_log(&network, real, "reports a second process with this node's key");
     assert_eq!(real.log().matches("disconnected").count(), before, "{}", real.log());
 }

@@ -45,7 +45,7 @@ fn a_node_that_is_refused_leaves_nothing_behind() {
     // A new key beside an old journal would be taken for the lost one.
     let old = &network.nodes[0].directory;
     ["node.toml", "node.key", "institution.json"].iter().for_each(|name| std::fs::remove_file(old.join(name)).unwrap());
-    check_refused(&init(&network, old, &[]), "bring its node.toml and node.key back");
+    check_refused(&init(&network, old, &[]), "restore its node.toml and node.key");
     assert_eq!(names(old), ["data", "genesis.json"]);
 }
 
@@ -55,7 +55,7 @@ fn who_joins_may_have_put_the_genesis_into_the_directory_already() {
     let home = network.path("JK");
     std::fs::create_dir(&home).unwrap();
     std::fs::copy(network.path("genesis.json"), home.join("genesis.json")).unwrap();
-    check_refused(&init(&network, &home, &["--join", &other.argument("genesis.json")]), "is of another chain");
+    check_refused(&init(&network, &home, &["--join", &other.argument("genesis.json")]), "belongs to a different chain");
     assert_eq!(names(&home), ["genesis.json"]);
     let said = init(&network, &home, &["--join", &network.argument("JK/genesis.json")]).done();
     assert!(said.out.contains("by telephone"), "{}", said.out);

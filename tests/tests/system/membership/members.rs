@@ -25,7 +25,9 @@ fn an_institution_joins_votes_gets_a_new_key_and_leaves_while_payments_go_on() {
     // Nobody lets a node in whose institution was not admitted.
     let joined = network.join("JK");
     network.nodes[joined].start();
-    network.wait("the others refuse JK", || network.nodes[0].log().contains("a connection is refused").then_some(()));
+    network.wait("the others refuse JK", || {
+        network.nodes[0].log().contains("refused an incoming connection").then_some(())
+    });
     assert_eq!(network.nodes[joined].height(), 0);
     let file = network.nodes[joined].directory.join("institution.json").display().to_string();
     decide(&network, &["--admit", &file], &["CD", "EF"]);

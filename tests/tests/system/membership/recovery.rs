@@ -82,15 +82,15 @@ fn operators_bring_back_a_consortium_that_lost_its_quorum_for_good() {
     assert!(refused.status == 1 && refused.err.contains("more than two thirds are needed"), "{refused:?}");
     std::fs::write(&file, enough.replace(&format!("\"height\": \"{height}\""), "\"height\": \"1\"")).unwrap();
     let refused = run(&network.nodes[0], &["recover", &file]);
-    assert!(refused.err.contains("what that holds was promised"), "{refused:?}");
+    assert!(refused.err.contains("which the recovery would discard"), "{refused:?}");
     // Of a block that is not here nothing is kept that nobody signed: it would silence the node.
     std::fs::write(&file, unsigned.replace(&format!("\"height\": \"{height}\""), "\"height\": \"9999\"")).unwrap();
     let refused = run(&network.nodes[0], &["recover", &file]);
-    assert!(refused.status == 1 && refused.err.contains("nobody has signed"), "{refused:?}");
+    assert!(refused.status == 1 && refused.err.contains("the recovery has no signatures"), "{refused:?}");
     std::fs::write(&file, &enough).unwrap();
     for node in &network.nodes {
         let said = run(node, &["recover", &file]).done().out;
-        assert!(said.contains("validated by") && said.contains("EF"), "{said}");
+        assert!(said.contains("with this validator set") && said.contains("EF"), "{said}");
     }
 
     network.start_all();
@@ -122,10 +122,10 @@ fn operators_bring_back_a_consortium_that_lost_its_quorum_for_good() {
     // With a copy that too few have signed it is told so, and goes on when it has the other.
     std::fs::write(&file, &few).unwrap();
     let warned = run(behind, &["recover", &file]).done().err;
-    assert!(warned.contains("run this again with a file that enough have signed"), "{warned}");
+    assert!(warned.contains("run this command again with a file that has enough signatures"), "{warned}");
     network.nodes.iter_mut().for_each(Node::start);
     let behind = &network.nodes[LOST[0]];
-    network.wait("it says what it lacks", || behind.log().contains("have more of them sign").then_some(()));
+    network.wait("it says what it lacks", || behind.log().contains("collect more operator signatures").then_some(()));
     // It waits below the block, or has ended there.
     network.nodes[LOST[0]].end();
     std::fs::write(&file, &enough).unwrap();
@@ -140,7 +140,7 @@ fn operators_bring_back_a_consortium_that_lost_its_quorum_for_good() {
     }
     std::fs::write(&file, enough.replace("\"made\": \"1", "\"made\": \"2")).unwrap();
     let refused = run(&network.nodes[0], &["recover", &file]);
-    assert!(refused.err.contains("follows recovery 1 already"), "{refused:?}");
+    assert!(refused.err.contains("has already applied recovery 1"), "{refused:?}");
 
     // No node starts without it, and whoever has the file puts it back.
     let kept = network.nodes[0].directory.join("data/recoveries/1.json");
@@ -209,7 +209,7 @@ fn a_recovery_that_leaves_out_final_blocks_is_replaced_by_one_that_has_them() {
 
     network.nodes.iter().for_each(|node| drop(run(node, &["recover", &second]).done()));
     let refused = run(&network.nodes[behind], &["recover", &first]);
-    assert!(refused.status == 1 && refused.err.contains("follows recovery 2 already"), "{refused:?}");
+    assert!(refused.status == 1 && refused.err.contains("has already applied recovery 2"), "{refused:?}");
     network.start_all();
     network.wait_height(network.height() + 2);
     network.check_same_chain();

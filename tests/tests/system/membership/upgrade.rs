@@ -64,7 +64,7 @@ fn a_new_protocol_begins_with_an_epoch_and_stops_only_who_does_not_know_it() {
         network.syndic(&["proposal", "vote", "1", "--approve", "--force", "--by", code, "--key", &key(code)]).done();
     }
     let warned = network.wait("JK warns while it still votes", || {
-        let is_warned = network.nodes[OLD].log().contains("the consortium goes over to version 2 of the protocol");
+        let is_warned = network.nodes[OLD].log().contains("the network will switch to protocol version 2");
         let status = network.nodes[OLD].status()?;
         (is_warned && status["voting"]["state"] == "voting").then(|| status["protocol"].clone())
     });
@@ -76,8 +76,8 @@ fn a_new_protocol_begins_with_an_epoch_and_stops_only_who_does_not_know_it() {
     assert_eq!(old.wait_end().code(), Some(1));
     let log = old.log();
     let end = log.lines().rfind(|line| line.starts_with("error:")).unwrap_or_default();
-    assert!(end.contains("follows version 2 of the protocol") && end.contains("install a newer one"), "{log}");
-    let first = end.split("from epoch ").nth(1).and_then(|rest| rest.split(' ').next()).unwrap().parse::<u64>();
+    assert!(end.contains("uses protocol version 2") && end.contains("install a newer release"), "{log}");
+    let first = end.split("from epoch ").nth(1).and_then(|rest| rest.split(',').next()).unwrap().parse::<u64>();
     let first = first.unwrap();
     assert!(first >= from, "{end}");
     // It has all blocks before the edge, also the last one.

@@ -192,7 +192,7 @@ fn begin_anew(network: &mut Network, block: u64) {
         let node = &mut network.nodes[place];
         assert!(node.stop().success(), "{}", node.log());
         let found = run(node, &["verify"]);
-        let expected = format!("block {block}: the stored receipts are not those of its execution");
+        let expected = format!("block {block}: the stored receipts do not match re-execution");
         assert!(found.status == 1 && found.err.contains(&expected), "{found:?}");
         std::fs::rename(node.directory.join("data/chain"), node.directory.join("chain.old")).unwrap();
         run(node, &["new-vote-key"]).done();
@@ -238,7 +238,7 @@ fn a_node_with_another_rule_stops_and_names_what_differs_and_the_others_go_on() 
 
     // What the others make of a payment, and a copy of it.
     let paid = pay(&network, &alice, &bob);
-    let block = format!("first block with another result: {}, ", number(&paid, "height").unwrap());
+    let block = format!("first block with a different result: {}, ", number(&paid, "height").unwrap());
     wait_still(&network, &network.nodes[..ODD]);
     let others = back_up(&network);
     let (data, kept) = (network.nodes[ODD].directory.join("data"), network.path("kept"));
@@ -252,7 +252,7 @@ fn a_node_with_another_rule_stops_and_names_what_differs_and_the_others_go_on() 
     network.nodes[ODD].start();
     let said = report(&mut network.nodes[ODD]);
     let available = |amount: u64| format!("available: Amount({amount})");
-    let entry = format!("first entry of the state that differs: {holding:?}: Holding(");
+    let entry = format!("first state entry that differs: {holding:?}: Holding(");
     check(
         &said,
         &[block.clone(), "receipt that differs: none".to_owned(), entry, available(98_751), available(98_750)],
@@ -267,12 +267,12 @@ fn a_node_with_another_rule_stops_and_names_what_differs_and_the_others_go_on() 
     network.nodes[ODD].start();
     network.wait("GH votes, or has heard of it", || {
         let node = &network.nodes[ODD];
-        (node.is_ready() || node.log()[past..].contains("another result")).then_some(())
+        (node.is_ready() || node.log()[past..].contains("a different result")).then_some(())
     });
     pay(&network, &alice, &bob);
     let said = report(&mut network.nodes[ODD]);
     let transaction = format!("0: transaction {0} applied here, transaction {0} applied", text(&paid, "transaction"));
-    let entry = format!("first entry of the state that differs: {holding:?}: 98751 here, 98750 for the quorum");
+    let entry = format!("first state entry that differs: {holding:?}: 98751 here, 98750 for the quorum");
     check(&said, &[block, transaction, entry]);
 
     // The others have noticed nothing but that it is gone.
@@ -304,7 +304,7 @@ fn two_against_two_go_on_once_one_side_has_executed_the_chain_anew() {
     let forgetful = network.nodes[WRONG[0]].url();
     let again = transfer(&network, &forgetful, accounts, &["--reference", &reference]).done().json();
     let block = number(&again, "height").unwrap();
-    let told = format!("different results of block {block}, and none has a quorum: AB, CD against EF, GH");
+    let told = format!("different results for block {block}, and no result has a quorum: AB, CD against EF, GH");
     for node in &network.nodes {
         let mut status = Command::new(programs().join("syndic"));
         status.args(["status", "--node", &node.url()]);

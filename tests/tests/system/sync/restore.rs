@@ -49,7 +49,7 @@ fn a_copy_of_the_data_does_not_vote_and_a_new_vote_key_does() {
 
     // It runs on, and votes what the copy does not know.
     let reason = (0..TRIES).find_map(|_| put_back(&mut network, &kept)).expect("an old copy votes");
-    assert!(reason.contains("rolled back") || reason.contains("signed something else"), "{reason}");
+    assert!(reason.contains("rolled back") || reason.contains("that is not in this node's vote journal"), "{reason}");
     assert!(network.nodes[PLACE].log().contains("this node stops voting"));
     let old = vote_key_of(&network.nodes[0], "JK");
     // It does not say that it is ready, so that it has no seat to miss turns with.
@@ -65,7 +65,7 @@ fn a_copy_of_the_data_does_not_vote_and_a_new_vote_key_does() {
 
     // A new key, registered, and an election.
     let said = replace_vote_key(&network, &network.nodes[PLACE], &[]);
-    assert!(said.contains("must never vote again"), "{said}");
+    assert!(said.contains("must never be used again"), "{said}");
     network.nodes[PLACE].start();
     network.wait("JK votes with its new key", || {
         let now = vote_key_of(&network.nodes[0], "JK");

@@ -57,8 +57,7 @@ fn a_node_that_was_away_for_long_begins_anew_with_a_snapshot() {
     });
 
     network.nodes[3].start();
-    network
-        .wait("GH begins anew", || network.nodes[3].log().contains("the chain begins with the snapshot").then_some(()));
+    network.wait("GH begins anew", || network.nodes[3].log().contains("state sync complete").then_some(()));
     network.wait_ready();
     assert!(network.nodes[3].is_running(), "whoever supervises it has seen nothing end");
     assert!(network.nodes[3].first_height() > left);
@@ -116,7 +115,7 @@ fn a_node_that_missed_full_blocks_finds_by_itself_that_a_snapshot_is_cheaper() {
     network.nodes[3].start();
     network.wait("GH has caught up", || (network.nodes[3].height() >= height).then_some(()));
     let log = network.nodes[3].log();
-    assert!(log.contains("the chain begins with the snapshot"), "{log}");
+    assert!(log.contains("state sync complete"), "{log}");
     payments.check(&network, &network.nodes);
     network.check_logs();
 }
@@ -186,9 +185,7 @@ fn a_node_whose_next_block_everybody_has_pruned_begins_anew_with_a_snapshot() {
     }
     // Without a quorum no epoch ends: the snapshot is one from before the restart, which has the blocks of its last hour.
     [0, 1, 3].into_iter().for_each(|node| network.nodes[node].start());
-    network.wait("GH has a snapshot", || {
-        network.nodes[3].log().contains("the chain begins with the snapshot").then_some(())
-    });
+    network.wait("GH has a snapshot", || network.nodes[3].log().contains("state sync complete").then_some(()));
     network.nodes[2].start();
     network.wait_ready();
     payments.pay(&network.nodes[3]);

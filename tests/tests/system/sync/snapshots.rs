@@ -64,7 +64,7 @@ fn a_node_joins_from_a_snapshot_though_it_is_killed_and_a_peer_lies() {
     let url = network.nodes[joined].url();
     network.wait("JK says what it waits for", || {
         let said = Said::of(Command::new(programs().join("syndic")).args(["status", "--node", &url]));
-        said.err.contains("the node is joining: no peer has let this node in so far").then_some(())
+        said.err.contains("the node is joining: no peer has accepted a connection from this node yet").then_some(())
     });
     assert_eq!(network.nodes[joined].get("/health/live").unwrap(), (200, "live\n".to_owned()));
     assert_eq!(network.nodes[joined].get("/health/ready").unwrap().0, 503);
@@ -95,7 +95,7 @@ fn a_node_joins_from_a_snapshot_though_it_is_killed_and_a_peer_lies() {
     network.wait("JK has the half that AB gives, has said how far it is, and asks CD no more", || {
         let node = &network.nodes[joined];
         has_said |= node.get("/v1/status").is_ok_and(|(_, said)| said.contains(" parts of the snapshot of block "));
-        let is_told = node.log().contains("a peer is not asked again");
+        let is_told = node.log().contains("excluding a peer from state sync");
         (has_said && is_told && parts_in(node, "data/joining").len() == 512).then_some(())
     });
     network.nodes[joined].kill();
@@ -104,9 +104,7 @@ fn a_node_joins_from_a_snapshot_though_it_is_killed_and_a_peer_lies() {
     half.iter().for_each(|path| std::fs::remove_file(path).unwrap());
     rest.iter().for_each(|path| std::fs::rename(path.with_extension("hidden"), path).unwrap());
     network.nodes[joined].start();
-    network.wait("JK has a chain", || {
-        network.nodes[joined].log().contains("the chain begins with the snapshot").then_some(())
-    });
+    network.wait("JK has a chain", || network.nodes[joined].log().contains("state sync complete").then_some(()));
     network.nodes[1..4].iter().for_each(|node| node.freeze(false));
     network.wait("JK votes", || network.nodes[joined].is_ready().then_some(()));
 
@@ -138,6 +136,6 @@ fn a_node_joins_from_a_snapshot_though_it_is_killed_and_a_peer_lies() {
     let mut verify = Command::new(programs().join("syndic-node"));
     verify.arg("verify").arg("--config").arg(node.directory.join("node.toml"));
     let said = Said::of(&mut verify).done().out;
-    assert!(said.starts_with("verified what this node has of a chain that begins after block "), "{said}");
-    assert!(!said.contains("are not here"), "{said}");
+    assert!(said.starts_with("verified this node's part of the chain, which begins after block "), "{said}");
+    assert!(!said.contains("are not stored on this node"), "{said}");
 }
