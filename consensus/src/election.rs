@@ -11,10 +11,13 @@
 //!    no weight reaches a third. With four validators or more there always is one: with every weight at least 1,
 //!    `c = 1` gives `W >= 4`. What is cut off counts for nobody, and neither does what `W` has beyond 64 bits.
 //!
+//! Steps 2 and 3 are those of protocols 1 and 2. Later ones divide stake exactly (`exact.rs`).
+//!
 //! Electable is whose node said in the ending epoch that it is ready, and who is neither jailed (`jail.rs`) nor barred by
 //! evidence: so whoever is elected is there. Where an election finds too few validators the sitting ones go on; and where the
 //! chain stood still at the epoch's end, for then the seats would go to those whose word came first.
 
+mod exact;
 mod jail;
 mod phragmen;
 
@@ -27,6 +30,7 @@ use syndic_types::genesis::{Candidate, ChainId, ElectionMethod, Genesis, Paramet
 use syndic_types::institution::INSTITUTIONS_MAX;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::{Epoch, Height, Weight};
+use syndic_types::protocol::ProtocolConfig;
 use syndic_types::recovery::Recovery;
 use syndic_types::reveal::{REVEAL_LINKS_MAX, RevealAnchor};
 use syndic_types::signature::PublicKey;
@@ -48,7 +52,7 @@ const LATE_TIMEOUTS: u64 = 4;
 pub enum ElectionError {
     /// Not enough candidates with stake behind them.
     #[error(
-        "{electable} candidates have stake behind them, at least {needed} are needed: \
+        "only {electable} candidates have stake delegated to them, and at least {needed} are needed: \
          add candidates, or let institutions with stake approve more of them"
     )]
     TooFew {
@@ -58,7 +62,7 @@ pub enum ElectionError {
         needed: usize,
     },
     /// The elected make no set.
-    #[error("the elected validators make no set: {0}")]
+    #[error("the elected validators form no valid set: {0}")]
     Set(#[from] ValidatorSetError),
 }
 
@@ -201,7 +205,7 @@ pub enum Fallback {
         needed: usize,
     },
     /// The elected make no set.
-    #[error("the elected validators make no set: {0}")]
+    #[error("the elected validators form no valid set: {0}")]
     Set(ValidatorSetError),
     /// Its result was not used.
     #[error("the chain was halted near the end of the epoch, so candidates had no time to declare that they are ready")]
@@ -227,7 +231,7 @@ pub fn explained_terms(
     let (present, stood_still) = (before.parameters.protocol, has_stood_still(before, last, turns));
     let protocol = if stood_still { present } else { next_protocol(before, epoch, parameters, &electors) };
     electors.iter_mut().for_each(|elector| elector.is_ready &= elector.protocol >= protocol);
-    let (validators, fallback) = match elect(before.validators.chain, epoch, parameters, &electors) {
+    let (validators, fallback) = match elect(before.validators.chain, epoch, &in_force(before, parameters), &electors) {
         _ if stood_still => (sitting, Some(Fallback::Halted)),
         Ok(set) => (set.content().clone(), None),
         Err(ElectionError::TooFew { electable, needed }) => (sitting, Some(Fallback::TooFew { electable, needed })),
@@ -256,7 +260,7 @@ pub(crate) fn recovered_terms(
     electors: Vec<Elector>,
     turns: &Turns,
 ) -> Result<EpochTerms, ElectionError> {
-    let parameters = Parameters { protocol: before.parameters.protocol, ..*parameters };
+    let parameters = in_force(before, parameters);
     let set = elect(before.validators.chain, recovery.epoch(), &parameters, &electors)?;
     Ok(EpochTerms {
         version: Version,
@@ -267,6 +271,11 @@ pub(crate) fn recovered_terms(
         after: recovery.height,
         ends: parameters.epoch_end(recovery.made).min(recovery.made.saturating_add(revealed_for(&parameters))),
     })
+}
+
+/// The governed parameters with the protocol of the ending epoch: its rules hold for the election, whichever is wanted next.
+pub const fn in_force(before: &EpochTerms, governed: &Parameters) -> Parameters {
+    Parameters { protocol: before.parameters.protocol, ..*governed }
 }
 
 /// Whether the chain stood still when an epoch was to end, or until just then, so that nodes had no time to say that they are
@@ -287,7 +296,7 @@ fn next_protocol(before: &EpochTerms, epoch: Epoch, parameters: &Parameters, ele
     let elected_of = |protocol: u32| {
         let mut electors = electors.to_vec();
         electors.iter_mut().for_each(|elector| elector.is_ready &= elector.protocol >= protocol);
-        elect(before.validators.chain, epoch, parameters, &electors)
+        elect(before.validators.chain, epoch, &in_force(before, parameters), &electors)
     };
     if wanted <= present || epoch < parameters.protocol_from {
         return present;
@@ -380,11 +389,18 @@ pub fn elect(
     electors: &[Elector],
 ) -> Result<ValidatorSet, ElectionError> {
     let seats = usize::from(parameters.validators_max);
+    let is_exact = ProtocolConfig::for_version(parameters.protocol).exact_elections;
     let elected = match parameters.election {
         ElectionMethod::Top => most_approved(electors, seats),
+        ElectionMethod::Proportional if is_exact => phragmen::elect(&exact::in_lowest_terms(electors), seats),
         ElectionMethod::Proportional => phragmen::elect(electors, seats),
     };
-    let weights = weights(electors, elected, usize::from(parameters.validators_min.max(4)))?;
+    let needed = usize::from(parameters.validators_min.max(4));
+    let weights = if is_exact && elected.len() >= needed {
+        exact::weights(electors, &elected)?
+    } else {
+        weights(electors, elected, needed)?
+    };
     let validators = electors.iter().filter_map(|elector| {
         let candidate = elector.electable()?;
         let weight = *weights.get(&elector.code)?;
@@ -461,6 +477,15 @@ pub fn stake_behind(set: &ValidatorSet, electors: &[Elector]) -> StakeBehind {
     let weights = cut_below_a_third(shares(electors, &elected)).unwrap_or_default();
     let follows = |validator: &Validator| weights.get(&validator.institution) == Some(&validator.weight.get());
     StakeBehind { shares: shares_by_giver(electors, &elected), is_exact: set.validators().iter().all(follows) }
+}
+
+/// The same by the rules of a protocol version, and how many units of the shares make one of stake.
+pub fn stake_behind_in(protocol: u32, set: &ValidatorSet, electors: &[Elector]) -> (StakeBehind, u64) {
+    if ProtocolConfig::for_version(protocol).exact_elections {
+        exact::stake_behind(set, electors)
+    } else {
+        (stake_behind(set, electors), 1)
+    }
 }
 
 /// What each elected candidate gets of the institutions' stakes, by the institution that gives it.

@@ -11,6 +11,7 @@
 
 pub mod election;
 pub mod leader_schedule;
+pub mod progress;
 pub mod recovery;
 pub mod turns;
 

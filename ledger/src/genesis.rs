@@ -13,7 +13,7 @@ use syndic_types::state::{
     ParametersState, RosterState, StateKey, StateValue,
 };
 
-use crate::ending::hour_of;
+use crate::execution::expiry::hour_of;
 
 /// The state that a genesis founds. The genesis must have passed [`Genesis::check`].
 pub fn genesis_state(genesis: &Genesis) -> BTreeMap<StateKey, StateValue> {

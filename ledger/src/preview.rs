@@ -1,9 +1,9 @@
 //! What a proposal would change if it took effect now, for those who decide about it.
 
-use crate::instructions::{Execution, Stop};
-use crate::moment::Moment;
+use crate::context::Moment;
+use crate::execution::{Execution, Stop};
 use crate::state::{Overlay, StateRead, Unreadable};
-use syndic_types::governance::Change;
+use syndic_types::governance::{Change, ProposalNumber};
 use syndic_types::hash::Digest;
 use syndic_types::receipt::RefusalReason;
 use syndic_types::state::{StateKey, StateValue};
@@ -19,20 +19,8 @@ pub fn preview(
     changes: &[Change],
 ) -> Result<Result<Vec<(StateKey, StateValue)>, RefusalReason>, Unreadable> {
     let mut overlay = Overlay::new(state);
-    let parameters = overlay.parameters()?.ok_or(Unreadable)?.parameters;
     overlay.begin();
-    let (transaction, postings) = (TransactionId(Digest::ZERO), Vec::new());
-    let mut execution = Execution {
-        overlay: &mut overlay,
-        now: moment.now,
-        moment,
-        parameters,
-        transaction,
-        instruction: 0,
-        is_last: true,
-        postings,
-        concerned: Vec::new(),
-    };
+    let mut execution = Execution::new(&mut overlay, moment, TransactionId(Digest::ZERO), &[])?;
     match execution.enact(changes) {
         Ok(()) => {}
         Err(Stop::Refused(reason)) => return Ok(Err(reason)),
@@ -40,4 +28,20 @@ pub fn preview(
     }
     let written = overlay.into_changes().into_iter().filter_map(|(key, value)| Some((key, value?)));
     Ok(Ok(written.collect()))
+}
+
+/// Whether an open proposal is void: the next vote on it only closes it.
+///
+/// # Errors
+/// The state could not be read.
+pub fn is_void(
+    state: &impl StateRead,
+    moment: Moment,
+    number: ProposalNumber,
+    changes: &[Change],
+) -> Result<bool, Unreadable> {
+    let mut overlay = Overlay::new(state);
+    Execution::new(&mut overlay, moment, TransactionId(Digest::ZERO), &[])?
+        .is_void(number, changes)
+        .map_err(|_| Unreadable)
 }

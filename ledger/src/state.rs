@@ -9,7 +9,7 @@ use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::auction::AuctionState;
 use syndic_types::gift::GiftState;
-use syndic_types::governance::ProposalNumber;
+use syndic_types::governance::{AssetCodeState, LastChangeState, ProposalNumber, Setting};
 use syndic_types::hash::Digest;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::{Actor, DocumentHash, PaymentId};
@@ -317,6 +317,8 @@ impl<'a, S: StateRead> Overlay<'a, S> {
         sale(by: AccountId, sale: Digest) = StateKey::Sale(by, sale) => Sale(SaleState);
         request(id: PaymentId) = StateKey::Request(id) => Request(RequestState);
         former_vote_keys(code: InstitutionCode) = StateKey::FormerVoteKeys(code) => FormerVoteKeys(FormerVoteKeysState);
+        last_change(setting: Setting) = StateKey::LastChange(setting) => LastChange(LastChangeState);
+        asset_code(asset: AssetCode) = StateKey::AssetCode(asset) => AssetCode(AssetCodeState);
         sponsorship(code: InstitutionCode) = StateKey::Sponsorship(code) => Sponsorship(SponsorshipState);
     }
 }

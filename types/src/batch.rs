@@ -7,14 +7,13 @@
 use crate::codec::{self, Decode, DecodeError, Encode, List, TooMany, Version};
 use crate::genesis::ChainId;
 use crate::hash::{self, Context, Digest};
+use crate::ids::TransactionId;
 use crate::institution::InstitutionCode;
 use crate::instruction::Instruction;
 use crate::numbers::{Epoch, Timestamp};
-use crate::offer::LEGS_MAX;
+use crate::protocol::PROTOCOL_NEWEST;
 use crate::signature::{self, Claim, PublicKey, SecretKey, Signature};
-use crate::transaction::{
-    self, IdentifiedTransaction, SignedTransaction, TRANSACTION_BYTES_MAX, TransactionError, TransactionId,
-};
+use crate::transaction::{self, IdentifiedTransaction, SignedTransaction, TRANSACTION_BYTES_MAX, TransactionError};
 use crate::verified::Verified;
 
 /// The most transactions of a batch.
@@ -75,22 +74,8 @@ impl CheckedBatch {
     pub fn counted_bytes(&self) -> u64 {
         let instructions = self.batch.content.transactions.iter().flat_map(|signed| &signed.content.instructions);
         // A batch has fewer steps than eight times its bytes.
-        let steps = instructions.map(steps).fold(0, usize::saturating_add);
+        let steps = instructions.map(Instruction::steps).fold(0, usize::saturating_add);
         self.bytes.max(steps.saturating_mul(STEP_BYTES)) as u64
-    }
-}
-
-/// The steps of an instruction, each of which touches about as much of the state as a transfer.
-fn steps(instruction: &Instruction) -> usize {
-    if let Instruction::Split { parts, .. } = instruction {
-        parts.len().max(1)
-    } else if matches!(
-        instruction,
-        Instruction::OfferCreate(_) | Instruction::OfferTake { .. } | Instruction::OfferReturn { .. }
-    ) {
-        LEGS_MAX
-    } else {
-        1
     }
 }
 
@@ -215,17 +200,30 @@ impl Batch {
         codec::decode(bytes, BATCH_BYTES_MAX)
     }
 
-    /// Checks the batch: chain, author, the author's signature, then form and signatures of every transaction,
-    /// all signatures in one bulk. `node_key_of` gives the node key of an author in the batch's epoch.
+    /// [`Self::verify_in`] the newest protocol version. A node must use the version of the batch's epoch instead.
     ///
     /// # Errors
-    /// The batch, with the first fault in the order of [`BatchError`]'s variants.
+    /// The batch, with its first fault.
     pub fn verify(
         self,
         chain: ChainId,
         node_key_of: impl Fn(&InstitutionCode) -> Option<PublicKey>,
     ) -> Result<Verified<CheckedBatch>, Box<InvalidBatch>> {
-        match self.check(chain, node_key_of) {
+        self.verify_in(chain, PROTOCOL_NEWEST, node_key_of)
+    }
+
+    /// Checks the batch: chain, author, the author's signature, then protocol version, form and signatures of every
+    /// transaction, all signatures in one bulk. `protocol` and `node_key_of` are those of the batch's epoch.
+    ///
+    /// # Errors
+    /// The batch, with the first fault in the order of [`BatchError`]'s variants.
+    pub fn verify_in(
+        self,
+        chain: ChainId,
+        protocol: u32,
+        node_key_of: impl Fn(&InstitutionCode) -> Option<PublicKey>,
+    ) -> Result<Verified<CheckedBatch>, Box<InvalidBatch>> {
+        match self.check(chain, protocol, node_key_of) {
             Ok((digest, ids, bytes)) => Ok(Verified::new(CheckedBatch { digest, ids, batch: self, bytes })),
             Err(error) => Err(Box::new(InvalidBatch { batch: self, error })),
         }
@@ -235,6 +233,7 @@ impl Batch {
     fn check(
         &self,
         chain: ChainId,
+        protocol: u32,
         node_key_of: impl Fn(&InstitutionCode) -> Option<PublicKey>,
     ) -> Result<(Digest, Vec<TransactionId>, usize), BatchError> {
         let content = &self.content;
@@ -248,6 +247,9 @@ impl Batch {
             .map_err(|_| BatchError::BadAuthorSignature { author })?;
         if content.transactions.is_empty() {
             return Err(BatchError::Empty);
+        }
+        for (place, signed) in content.transactions.iter().enumerate() {
+            signed.content.check_protocol(protocol).map_err(|error| BatchError::Transaction { place, error })?;
         }
         let ids = verify_transactions(&content.transactions, chain)?;
         let bytes = codec::encoded_length(self);

@@ -7,19 +7,22 @@
 //!   hostile lengths allocate no more than a small multiple of what was received;
 //! - only this module names bincode; the format is written down in `docs/reference/wire-format.md`.
 
-use bincode::de::Decoder;
+pub(crate) use bincode::de::Decoder;
 use bincode::de::read::Reader;
-use bincode::enc::Encoder;
+pub(crate) use bincode::enc::Encoder;
 use bincode::enc::write::Writer;
 use bincode::error::{DecodeError as BincodeDecodeError, EncodeError};
 use std::fmt;
 use std::ops::Deref;
 
-use bincode::de::BorrowDecoder;
+pub(crate) use bincode::de::BorrowDecoder;
 pub use bincode::{BorrowDecode, Decode, Encode};
 
 /// The largest encoding that anything may have, in bytes. Every other size limit derives from it.
 pub const ENCODED_BYTES_MAX: usize = 16 * 1024 * 1024;
+
+/// The largest encoded answer to a peer, in bytes (8 MiB).
+pub const ANSWER_BYTES_MAX: usize = ENCODED_BYTES_MAX / 2;
 
 /// The library counts an integer at its full width, 16 bytes at most, even where it is encoded as one: its limit is
 /// not to refuse what the limit on encoded bytes allows.
@@ -296,6 +299,9 @@ fn decode_bytes<D: Decoder>(decoder: &mut D, max: usize) -> Result<Vec<u8>, Binc
     Ok(bytes)
 }
 
+/// No text has more characters than this, whatever its limit in bytes (ISO 20022: Max140Text).
+pub const TEXT_CHARACTERS_MAX: usize = 140;
+
 /// A text is longer than its type allows, or has characters that do not belong in it.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum TextError {
@@ -307,6 +313,12 @@ pub enum TextError {
         /// The bound of the type.
         max: usize,
     },
+    /// Too many characters.
+    #[error("{characters} characters of text, at most {TEXT_CHARACTERS_MAX} are accepted")]
+    TooManyCharacters {
+        /// How many there were.
+        characters: usize,
+    },
     /// Line breaks, tabs and other control characters would let a text forge what is shown around it.
     #[error("the text holds the control character U+{code:04X}: remove it")]
     Control {
@@ -315,7 +327,7 @@ pub enum TextError {
     },
 }
 
-/// A text without control characters, of at most `MAX` bytes of UTF-8.
+/// A text without control characters, of at most `MAX` bytes of UTF-8 and [`TEXT_CHARACTERS_MAX`] characters.
 #[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Text<const MAX: usize>(String);
 
@@ -330,6 +342,9 @@ impl<const MAX: usize> TryFrom<String> for Text<MAX> {
     type Error = TextError;
 
     fn try_from(text: String) -> Result<Self, TextError> {
+        if MAX > TEXT_CHARACTERS_MAX && text.chars().nth(TEXT_CHARACTERS_MAX).is_some() {
+            return Err(TextError::TooManyCharacters { characters: text.chars().count() });
+        }
         if text.len() > MAX {
             return Err(TextError::TooLong { bytes: text.len(), max: MAX });
         }
@@ -426,6 +441,11 @@ impl<'de, C, const N: u8> BorrowDecode<'de, C> for Version<N> {
 /// Makes a decoder's error for a value that is encoded well but not allowed.
 pub(crate) fn refused(reason: impl fmt::Display) -> BincodeDecodeError {
     BincodeDecodeError::OtherString(reason.to_string())
+}
+
+/// Whether the variant of an enum's value is declared before that of another. Both must have a tag of one byte.
+pub(crate) fn is_declared_before<T: Encode>(value: &T, other: &T) -> bool {
+    encode(value).first() < encode(other).first()
 }
 
 pub(crate) use bincode::error::DecodeError as RawDecodeError;

@@ -1,5 +1,7 @@
 //! The genesis: what the founders agreed on. Its hash is the chain id.
 
+pub use crate::protocol::PROTOCOL_NEWEST;
+
 use crate::account::{AccountId, KeySet, Label};
 use crate::asset::{AssetCode, AssetKind, AssetName, Powers};
 use crate::codec::{self, Decode, DecodeError, Encode, List, Text, Version};
@@ -10,11 +12,6 @@ use crate::reveal::RevealAnchor;
 use crate::signature::PublicKey;
 use std::fmt;
 
-/// The newest version of the protocol that this software knows: what the ledger does and how institutions agree.
-///
-/// - 1: the first;
-/// - 2: a proposal is forgotten 30 days after its time to be voted on is over.
-pub const PROTOCOL_NEWEST: u32 = 2;
 /// The most assets and accounts that a genesis can hold.
 pub const GENESIS_ACCOUNTS_MAX: usize = 4_000_000;
 const GENESIS_ASSETS_MAX: usize = 1024;
@@ -47,7 +44,18 @@ pub enum ElectionMethod {
     Proportional,
 }
 
+impl fmt::Display for ElectionMethod {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str(match self {
+            Self::Top => "top",
+            Self::Proportional => "proportional",
+        })
+    }
+}
+
 /// The consortium's parameters. All times are milliseconds.
+///
+/// They are hashed into the chain id, so no field can be added: a new governed setting is a state entry of its own.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
 pub struct Parameters {
     /// How validators are picked.
@@ -159,6 +167,34 @@ impl Parameters {
         check("proposal_lifetime", self.proposal_lifetime, 60_000, 366 * day, "a minute to 366 days")?;
         check("jail_share", u64::from(self.jail_share), 1, 10_000, "1 to 10000")?;
         check("protocol", u64::from(self.protocol), 1, u64::from(u32::MAX), "at least 1")
+    }
+
+    /// These parameters with the changes that lead from `from` to `to`; none if one of the changed parameters no longer has
+    /// the value of `from`. Each change is also given to `named`, as the parameter's name with both values.
+    pub fn updated(
+        mut self,
+        from: &Self,
+        to: &Self,
+        mut named: impl FnMut(&str, &dyn fmt::Display, &dyn fmt::Display),
+    ) -> Option<Self> {
+        let mut is_current = true;
+        macro_rules! update {
+            ($($name:ident)*) => {
+                // Exhaustive, so that no parameter is forgotten.
+                let Self { $($name,)* } = *to;
+                $(if from.$name != $name {
+                    named(stringify!($name), &from.$name, &$name);
+                    is_current &= self.$name == from.$name;
+                    self.$name = $name;
+                })*
+            };
+        }
+        update!(
+            election validators_min validators_max epoch_length leader_timeout leader_timeout_short leader_timeout_max
+            idle_interval clock_drift_max clock_lag_max execution_lag_max block_batches_max block_bytes_max order_retention
+            ids_per_institution_max state_entries_max approval_share proposal_lifetime jail_share protocol protocol_from
+        );
+        is_current.then_some(self)
     }
 
     /// When an epoch ends that begins after a block of this time.

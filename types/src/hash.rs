@@ -174,6 +174,10 @@ contexts! {
     SealedBid = "syndic 2026 sealed bid v1",
     /// A merchant's number of a sale.
     Sale = "syndic 2026 sale v1",
+    /// The name that users give an entry of an added family, after the name of the family.
+    Name = "syndic 2026 name v1",
+    /// The instructions of a transaction with an idempotency key.
+    Instructions = "syndic 2026 instructions v1",
     /// What operators sign to go on without a quorum.
     Recovery = "syndic 2026 recovery v1",
     /// Blinding factors of bulk signature verification.

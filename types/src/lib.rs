@@ -19,22 +19,19 @@ compile_error!(
 pub mod codec;
 pub mod hash;
 pub mod numbers;
+pub mod protocol;
 pub mod signature;
 pub mod verified;
 
 pub mod account;
 pub mod asset;
+mod ids;
 pub mod institution;
 
-pub mod auction;
-pub mod gift;
-pub mod governance;
+pub mod families;
 pub mod instruction;
-pub mod offer;
-pub mod request;
 pub mod time_text;
 pub mod transaction;
-pub mod voucher;
 
 pub mod batch;
 
@@ -54,3 +51,5 @@ pub mod receipt;
 pub mod receipt_tree;
 pub mod snapshot;
 pub mod state;
+
+pub use families::{auction, gift, governance, offer, request, voucher};

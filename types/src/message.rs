@@ -1,5 +1,7 @@
 //! Messages between nodes: what travels on the direct streams, and the questions of those who catch up.
 
+pub use crate::codec::ANSWER_BYTES_MAX;
+
 use crate::batch::Batch;
 use crate::block::{Block, Proposal};
 use crate::certificate::{AttestationCertificate, Certificate, Finality};
@@ -21,8 +23,6 @@ pub const ANSWER_BLOCKS_MAX: usize = 256;
 pub const ASKED_BATCHES_MAX: usize = 64;
 /// The most parts of a snapshot that can be asked for at once.
 pub const ASKED_PARTS_MAX: usize = 16;
-/// The largest encoded answer, in bytes (8 MiB).
-pub const ANSWER_BYTES_MAX: usize = ENCODED_BYTES_MAX / 2;
 
 /// What travels between nodes on the direct streams, outside batches. Everything but `Announce` and `Status`
 /// is signed; those two rest on the authenticated connection.

@@ -14,10 +14,10 @@ use crate::codec::{self, Bytes, Decode, DecodeError, Encode, List, Version};
 use crate::epoch::{EpochStep, EpochStepError};
 use crate::genesis::ChainId;
 use crate::hash::{self, Context, Digest};
+use crate::ids::TransactionId;
 use crate::receipt::Receipt;
 use crate::receipt_tree::ReceiptPath;
 use crate::state::{HoldingState, STATE_ENTRY_BYTES_MAX, StateKey, StateValue};
-use crate::transaction::TransactionId;
 use crate::validator_set::ValidatorSet;
 
 /// The depth of the tree of buckets.

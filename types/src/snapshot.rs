@@ -9,13 +9,13 @@
 
 use crate::block::Block;
 use crate::certificate::{AttestationCertificate, CertificateError};
+use crate::codec::ANSWER_BYTES_MAX;
 use crate::codec::{Bytes, Decode, Encode, List, Version};
 use crate::epoch::{EpochStep, EpochStepError, EpochTerms};
 use crate::hash::Digest;
-use crate::message::ANSWER_BYTES_MAX;
+use crate::ids::TransactionId;
 use crate::proof::{BUCKET_BITS, EPOCH_STEPS_MAX, node_hash};
 use crate::state::STATE_ENTRY_BYTES_MAX;
-use crate::transaction::TransactionId;
 
 /// The depth at which the state tree is cut into parts.
 pub const SUBTREE_BITS: u32 = 10;

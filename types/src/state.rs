@@ -2,28 +2,38 @@
 //!
 //! Every stored value starts with a version.
 
+mod kinds;
+
+pub use kinds::KeyPrefix;
+
 use crate::account::{AccountId, FreezeGrade, KeySet, Label};
 use crate::asset::{AssetCode, AssetKind, AssetName, Powers};
-use crate::auction::AuctionState;
 use crate::codec::{Decode, Encode, List, Text, Version};
+use crate::families::auction::AuctionState;
+use crate::families::gift::GiftState;
+use crate::families::governance::{AssetCodeState, LastChangeState, Setting};
+use crate::families::governance::{CHANGES_MAX, Change, ProposalNumber};
+use crate::families::offer::OfferState;
+use crate::families::payment::REASON_BYTES_MAX;
+use crate::families::record::DocumentHash;
+use crate::families::request::RequestState;
+use crate::families::voucher::{SaleState, ShownCode, ShownState, VoucherHolderState, VoucherTermsState};
+use crate::families::{Unboxed, extend_enum};
 use crate::genesis::{Candidate, Parameters};
-use crate::gift::GiftState;
-use crate::governance::{CHANGES_MAX, Change, ProposalNumber};
 use crate::hash::Digest;
+use crate::ids::TransactionId;
+use crate::ids::{Actor, PaymentId};
 use crate::institution::{INSTITUTIONS_MAX, InstitutionCode};
-use crate::instruction::{Actor, DocumentHash, PaymentId, REASON_BYTES_MAX};
 use crate::numbers::{Amount, Epoch, Height, Timestamp, View, Weight};
-use crate::offer::OfferState;
-use crate::request::RequestState;
 use crate::signature::PublicKey;
-use crate::transaction::TransactionId;
-use crate::voucher::{SaleState, ShownCode, ShownState, VoucherHolderState, VoucherTermsState};
+use crate::with_families;
 
 /// The largest encoded key or value of the state, in bytes.
 pub const STATE_ENTRY_BYTES_MAX: usize = 64 * 1024;
 /// Of so many epochs an institution's settled evidence is remembered: who needs more needs another vote key.
 pub const OFFENCES_SETTLED_MAX: usize = 8;
 
+with_families! { extend_enum Unboxed<Key> in
 /// What a value of the state is about. The tags are part of the format.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
 pub enum StateKey {
@@ -77,8 +87,14 @@ pub enum StateKey {
     Request(PaymentId),
     /// The vote keys that an institution gave up lately.
     FormerVoteKeys(InstitutionCode),
+    /// When a governed setting last changed.
+    LastChange(Setting),
+    /// The reservation of an asset code.
+    AssetCode(AssetCode),
+}
 }
 
+with_families! { extend_enum Box<State> in
 /// A value of the state.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub enum StateValue {
@@ -132,6 +148,11 @@ pub enum StateValue {
     Request(Box<RequestState>),
     /// Of [`StateKey::FormerVoteKeys`].
     FormerVoteKeys(FormerVoteKeysState),
+    /// Of [`StateKey::LastChange`].
+    LastChange(LastChangeState),
+    /// Of [`StateKey::AssetCode`].
+    AssetCode(AssetCodeState),
+}
 }
 
 // Every account and holding that a block touches is moved about at the size of the largest kind: a larger one gets a box.
@@ -415,6 +436,27 @@ pub enum EndingKey {
     Sale(AccountId, Digest),
     /// A payment request.
     Request(PaymentId),
+    /// Any entry of an added family.
+    Entry(StateKey),
+}
+
+impl EndingKey {
+    /// The entry that it is about.
+    pub const fn entry(self) -> StateKey {
+        match self {
+            Self::Order(payer, order) => StateKey::Order(payer, order),
+            Self::Payment(payment) => StateKey::Payment(payment),
+            Self::Proposal(number) => StateKey::Proposal(number),
+            Self::Gift(key) => StateKey::Gift(key),
+            Self::Offer(id) => StateKey::Offer(id),
+            Self::Shown(code) => StateKey::Shown(code),
+            Self::Auction(id) => StateKey::Auction(id),
+            Self::VoucherHolder(account, asset) => StateKey::VoucherHolder(account, asset),
+            Self::Sale(by, sale) => StateKey::Sale(by, sale),
+            Self::Request(id) => StateKey::Request(id),
+            Self::Entry(key) => key,
+        }
+    }
 }
 
 /// How many accounts gifts may open at an institution.
@@ -431,7 +473,7 @@ pub struct SponsorshipState {
 pub struct RosterState {
     /// The format.
     pub version: Version<1>,
-    /// Every institution that ever belonged to it, in ascending order of the codes.
+    /// Its institutions, in ascending order of the codes. A removed one stays until its place is needed.
     pub institutions: List<InstitutionCode, INSTITUTIONS_MAX>,
     /// How many proposals there were.
     pub proposals: u64,
@@ -446,6 +488,8 @@ pub enum ProposalOutcome {
     Enacted(Timestamp),
     /// So much stake is against it that it can't pass.
     Rejected(Timestamp),
+    /// Something that it names has changed since it was made.
+    Void(Timestamp),
 }
 
 /// A proposal to change the consortium.

@@ -4,15 +4,16 @@
 //!   transaction by changing its signatures;
 //! - a transaction without a valid signature of each listed key is malformed.
 
+pub use crate::ids::TransactionId;
+
 use crate::codec::{self, Decode, DecodeError, Encode, List, Version};
 use crate::genesis::ChainId;
-use crate::hash::{self, Context, Digest};
+use crate::hash::{self, Context};
 use crate::instruction::Instruction;
 use crate::numbers::Timestamp;
 use crate::signature::{self, Claim, PublicKey, SecretKey, Signature};
 use crate::verified::Verified;
 use std::collections::BTreeSet;
-use std::fmt;
 
 /// The most instructions of a transaction.
 pub const INSTRUCTIONS_MAX: usize = 64;
@@ -22,30 +23,6 @@ pub const SIGNERS_MAX: usize = 16;
 pub const TRANSACTION_BYTES_MAX: usize = 64 * 1024;
 /// How far ahead `valid_until` may lie, in milliseconds.
 pub const VALIDITY_MILLISECONDS_MAX: u64 = 60 * 60 * 1000;
-
-/// The id of a transaction: the hash of its unsigned content.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
-pub struct TransactionId(pub Digest);
-
-impl fmt::Display for TransactionId {
-    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.0.fmt(formatter)
-    }
-}
-
-impl fmt::Debug for TransactionId {
-    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.0.fmt(formatter)
-    }
-}
-
-impl std::str::FromStr for TransactionId {
-    type Err = crate::hash::NotADigest;
-
-    fn from_str(text: &str) -> Result<Self, Self::Err> {
-        text.parse().map(Self)
-    }
-}
 
 /// The unsigned content of a transaction.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -110,12 +87,34 @@ pub enum TransactionError {
         /// The key.
         signer: PublicKey,
     },
+    /// An instruction belongs to a later protocol version.
+    #[error("instruction {instruction} needs protocol {needed}, but protocol {in_force} is in force")]
+    NotActive {
+        /// Its place, from 0.
+        instruction: u8,
+        /// Its first version.
+        needed: u32,
+        /// The version in force.
+        in_force: u32,
+    },
 }
 
 impl Transaction {
     /// The id.
     pub fn id(&self) -> TransactionId {
         TransactionId(hash::hash_of(Context::Transaction, self))
+    }
+
+    /// Checks that every instruction is valid in a protocol version.
+    ///
+    /// # Errors
+    /// The first one that is not.
+    pub fn check_protocol(&self, in_force: u32) -> Result<(), TransactionError> {
+        let versions = (0u8..).zip(self.instructions.iter().map(Instruction::since));
+        match versions.into_iter().find(|(_, needed)| *needed > in_force) {
+            Some((instruction, needed)) => Err(TransactionError::NotActive { instruction, needed, in_force }),
+            None => Ok(()),
+        }
     }
 
     /// Signs with all listed keys, of which `keys` must hold the secret half, in any order. A key that is

@@ -28,7 +28,7 @@ fn genesis(lines: &str, validators_max: u16) -> Genesis {
         version: Version,
         name: "test".parse().unwrap(),
         created: Timestamp::ZERO,
-        parameters: Parameters { validators_max, ..Parameters::DEFAULT },
+        parameters: Parameters { protocol: 2, validators_max, ..Parameters::DEFAULT },
         institutions: List::try_from(institutions.collect::<Vec<_>>()).unwrap(),
         assets: List::new(),
         accounts: List::new(),
@@ -85,14 +85,14 @@ fn stakes_that_exceed_64_bits_together_elect_all_the_same() {
 
 #[test]
 fn a_seat_without_a_unit_is_lost() {
-    let too_few = "3 candidates have stake behind them, at least 4 are needed: \
+    let too_few = "only 3 candidates have stake delegated to them, and at least 4 are needed: \
                    add candidates, or let institutions with stake approve more of them";
     check("AA 3 AA BB CC DD; BB 0; CC 0; DD 0", 4, too_few);
 }
 
 #[test]
 fn candidates_without_stake_and_institutions_that_do_not_stand_are_not_elected() {
-    let too_few = "3 candidates have stake behind them, at least 4 are needed: \
+    let too_few = "only 3 candidates have stake delegated to them, and at least 4 are needed: \
                    add candidates, or let institutions with stake approve more of them";
     check("AA 1 AA; BB 1 BB; CC 1 CC; DD 0 DD; ee 9", 4, too_few);
 }

@@ -1,87 +1,19 @@
-//! The audit of the history: replays the postings of all receipts from the genesis, and the instructions about
-//! requests and vouchers, with arithmetic of its own.
+//! The audit of the history: replays the postings of all receipts from the genesis, and the instructions of
+//! the families, with arithmetic of its own.
 //!
 //! - per receipt and asset, credits equal debits, and each posting ends at what all before it give;
 //! - what is minted and burned gives the supplies, and what is paid gives the holdings, of the state at the end;
 //! - each request and each kind of voucher is as it was made, and was paid or redeemed as often as the state says.
 
-mod instructions;
-
-use instructions::Instructions;
+use crate::checks::HistoryViolation;
+use crate::families::{Clock, Histories};
 use std::collections::BTreeMap;
-use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::genesis::Genesis;
 use syndic_types::instruction::{Instruction, PaymentId};
 use syndic_types::numbers::{Amount, Height, Timestamp};
 use syndic_types::receipt::{Change, Outcome, Place, Posting, Receipt};
 use syndic_types::state::{StateKey, StateValue};
-
-/// A rule that the history breaks.
-#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub enum HistoryViolation {
-    /// A receipt takes more of an asset than it gives, or less.
-    #[error("receipt {position} of block {height}: credits and debits of {asset} differ")]
-    Unbalanced {
-        /// The block.
-        height: Height,
-        /// The receipt's place.
-        position: u32,
-        /// Of what.
-        asset: AssetCode,
-    },
-    /// A posting does not end at what the postings before it give.
-    #[error("receipt {position} of block {height} says that {after} {asset} are at {place}, those before it give {replayed}", place = place_text(.place))]
-    Discontinuous {
-        /// The block.
-        height: Height,
-        /// The receipt's place.
-        position: u32,
-        /// Where.
-        place: Place,
-        /// Of what.
-        asset: AssetCode,
-        /// As the receipt says, in minor units.
-        after: Amount,
-        /// As the postings give, in minor units.
-        replayed: i128,
-    },
-    /// A holding is not what all postings give.
-    #[error("{account} holds {held} minor units of {asset}, the receipts give {replayed}")]
-    HoldingDiffers {
-        /// Whose.
-        account: AccountId,
-        /// Of what.
-        asset: AssetCode,
-        /// As the state says.
-        held: u128,
-        /// As the postings give.
-        replayed: i128,
-    },
-    /// A supply is not what was minted less what was burned.
-    #[error("{asset}: the supply is {supply} minor units, the receipts give {replayed}")]
-    SupplyDiffers {
-        /// Which asset.
-        asset: AssetCode,
-        /// As the state says.
-        supply: Amount,
-        /// As the postings give.
-        replayed: i128,
-    },
-    /// A request is not what the transactions made of it.
-    #[error("the request by instruction {} of transaction {} is not what the transactions made of it", .0.instruction, .0.transaction)]
-    RequestDiffers(PaymentId),
-    /// The terms of a voucher, or how many were redeemed, are not what the transactions say.
-    #[error("the terms of {0}, or how many were redeemed, are not what the transactions say")]
-    VouchersDiffer(AssetCode),
-}
-
-fn place_text(place: &Place) -> String {
-    match place {
-        Place::Account(account) => account.to_string(),
-        Place::Issue => "the issue".to_owned(),
-    }
-}
 
 /// What the receipts of a chain give, so far. Only what was touched is kept; all else is as in the genesis. It holds no more than
 /// the genesis and the largest state since: what the state forgets, it forgets too.
@@ -92,7 +24,10 @@ pub struct HistoryAudit<'a> {
     supplies: BTreeMap<AssetCode, i128>,
     touched: BTreeMap<(Place, AssetCode), i128>,
     postings: u64,
-    instructions: Instructions,
+    families: Histories,
+    clock: Clock,
+    /// Set once the instructions of a transaction were missing: the families can't be compared then.
+    is_incomplete: bool,
 }
 
 impl<'a> HistoryAudit<'a> {
@@ -103,13 +38,22 @@ impl<'a> HistoryAudit<'a> {
             let supply = supplies.entry(*asset).or_default();
             *supply = supply.saturating_add(i128::from(amount.get()));
         }
-        let instructions = Instructions::new(genesis.parameters.order_retention);
-        Self { genesis, supplies, touched: BTreeMap::new(), postings: 0, instructions }
+        let clock = Clock { now: Timestamp::ZERO, retention: genesis.parameters.order_retention };
+        Self {
+            genesis,
+            supplies,
+            touched: BTreeMap::new(),
+            postings: 0,
+            families: Histories::default(),
+            clock,
+            is_incomplete: false,
+        }
     }
 
     /// The next block begins, at this time.
     pub fn begin_block(&mut self, now: Timestamp) {
-        self.instructions.forget(now);
+        self.clock.now = now;
+        self.families.begin_block(self.clock);
     }
 
     /// How many postings were replayed.
@@ -149,11 +93,11 @@ impl<'a> HistoryAudit<'a> {
     /// what only they explain.
     pub fn take_instructions(&mut self, receipt: &Receipt, instructions: Option<&[Instruction]>) {
         let Some(instructions) = instructions else {
-            self.instructions.are_incomplete = true;
+            self.is_incomplete = true;
             return;
         };
         for (instruction, applied) in (0u8..).zip(instructions) {
-            self.instructions.take(PaymentId { transaction: receipt.transaction, instruction }, applied);
+            self.families.replay(PaymentId { transaction: receipt.transaction, instruction }, applied, self.clock);
         }
     }
 
@@ -197,11 +141,7 @@ impl<'a> HistoryAudit<'a> {
                 let differs = i128::from(supply.get()) != replayed;
                 differs.then_some(HistoryViolation::SupplyDiffers { asset, supply, replayed })
             }
-            (StateKey::Request(id), StateValue::Request(state)) => self.instructions.compare_request(*id, state),
-            (StateKey::VoucherTerms(asset), StateValue::VoucherTerms(state)) => {
-                self.instructions.compare_terms(*asset, state)
-            }
-            _ => None,
+            _ => self.families.compare(key, value, self.clock).filter(|_| !self.is_incomplete),
         }
     }
 
@@ -212,7 +152,7 @@ impl<'a> HistoryAudit<'a> {
             Place::Account(account) => Some(HistoryViolation::HoldingDiffers { account, asset, held: 0, replayed }),
             Place::Issue => None,
         })
-        .chain(self.instructions.missing())
+        .chain(self.families.missing())
         .collect()
     }
 }

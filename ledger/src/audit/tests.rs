@@ -123,7 +123,7 @@ fn a_value_of_another_kind_and_a_closed_account_that_holds_are_found() {
 
 /// Audits what a program leaves after a change of its values; `expected` are the violations, in order.
 fn check_after(program: &str, change: fn(&mut StateValue), expected: &[Violation]) {
-    let (_, mut state) = crate::program::history_of(program);
+    let (_, mut state) = crate::testing::history_of(program);
     assert!(audit(state.clone().into_iter()).violations.is_empty(), "{program}");
     state.values_mut().for_each(change);
     assert_eq!(audit(state.into_iter()).violations, expected);
@@ -180,7 +180,7 @@ fn vouchers_that_are_miscounted_or_have_no_terms_are_found() {
             state.passed = List::try_from(vec![Amount::new(10)]).unwrap();
         }
     });
-    let (_, mut state) = crate::program::history_of(VOUCHERS);
+    let (_, mut state) = crate::testing::history_of(VOUCHERS);
     state.remove(&StateKey::VoucherTerms(asset));
     assert_eq!(audit(state.into_iter()).violations, [Violation::NoTerms(asset)]);
 }
@@ -188,7 +188,7 @@ fn vouchers_that_are_miscounted_or_have_no_terms_are_found() {
 #[test]
 fn a_request_that_was_paid_too_often_is_found() {
     let program = "ask A 5CZK of anybody times 1 until 50000 | answer B 5";
-    let (_, state) = crate::program::history_of(program);
+    let (_, state) = crate::testing::history_of(program);
     let request = state.keys().find_map(|key| if let StateKey::Request(request) = key { Some(*request) } else { None });
     let change = |value: &mut StateValue| {
         if let StateValue::Request(state) = value {

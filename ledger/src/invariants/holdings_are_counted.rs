@@ -1,6 +1,6 @@
 //! An account's count of holdings changes by exactly the holdings that became zero or stopped being so.
 
-use super::TransactionChange;
+use crate::checks::TransactionChange;
 use std::collections::BTreeMap;
 use syndic_types::account::AccountId;
 use syndic_types::state::{StateKey, StateValue};

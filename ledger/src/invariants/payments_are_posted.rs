@@ -1,8 +1,8 @@
 //! Whatever counts as paid was paid: who asked for it, the merchant who redeemed a voucher, and the fund that gets a
 //! payment back have at least as much credited in the receipt.
 
-use super::TransactionChange;
-use super::redemptions::{redemptions, terms_of};
+use crate::checks::TransactionChange;
+use crate::families::voucher::redemptions::{redemptions, terms_of};
 use std::collections::BTreeMap;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;

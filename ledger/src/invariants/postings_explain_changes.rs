@@ -1,7 +1,7 @@
 //! Per asset, a receipt's credits equal its debits; per place, its postings sum to the change and end at the value
 //! that the state has afterwards. A place without a posting did not change.
 
-use super::TransactionChange;
+use crate::checks::TransactionChange;
 use std::collections::BTreeMap;
 use syndic_types::asset::AssetCode;
 use syndic_types::receipt::{Change, Place};

@@ -1,6 +1,6 @@
 //! No supply is above its bound, and no bound moves.
 
-use super::TransactionChange;
+use crate::checks::TransactionChange;
 use syndic_types::state::StateValue;
 
 pub(super) fn holds(change: &TransactionChange<'_>) -> bool {

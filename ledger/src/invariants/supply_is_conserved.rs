@@ -1,6 +1,6 @@
 //! Per asset, the supply changes by exactly what the holdings change by in all.
 
-use super::TransactionChange;
+use crate::checks::TransactionChange;
 use std::collections::BTreeMap;
 use syndic_types::asset::AssetCode;
 use syndic_types::state::{StateKey, StateValue};

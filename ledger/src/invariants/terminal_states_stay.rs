@@ -1,7 +1,7 @@
 //! What is over stays over, and what is fixed at creation stays as it is: a closed account, the number and issuer
 //! of anything, a record, an order key that is still remembered.
 
-use super::TransactionChange;
+use crate::checks::TransactionChange;
 use syndic_types::state::{AccountStatus, StateValue};
 
 pub(super) fn holds(change: &TransactionChange<'_>) -> bool {

@@ -6,6 +6,8 @@ use syndic_types::codec::{List, Text, Version};
 use syndic_types::hash::Digest;
 use syndic_types::instruction::PaymentId;
 use syndic_types::numbers::Amount;
+use syndic_types::numbers::Timestamp;
+use syndic_types::receipt::Posting;
 use syndic_types::receipt::{Change, Place};
 use syndic_types::request::{PaymentRequest, RequestState};
 use syndic_types::signature::PublicKey;
@@ -390,5 +392,5 @@ fn vouchers_of_many_holders_are_counted_in_one_go() {
         written.iter().map(|(key, _, after)| Touched { key, before: None, after: after.as_ref() }).collect();
     let change =
         TransactionChange { now: Timestamp::ZERO, order_retention: RETENTION, touched: &touched, postings: &[] };
-    assert!(vouchers_are_counted::holds(&change));
+    assert!(crate::families::voucher::vouchers_are_counted::holds(&change));
 }

@@ -89,6 +89,7 @@ impl Model {
                 shown if now < shown.until => account(&shown.from),
                 _ => Ok(None),
             },
+            _ => unreachable!("an added family has a model of its own"),
         }
     }
 

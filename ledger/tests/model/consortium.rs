@@ -54,6 +54,7 @@ pub(crate) enum Fate {
     Open,
     Enacted,
     Rejected,
+    Void,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -63,6 +64,10 @@ pub(crate) struct Motion {
     pub(crate) no: BTreeSet<InstitutionCode>,
     pub(crate) until: u64,
     pub(crate) fate: Fate,
+    /// The one parameter that these programs change, when it was made.
+    idle_interval: u64,
+    /// Whether a proposal about one of its subjects has taken effect since.
+    is_overtaken: bool,
 }
 
 type Members = BTreeMap<InstitutionCode, Member>;
@@ -93,9 +98,11 @@ impl Model {
                 if reveal.links == 0 || reveal.epoch.get() != 0 {
                     return Err("reveal_malformed");
                 }
-                let member = self.members.get_mut(by).unwrap();
-                member.vote_key.ok_or("no_candidate")?;
-                member.is_ready = true;
+                let vote_key = self.members[by].vote_key.ok_or("no_candidate")?;
+                if self.protocol >= 3 && !self.members[by].is_ready {
+                    unused(self.protocol, &self.members, vote_key)?;
+                }
+                self.members.get_mut(by).unwrap().is_ready = true;
                 Ok(())
             }
             Instruction::Unjail { by } => self.members[by].vote_key.ok_or("no_candidate").map(drop),
@@ -116,11 +123,19 @@ impl Model {
             return Err("no_change");
         }
         for change in changes {
-            changed(&self.members, &self.parameters, change)?;
+            changed(self.protocol, &self.members, &self.parameters, change)?;
         }
         let (yes, no) = Default::default();
         let until = now + self.parameters.proposal_lifetime;
-        self.motions.push(Motion { changes: changes.to_vec(), yes, no, until, fate: Fate::Open });
+        self.motions.push(Motion {
+            changes: changes.to_vec(),
+            yes,
+            no,
+            until,
+            fate: Fate::Open,
+            idle_interval: self.parameters.idle_interval,
+            is_overtaken: false,
+        });
         self.decide(self.motions.len(), by, true)
     }
 
@@ -129,6 +144,13 @@ impl Model {
         let motion = place.checked_sub(1).and_then(|place| self.motions.get(place)).ok_or("no_proposal")?;
         if motion.fate != Fate::Open || now >= motion.until {
             return Err("proposal_over");
+        }
+        let sets_parameters = motion.changes.iter().any(|change| matches!(change, Change::SetParameters(_)));
+        if self.protocol >= 3
+            && (motion.is_overtaken || sets_parameters && motion.idle_interval != self.parameters.idle_interval)
+        {
+            self.motions[place - 1].fate = Fate::Void;
+            return Ok(());
         }
         self.decide(place, by, approves)
     }
@@ -153,7 +175,7 @@ impl Model {
         if stake(&|code| motion.yes.contains(code)) > threshold {
             let (mut members, mut parameters) = (self.members.clone(), self.parameters);
             for change in &motion.changes {
-                (members, parameters) = changed(&members, &parameters, change)?;
+                (members, parameters) = changed(self.protocol, &members, &parameters, change)?;
             }
             let electable = |members: &Members| {
                 let can = |member: &&Member| {
@@ -170,6 +192,10 @@ impl Model {
             }
             (self.members, self.parameters) = (members, parameters);
             motion.fate = Fate::Enacted;
+            let subjects: Vec<_> = motion.changes.iter().filter_map(subject).collect();
+            for other in &mut self.motions {
+                other.is_overtaken |= other.changes.iter().filter_map(subject).any(|named| subjects.contains(&named));
+            }
         } else if all - stake(&|code| motion.no.contains(code)) <= threshold {
             motion.fate = Fate::Rejected;
         }
@@ -179,10 +205,9 @@ impl Model {
 
     pub(crate) fn stand(&mut self, by: InstitutionCode, candidate: Option<Candidate>) -> Rule {
         if let Some(candidate) = candidate {
-            let own = self.members[&by].vote_key == Some(candidate.vote_key);
-            if !own {
-                unused(&self.members, candidate.vote_key)?;
-            }
+            let mut others = self.members.clone();
+            others.get_mut(&by).unwrap().vote_key = None;
+            unused(self.protocol, &others, candidate.vote_key)?;
             if self.members[&by].node_key.is_none() {
                 return Err("candidate_without_node");
             }
@@ -193,12 +218,20 @@ impl Model {
     }
 }
 
-fn unused(members: &Members, key: PublicKey) -> Rule {
-    let used = members.values().flat_map(|member| [member.node_key, member.vote_key]).flatten();
+fn unused(protocol: u32, members: &Members, key: PublicKey) -> Rule {
+    let used = members
+        .values()
+        .flat_map(|member| [member.node_key, member.vote_key.filter(|_| member.is_ready || protocol < 3)])
+        .flatten();
     if used.into_iter().any(|used| used == key) { Err("key_in_use") } else { Ok(()) }
 }
 
-fn changed(members: &Members, parameters: &Parameters, change: &Change) -> Result<(Members, Parameters), &'static str> {
+fn changed(
+    protocol: u32,
+    members: &Members,
+    parameters: &Parameters,
+    change: &Change,
+) -> Result<(Members, Parameters), &'static str> {
     let (mut members, mut parameters) = (members.clone(), *parameters);
     match change {
         Change::SetParameters(new) => {
@@ -218,7 +251,7 @@ fn changed(members: &Members, parameters: &Parameters, change: &Change) -> Resul
             }
             let vote_key = candidate.map(|candidate| candidate.vote_key);
             for key in [*node_key, vote_key].into_iter().flatten() {
-                unused(&members, key)?;
+                unused(protocol, &members, key)?;
             }
             let member = Member {
                 keys: operator.clone(),
@@ -236,7 +269,7 @@ fn changed(members: &Members, parameters: &Parameters, change: &Change) -> Resul
         _ => {}
     }
     if let Change::SetNodeKey { node_key: Some(key), .. } = change {
-        unused(&members, *key)?;
+        unused(protocol, &members, *key)?;
     }
     let code = change.institution().unwrap();
     let member = members.get_mut(&code).ok_or("no_institution")?;
@@ -253,7 +286,18 @@ fn changed(members: &Members, parameters: &Parameters, change: &Change) -> Resul
         Change::SetOperatorKeys { operator, .. } => member.keys = operator.clone(),
         Change::SetNodeKey { node_key: None, .. } if member.vote_key.is_some() => return Err("candidate_without_node"),
         Change::SetNodeKey { node_key, .. } => member.node_key = *node_key,
-        Change::Admit(_) | Change::SetParameters(_) => {}
+        _ => {}
     }
     if *member == before { Err("no_change") } else { Ok((members, parameters)) }
+}
+
+/// Of which institution a change sets what.
+fn subject(change: &Change) -> Option<(InstitutionCode, &'static str)> {
+    let what = match change {
+        Change::SetStake { .. } => "stake",
+        Change::SetNodeKey { .. } => "node key",
+        Change::SetOperatorKeys { .. } => "operator keys",
+        _ => "status",
+    };
+    Some((change.institution()?, what))
 }

@@ -83,9 +83,9 @@ impl Model {
         if gift.from == account {
             return Err("self_transfer");
         }
-        self.receives(gift.from)?;
+        self.yields(gift.from)?;
         self.receives(account)?;
-        self.receives_in(gift.from, gift.asset)?;
+        self.yields_from(gift.from, gift.asset)?;
         self.receives_in(account, gift.asset)?;
         let share = gift.left.remove(0);
         self.keep_promise(now, gift.from, account, gift.asset, share)?;

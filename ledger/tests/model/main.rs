@@ -11,6 +11,7 @@ mod authority;
 mod consortium;
 mod endings;
 mod gifts;
+mod hold;
 mod metamorphic;
 mod offers;
 mod passes;
@@ -330,6 +331,15 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 200, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
+    fn the_ledger_does_what_the_model_does_in_protocol_2(program in any_program()) {
+        let mut genesis = world::genesis(START);
+        genesis.parameters.protocol = 2;
+        let mut world = World::of(&genesis);
+        program.iter().for_each(|(advance, submissions)| world.step(advance, submissions, Division::Batches(1)));
+        world.end();
+    }
+
+    #[test]
     fn other_batch_boundaries_change_nothing_but_where_transactions_stood(program in any_program()) {
         prop_assert_eq!(run(&program, START, Division::Batches(1)).outcomes, run(&program, START, Division::Batches(3)).outcomes);
     }
@@ -436,6 +446,8 @@ fn a_million_instructions_reach_every_kind_of_outcome() {
         "required_balance",
         "required_supply",
         "required_time",
+        "not_yet_valid",
+        "expired",
         "record_exists",
         "no_record",
         "record_count_zero",

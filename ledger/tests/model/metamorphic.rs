@@ -245,6 +245,7 @@ fn confined(order: Order, group: u8) -> Order {
             | Instruction::VoucherWithdraw { .. } => {
                 instruction = Instruction::AccountLabel { account: account(members[0]), label: "own".parse().unwrap() };
             }
+            _ => unreachable!("an added family has a model of its own"),
         }
         instruction
     };

@@ -89,14 +89,14 @@ impl Model {
             _ => return Err("offer_malformed"),
         }
         self.acts(by)?;
-        self.receives(terms.from)?;
+        self.yields(terms.from)?;
         for (asset, amount) in want {
             self.pays_from(by, asset)?;
             self.receives_in(terms.from, asset)?;
             self.hand_over(now, by, terms.from, asset, amount)?;
         }
         for (asset, amount) in &give {
-            self.receives_in(terms.from, *asset)?;
+            self.yields_from(terms.from, *asset)?;
             self.receives_in(by, *asset)?;
             self.keep_promise(now, terms.from, by, *asset, *amount)?;
         }

@@ -61,6 +61,8 @@ pub(crate) struct Model {
     /// Proposals, the first with number 1.
     pub(crate) motions: Vec<Motion>,
     pub(crate) parameters: Parameters,
+    /// That of the genesis: no epoch ends here.
+    pub(crate) protocol: u32,
     pub(crate) accounts: BTreeMap<AccountId, Account>,
     pub(crate) assets: BTreeMap<AssetCode, Asset>,
     pub(crate) holdings: BTreeMap<(AccountId, AssetCode), u64>,
@@ -104,6 +106,7 @@ impl Model {
         let (frozen, orders, payments, records, seen) = Default::default();
         let retention = parameters.order_retention;
         Self {
+            protocol: parameters.protocol,
             members,
             motions,
             parameters,
@@ -174,6 +177,15 @@ impl Model {
 
     pub(crate) fn pays_from(&self, account: AccountId, asset: AssetCode) -> Rule {
         if self.frozen.contains_key(&(account, asset)) { Err("holding_frozen") } else { Ok(()) }
+    }
+
+    /// Whether an account's open offers and gifts can be taken.
+    pub(crate) fn yields(&self, account: AccountId) -> Rule {
+        if self.protocol >= 3 { self.acts(account) } else { self.receives(account) }
+    }
+
+    pub(crate) fn yields_from(&self, account: AccountId, asset: AssetCode) -> Rule {
+        if self.protocol >= 3 { self.pays_from(account, asset) } else { self.receives_in(account, asset) }
     }
 
     pub(crate) fn receives_in(&self, account: AccountId, asset: AssetCode) -> Rule {
@@ -347,6 +359,7 @@ impl Model {
                 self.records.insert((*by, *root), (now, *count));
                 Ok(())
             }
+            _ => unreachable!("an added family has a model of its own"),
         }
     }
 

@@ -87,8 +87,13 @@ impl Model {
         Ok(())
     }
 
-    fn in_window(now: u64, terms: &VoucherTerms) -> Rule {
-        if now < terms.from.get() || now >= terms.until.get() { Err("required_time") } else { Ok(()) }
+    fn in_window(&self, now: u64, terms: &VoucherTerms) -> Rule {
+        match (now < terms.from.get(), now >= terms.until.get()) {
+            (false, false) => Ok(()),
+            _ if self.protocol < 3 => Err("required_time"),
+            (true, _) => Err("not_yet_valid"),
+            _ => Err("expired"),
+        }
     }
 
     pub(crate) fn show(
@@ -107,7 +112,7 @@ impl Model {
             return Err("code_used");
         }
         self.open(from)?;
-        Self::in_window(now, &terms)?;
+        self.in_window(now, &terms)?;
         match units {
             0 => return Err("amount_zero"),
             1 => {}
@@ -138,7 +143,7 @@ impl Model {
             _ => return Err("code_over"),
         }
         self.open(by)?;
-        Self::in_window(now, terms)?;
+        self.in_window(now, terms)?;
         if !terms.redeemers.contains(&by) {
             return Err("no_redeemer");
         }

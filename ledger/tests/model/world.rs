@@ -19,7 +19,7 @@ use syndic_types::batch::{Batch, BatchContent, CheckedBatch};
 use syndic_types::block::Block;
 use syndic_types::codec::{List, Version};
 use syndic_types::genesis::{
-    Candidate, ChainId, Genesis, GenesisAccount, GenesisAsset, GenesisInstitution, PROTOCOL_NEWEST, Parameters,
+    Candidate, ChainId, Genesis, GenesisAccount, GenesisAsset, GenesisInstitution, Parameters,
 };
 use syndic_types::hash::{Context, Digest, hash};
 use syndic_types::instruction::{Actor, Instruction, PaymentId, Requirement};
@@ -329,7 +329,7 @@ impl World {
             batches: List::try_from(batches.iter().map(|batch| batch.digest).collect::<Vec<_>>()).unwrap(),
             ..self.block.clone()
         };
-        execute(&self.store, &self.block, PROTOCOL_NEWEST, &batches.iter().collect::<Vec<_>>()).unwrap()
+        execute(&self.store, &self.block, self.model.protocol, &batches.iter().collect::<Vec<_>>()).unwrap()
     }
 
     fn batch(&mut self, transactions: &[Transaction]) -> CheckedBatch {
@@ -421,7 +421,7 @@ impl World {
         let moment = Moment {
             now: Timestamp::new(self.now),
             epoch: Epoch::ZERO,
-            protocol: PROTOCOL_NEWEST,
+            protocol: self.model.protocol,
             randomness: Digest::ZERO,
         };
         dry_run(&self.store, moment, &transaction).unwrap()

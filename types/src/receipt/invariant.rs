@@ -33,4 +33,6 @@ pub enum Invariant {
     RequestsAreKept,
     /// Who is owed for a request or a voucher that counts as paid was paid.
     PaymentsArePosted,
+    /// The rules of an added family, as its module states them.
+    FamilyRulesHold,
 }

@@ -1,25 +1,30 @@
-//! Why the ledger refuses: codes and values, and what they say to people.
+//! Why the ledger refuses, as receipts store it.
+//!
+//! The `Display` texts are part of proof format 1 and never change. People read those of `messages.rs`.
 
-mod code;
-
+use super::key_fault::{KeyFault, key_fault_text};
 use super::{Invariant, POSTINGS_MAX};
-use crate::account::{AccountId, FreezeGrade, KeySetError};
+use crate::account::{AccountId, FreezeGrade};
 use crate::asset::AssetCode;
-use crate::auction::SEALED_BIDS_MAX;
 use crate::codec::{Decode, Encode, Text};
-use crate::governance::ProposalNumber;
+use crate::families::auction::SEALED_BIDS_MAX;
+use crate::families::governance::ProposalNumber;
+use crate::families::voucher::GROUP_BYTES_MAX;
+use crate::families::{Unboxed, extend_enum};
+use crate::ids::{Actor, PaymentId};
 use crate::institution::{INSTITUTIONS_MAX, InstitutionCode};
-use crate::instruction::{Actor, PaymentId};
 use crate::numbers::{Amount, Timestamp};
 use crate::signature::PublicKey;
 use crate::time_text::utc;
-use crate::voucher::GROUP_BYTES_MAX;
+use crate::with_families;
 
+with_families! { extend_enum Unboxed<Refusal> in
 /// Why the ledger refused an instruction. The tags are part of the format: new ones are added at the end.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error, Encode, Decode)]
+#[error("{0}")]
 pub enum RefusalReason {
     /// Signatures are missing.
-    #[error("the signatures do not reach the threshold of {actor}", actor = actor_text(.0))]
+    #[error("the signatures do not reach the threshold of {0}")]
     Unauthorised(Actor),
     /// No such institution.
     #[error("there is no institution {0}")]
@@ -495,76 +500,17 @@ pub enum RefusalReason {
         "the ledger has no room for another entry: try again when there is some, or have the consortium vote for a larger state_entries_max"
     )]
     StateFull,
+    /// The instruction needs this protocol version, which is not in force.
+    #[error("the instruction needs protocol {0}")]
+    NotActive(u32),
+    /// The validity of a voucher has not begun.
+    #[error("valid from {}", utc(*.0))]
+    NotYetValid(Timestamp),
+    /// The validity of a voucher has ended.
+    #[error("expired at {}", utc(*.0))]
+    Expired(Timestamp),
+    /// Governance has reserved the asset code for another issuer.
+    #[error("the asset code {0} is reserved for {1}")]
+    AssetCodeReserved(AssetCode, InstitutionCode),
 }
-
-impl RefusalReason {
-    /// The reason in words, amounts as people write them where the decimals of their asset are known.
-    pub fn describe(&self, decimals_of: impl Fn(&AssetCode) -> Option<u8>) -> String {
-        let write = |asset: &AssetCode, amount: &Amount| match decimals_of(asset) {
-            Some(decimals) => format!("{} {asset}", amount.to_decimal(decimals)),
-            None => format!("{amount} minor units of {asset}"),
-        };
-        if let Self::Short { account, asset, free, wanted } = self {
-            return format!("{account} has {} free, {} wanted: send less", write(asset, free), write(asset, wanted));
-        }
-        if let Self::SupplyExceeded { asset, max } = self {
-            return format!("there would be more than {}", write(asset, max));
-        }
-        if let Self::RequiredBalance { account, asset, free, bound } = self {
-            let (free, bound) = (write(asset, free), write(asset, bound));
-            return format!("required: {account} has {free} free, the bound is {bound}");
-        }
-        if let Self::RequiredSupply { asset, supply, wanted } = self {
-            return format!("required: the supply is {}, not {}", write(asset, supply), write(asset, wanted));
-        }
-        // Proof files hold the `Display` text, which names the number that would make a repeated refund go through.
-        if let Self::RefundSequence { found, .. } = self {
-            return format!("refund number {found} was used before or is out of order: check the account's history");
-        }
-        self.to_string()
-    }
-}
-
-/// What is wrong with keys, without the keys themselves.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
-pub enum KeyFault {
-    /// The threshold is zero.
-    ThresholdZero,
-    /// The threshold can't be reached.
-    Unreachable,
-    /// A key occurs twice.
-    Duplicate,
-    /// A key has no weight.
-    WeightZero,
-    /// A key is no usable point.
-    Unusable,
-}
-
-impl From<KeySetError> for KeyFault {
-    fn from(error: KeySetError) -> Self {
-        match error {
-            KeySetError::ThresholdZero => Self::ThresholdZero,
-            KeySetError::Unreachable { .. } => Self::Unreachable,
-            KeySetError::Duplicate { .. } => Self::Duplicate,
-            KeySetError::WeightZero { .. } => Self::WeightZero,
-            KeySetError::Unusable { .. } => Self::Unusable,
-        }
-    }
-}
-
-fn key_fault_text(fault: KeyFault) -> &'static str {
-    match fault {
-        KeyFault::ThresholdZero => "the threshold is 0",
-        KeyFault::Unreachable => "all keys together do not reach the threshold",
-        KeyFault::Duplicate => "a key occurs twice",
-        KeyFault::WeightZero => "a key has weight 0",
-        KeyFault::Unusable => "a key is no usable point of the curve",
-    }
-}
-
-fn actor_text(actor: &Actor) -> String {
-    match actor {
-        Actor::Account(account) => format!("account {account}"),
-        Actor::Institution(code) => format!("institution {code}"),
-    }
 }

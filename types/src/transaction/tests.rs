@@ -1,6 +1,7 @@
 use super::*;
 use crate::codec::encode;
-use crate::instruction::Requirement;
+use crate::families::payment::Requirement;
+use crate::hash::Digest;
 
 fn key(byte: u8) -> SecretKey {
     SecretKey::from_seed(&[byte; 32])

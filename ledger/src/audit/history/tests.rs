@@ -1,5 +1,6 @@
 use super::*;
-use crate::program;
+use crate::testing;
+use syndic_types::account::AccountId;
 
 /// Runs a program and audits what it left, after a change of its receipts and state; gives what is found.
 fn audited(change: impl FnOnce(&mut Vec<Receipt>, &mut BTreeMap<StateKey, StateValue>)) -> Vec<String> {
@@ -13,9 +14,9 @@ fn audited_after(
     program: &str,
     change: impl FnOnce(&mut Vec<Receipt>, &mut BTreeMap<StateKey, StateValue>),
 ) -> Vec<String> {
-    let (mut receipts, mut state) = program::history_of(program);
+    let (mut receipts, mut state) = testing::history_of(program);
     change(&mut receipts, &mut state);
-    let genesis = program::genesis();
+    let genesis = testing::genesis();
     let (mut audit, mut found) = replayed(&genesis, program, &receipts);
     found.extend(state.iter().filter_map(|(key, value)| audit.compare(key, value)));
     found.extend(audit.finish());
@@ -27,7 +28,7 @@ fn replayed<'a>(
     program: &str,
     receipts: &[Receipt],
 ) -> (HistoryAudit<'a>, Vec<HistoryViolation>) {
-    let transactions = program::transactions_of(program);
+    let transactions = testing::transactions_of(program);
     let (mut audit, mut found) = (HistoryAudit::new(genesis), Vec::new());
     for (height, receipt) in (1..).zip(receipts) {
         let transaction = transactions.iter().find(|transaction| transaction.id() == receipt.transaction);
@@ -63,7 +64,10 @@ fn a_holding_or_a_supply_without_its_receipts_is_found() {
         let Some(StateValue::Holding(state)) = state.get_mut(&holding(1)) else { panic!("A holds nothing") };
         state.available = Amount::new(state.available.get() + 1);
     });
-    assert!(found.len() == 1 && found[0].contains("holds 189 minor units of CZK, the receipts give 188"), "{found:?}");
+    assert!(
+        found.len() == 1 && found[0].contains("holds 189 minor units of CZK, but the receipts add up to 188"),
+        "{found:?}"
+    );
     let found = audited(|_, state| drop(state.remove(&holding(1))));
     assert!(found.len() == 1 && found[0].contains("holds 0 minor units of CZK"), "{found:?}");
     let found = audited(|_, state| {
@@ -72,15 +76,15 @@ fn a_holding_or_a_supply_without_its_receipts_is_found() {
         };
         state.supply = Amount::new(300);
     });
-    assert_eq!(found, ["CZK: the supply is 300 minor units, the receipts give 295"]);
+    assert_eq!(found, ["CZK: the supply is 300 minor units, but the receipts add up to 295"]);
 }
 
 #[test]
 fn a_receipt_that_is_missing_doubled_or_changed_is_found() {
     let found = audited(|receipts, _| drop(receipts.remove(0)));
-    assert!(found.iter().any(|text| text.contains("those before it give")), "{found:?}");
+    assert!(found.iter().any(|text| text.contains("the earlier receipts add up to")), "{found:?}");
     let found = audited(|receipts, _| receipts.insert(1, receipts[0].clone()));
-    assert!(found.iter().any(|text| text.contains("receipt 0 of block 2 says")), "{found:?}");
+    assert!(found.iter().any(|text| text.contains("receipt 0 of block 2 leaves")), "{found:?}");
     let found = audited(|receipts, _| {
         edit(&mut receipts[0], |postings| postings[0].change = Change::Debit(Amount::new(29)));
     });
@@ -102,7 +106,7 @@ fn requests_and_vouchers_that_no_transaction_explains_are_found() {
             state.redeemed = 2;
         }
     };
-    differs(redeemed, "the terms of TEA");
+    differs(redeemed, "the redemption count of TEA");
     let reopened: fn(&mut StateValue) = |value| {
         if let StateValue::Request(state) = value {
             state.is_cancelled = false;
@@ -111,7 +115,9 @@ fn requests_and_vouchers_that_no_transaction_explains_are_found() {
     differs(reopened, "the request by instruction 0");
     let lost = |is_it: fn(&StateKey) -> bool| audited_after(program, |_, state| state.retain(|key, _| !is_it(key)));
     assert!(matches!(&lost(|key| matches!(key, StateKey::Request(_)))[..], [one] if one.contains("the request by")));
-    assert!(matches!(&lost(|key| matches!(key, StateKey::VoucherTerms(_)))[..], [one] if one.contains("terms of TEA")));
+    assert!(
+        matches!(&lost(|key| matches!(key, StateKey::VoucherTerms(_)))[..], [one] if one.contains("redemption count of TEA"))
+    );
     // Where a transaction is gone, only the postings are compared.
     let found = audited_after(program, |receipts, state| {
         receipts[0].transaction = syndic_types::transaction::TransactionId(syndic_types::hash::Digest::ZERO);
@@ -123,15 +129,15 @@ fn requests_and_vouchers_that_no_transaction_explains_are_found() {
 #[test]
 fn what_the_state_forgets_the_audit_forgets_too() {
     let made = "create TEA BK 0 voucher ; terms TEA 5 from C at B until 9000000 ; mint 10 TEA A ; mint 7 PTS A | present A TEA code1 until 50000 | accept code1 B 80 | ask A 5CZK of anybody times 2 until 50000 | pay A B 7 PTS | pay B C 7 PTS";
-    let genesis = program::genesis();
+    let genesis = testing::genesis();
     let kept = |rest: &str| {
         let program = format!("{made} | {rest}");
-        let (receipts, _) = program::history_of(&program);
+        let (receipts, _) = testing::history_of(&program);
         assert!(receipts.iter().all(|receipt| matches!(receipt.outcome, Outcome::Applied { .. })), "{receipts:?}");
         assert_eq!(audited_after(&program, |_, _| {}), Vec::<String>::new(), "{rest}");
         let (audit, _) = replayed(&genesis, &program, &receipts);
         let points = audit.touched.keys().filter(|(_, asset)| asset.to_string() == "PTS").count();
-        (audit.instructions.remembered(), points)
+        (audit.families.request.remembered() + audit.families.voucher.remembered(), points)
     };
     // Of the points the supply and C's holding; request and code for a minute after their time.
     assert_eq!(kept("at +109999 require A active"), (2, 2));

@@ -100,6 +100,7 @@ impl World {
                         ProposalOutcome::Open => Fate::Open,
                         ProposalOutcome::Enacted(_) => Fate::Enacted,
                         ProposalOutcome::Rejected(_) => Fate::Rejected,
+                        ProposalOutcome::Void(_) => Fate::Void,
                     };
                     let motion = &self.model.motions[number.0 as usize - 1];
                     let voted =

@@ -1,0 +1,314 @@
+//! Execution of a block: bookkeeping of what is over, then its transactions in order.
+//!
+//! - a transaction is all or nothing, and leaves exactly one receipt, or is passed over and leaves no trace;
+//! - a refusal consumes the id: the same transaction never executes later;
+//! - the separate check of invariants runs over what each transaction touched before it counts.
+
+mod garbage_collection;
+mod read_budget;
+mod replay_protection;
+mod state_quota;
+
+use crate::context::Moment;
+use crate::families::{self, Class};
+use crate::state::{Overlay, StateRead, Unreadable};
+use crate::transaction::run_transaction;
+use read_budget::LongEntries;
+use replay_protection::Replay;
+use state_quota::Growth;
+use std::collections::BTreeMap;
+use syndic_types::account::AccountId;
+use syndic_types::batch::CheckedBatch;
+use syndic_types::block::Block;
+use syndic_types::codec::Version;
+use syndic_types::genesis::ChainId;
+use syndic_types::hash::Digest;
+use syndic_types::institution::InstitutionCode;
+use syndic_types::instruction::Instruction;
+use syndic_types::numbers::Timestamp;
+use syndic_types::protocol::ProtocolConfig;
+use syndic_types::receipt::{Outcome, Receipt};
+use syndic_types::receipt_tree;
+use syndic_types::reveal;
+use syndic_types::state::{ChainState, StateKey, StateValue};
+use syndic_types::transaction::{IdentifiedTransaction, Transaction, TransactionId};
+
+/// What so many transactions will read is read together.
+const READ_AHEAD: usize = 8;
+/// A payment reads two accounts and two holdings.
+const PAYMENT_KEYS: usize = 4;
+/// Room for what a block reads beside its payments.
+const OTHER_KEYS: usize = 128;
+
+/// All that a block does.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Effects {
+    /// One receipt per executed transaction, in order.
+    pub receipts: Vec<Receipt>,
+    /// The root over the receipts.
+    pub receipts_root: Digest,
+    /// Where each executed transaction came from, parallel to the receipts.
+    pub entries: Vec<Executed>,
+    /// The transactions that leave no receipt and consume nothing.
+    pub skipped: Vec<Skipped>,
+    /// The value after the block of each key that was written; `None` is deleted.
+    pub changes: BTreeMap<StateKey, Option<StateValue>>,
+    /// For each account the positions of the receipts that concern it, in ascending order.
+    pub histories: BTreeMap<AccountId, Vec<u32>>,
+    /// The minutes (of `valid_until`) whose transaction ids are all expired: the host may forget them.
+    pub expired_id_minutes: Vec<u64>,
+}
+
+/// An executed transaction: its id is consumed.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Executed {
+    /// The place of its receipt in the block, from 0.
+    pub position: u32,
+    /// The place of its batch in the block, from 0.
+    pub batch: u16,
+    /// Its place in the batch, from 0.
+    pub place: u16,
+    /// Its id.
+    pub id: TransactionId,
+    /// The end of its validity, up to which the id must be remembered.
+    pub valid_until: Timestamp,
+}
+
+/// A transaction that was passed over.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Skipped {
+    /// The place of its batch in the block, from 0.
+    pub batch: u16,
+    /// Its place in the batch, from 0.
+    pub place: u16,
+    /// Its id.
+    pub id: TransactionId,
+    /// Why.
+    pub reason: SkipReason,
+}
+
+/// Why a transaction leaves no receipt and consumes nothing, in the order of precedence.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+pub enum SkipReason {
+    /// It is meant for another chain.
+    #[error("the transaction is meant for another chain")]
+    WrongChain,
+    /// The block's time is at or past its end of validity.
+    #[error("the transaction has expired: sign a new one")]
+    Expired,
+    /// Its end of validity lies more than an hour ahead.
+    #[error("the transaction's valid_until is more than an hour ahead: send it later, or sign one that expires sooner")]
+    TooFarAhead,
+    /// It was executed before; the first receipt stands.
+    #[error("the transaction was already executed: see its receipt")]
+    Duplicate,
+    /// The institution's share is used up: of ids that are not yet expired, and of what an hour may add to the state.
+    #[error(
+        "rate limit: the institution has too many transactions that are not yet expired, or has added too many state entries within an hour; retry in a minute"
+    )]
+    IdTableFull,
+    /// The institution's batches named as many long auctions, gifts and proposals as one block takes. Only a block finds that.
+    #[error("the block's read budget was used up: send the same transaction again")]
+    BlockFull,
+}
+
+/// Executes a block that became final on the state that its parent left, by a version of the protocol, which the terms of the
+/// block's epoch name.
+///
+/// # Errors
+/// The state could not be read.
+///
+/// # Panics
+/// If `batches` are not those that the block lists, in its order, or the block does not follow the state: the
+/// caller has mixed up what it executes.
+pub fn execute(
+    state: &impl StateRead,
+    block: &Block,
+    protocol: u32,
+    batches: &[&CheckedBatch],
+) -> Result<Effects, Unreadable> {
+    let listed = block.batches.iter().eq(batches.iter().map(|batch| &batch.digest));
+    assert!(listed, "the batches are not those that the block of height {} lists", block.height);
+    let mut overlay = Overlay::new(state);
+    let transactions: usize = batches.iter().map(|batch| batch.ids.len()).sum();
+    overlay.reserve(transactions.saturating_mul(PAYMENT_KEYS).saturating_add(OTHER_KEYS));
+    overlay.begin();
+    let chain = overlay.chain()?.ok_or(Unreadable)?.clone();
+    assert!(
+        chain.height.next() == Some(block.height),
+        "the block of height {} does not follow {}",
+        block.height,
+        chain.height
+    );
+    let parameters = overlay.parameters()?.ok_or(Unreadable)?.parameters;
+    let share = parameters.ids_per_institution_max;
+    let (replay, expired_id_minutes) = Replay::open(&mut overlay, chain.timestamp, block.timestamp, share)?;
+    let config = ProtocolConfig::for_version(protocol);
+    let ended_until =
+        garbage_collection::clear(&mut overlay, chain.ended_until, block.timestamp, config.expiries_per_block_max)?;
+    let randomness = reveal::mix(&chain.randomness, &block.reveal);
+    let mut run = BlockRun {
+        overlay,
+        replay,
+        growth: Growth::at(block.timestamp, &chain, share),
+        long_entries: LongEntries::new(config.read_budget_bytes),
+        config,
+        block,
+        moment: Moment::of(block, protocol, randomness),
+        receipts: Vec::new(),
+        entries: Vec::new(),
+        skipped: Vec::new(),
+        histories: BTreeMap::new(),
+    };
+    for (place, batch) in (0u16..).zip(batches) {
+        run.batch(place, batch)?;
+    }
+    let BlockRun { mut overlay, replay, growth, receipts, entries, skipped, histories, .. } = run;
+    overlay.begin();
+    replay.close(&mut overlay)?;
+    let after = ChainState {
+        version: Version,
+        height: block.height,
+        block: block.digest(),
+        timestamp: block.timestamp,
+        randomness,
+        ended_until,
+        growth: growth.into_state(),
+    };
+    overlay.set(StateKey::Chain, Some(StateValue::Chain(after)))?;
+    let leaves: Vec<Digest> = receipts.iter().map(Receipt::leaf).collect();
+    let receipts_root = receipt_tree::receipts_root(&leaves);
+    let changes = overlay.into_changes();
+    Ok(Effects { receipts, receipts_root, entries, skipped, changes, histories, expired_id_minutes })
+}
+
+/// What a transaction would do if it were executed alone, for admission. Nothing about it is final.
+/// Its signatures must have been checked; whether it would be passed over is [`skip_reason`]'s to say.
+///
+/// # Errors
+/// The state could not be read.
+pub fn dry_run(
+    state: &impl StateRead,
+    moment: Moment,
+    transaction: &IdentifiedTransaction,
+) -> Result<Outcome, Unreadable> {
+    let mut overlay = Overlay::new(state);
+    let content = &transaction.signed.content;
+    overlay.read_ahead(keys_of_payment(content).into_iter().flatten())?;
+    Ok(run_transaction(&mut overlay, moment, transaction.id, content)?.outcome)
+}
+
+/// Why a transaction would be passed over if it were executed at `now`, if it would; a full table of ids is left
+/// to [`is_share_used_up`], which costs more and is worth asking once per block.
+///
+/// # Errors
+/// The state could not be read.
+pub fn skip_reason(
+    state: &impl StateRead,
+    chain: ChainId,
+    now: Timestamp,
+    transaction: &IdentifiedTransaction,
+) -> Result<Option<SkipReason>, Unreadable> {
+    let content = &transaction.signed.content;
+    if let Some(reason) = replay_protection::out_of_place(chain, now, content) {
+        return Ok(Some(reason));
+    }
+    Ok(state.is_executed(&transaction.id, content.valid_until)?.then_some(SkipReason::Duplicate))
+}
+
+/// Whether transactions of an author's batches would be passed over at `now`, because there are as many that are not yet
+/// expired, or because they added as much to the state within an hour, as `ids_per_institution_max` of the parameters allows.
+/// Of the latter it says so a little earlier, so that there is room for what the author's node took in before.
+///
+/// # Errors
+/// The state could not be read.
+pub fn is_share_used_up(state: &impl StateRead, now: Timestamp, author: InstitutionCode) -> Result<bool, Unreadable> {
+    let mut overlay = Overlay::new(state);
+    let share = overlay.parameters()?.ok_or(Unreadable)?.parameters.ids_per_institution_max;
+    let growth = Growth::at(now, overlay.chain()?.ok_or(Unreadable)?, share);
+    Ok(growth.is_nearly_used_up(author) || replay_protection::ids_in_use(state, now, author)? >= share)
+}
+
+/// Whether a transaction is about nothing but the consortium and its validators. It is executed also where its author's share is used
+/// up, from a reserve.
+pub fn governs(transaction: &Transaction) -> bool {
+    transaction.instructions.iter().all(|instruction| families::profile(instruction).class == Class::Governance)
+}
+
+/// A block while its transactions run.
+struct BlockRun<'a, S> {
+    overlay: Overlay<'a, S>,
+    replay: Replay,
+    growth: Growth,
+    long_entries: LongEntries,
+    config: &'static ProtocolConfig,
+    block: &'a Block,
+    moment: Moment,
+    receipts: Vec<Receipt>,
+    entries: Vec<Executed>,
+    skipped: Vec<Skipped>,
+    histories: BTreeMap<AccountId, Vec<u32>>,
+}
+
+impl<S: StateRead> BlockRun<'_, S> {
+    fn batch(&mut self, batch: u16, checked: &CheckedBatch) -> Result<(), Unreadable> {
+        let content = &checked.batch.content;
+        assert!(content.transactions.len() == checked.ids.len(), "a checked batch has one id per transaction");
+        self.replay.note_batch(&mut self.overlay, checked)?;
+        for (place, (signed, id)) in (0u16..).zip(content.transactions.iter().zip(&checked.ids)) {
+            if usize::from(place).is_multiple_of(READ_AHEAD) {
+                let next = content.transactions.iter().skip(usize::from(place)).take(READ_AHEAD);
+                self.overlay.read_ahead(next.filter_map(|signed| keys_of_payment(&signed.content)).flatten())?;
+            }
+            let (chain, now) = (self.block.chain, self.block.timestamp);
+            let reason = self.replay.skip_reason(self.overlay.host(), chain, now, id, &signed.content)?;
+            match reason.or_else(|| self.lack_of_room(content.author, &signed.content)) {
+                Some(reason) => self.skipped.push(Skipped { batch, place, id: *id, reason }),
+                None => self.transaction(batch, place, content.author, *id, &signed.content)?,
+            }
+        }
+        Ok(())
+    }
+
+    /// Why an institution has no room for a transaction now, if it has none.
+    fn lack_of_room(&self, author: InstitutionCode, content: &Transaction) -> Option<SkipReason> {
+        let governs = governs(content);
+        let reserve = if governs { self.config.governance_reserve } else { 0 };
+        if self.replay.is_used_up(author, reserve) || self.growth.is_used_up(author, reserve) {
+            return Some(SkipReason::IdTableFull);
+        }
+        self.long_entries.must_wait(author, content, governs).then_some(SkipReason::BlockFull)
+    }
+
+    fn transaction(
+        &mut self,
+        batch: u16,
+        place: u16,
+        author: InstitutionCode,
+        id: TransactionId,
+        content: &Transaction,
+    ) -> Result<(), Unreadable> {
+        let valid_until = content.valid_until;
+        self.long_entries.count(&mut self.overlay, author, content)?;
+        let ran = run_transaction(&mut self.overlay, self.moment, id, content)?;
+        self.replay.consume(author, &id, valid_until);
+        if !content.instructions.iter().all(|instruction| families::profile(instruction).class == Class::Releases) {
+            self.growth.add(author, self.overlay.added());
+        }
+        // A block of at most 256 batches of at most 2048 transactions.
+        let position = u32::try_from(self.receipts.len()).unwrap_or(u32::MAX);
+        for account in ran.concerned {
+            self.histories.entry(account).or_default().push(position);
+        }
+        self.receipts.push(Receipt { version: Version, transaction: id, outcome: ran.outcome, events: ran.events });
+        self.entries.push(Executed { position, batch, place, id, valid_until });
+        Ok(())
+    }
+}
+
+/// What a transaction will read if it begins with a transfer, as most do. No outcome depends on it.
+fn keys_of_payment(content: &Transaction) -> Option<[StateKey; PAYMENT_KEYS]> {
+    let Instruction::Transfer(transfer) = content.instructions.first()? else { return None };
+    let (from, to, asset) = (transfer.from, transfer.to, transfer.asset);
+    Some([StateKey::Account(from), StateKey::Account(to), StateKey::Holding(from, asset), StateKey::Holding(to, asset)])
+}

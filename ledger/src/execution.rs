@@ -1,0 +1,180 @@
+//! What the instructions of all families share while one transaction runs: its accounts, holdings, signers and expiries.
+//!
+//! - the signers were checked before any instruction runs;
+//! - each instruction checks in this order: existence, identity (order keys, refund numbers), status, form, freezes, funds,
+//!   overflow; the first fault is the refusal;
+//! - what an instruction wrote before it refuses is undone with the whole transaction.
+
+pub(crate) mod expiry;
+pub(crate) mod holding;
+pub(crate) mod signers;
+
+use crate::context::Moment;
+use crate::state::{Overlay, StateRead, Unreadable};
+use expiry::is_over;
+use syndic_types::account::{AccountId, FreezeGrade};
+use syndic_types::asset::AssetCode;
+use syndic_types::genesis::Parameters;
+use syndic_types::instruction::{Instruction, PaymentId};
+use syndic_types::numbers::Amount;
+use syndic_types::numbers::Timestamp;
+use syndic_types::protocol::ProtocolConfig;
+use syndic_types::receipt::{Event, EventKind};
+use syndic_types::receipt::{Posting, RefusalReason};
+use syndic_types::state::{AccountState, AccountStatus, AssetState, StateKey, StateValue};
+use syndic_types::transaction::TransactionId;
+
+/// Why an instruction stops.
+#[derive(Debug)]
+pub(crate) enum Stop {
+    /// The ledger refuses it.
+    Refused(RefusalReason),
+    /// The host could not read.
+    Unreadable,
+}
+
+impl From<RefusalReason> for Stop {
+    fn from(reason: RefusalReason) -> Self {
+        Self::Refused(reason)
+    }
+}
+
+impl From<Unreadable> for Stop {
+    fn from(_: Unreadable) -> Self {
+        Self::Unreadable
+    }
+}
+
+/// One transaction while its instructions run.
+pub(crate) struct Execution<'o, 'a, S> {
+    pub(crate) overlay: &'o mut Overlay<'a, S>,
+    pub(crate) now: Timestamp,
+    /// The epoch of the block, and the rules that are in force there.
+    pub(crate) moment: Moment,
+    pub(crate) config: &'static ProtocolConfig,
+    /// The parameters at the start of the transaction.
+    pub(crate) parameters: Parameters,
+    pub(crate) transaction: TransactionId,
+    /// The place of the instruction that runs.
+    pub(crate) instruction: u8,
+    /// All of the transaction.
+    pub(crate) instructions: &'o [Instruction],
+    pub(crate) postings: Vec<Posting>,
+    pub(crate) events: Vec<Event>,
+    /// Accounts in whose history the transaction shows though they neither act nor have postings.
+    pub(crate) concerned: Vec<AccountId>,
+}
+
+/// An account that exists, and whether it can act.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Standing {
+    pub(crate) account: AccountId,
+    is_closed: bool,
+    frozen: Option<FreezeGrade>,
+}
+
+impl Standing {
+    /// Refuses a closed account.
+    pub(crate) const fn not_closed(self) -> Result<Self, RefusalReason> {
+        if self.is_closed { Err(RefusalReason::AccountClosed(self.account)) } else { Ok(self) }
+    }
+
+    /// Refuses an account that is frozen in either grade: nothing leaves it, and its holder begins nothing.
+    pub(crate) const fn may_act(self) -> Result<Self, RefusalReason> {
+        match self.frozen {
+            Some(grade) => Err(RefusalReason::AccountFrozen { account: self.account, grade }),
+            None => Ok(self),
+        }
+    }
+
+    /// Refuses an account whose open offers and gifts can't be taken.
+    pub(crate) const fn may_be_taken_from(self, config: &ProtocolConfig) -> Result<Self, RefusalReason> {
+        if config.freeze_stops_offers_and_gifts { self.may_act() } else { self.may_receive() }
+    }
+
+    /// Refuses an account in which nothing moves.
+    pub(crate) const fn may_receive(self) -> Result<Self, RefusalReason> {
+        match self.frozen {
+            Some(grade @ FreezeGrade::HoldAll) => Err(RefusalReason::AccountFrozen { account: self.account, grade }),
+            Some(FreezeGrade::HoldNew) | None => Ok(self),
+        }
+    }
+}
+
+impl<'o, 'a, S: StateRead> Execution<'o, 'a, S> {
+    /// Before the first instruction of a transaction.
+    pub(crate) fn new(
+        overlay: &'o mut Overlay<'a, S>,
+        moment: Moment,
+        transaction: TransactionId,
+        instructions: &'o [Instruction],
+    ) -> Result<Self, Unreadable> {
+        Ok(Self {
+            parameters: overlay.parameters()?.ok_or(Unreadable)?.parameters,
+            overlay,
+            now: moment.now,
+            moment,
+            config: ProtocolConfig::for_version(moment.protocol),
+            transaction,
+            instructions,
+            instruction: 0,
+            postings: Vec::new(),
+            events: Vec::new(),
+            concerned: Vec::new(),
+        })
+    }
+
+    /// Whether no instruction follows the present one.
+    pub(crate) fn is_last(&self) -> bool {
+        usize::from(self.instruction).saturating_add(1) >= self.instructions.len()
+    }
+
+    /// Adds an event of the present instruction to the receipt.
+    pub(crate) fn emit(&mut self, kind: EventKind) {
+        self.events.push(Event { instruction: self.instruction, kind });
+    }
+
+    /// What ends does so for as long as order keys are remembered, at most.
+    pub(crate) fn check_deadline(&self, time: Timestamp) -> Result<(), RefusalReason> {
+        if is_over(time, self.now) {
+            return Err(RefusalReason::TimePassed { time, now: self.now });
+        }
+        let latest = self.now.saturating_add(self.parameters.order_retention);
+        if time > latest { Err(RefusalReason::TimeTooFar { time, latest }) } else { Ok(()) }
+    }
+
+    /// The id of what the present instruction pays.
+    pub(crate) const fn payment_id(&self) -> PaymentId {
+        PaymentId { transaction: self.transaction, instruction: self.instruction }
+    }
+
+    pub(crate) fn standing(&mut self, account: AccountId) -> Result<Standing, Stop> {
+        let state = self.overlay.account(account)?.ok_or(RefusalReason::NoAccount(account))?;
+        let (is_closed, frozen) = match &state.status {
+            AccountStatus::Active => (false, None),
+            AccountStatus::Frozen { grade, reason: _ } => (false, Some(*grade)),
+            AccountStatus::Closed => (true, None),
+        };
+        Ok(Standing { account, is_closed, frozen })
+    }
+
+    pub(crate) fn existing_asset(&mut self, asset: AssetCode) -> Result<&AssetState, Stop> {
+        Ok(self.overlay.asset(asset)?.ok_or(RefusalReason::NoAsset(asset))?)
+    }
+
+    /// Changes an account that exists.
+    pub(crate) fn change_account(
+        &mut self,
+        account: AccountId,
+        change: impl FnOnce(&mut AccountState),
+    ) -> Result<(), Stop> {
+        let mut state = self.overlay.account(account)?.ok_or(RefusalReason::NoAccount(account))?.clone();
+        change(&mut state);
+        Ok(self.overlay.set(StateKey::Account(account), Some(StateValue::Account(state)))?)
+    }
+}
+
+/// Refuses to move nothing.
+pub(crate) const fn not_zero(amount: Amount) -> Result<(), RefusalReason> {
+    if amount.is_zero() { Err(RefusalReason::AmountZero) } else { Ok(()) }
+}

@@ -1,0 +1,123 @@
+//! Signers: whether the keys that signed a transaction suffice, checked before any instruction runs.
+//!
+//! - each family names who must sign for its instructions; all of them are checked, whatever was found before;
+//! - keys are those at the start of the transaction: new keys count for later transactions;
+//! - an account or asset that does not exist yet is judged by the instruction that makes it earlier in the transaction.
+
+use super::expiry::{Expires, is_over};
+use crate::state::{Overlay, StateRead, Unreadable};
+use syndic_types::account::{AccountId, KeySet};
+use syndic_types::asset::AssetCode;
+use syndic_types::institution::InstitutionCode;
+use syndic_types::instruction::{Actor, Instruction};
+use syndic_types::numbers::Timestamp;
+use syndic_types::receipt::{Refusal, RefusalReason};
+use syndic_types::signature::PublicKey;
+use syndic_types::state::InstitutionStatus;
+
+/// The check of one transaction.
+pub(crate) struct Signers<'c, 'a, S> {
+    pub(crate) overlay: &'c mut Overlay<'a, S>,
+    pub(crate) now: Timestamp,
+    pub(crate) instructions: &'c [Instruction],
+    /// The keys that signed.
+    pub(crate) keys: &'c [PublicKey],
+    /// The place of the instruction that is checked.
+    pub(crate) place: u8,
+    /// The actors whose keys were found to have signed, each once.
+    pub(crate) met: Vec<Actor>,
+    /// The first fault.
+    pub(crate) missing: Option<Refusal>,
+}
+
+impl<'c, S: StateRead> Signers<'c, '_, S> {
+    /// Records a fault of the present instruction. The check goes on.
+    pub(crate) fn refuse(&mut self, reason: RefusalReason) -> Result<(), Unreadable> {
+        self.missing.get_or_insert(Refusal { instruction: self.place, reason });
+        Ok(())
+    }
+
+    /// Requires an account's keys.
+    pub(crate) fn account(&mut self, account: AccountId) -> Result<(), Unreadable> {
+        self.actor(Actor::Account(account))
+    }
+
+    /// Requires an institution's operator keys.
+    pub(crate) fn institution(&mut self, code: InstitutionCode) -> Result<(), Unreadable> {
+        self.actor(Actor::Institution(code))
+    }
+
+    /// Requires the key of a gift link or a redemption code.
+    pub(crate) fn link(&mut self, key: PublicKey) -> Result<(), Unreadable> {
+        if self.keys.contains(&key) { Ok(()) } else { self.refuse(RefusalReason::NoLink(key)) }
+    }
+
+    /// Requires the keys of an entry's owner until it expires, and none afterwards.
+    pub(crate) fn owner_until_expiry(
+        &mut self,
+        entry: Option<impl Expires>,
+        unknown: RefusalReason,
+    ) -> Result<(), Unreadable> {
+        match entry {
+            None => self.refuse(unknown),
+            Some(entry) if is_over(entry.expires(), self.now) => Ok(()),
+            Some(entry) => self.account(entry.owner()),
+        }
+    }
+
+    /// Requires the operator keys of an asset's issuer.
+    pub(crate) fn issuer_of(&mut self, wanted: AssetCode) -> Result<(), Unreadable> {
+        let stored = self.overlay.asset(wanted)?.map(|state| state.issuer);
+        let issuer = stored.or_else(|| {
+            self.earlier().find_map(|instruction| {
+                let Instruction::AssetCreate { asset, issuer, .. } = instruction else { return None };
+                (*asset == wanted).then_some(*issuer)
+            })
+        });
+        match issuer {
+            Some(issuer) => self.institution(issuer),
+            None => self.refuse(RefusalReason::NoAsset(wanted)),
+        }
+    }
+
+    /// Requires the keys of an account or an institution.
+    pub(crate) fn actor(&mut self, actor: Actor) -> Result<(), Unreadable> {
+        if self.met.contains(&actor) {
+            return Ok(());
+        }
+        let is_met = match actor {
+            Actor::Institution(code) => match self.overlay.institution(code)? {
+                Some(state) if state.status != InstitutionStatus::Active => {
+                    return self.refuse(RefusalReason::InstitutionInactive(code));
+                }
+                Some(state) => state.operator.is_met_by(self.keys),
+                None => return self.refuse(RefusalReason::NoInstitution(code)),
+            },
+            Actor::Account(account) => match self.overlay.account(account)? {
+                Some(state) => state.keys.is_met_by(self.keys),
+                None => match self.opened(account) {
+                    // Keys that can control nothing make that `open` refuse the transaction.
+                    Some(keys) => keys.is_met_by(self.keys),
+                    None => return self.refuse(RefusalReason::NoAccount(account)),
+                },
+            },
+        };
+        if !is_met {
+            return self.refuse(RefusalReason::Unauthorised(actor));
+        }
+        self.met.push(actor);
+        Ok(())
+    }
+
+    fn earlier(&self) -> impl Iterator<Item = &'c Instruction> {
+        self.instructions.iter().take(usize::from(self.place))
+    }
+
+    /// The keys by which an earlier instruction opens the account.
+    fn opened(&self, wanted: AccountId) -> Option<&'c KeySet> {
+        self.earlier().find_map(|instruction| {
+            let Instruction::AccountOpen { account, keys, .. } = instruction else { return None };
+            (*account == wanted).then_some(keys)
+        })
+    }
+}

@@ -1,0 +1,128 @@
+//! Accounts: open, set keys, freeze, unfreeze, close, label.
+//!
+//! - an account that was opened exists for ever; closed is the end, and frees its number for nobody;
+//! - the holder of a frozen account changes nothing about it: keys that a court or a theft has frozen can't be
+//!   handed on; its institution can lift the freeze, and can close it if it holds nothing.
+
+use crate::checks::Rule;
+use crate::execution::signers::Signers;
+use crate::execution::{Execution, Stop};
+use crate::families::{Class, Family, Nothing, Profile};
+use crate::state::StateRead;
+use crate::state::Unreadable;
+use syndic_types::account::{AccountId, FreezeGrade, KeySet, Label};
+use syndic_types::codec::{Text, Version};
+use syndic_types::instruction::AccountInstruction;
+use syndic_types::numbers::Timestamp;
+use syndic_types::receipt::Invariant;
+use syndic_types::receipt::RefusalReason;
+use syndic_types::state::{AccountState, AccountStatus, StateKey, StateValue};
+
+/// An account that was just opened.
+pub(crate) const fn opened(keys: KeySet, label: Label, now: Timestamp) -> AccountState {
+    AccountState { version: Version, keys, label, status: AccountStatus::Active, opened: now, holdings: 0 }
+}
+
+pub(crate) struct Rules;
+
+impl Family for Rules {
+    type Instruction<'a> = AccountInstruction<'a>;
+    type Expiry = Nothing;
+    type Audit = Nothing;
+    type History = Nothing;
+    const INVARIANTS: &'static [(Invariant, Rule)] = &[];
+
+    fn profile(_: AccountInstruction<'_>) -> Profile {
+        Profile { class: Class::Ordinary, long_entry: None }
+    }
+
+    fn authorise<S: StateRead>(
+        instruction: AccountInstruction<'_>,
+        signers: &mut Signers<'_, '_, S>,
+    ) -> Result<(), Unreadable> {
+        match instruction {
+            AccountInstruction::AccountOpen { account, .. }
+            | AccountInstruction::AccountFreeze { account, .. }
+            | AccountInstruction::AccountUnfreeze { account }
+            | AccountInstruction::AccountClose { account } => signers.institution(account.institution),
+            AccountInstruction::AccountSetKeys { account, .. } | AccountInstruction::AccountLabel { account, .. } => {
+                signers.account(*account)
+            }
+        }
+    }
+
+    fn apply<S: StateRead>(
+        instruction: AccountInstruction<'_>,
+        execution: &mut Execution<'_, '_, S>,
+    ) -> Result<(), Stop> {
+        // The history of an account also shows what its institution does to it.
+        let (AccountInstruction::AccountOpen { account, .. }
+        | AccountInstruction::AccountFreeze { account, .. }
+        | AccountInstruction::AccountUnfreeze { account }
+        | AccountInstruction::AccountClose { account }
+        | AccountInstruction::AccountSetKeys { account, .. }
+        | AccountInstruction::AccountLabel { account, .. }) = instruction;
+        execution.concerned.push(*account);
+        match instruction {
+            AccountInstruction::AccountOpen { account, keys, label } => execution.account_open(*account, keys, label),
+            AccountInstruction::AccountSetKeys { account, keys } => execution.account_set_keys(*account, keys),
+            AccountInstruction::AccountFreeze { account, grade, reason } => {
+                execution.account_freeze(*account, *grade, reason)
+            }
+            AccountInstruction::AccountUnfreeze { account } => execution.account_unfreeze(*account),
+            AccountInstruction::AccountClose { account } => execution.account_close(*account),
+            AccountInstruction::AccountLabel { account, label } => execution.account_label(*account, label),
+        }
+    }
+}
+
+impl<S: StateRead> Execution<'_, '_, S> {
+    fn account_open(&mut self, account: AccountId, keys: &KeySet, label: &Label) -> Result<(), Stop> {
+        if self.overlay.account(account)?.is_some() {
+            self.standing(account)?.not_closed()?;
+            return Err(RefusalReason::AccountExists(account).into());
+        }
+        check_keys(keys)?;
+        let state = opened(keys.clone(), label.clone(), self.now);
+        Ok(self.overlay.set(StateKey::Account(account), Some(StateValue::Account(state)))?)
+    }
+
+    fn account_set_keys(&mut self, account: AccountId, keys: &KeySet) -> Result<(), Stop> {
+        let standing = self.standing(account)?.not_closed()?;
+        check_keys(keys)?;
+        standing.may_act()?;
+        self.change_account(account, |state| state.keys = keys.clone())
+    }
+
+    fn account_freeze(&mut self, account: AccountId, grade: FreezeGrade, reason: &Text<140>) -> Result<(), Stop> {
+        self.standing(account)?.not_closed()?;
+        self.change_account(account, |state| state.status = AccountStatus::Frozen { grade, reason: reason.clone() })
+    }
+
+    fn account_unfreeze(&mut self, account: AccountId) -> Result<(), Stop> {
+        let standing = self.standing(account)?.not_closed()?;
+        if standing.may_act().is_ok() {
+            return Err(RefusalReason::NotFrozen(account).into());
+        }
+        self.change_account(account, |state| state.status = AccountStatus::Active)
+    }
+
+    fn account_close(&mut self, account: AccountId) -> Result<(), Stop> {
+        self.standing(account)?.not_closed()?;
+        let holdings = self.overlay.account(account)?.map_or(0, |state| state.holdings);
+        if holdings > 0 {
+            return Err(RefusalReason::AccountNotEmpty { account, holdings }.into());
+        }
+        super::check_closing(self.overlay, account)?;
+        self.change_account(account, |state| state.status = AccountStatus::Closed)
+    }
+
+    fn account_label(&mut self, account: AccountId, label: &Label) -> Result<(), Stop> {
+        self.standing(account)?.not_closed()?.may_act()?;
+        self.change_account(account, |state| state.label = label.clone())
+    }
+}
+
+pub(crate) fn check_keys(keys: &KeySet) -> Result<(), RefusalReason> {
+    keys.check().map_err(|fault| RefusalReason::BadKeys(fault.into()))
+}

@@ -1,0 +1,190 @@
+//! The invariant and the audits of holds. They call nothing that execution uses.
+#![allow(clippy::arithmetic_side_effects, reason = "128 bits hold the sum of far more amounts than a receipt has")]
+
+use crate::checks::{HistoryViolation, TransactionChange, Violation};
+use crate::families::{Audit, Clock, History};
+use std::collections::{BTreeMap, BTreeSet};
+use syndic_types::account::AccountId;
+use syndic_types::asset::AssetCode;
+use syndic_types::families::hold::{Action, Hold, HoldId, Key, State, Status, Terms};
+use syndic_types::instruction::{Instruction, PaymentId};
+use syndic_types::numbers::{Amount, Timestamp};
+use syndic_types::receipt::{Change, Place};
+use syndic_types::state::{StateKey, StateValue};
+
+/// A closed hold or a fence is kept for at least two hours after its end.
+fn is_retained(end: Timestamp, now: Timestamp, retention: u64) -> bool {
+    now < end.saturating_add(retention.max(7_200_000))
+}
+
+fn state_of(value: Option<&StateValue>) -> Option<&State> {
+    if let Some(StateValue::Hold(state)) = value { Some(state) } else { None }
+}
+
+fn name(id: &HoldId) -> String {
+    format!("hold {:?} from {} to {}", id.reference, id.payer, id.payee)
+}
+
+/// Counts open holds down and stored counts up, for each payee: nothing may remain.
+fn count(payees: &mut BTreeMap<AccountId, i128>, key: &StateKey, state: Option<&State>, sign: i128) {
+    let (payee, units) = match (key, state) {
+        (StateKey::Hold(Key::Incoming(payee)), Some(State::Incoming(count))) => (*payee, i128::from(*count)),
+        (_, Some(State::Hold(hold))) if hold.status == Status::Open => (hold.id.payee, -1),
+        _ => return,
+    };
+    *payees.entry(payee).or_default() += sign * units;
+}
+
+fn is_consistent(hold: &Hold) -> bool {
+    hold.captured <= hold.total && (hold.terms.multiple_captures || hold.captures <= 1)
+}
+
+/// A hold keeps its terms and is captured within its total and before it expires; what was captured was credited to the payee;
+/// a closed hold and a fence stay as they are while they are retained; the count of each payee follows its open holds.
+pub(super) fn holds_keep_their_terms(change: &TransactionChange<'_>) -> bool {
+    let (mut payees, mut due) = (BTreeMap::new(), BTreeMap::<(AccountId, AssetCode), i128>::new());
+    for touched in change.touched.iter().filter(|touched| matches!(touched.key, StateKey::Hold(_))) {
+        let (before, after) = (state_of(touched.before), state_of(touched.after));
+        count(&mut payees, touched.key, before, -1);
+        count(&mut payees, touched.key, after, 1);
+        let open = match before {
+            Some(State::Hold(hold)) if hold.status == Status::Open => Some(hold),
+            Some(State::Hold(hold)) if is_retained(hold.terms.expires, change.now, change.order_retention) => {
+                return false;
+            }
+            Some(State::Fence(fence)) if is_retained(fence.created, change.now, change.order_retention) => {
+                return false;
+            }
+            _ => None,
+        };
+        // One that expired longer ago than the retention can be released and replaced in one transaction.
+        let open = open.filter(|hold| is_retained(hold.terms.expires, change.now, change.order_retention));
+        let Some(State::Hold(after)) = after else {
+            if open.is_some() {
+                return false;
+            }
+            continue;
+        };
+        let is_new = after.created == change.now && open.is_none();
+        let earlier =
+            if let (Some(State::Hold(before)), false) = (before, is_new) { before.captured } else { Amount::ZERO };
+        let captured = i128::from(after.captured.get()) - i128::from(earlier.get());
+        let keeps_terms = open.is_none_or(|before| {
+            let may_grow = before.terms.allow_increase && before.total <= after.total;
+            (&before.id, &before.terms) == (&after.id, &after.terms) && (before.total == after.total || may_grow)
+        });
+        if !keeps_terms || !is_consistent(after) || captured < 0 || captured > 0 && change.now >= after.terms.expires {
+            return false;
+        }
+        *due.entry((after.id.payee, after.terms.asset)).or_default() += captured;
+    }
+    if !due.is_empty() {
+        for posting in change.postings {
+            if let (Place::Account(to), Change::Credit(amount)) = (posting.place, posting.change) {
+                due.entry((to, posting.asset)).and_modify(|units| *units -= i128::from(amount.get()));
+            }
+        }
+    }
+    payees.values().all(|surplus| *surplus == 0) && due.values().all(|unpaid| *unpaid <= 0)
+}
+
+/// The audit of a state.
+#[derive(Default)]
+pub(crate) struct Auditor {
+    payees: BTreeMap<AccountId, i128>,
+}
+
+impl Audit for Auditor {
+    fn reserved(value: &StateValue, each: &mut impl FnMut(AccountId, AssetCode, Amount)) {
+        if let Some(State::Hold(hold @ Hold { status: Status::Open, .. })) = state_of(Some(value)) {
+            each(hold.id.payer, hold.terms.asset, Amount::new(hold.total.get().saturating_sub(hold.captured.get())));
+        }
+    }
+
+    fn take(&mut self, key: &StateKey, value: &StateValue, found: &mut Vec<Violation>) {
+        let state = state_of(Some(value));
+        count(&mut self.payees, key, state, 1);
+        if let Some(State::Hold(hold)) = state
+            && !is_consistent(hold)
+        {
+            found.push(Violation::Family(format!("{} was captured beyond its terms", name(&hold.id))));
+        }
+    }
+
+    fn finish(self) -> Vec<Violation> {
+        let wrong = self.payees.into_iter().filter(|(_, surplus)| *surplus != 0);
+        wrong
+            .map(|(payee, _)| Violation::Family(format!("the count of open holds in favour of {payee} is wrong")))
+            .collect()
+    }
+}
+
+/// A hold as its instructions made it.
+#[derive(Debug)]
+struct Replayed {
+    terms: Terms,
+    total: u64,
+    captured: u64,
+    is_open: bool,
+}
+
+/// The audit of the history.
+#[derive(Debug, Default)]
+pub(crate) struct Replay {
+    holds: BTreeMap<HoldId, Replayed>,
+    /// The closed ones, by their expiry.
+    closed: BTreeSet<(Timestamp, HoldId)>,
+}
+
+impl History for Replay {
+    fn begin_block(&mut self, clock: Clock) {
+        while self.closed.first().is_some_and(|(end, _)| !is_retained(*end, clock.now, clock.retention))
+            && let Some((_, id)) = self.closed.pop_first()
+        {
+            self.holds.remove(&id);
+        }
+    }
+
+    fn replay(&mut self, _: PaymentId, instruction: &Instruction, _: Clock) {
+        let Instruction::Hold(instruction) = instruction else { return };
+        let id = &instruction.hold;
+        if let Action::Reserve { amount, terms } = &instruction.action {
+            let hold = Replayed { terms: terms.clone(), total: amount.get(), captured: 0, is_open: true };
+            if let Some(replaced) = self.holds.insert(id.clone(), hold) {
+                self.closed.remove(&(replaced.terms.expires, id.clone()));
+            }
+        }
+        // A release of an unknown hold is a fence, which moves nothing.
+        let Some(hold) = self.holds.get_mut(id) else { return };
+        match instruction.action {
+            Action::Reserve { .. } => {}
+            Action::Increase { total } => hold.total = total.get(),
+            Action::Capture { amount, is_final, .. } => {
+                hold.captured = hold.captured.saturating_add(amount.get());
+                let can_go_on = hold.captured < hold.total || hold.terms.allow_increase;
+                hold.is_open = !is_final && hold.terms.multiple_captures && can_go_on;
+            }
+            Action::Release { .. } | Action::Expire => hold.is_open = false,
+        }
+        if !hold.is_open {
+            self.closed.insert((hold.terms.expires, id.clone()));
+        }
+    }
+
+    fn compare(&mut self, _: &StateKey, value: &StateValue, clock: Clock) -> Option<HistoryViolation> {
+        let Some(State::Hold(hold)) = state_of(Some(value)) else { return None };
+        let stored = (&hold.terms, hold.total.get(), hold.captured.get(), hold.status == Status::Open);
+        let is_right = match self.holds.remove(&hold.id) {
+            Some(replayed) => stored == (&replayed.terms, replayed.total, replayed.captured, replayed.is_open),
+            // The state deletes it a while after it is forgotten.
+            None => hold.status != Status::Open && !is_retained(hold.terms.expires, clock.now, clock.retention),
+        };
+        (!is_right).then(|| HistoryViolation::EntryDiffers(name(&hold.id)))
+    }
+
+    fn missing(self) -> Vec<HistoryViolation> {
+        // A closed one may have been replaced by a fence in the block that closed it, long after its expiry.
+        let open = self.holds.iter().filter(|(_, hold)| hold.is_open);
+        open.map(|(id, _)| HistoryViolation::EntryDiffers(name(id))).collect()
+    }
+}

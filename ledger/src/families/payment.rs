@@ -1,0 +1,100 @@
+//! Payments: transfers, splits, refunds and requirements, one a file.
+
+mod checks;
+mod refund;
+mod require;
+mod split;
+mod transfer;
+
+use crate::checks::Rule;
+use crate::execution::expiry::Reservation;
+use crate::execution::expiry::is_over;
+use crate::execution::signers::Signers;
+use crate::execution::{Execution, Stop};
+use crate::families::{Class, Expiry, Family, Nothing, Profile};
+use crate::state::StateRead;
+use crate::state::{Overlay, Unreadable};
+use syndic_types::account::AccountId;
+use syndic_types::instruction::PaymentInstruction;
+use syndic_types::numbers::Timestamp;
+use syndic_types::receipt::Invariant;
+use syndic_types::receipt::RefusalReason;
+use syndic_types::state::KeyPrefix;
+use syndic_types::state::StateKey;
+use syndic_types::state::StateValue;
+
+pub(crate) struct Rules;
+
+impl Family for Rules {
+    type Instruction<'a> = PaymentInstruction<'a>;
+    type Expiry = Self;
+    type Audit = checks::Auditor;
+    type History = Nothing;
+    const INVARIANTS: &'static [(Invariant, Rule)] = &[(Invariant::RefundsAreBounded, checks::refunds_are_bounded)];
+
+    fn profile(instruction: PaymentInstruction<'_>) -> Profile {
+        // A payment can be refunded unit by unit, so only its first refund is sure of room.
+        let class = match instruction {
+            PaymentInstruction::Refund { sequence: 1, .. } => Class::Releases,
+            PaymentInstruction::Transfer(_)
+            | PaymentInstruction::Split { .. }
+            | PaymentInstruction::Refund { .. }
+            | PaymentInstruction::Require(_) => Class::Ordinary,
+        };
+        Profile { class, long_entry: None }
+    }
+
+    fn authorise<S: StateRead>(
+        instruction: PaymentInstruction<'_>,
+        signers: &mut Signers<'_, '_, S>,
+    ) -> Result<(), Unreadable> {
+        match instruction {
+            PaymentInstruction::Transfer(transfer) => signers.account(transfer.from),
+            PaymentInstruction::Split { from, .. } => signers.account(*from),
+            PaymentInstruction::Refund { payment, .. } => match signers.overlay.payment(*payment)?.copied() {
+                Some(state) if !is_over(state.until, signers.now) => signers.account(state.to),
+                Some(_) | None => signers.refuse(RefusalReason::NoPayment(*payment)),
+            },
+            PaymentInstruction::Require(_) => Ok(()),
+        }
+    }
+
+    fn apply<S: StateRead>(
+        instruction: PaymentInstruction<'_>,
+        execution: &mut Execution<'_, '_, S>,
+    ) -> Result<(), Stop> {
+        match instruction {
+            PaymentInstruction::Transfer(transfer) => execution.transfer(transfer),
+            PaymentInstruction::Split { from, asset, amount, parts } => execution.split(*from, *asset, *amount, parts),
+            PaymentInstruction::Refund { payment, amount, sequence, reason: _ } => {
+                execution.refund(*payment, *amount, *sequence)
+            }
+            PaymentInstruction::Require(requirement) => execution.require(requirement),
+        }
+    }
+}
+
+impl Expiry for Rules {
+    const RESERVATIONS: &'static [KeyPrefix] = &[];
+
+    fn reservation(_: &StateKey, _: &StateValue) -> Option<Reservation> {
+        None
+    }
+
+    fn can_forget<S: StateRead>(
+        overlay: &mut Overlay<'_, S>,
+        key: StateKey,
+        now: Timestamp,
+    ) -> Result<bool, Unreadable> {
+        let until = match key {
+            StateKey::Order(payer, order) => overlay.order(payer, order)?.map(|state| state.until),
+            StateKey::Payment(payment) => overlay.payment(payment)?.map(|state| state.until),
+            _ => None,
+        };
+        Ok(until.is_some_and(|until| is_over(until, now)))
+    }
+
+    fn check_closing<S: StateRead>(_: &mut Overlay<'_, S>, _: AccountId) -> Result<(), Stop> {
+        Ok(())
+    }
+}

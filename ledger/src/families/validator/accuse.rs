@@ -1,0 +1,32 @@
+//! Accusations: who proves that a validator contradicted itself bars it from elections until governance reinstates it.
+//!
+//! - the two messages prove it by themselves, whoever brings them; nobody signs for it;
+//! - the key that signed them must be the validator's present vote key, or one that it gave up in this epoch or the last;
+//! - evidence counts once: what a key signed in an epoch whose evidence governance has settled bars nobody.
+
+use crate::execution::{Execution, Stop};
+use crate::state::StateRead;
+use syndic_types::evidence::Accusation;
+use syndic_types::governance::Setting;
+use syndic_types::receipt::RefusalReason;
+use syndic_types::state::Offence;
+
+impl<S: StateRead> Execution<'_, '_, S> {
+    pub(crate) fn accuse(&mut self, accusation: &Accusation) -> Result<(), Stop> {
+        let Accusation { accused, set, view, .. } = accusation;
+        let (transaction, epoch) = (self.transaction, self.moment.epoch);
+        let former = self.overlay.former_vote_keys(*accused)?.cloned();
+        self.change_institution(*accused, |member| {
+            if member.offence.is_some() {
+                return Err(RefusalReason::BarredAlready(*accused));
+            }
+            if !accusation.bars(member, former.as_ref(), epoch) {
+                return Err(RefusalReason::NoOffence(*accused));
+            }
+            member.offence = Some(Offence { set: *set, view: *view, transaction });
+            Ok(())
+        })?;
+        // An open proposal to reinstate it was made without this evidence.
+        self.record_change(Setting::Status(*accused))
+    }
+}

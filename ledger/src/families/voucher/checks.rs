@@ -1,0 +1,77 @@
+//! The replay of voucher terms and redemptions for the audit of the history, and that codes stay in the state.
+#![allow(clippy::arithmetic_side_effects, reason = "128 bits hold the sum of far more amounts than a receipt has")]
+
+use crate::checks::{HistoryViolation, TransactionChange};
+use crate::families::{Clock, History};
+use std::collections::{BTreeMap, BTreeSet};
+use syndic_types::asset::AssetCode;
+use syndic_types::instruction::{Instruction, PaymentId};
+use syndic_types::numbers::Timestamp;
+use syndic_types::state::{StateKey, StateValue};
+use syndic_types::voucher::{ShownCode, VoucherTerms};
+
+/// No transaction deletes a redemption code.
+pub(super) fn codes_stay(change: &TransactionChange<'_>) -> bool {
+    let mut entries = change.touched.iter().filter(|touched| matches!(touched.key, StateKey::Shown(_)));
+    entries.all(|touched| matches!(touched.after, Some(StateValue::Shown(_))))
+}
+
+/// The vouchers as the instructions made them.
+#[derive(Debug, Default)]
+pub(crate) struct Replay {
+    /// The terms, and how many were redeemed, less what was reversed.
+    kinds: BTreeMap<AssetCode, (VoucherTerms, u64)>,
+    /// What each code presented last.
+    codes: BTreeMap<ShownCode, AssetCode>,
+    /// When each code is forgotten.
+    ends: BTreeSet<(Timestamp, ShownCode)>,
+}
+
+impl Replay {
+    fn change_redeemed(&mut self, code: &ShownCode, by: i64) {
+        if let Some((_, redeemed)) = self.codes.get(code).and_then(|asset| self.kinds.get_mut(asset)) {
+            *redeemed = redeemed.saturating_add_signed(by);
+        }
+    }
+
+    #[cfg(test)]
+    pub(crate) fn remembered(&self) -> usize {
+        self.codes.len()
+    }
+}
+
+impl History for Replay {
+    fn begin_block(&mut self, clock: Clock) {
+        while let Some((end, code)) = self.ends.first().copied()
+            && end <= clock.now
+        {
+            self.ends.pop_first();
+            self.codes.remove(&code);
+        }
+    }
+
+    fn replay(&mut self, _: PaymentId, instruction: &Instruction, clock: Clock) {
+        match instruction {
+            Instruction::VoucherTerms { asset, terms } => {
+                self.kinds.insert(*asset, (VoucherTerms::clone(terms), 0));
+            }
+            Instruction::VoucherShow { asset, code, until, .. } => {
+                self.codes.insert(*code, *asset);
+                self.ends.insert((until.saturating_add(clock.retention), *code));
+            }
+            Instruction::VoucherAccept { code, .. } => self.change_redeemed(code, 1),
+            Instruction::VoucherReverse { code } => self.change_redeemed(code, -1),
+            _ => {}
+        }
+    }
+
+    fn compare(&mut self, key: &StateKey, value: &StateValue, _: Clock) -> Option<HistoryViolation> {
+        let (StateKey::VoucherTerms(asset), StateValue::VoucherTerms(state)) = (key, value) else { return None };
+        let is_same = self.kinds.remove(asset) == Some((state.terms.clone(), state.redeemed));
+        (!is_same).then_some(HistoryViolation::VouchersDiffer(*asset))
+    }
+
+    fn missing(self) -> Vec<HistoryViolation> {
+        self.kinds.into_keys().map(HistoryViolation::VouchersDiffer).collect()
+    }
+}

@@ -1,0 +1,103 @@
+//! The ways to run a program of the test language.
+
+use super::World;
+use crate::audit::{HistoryAudit, audit};
+use std::collections::BTreeMap;
+use syndic_types::hash::{self, Context, Digest};
+use syndic_types::instruction::Instruction;
+use syndic_types::numbers::Height;
+use syndic_types::protocol::PROTOCOL_NEWEST;
+use syndic_types::receipt::{Outcome, Receipt};
+use syndic_types::state::{StateKey, StateValue};
+use syndic_types::transaction::Transaction;
+
+/// A protocol version to run programs in, and the words that a family adds to the language.
+#[derive(Clone, Copy)]
+pub(crate) struct Script {
+    pub(crate) protocol: u32,
+    pub(crate) verbs: fn(&[&str]) -> Option<Instruction>,
+}
+
+impl Script {
+    pub(crate) const fn of(protocol: u32) -> Self {
+        Self { protocol, verbs: |_| None }
+    }
+
+    fn run(self, program: &str, fails_too: bool) -> (World, String) {
+        let mut world = World { protocol: self.protocol, verbs: self.verbs, fails_too, ..World::new() };
+        let printed: Vec<String> = program.split('|').map(|step| world.step(step.trim())).collect();
+        (world, printed.join(" | "))
+    }
+
+    /// Compares what a program prints, step by step, with what is expected; then the audit must find nothing.
+    pub(crate) fn check(self, program: &str, expected: &str) {
+        let (world, printed) = self.run(program, false);
+        assert_eq!(printed, expected, "protocol {}: {program}", self.protocol);
+        assert_eq!(audit(world.values.clone().into_iter()).violations, [], "{program}");
+    }
+
+    /// What the audit of the history finds after a program, if its final state is changed like this.
+    pub(crate) fn audit_history(self, program: &str, change: impl Fn(&mut StateValue)) -> Vec<String> {
+        let (mut world, genesis) = (self.run(program, false).0, super::genesis());
+        let mut audit = HistoryAudit::new(&genesis);
+        for (receipt, transaction) in world.receipts.iter().zip(&world.sent) {
+            assert_eq!(audit.take(Height::ZERO, 0, receipt), []);
+            if matches!(receipt.outcome, Outcome::Applied { .. }) {
+                audit.take_instructions(receipt, Some(&transaction.instructions));
+            }
+        }
+        world.values.values_mut().for_each(change);
+        let found: Vec<_> = world.values.iter().filter_map(|(key, value)| audit.compare(key, value)).collect();
+        found.into_iter().chain(audit.finish()).map(|violation| violation.to_string()).collect()
+    }
+
+    /// The receipts of a program, a block each, and the state that it leaves.
+    pub(crate) fn history(self, program: &str) -> (Vec<Receipt>, BTreeMap<StateKey, StateValue>) {
+        let (world, _) = self.run(program, false);
+        (world.receipts, world.values)
+    }
+
+    /// The digest of all that a program's transactions did: receipts and changes, block by block. Each transaction also runs
+    /// as often as it reads the state, with one read failing each time, and must then have no verdict.
+    fn digest(self, program: &str) -> Digest {
+        hash::hash(Context::Document, &self.run(program, true).0.recorded)
+    }
+}
+
+/// Checks a program whose outcome is the same from protocol 2 on.
+pub(crate) fn check(program: &str, expected: &str) {
+    (2..=PROTOCOL_NEWEST).for_each(|protocol| check_in(protocol, program, expected));
+}
+
+/// Checks a program in one protocol version.
+pub(crate) fn check_in(protocol: u32, program: &str, expected: &str) {
+    Script::of(protocol).check(program, expected);
+}
+
+/// Requires a page of the reference to have the effect digest of each program in each protocol version from the script's on.
+/// A later version has a row of its own only where its digest differs from that of the version before.
+pub(crate) fn check_recorded(first: Script, page: &str, programs: &[(&str, &str)]) {
+    let mut missing = Vec::new();
+    for (name, program) in programs {
+        let mut before = None;
+        for protocol in first.protocol..=PROTOCOL_NEWEST {
+            let digest = Script { protocol, ..first }.digest(program);
+            let version = if before.is_some() { format!(" (protocol {protocol})") } else { String::new() };
+            let row = format!("| {name}{version} | `{}` | `{digest}` |", program.replace('|', "then"));
+            if before.replace(digest) != Some(digest) && !page.contains(&row) {
+                missing.push(row);
+            }
+        }
+    }
+    assert!(missing.is_empty(), "the page lacks these rows; effects changed, or programs did:\n{}", missing.join("\n"));
+}
+
+/// The receipts of a program, a block each, and the state that it leaves.
+pub(crate) fn history_of(program: &str) -> (Vec<Receipt>, BTreeMap<StateKey, StateValue>) {
+    Script::of(PROTOCOL_NEWEST).history(program)
+}
+
+/// The transactions of a program, in order.
+pub(crate) fn transactions_of(program: &str) -> Vec<Transaction> {
+    Script::of(PROTOCOL_NEWEST).run(program, false).0.sent
+}

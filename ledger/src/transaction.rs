@@ -1,0 +1,111 @@
+//! One transaction: its signers, its instructions in order, then the invariants. All of it takes effect, or nothing.
+
+use crate::checks::TransactionChange;
+use crate::context::Moment;
+use crate::execution::signers::Signers;
+use crate::execution::{Execution, Stop};
+use crate::families::{self, Class};
+use crate::invariants;
+use crate::state::{Overlay, StateRead, Unreadable};
+use syndic_types::account::AccountId;
+use syndic_types::codec::List;
+use syndic_types::instruction::{Actor, Instruction};
+use syndic_types::receipt::{EVENTS_MAX, Event, Outcome, POSTINGS_MAX, Place, Posting, Refusal, RefusalReason};
+use syndic_types::transaction::{Transaction, TransactionId};
+
+/// What became of a transaction, and whose history shows it.
+pub(crate) struct Ran {
+    pub(crate) outcome: Outcome,
+    pub(crate) events: List<Event, EVENTS_MAX>,
+    /// In ascending order, each once.
+    pub(crate) concerned: Vec<AccountId>,
+}
+
+/// What the instructions of a transaction did.
+struct Applied {
+    postings: List<Posting, POSTINGS_MAX>,
+    events: List<Event, EVENTS_MAX>,
+    concerned: Vec<AccountId>,
+}
+
+/// Runs a transaction on the overlay.
+pub(crate) fn run_transaction<S: StateRead>(
+    overlay: &mut Overlay<'_, S>,
+    moment: Moment,
+    id: TransactionId,
+    content: &Transaction,
+) -> Result<Ran, Unreadable> {
+    overlay.begin();
+    let (instructions, keys) = (&*content.instructions, &*content.signers);
+    let mut signers =
+        Signers { overlay, now: moment.now, instructions, keys, place: 0, met: Vec::new(), missing: None };
+    for (place, instruction) in (0u8..).zip(instructions) {
+        signers.place = place;
+        // No valid batch has such an instruction: this is for callers that execute without verifying one.
+        match instruction.since() {
+            needed if needed > moment.protocol.max(1) => signers.refuse(RefusalReason::NotActive(needed))?,
+            _ => families::authorise(instruction, &mut signers)?,
+        }
+    }
+    let Signers { met, missing, .. } = signers;
+    let accounts = met.into_iter().filter_map(|actor| match actor {
+        Actor::Account(account) => Some(account),
+        Actor::Institution(_) => None,
+    });
+    let mut concerned: Vec<AccountId> = accounts.collect();
+    let result = match missing {
+        Some(refusal) => Err(refusal),
+        None => run_instructions(overlay, moment, id, instructions)?,
+    };
+    let (outcome, events) = match result {
+        Ok(Applied { postings, events, concerned: others }) => {
+            concerned.extend(others);
+            concerned.extend(postings.iter().filter_map(|posting| match posting.place {
+                Place::Account(account) => Some(account),
+                Place::Issue => None,
+            }));
+            (Outcome::Applied { postings }, events)
+        }
+        Err(refusal) => {
+            overlay.undo();
+            (Outcome::Refused(refusal), List::new())
+        }
+    };
+    concerned.sort_unstable();
+    concerned.dedup();
+    Ok(Ran { outcome, events, concerned })
+}
+
+fn run_instructions<S: StateRead>(
+    overlay: &mut Overlay<'_, S>,
+    moment: Moment,
+    transaction: TransactionId,
+    instructions: &[Instruction],
+) -> Result<Result<Applied, Refusal>, Unreadable> {
+    let entries = overlay.count();
+    let mut execution = Execution::new(overlay, moment, transaction, instructions)?;
+    for (place, instruction) in (0u8..).zip(instructions) {
+        execution.instruction = place;
+        match families::apply(instruction, &mut execution) {
+            Ok(()) => {}
+            Err(Stop::Refused(reason)) => return Ok(Err(Refusal { instruction: place, reason })),
+            Err(Stop::Unreadable) => return Err(Unreadable),
+        }
+    }
+    let Execution { instruction: last, parameters, postings, events, concerned, .. } = execution;
+    let refuse = |reason| Ok(Err(Refusal { instruction: last, reason }));
+    let (Ok(postings), Ok(events)) = (List::try_from(postings), List::try_from(events)) else {
+        return refuse(RefusalReason::TooManyPostings);
+    };
+    let order_retention = parameters.order_retention;
+    let change =
+        TransactionChange { now: moment.now, order_retention, touched: &overlay.touched(), postings: &postings };
+    if let Some(invariant) = invariants::first_violated(&change) {
+        return refuse(RefusalReason::InvariantViolated(invariant));
+    }
+    let is_ordinary = |instruction| families::profile(instruction).class == Class::Ordinary;
+    if overlay.added() > parameters.state_entries_max.saturating_sub(entries) && instructions.iter().any(is_ordinary) {
+        return refuse(RefusalReason::StateFull);
+    }
+    Ok(Ok(Applied { postings, events, concerned }))
+}

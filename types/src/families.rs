@@ -1,0 +1,64 @@
+//! The instruction families, and the one list of them. `docs/internals/adding-an-instruction.md` says how to add one.
+//!
+//! The module of an added family declares five types: `Instruction`, `Key`, `State`, `Refusal` and `Event`. Each becomes
+//! one variant, named after the family, of the enum of that kind that all families share.
+
+pub mod auction;
+pub mod gift;
+pub mod governance;
+pub mod hold;
+pub mod idempotency;
+pub mod offer;
+pub mod payment;
+pub mod record;
+pub mod request;
+pub mod voucher;
+
+pub mod refusal;
+
+/// Calls a macro with the list of families: first those of release 0.1.0, then the added ones, each as its variant and its
+/// module. The order of the added ones gives their wire tags, so a new family goes last.
+#[macro_export]
+macro_rules! with_families {
+    ($callback:ident $($arguments:tt)*) => {
+        $callback! {
+            [
+                Account account, Asset asset, Payment payment, Record record, Governance governance, Validator validator,
+                Gift gift, Offer offer, Voucher voucher, Auction auction, Request request
+            ]
+            [
+                Idempotency idempotency,
+                Hold hold
+            ]
+            $($arguments)*
+        }
+    };
+}
+
+/// What submission and batch verification need to know of an instruction. Nothing has a default.
+pub trait Described {
+    /// The first protocol version in which it is valid.
+    fn since(&self) -> u32;
+
+    /// Its cost, in steps that each touch about as much of the state as a transfer.
+    fn steps(&self) -> usize;
+}
+
+/// A type as it is, where [`extend_enum`] could also box it.
+pub type Unboxed<T> = T;
+
+/// Declares an enum with the given variants, followed by one for each added family.
+macro_rules! extend_enum {
+    (
+        $released:tt [$($Added:ident $added:ident),*]
+        $Wrapper:ident<$Part:ident> in $(#[$($attribute:tt)*])* pub enum $Name:ident { $($variants:tt)* }
+    ) => {
+        $(#[$($attribute)*])*
+        pub enum $Name {
+            $($variants)*
+            $(#[doc = concat!("Of [`crate::families::", stringify!($added), "`].")]
+            $Added($Wrapper<crate::families::$added::$Part>),)*
+        }
+    };
+}
+pub(crate) use extend_enum;

@@ -1,0 +1,82 @@
+//! Idempotency keys: any transaction can claim a key of an account or institution, and the ledger applies at most one
+//! transaction with that key while it remembers it.
+
+use super::Described;
+use crate::codec::{Decode, Encode, Text, Version};
+use crate::families::refusal::refusals;
+use crate::hash::{self, Context, Digest};
+use crate::ids::{Actor, TransactionId};
+use crate::numbers::Timestamp;
+
+/// The longest idempotency key, in bytes of UTF-8.
+pub const IDEMPOTENCY_KEY_BYTES_MAX: usize = 64;
+
+/// The instructions.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+pub enum Instruction {
+    /// Claims a key for this transaction. Wherever it stands, a repeat is recognised before any instruction runs.
+    Claim {
+        /// The key's owner; its keys sign.
+        by: Actor,
+        /// The key.
+        key: Text<IDEMPOTENCY_KEY_BYTES_MAX>,
+    },
+}
+
+impl Described for Instruction {
+    fn since(&self) -> u32 {
+        3
+    }
+
+    fn steps(&self) -> usize {
+        1
+    }
+}
+
+/// The state key of an idempotency key: the hash of its owner and its text.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+pub struct Key(pub Digest);
+
+impl Key {
+    /// That of an owner's key.
+    pub fn of(by: Actor, key: &Text<IDEMPOTENCY_KEY_BYTES_MAX>) -> Self {
+        Self(hash::hash_of(Context::Name, &("idempotency", by, key)))
+    }
+}
+
+/// A key that was claimed.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+pub struct State {
+    /// The format.
+    pub version: Version<1>,
+    /// The transaction that claimed it.
+    pub transaction: TransactionId,
+    /// The hash of that transaction's instructions.
+    pub instructions: Digest,
+    /// Until when it is remembered (exclusive).
+    pub until: Timestamp,
+}
+
+/// Why a key can't be claimed.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+pub enum Refusal {
+    /// This transaction applied the same instructions with the key.
+    Repeated(TransactionId),
+    /// This transaction applied other instructions with the key.
+    Conflict(TransactionId),
+    /// The key is empty, or the transaction names it twice.
+    Malformed,
+}
+
+refusals! { Refusal, _money;
+    Repeated(first) => "idempotency_key_repeated", Permanent,
+        "transaction {first} already applied these instructions with this idempotency key";
+    Conflict(first) => "idempotency_key_conflict", Permanent,
+        "transaction {first} already used this idempotency key, for other instructions";
+    Malformed => "idempotency_key_malformed", Permanent,
+        "an idempotency key must not be empty, and must occur once in its transaction";
+}
+
+/// There are none, so a key never keeps a receipt from being proved in proof format 1.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+pub enum Event {}

@@ -1,0 +1,95 @@
+//! Protocol versions: every limit and flag by which the results of two versions differ or may come to differ.
+//!
+//! - the configuration of a released version never changes: a test compares it with `docs/reference/protocol-versions.md`;
+//! - a rule asks for its flag here, and never compares version numbers. An instruction names its first version itself.
+
+/// The newest protocol version that this software knows.
+pub const PROTOCOL_NEWEST: u32 = NEWEST.version;
+
+const MINUTE: u64 = 60 * 1000;
+const DAY: u64 = 24 * 60 * MINUTE;
+
+/// The rules of one protocol version. Times are milliseconds.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ProtocolConfig {
+    /// The version.
+    pub version: u32,
+    /// The longest remittance text, in bytes.
+    pub remittance_bytes_max: usize,
+    /// The longest order id and end-to-end id, in bytes.
+    pub order_id_bytes_max: usize,
+    /// Transaction ids and state entries that an institution has beyond its quota, for governance only: its customers can't
+    /// keep its validator from declaring readiness, or its operator from voting for a larger quota.
+    pub governance_reserve: u64,
+    /// The bytes of auctions, gifts and proposals that one institution's batches may name in a block.
+    pub read_budget_bytes: u64,
+    /// The most expired entries and empty hours that a block clears away. A lag costs space, never correctness.
+    pub expiries_per_block_max: u32,
+    /// While the state is full, an institution may propose once in this time.
+    pub proposal_pause: u64,
+    /// How long a proposal is kept after its voting period; for ever if none.
+    pub proposal_retention: Option<u64>,
+    /// Whether elections divide stake exactly, so that their outcome is independent of its scale.
+    pub exact_elections: bool,
+    /// Whether a proposal changes only what it names, and is void if that has changed since it was made.
+    pub proposals_detect_conflicts: bool,
+    /// Whether any freeze of an account or a holding stops its open offers and gifts from being taken.
+    pub freeze_stops_offers_and_gifts: bool,
+    /// Whether a vote key is protected from others only once it has signed for its institution.
+    pub vote_keys_need_proof: bool,
+    /// Whether a voucher outside its validity is refused as `not_yet_valid` or `expired`, rather than `required_time`.
+    pub distinct_validity_refusals: bool,
+    /// How long a removed institution counts against the limit on institutions; for ever if none.
+    pub removed_institution_retention: Option<u64>,
+}
+
+const V1: ProtocolConfig = ProtocolConfig {
+    version: 1,
+    remittance_bytes_max: 140,
+    order_id_bytes_max: 35,
+    governance_reserve: 256,
+    read_budget_bytes: 4 * 1024 * 1024,
+    expiries_per_block_max: 10_000,
+    proposal_pause: 10 * MINUTE,
+    proposal_retention: None,
+    exact_elections: false,
+    proposals_detect_conflicts: false,
+    freeze_stops_offers_and_gifts: false,
+    vote_keys_need_proof: false,
+    distinct_validity_refusals: false,
+    removed_institution_retention: None,
+};
+
+const V2: ProtocolConfig = ProtocolConfig { version: 2, proposal_retention: Some(30 * DAY), ..V1 };
+
+const V3: ProtocolConfig = ProtocolConfig {
+    version: 3,
+    remittance_bytes_max: 560,
+    order_id_bytes_max: 36,
+    exact_elections: true,
+    proposals_detect_conflicts: true,
+    freeze_stops_offers_and_gifts: true,
+    vote_keys_need_proof: true,
+    distinct_validity_refusals: true,
+    // By then none of its batches or transaction ids is left in the tables that have one row for each institution.
+    removed_institution_retention: Some(DAY),
+    ..V2
+};
+
+const NEWEST: ProtocolConfig = V3;
+
+impl ProtocolConfig {
+    /// Every known version, in ascending order.
+    pub const ALL: &'static [Self] = &[V1, V2, V3];
+
+    /// The rules of a version; the newest for one that is unknown, before which a node stops.
+    pub fn for_version(version: u32) -> &'static Self {
+        Self::ALL.iter().find(|config| config.version >= version).unwrap_or(&NEWEST)
+    }
+
+    /// The first version whose rules allow something; the newest if none does.
+    pub fn first_with(allows: impl Fn(&Self) -> bool) -> u32 {
+        Self::ALL.iter().find(|config| allows(config)).unwrap_or(&NEWEST).version
+    }
+}
