@@ -3,7 +3,9 @@
 pub use crate::freeze::FreezeGrade;
 pub use crate::keys::WeightedKey;
 
+use crate::families::ReceiptEvent;
 use crate::number::Whole;
+use crate::payment::Movement;
 use crate::refusal::Posting;
 use crate::transaction::TransactionState;
 use serde::{Deserialize, Serialize};
@@ -147,4 +149,10 @@ pub struct HistoryEntry {
     pub postings: Vec<Posting>,
     /// A human-readable description of each instruction.
     pub meaning: Vec<String>,
+    /// The account's payments in it, with counterparty and references.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub payments: Vec<Movement>,
+    /// What its instructions did beyond postings, such as reserving a hold.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub events: Vec<ReceiptEvent>,
 }

@@ -4,7 +4,9 @@
 //!
 //! A block's event comes after those of its transactions, and its position is their number.
 
+use crate::families::ReceiptEvent;
 use crate::number::Whole;
+use crate::payment::Movement;
 use crate::transaction::TransactionState;
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
@@ -86,4 +88,10 @@ pub struct Event {
     /// Transaction events: a human-readable description of each instruction.
     #[serde(default)]
     pub meaning: Vec<String>,
+    /// For a transaction: its payments, with their references; only those of `account` if the stream has one.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub payments: Vec<Movement>,
+    /// What its instructions did beyond postings, such as reserving a hold.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub events: Vec<ReceiptEvent>,
 }

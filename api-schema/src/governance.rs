@@ -36,6 +36,8 @@ pub enum ChangeKind {
     SetOperatorKeys,
     /// Changes the consortium's parameters.
     SetParameters,
+    /// Reserves the code `asset` for the issuer `institution`; without `institution`, lifts the reservation. Needs protocol 3.
+    ReserveAssetCode,
 }
 
 /// One change in a proposal: its `kind`, and the fields that the kind uses.
@@ -68,12 +70,21 @@ pub struct Change {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub parameters: Option<ParametersEntry>,
+    /// For `set-parameters`, from protocol 3: the parameters that the proposer saw. Only those in which `parameters` differs
+    /// from them change. If missing, the ledger takes the parameters at the time of the proposal.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub previous: Option<ParametersEntry>,
+    /// For `reserve-asset-code`: the code.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub asset: Option<String>,
 }
 
 impl Change {
     fn new(kind: ChangeKind) -> Self {
         let (institution, stake, node_key, operator, admission, parameters) = Default::default();
-        Self { kind, institution, stake, node_key, operator, admission, parameters }
+        Self { kind, institution, stake, node_key, operator, admission, parameters, previous: None, asset: None }
     }
 }
 
@@ -83,6 +94,14 @@ impl From<&types::Change> for Change {
         match change {
             types::Change::Admit(admission) => {
                 Self { admission: Some(InstitutionEntry::from(&**admission)), ..Self::new(ChangeKind::Admit) }
+            }
+            types::Change::UpdateParameters { from, to } => Self {
+                previous: Some(ParametersEntry::from(&**from)),
+                parameters: Some(ParametersEntry::from(&**to)),
+                ..Self::new(ChangeKind::SetParameters)
+            },
+            types::Change::ReserveAssetCode { asset, .. } => {
+                Self { asset: Some(asset.to_string()), ..of(ChangeKind::ReserveAssetCode) }
             }
             types::Change::Suspend { .. } => of(ChangeKind::Suspend),
             types::Change::Reinstate { .. } => of(ChangeKind::Reinstate),
@@ -140,7 +159,20 @@ impl TryFrom<&Change> for types::Change {
             ChangeKind::SetParameters => {
                 let parameters = change.parameters.as_ref().ok_or_else(|| missing("parameters"))?.read();
                 parameters.check().map_err(|reason| invalid(reason.to_string()))?;
-                Self::SetParameters(Box::new(parameters))
+                match &change.previous {
+                    Some(previous) => {
+                        Self::UpdateParameters { from: Box::new(previous.read()), to: Box::new(parameters) }
+                    }
+                    None => Self::SetParameters(Box::new(parameters)),
+                }
+            }
+            ChangeKind::ReserveAssetCode => {
+                let asset = change.asset.as_deref().ok_or_else(|| missing("asset"))?;
+                let asset = asset.parse().map_err(|reason| invalid(format!("asset {asset:?}: {reason}")))?;
+                Self::ReserveAssetCode {
+                    asset,
+                    issuer: change.institution.as_ref().map(|_| institution()).transpose()?,
+                }
             }
         };
         let used = Change::from(&read);
@@ -149,6 +181,8 @@ impl TryFrom<&Change> for types::Change {
             || (change.node_key.is_some() && used.node_key.is_none())
             || (change.operator.is_some() && used.operator.is_none())
             || (change.admission.is_some() && used.admission.is_none())
+            || (change.previous.is_some() && used.previous.is_none())
+            || (change.asset.is_some() && used.asset.is_none())
             || (change.parameters.is_some() && used.parameters.is_none());
         if is_unused {
             return Err(invalid("a change has a field that its kind does not use: remove the field".to_owned()));
@@ -169,6 +203,8 @@ pub enum ProposalStatus {
     Rejected,
     /// The voting period ended without a decision.
     Expired,
+    /// Something that it names has changed since it was made, so it can no longer take effect.
+    Void,
 }
 
 /// The votes on a proposal, weighted by the stakes at one point in time.

@@ -1,18 +1,26 @@
-//! Instructions as flat objects: a `kind`, and the fields that the kind uses. A field that the kind does not use
-//! is refused, so nothing that was asked is silently left out.
+//! Instructions as JSON: a `kind`, and the fields that the kind uses. Any other field is refused, so nothing that was
+//! asked is silently left out.
+//!
+//! The flat [`InstructionFields`] and its conversions are frozen for the 43 kinds of release 0.1.0. Added families have typed
+//! forms in [`crate::families`], which it carries unchanged.
 
+mod details;
+mod forms;
 mod meaning;
 mod read;
 mod write;
 
 pub use crate::keys::weighted_keys;
-pub use meaning::{amount_text, change_meaning, meaning};
+pub use details::{details, explain, summary};
+pub use forms::instruction_schemas;
+pub use meaning::{amount_text, change_meaning, describe, meaning};
 pub use read::{parse_actor, parse_document};
 pub use write::{actor_text, document_text};
 
 pub use crate::field_error::FieldError;
 
 use crate::asset::AssetKind;
+use crate::families::AddedInstruction;
 use crate::freeze::FreezeGrade;
 use crate::genesis_file::CandidateEntry;
 use crate::governance::Change;
@@ -20,7 +28,9 @@ use crate::keys::WeightedKey;
 use crate::number::Whole;
 use crate::offer::Leg;
 use crate::voucher::VoucherTerms;
-use serde::{Deserialize, Serialize};
+use serde::de::Error;
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use serde_json::value::RawValue;
 use utoipa::ToSchema;
 
 /// Makes a list of kinds whose description has what is said of each: that of a variant alone would be lost in the
@@ -29,7 +39,7 @@ macro_rules! kinds {
     (
         $(#[doc = $doc:tt])+
         $(#[derive($derived:ident)])?
-        $kinds:ident { $($(#[$default:ident])? $name:ident $line:tt,)+ }
+        $kinds:ident { $($(#[$default:ident])? $name:ident $line:tt,)+ } $(or $other:ident)?
     ) => {
         $(#[doc = $doc])+
         #[doc = ""]
@@ -39,6 +49,9 @@ macro_rules! kinds {
         #[serde(rename_all = "kebab-case")]
         pub enum $kinds {
             $(#[doc = $line] $(#[$default])? $name,)+
+            $(/// One of an added family: see [`InstructionFields::added`].
+            #[serde(skip)]
+            $other,)?
         }
     };
 }
@@ -101,7 +114,7 @@ kinds! {
              `count` (unlimited), `time_until`, `reference` (empty), `note` (empty).",
         RequestPay "- `request-pay`: `request`, `by` (an account), `amount`.",
         RequestCancel "- `request-cancel`: `request`.",
-    }
+    } or Added
 }
 
 kinds! {
@@ -140,8 +153,11 @@ macro_rules! fields {
         /// An instruction: its `kind`, and the fields that `InstructionKind` lists for that kind. Any other field is
         /// rejected. Amounts are in minor units, and times are in milliseconds since 1970.
         #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-        #[serde(deny_unknown_fields)]
+        #[serde(remote = "Self", deny_unknown_fields)]
         pub struct InstructionFields {
+            /// The whole instruction, if `kind` is [`InstructionKind::Added`].
+            #[serde(skip)]
+            pub added: Option<Box<AddedInstruction>>,
             /// The instruction type.
             pub kind: InstructionKind,
             $(
@@ -305,6 +321,42 @@ fields! {
     /// Evidence of equivocation: two conflicting messages signed by one validator. The value is the hex encoding of
     /// `accusation` in `docs/reference/wire-format.md`.
     accusation: String,
+}
+
+impl Serialize for InstructionFields {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        match &self.added {
+            Some(added) => added.serialize(serializer),
+            None => Self::serialize(self, serializer),
+        }
+    }
+}
+
+impl<'de> Deserialize<'de> for InstructionFields {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        #[derive(Deserialize)]
+        #[serde(expecting = "an instruction")]
+        struct Tagged {
+            kind: String,
+        }
+        // As text, and not as a `Value`, which would drop a field that is given twice.
+        let json = Box::<RawValue>::deserialize(deserializer)?;
+        let read = serde_json::from_str(json.get()).and_then(|Tagged { kind }| {
+            match AddedInstruction::parse(&kind, json.get()) {
+                Some(added) => {
+                    Ok(Self { kind: InstructionKind::Added, added: Some(Box::new(added?)), ..Self::default() })
+                }
+                None => Self::deserialize(&mut serde_json::Deserializer::from_str(json.get())),
+            }
+        });
+        read.map_err(|error| {
+            // The position is within this object: the caller adds that within the whole text.
+            let text = error.to_string();
+            D::Error::custom(
+                text.rsplit_once(" at line ").filter(|_| error.line() > 0).map_or(&*text, |(reason, _)| reason),
+            )
+        })
+    }
 }
 
 #[cfg(test)]

@@ -1,6 +1,6 @@
 //! What travels between a node's HTTP API and its clients, as JSON. Both sides use these types.
 //!
-//! - no unions and no free-form objects: every generator of clients understands the description;
+//! - no free-form objects, and unions only of objects with a `kind`;
 //! - amounts and other 64-bit numbers are strings of decimal digits ([`number::Whole`]);
 //! - ids, keys, accounts, codes and digests are strings, written as `syndic-types` prints them;
 //! - a request with a field that is not known is refused; an answer may gain fields.
@@ -12,14 +12,17 @@ pub mod audit;
 pub mod block;
 pub mod election;
 pub mod event;
+pub mod families;
 pub mod gift;
 pub mod governance;
 pub mod institution;
 pub mod instruction;
+pub mod lookup;
 pub mod number;
 pub mod offer;
 pub mod order;
 pub mod page;
+pub mod payment;
 pub mod prepare;
 pub mod problem;
 pub mod proof;
@@ -28,6 +31,7 @@ pub mod refusal;
 pub mod request;
 pub mod routes;
 pub mod status;
+pub mod text;
 pub mod transaction;
 pub mod validator;
 pub mod voucher;

@@ -3,6 +3,7 @@
 //! A document is made of the proof alone ([`ProofDocument::of`]), so whoever checks one makes it anew from the
 //! bytes and demands the same text: nothing in it can be changed unnoticed.
 
+use crate::families::ReceiptEvent;
 use crate::freeze::FreezeGrade;
 use crate::number::Whole;
 use crate::refusal::{Posting, Refusal};
@@ -16,6 +17,8 @@ use utoipa::{IntoParams, ToSchema};
 
 /// What stands in [`ProofDocument::format`].
 pub const PROOF_FORMAT: &str = "syndic proof 1";
+/// The format of proofs that release 0.1.0 can't decode, and of no others: receipts with events, and new refusals and entries.
+pub const PROOF_FORMAT_2: &str = "syndic proof 2";
 
 /// The balance to prove.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
@@ -80,7 +83,7 @@ pub enum ProofSubject {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ProofDocument {
-    /// `syndic proof 1`.
+    /// `syndic proof 1`; `syndic proof 2` for a receipt with events or with a refusal that protocol 3 added.
     pub format: String,
     /// The subject of the proof.
     pub subject: ProofSubject,
@@ -138,6 +141,9 @@ pub struct ProofDocument {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub postings: Option<Vec<Posting>>,
+    /// For a receipt: its events. Only in format 2.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub events: Vec<ReceiptEvent>,
     /// State proofs: the hex-encoded key, followed by the hex-encoded value if the entry exists.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -153,8 +159,12 @@ impl ProofDocument {
     /// A proof whose value is not of its key's kind, or does not decode.
     pub fn of(proof: &Proof) -> Result<Self, ProofError> {
         let attestation = &proof.attested.attestation;
+        let is_format_1 = match &proof.statement {
+            Statement::Receipt { receipt, .. } => receipt.is_of_first_release(),
+            Statement::State(state) => state.key.is_of_first_release(),
+        };
         let document = Self {
-            format: PROOF_FORMAT.to_owned(),
+            format: if is_format_1 { PROOF_FORMAT } else { PROOF_FORMAT_2 }.to_owned(),
             subject: ProofSubject::State,
             chain: attestation.chain.to_string(),
             epoch: Whole(attestation.epoch.get()),
@@ -173,6 +183,7 @@ impl ProofDocument {
             state: None,
             refusal: None,
             postings: None,
+            events: Vec::new(),
             entry: None,
             proof: hex::encode(codec::encode(proof)),
         };
@@ -222,6 +233,7 @@ impl ProofDocument {
             state: Some(state),
             refusal,
             postings,
+            events: ReceiptEvent::all_of(receipt),
             ..self
         }
     }

@@ -1,10 +1,13 @@
 //! Receipts' refusals and postings, as the API writes them.
 
+use crate::families;
 use crate::number::Whole;
 use crate::order::PaidOrder;
 use serde::{Deserialize, Serialize};
 use syndic_types::receipt::{self, Change, Place, RefusalReason};
 use utoipa::ToSchema;
+use utoipa::openapi::schema::{ObjectBuilder, Type};
+use utoipa::openapi::{RefOr, Schema};
 
 /// The name of the reason that an order was paid before.
 pub const ORDER_REPEATED: &str = "order_repeated";
@@ -14,14 +17,15 @@ pub const REFERENCE_REUSED: &str = "reference_reused";
 /// Why the ledger refused a transaction.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Refusal {
-    /// The refusal code, such as `short` (insufficient funds). See `docs/reference/ledger/README.md`.
+    /// The stable code of the reason, such as `short`; see `docs/reference/refusal-codes.md`.
+    #[schema(value_type = RefusalCode)]
     pub code: String,
     /// The zero-based index of the refused instruction.
     pub instruction: u8,
     /// A human-readable reason, with the values involved.
     pub message: String,
-    /// For `order_repeated`: the transaction that paid the order. For `reference_reused`: the transaction that first
-    /// used the reference.
+    /// For the refusal of a repeat (`order_repeated`, `reference_reused`, `hold_exists`, `idempotency_key_repeated` and
+    /// `idempotency_key_conflict`): the earlier transaction.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub payment_transaction: Option<String>,
@@ -65,11 +69,25 @@ pub struct Posting {
     pub after: Whole,
 }
 
+/// The schema of [`Refusal::code`]: an enum of all codes.
+#[derive(Debug)]
+pub struct RefusalCode;
+
+impl utoipa::PartialSchema for RefusalCode {
+    fn schema() -> RefOr<Schema> {
+        let codes = RefusalReason::codes().into_iter().map(|kind| kind.code).chain([REFERENCE_REUSED]);
+        let description = "Why the ledger refused a transaction. Later versions add codes.";
+        ObjectBuilder::new().schema_type(Type::String).enum_values(Some(codes)).description(Some(description)).into()
+    }
+}
+
+impl ToSchema for RefusalCode {}
+
 impl From<&receipt::Refusal> for Refusal {
     fn from(refusal: &receipt::Refusal) -> Self {
         let payment = match &refusal.reason {
             RefusalReason::OrderRepeated(payment) => Some(payment.transaction.to_string()),
-            _ => None,
+            other => families::first_transaction(other).map(|first| first.to_string()),
         };
         Self {
             code: refusal.reason.code().to_owned(),

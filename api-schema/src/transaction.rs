@@ -5,6 +5,7 @@
 
 pub use crate::refusal::{Direction, Posting, Refusal};
 
+use crate::families::ReceiptEvent;
 use crate::instruction::InstructionFields;
 use crate::number::Whole;
 use crate::problem::Problem;
@@ -142,6 +143,9 @@ pub struct TransactionStatus {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub content: Option<TransactionContent>,
+    /// What its instructions did beyond postings, such as reserving a hold.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub events: Vec<ReceiptEvent>,
 }
 
 /// The content of a transaction.

@@ -29,7 +29,12 @@ pub struct ValidatorList {
 impl ValidatorList {
     /// The validators of a set, explained by what institutions have and delegate now; without leaders and turns.
     pub fn of(set: &ValidatorSet, electors: &[Elector]) -> Self {
-        let behind = election::stake_behind(set, electors);
+        Self::in_protocol(2, set, electors)
+    }
+
+    /// The same by the election rules of a protocol version.
+    pub fn in_protocol(protocol: u32, set: &ValidatorSet, electors: &[Elector]) -> Self {
+        let (behind, parts) = election::stake_behind_in(protocol, set, electors);
         let validators = set.indices().zip(set.validators()).map(|(index, validator)| Validator {
             index: index.0,
             institution: validator.institution.to_string(),
@@ -41,7 +46,11 @@ impl ValidatorList {
                 .into_iter()
                 .flatten()
                 .filter(|(_, stake)| **stake > 0)
-                .map(|(by, stake)| StakeShare { by: by.to_string(), stake: Whole(*stake) })
+                .map(|(by, stake)| StakeShare {
+                    by: by.to_string(),
+                    stake: Whole(stake / parts),
+                    hundredths: u8::try_from(stake % parts).ok().filter(|rest| *rest > 0),
+                })
                 .collect(),
             views_led: None,
             views_missed: None,
@@ -62,7 +71,11 @@ impl ValidatorList {
     /// # Errors
     /// It elects too few.
     pub fn of_genesis(genesis: &Genesis) -> Result<Self, ElectionError> {
-        Ok(Self::of(&election::genesis_set(genesis)?, &election::founders(genesis)))
+        Ok(Self::in_protocol(
+            genesis.parameters.protocol,
+            &election::genesis_set(genesis)?,
+            &election::founders(genesis),
+        ))
     }
 }
 
@@ -102,4 +115,8 @@ pub struct StakeShare {
     pub by: String,
     /// The part of its stake that goes to this validator.
     pub stake: Whole,
+    /// Hundredths of a unit of stake beyond `stake`, rounded down: protocol 3 divides stake in fractions.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub hundredths: Option<u8>,
 }

@@ -10,6 +10,7 @@ pub(crate) mod elections;
 pub(crate) mod events;
 pub(crate) mod gifts;
 pub(crate) mod health;
+pub(crate) mod holds;
 pub(crate) mod institutions;
 pub mod metrics;
 pub(crate) mod offers;
@@ -32,17 +33,34 @@ use crate::server::guard::{self, Hosts};
 use axum::Router;
 use axum::middleware::from_fn_with_state;
 use std::sync::Arc;
+use syndic_api_schema::families::hold;
+use syndic_api_schema::problem::Problem;
 use syndic_api_schema::routes;
 use syndic_node_core::context::Shared;
 
 macro_rules! routed {
-    ($($method:ident $path:expr => $handler:path;)*) => {
+    ($($method:ident $path:expr => $module:ident::$handler:ident;)*) => {
+        /// The OpenAPI description of every route.
+        #[derive(utoipa::OpenApi)]
+        #[openapi(
+            info(
+                title = "Syndic node",
+                description = "The HTTP API of a Syndic node. 64-bit integers are strings of decimal digits. Amounts are in \
+                     minor units, and times are in milliseconds since 1970 (UTC). Keys and signatures are `ed25519:` \
+                     followed by 64 and 128 hexadecimal digits respectively. Errors are RFC 9457 problem details; branch \
+                     on their `code`."
+            ),
+            components(schemas(Problem)),
+            paths($($module::$handler),*)
+        )]
+        pub(crate) struct Description;
+
         /// Method and path of every route.
         #[cfg(test)]
         pub(crate) const ROUTED: &[(&str, &str)] = &[$((stringify!($method), $path),)*];
 
         fn routed() -> Router<Arc<Api>> {
-            Router::new()$(.route($path, axum::routing::$method($handler)))*
+            Router::new()$(.route($path, axum::routing::$method($module::$handler)))*
         }
     };
 }
@@ -86,6 +104,8 @@ routed! {
     get routes::SHOWN => vouchers::get_shown;
     get routes::AUCTIONS => auctions::list_auctions;
     get routes::AUCTION => auctions::get_auction;
+    get hold::HOLDS => holds::list_holds;
+    get hold::HOLD => holds::get_hold;
     get routes::RECORDS => records::get_record;
     get routes::EVENTS => events::stream_events;
     get routes::GENESIS => openapi::get_genesis;

@@ -3,7 +3,7 @@ pub(crate) mod world;
 use crate::routes::ROUTED;
 use crate::routes::events::read_cursor;
 use crate::routes::guarded;
-use crate::routes::openapi::Description;
+use crate::routes::openapi::document;
 use crate::server::connection_limit::Bounds;
 use crate::server::extract::{Arguments, BODY_BYTES_MAX, JsonBody, Segment};
 use crate::server::guard::Hosts;
@@ -17,16 +17,15 @@ use std::time::{Duration, Instant};
 use syndic_api_schema::page::WaitQuery;
 use syndic_api_schema::problem::{PROBLEM_MEDIA_TYPE, Problem, ProblemKind};
 use syndic_api_schema::transaction::StatusesRequest;
-use syndic_node_core::context::sync_status::reached_by_a_third;
+use syndic_consensus::progress::reached_by_a_third;
 use syndic_testkit::assert_timing;
 use syndic_types::numbers::{Height, Weight};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 use tower::ServiceExt;
-use utoipa::OpenApi;
 
 fn described() -> Value {
-    serde_json::from_str(&Description::openapi().to_json().unwrap()).unwrap()
+    document()
 }
 
 #[test]
@@ -71,10 +70,12 @@ fn every_operation_has_an_id_of_its_own_parameters_and_problems() {
 
 #[test]
 fn the_description_has_nothing_that_generators_of_clients_cannot_digest() {
-    let text = Description::openapi().to_json().unwrap();
-    for forbidden in ["oneOf", "anyOf", "allOf", "\"null\"", "int64", "float", "double", "additionalProperties\":{"] {
+    let text = described().to_string();
+    for forbidden in ["anyOf", "\"null\"", "int64", "float", "double", "additionalProperties\":{"] {
         assert!(!text.contains(forbidden), "{forbidden} in the description");
     }
+    // Unions only by `kind`: of instructions, which `InstructionFields` includes, and of events.
+    assert_eq!([text.matches("oneOf").count(), text.matches("allOf").count()], [2, 1]);
     let description = described();
     let schemas = description["components"]["schemas"].as_object().unwrap();
     for (name, schema) in schemas {

@@ -1,5 +1,6 @@
 //! Acting on the ledger: sign, submit, wait, and say in one line what happened.
 
+use crate::clock::{now, valid_for};
 use crate::context::{AssetBook, GlobalArguments};
 use crate::failure::{Exit, Failure};
 use crate::key_file;
@@ -9,13 +10,15 @@ use clap::Args;
 use serde::Serialize;
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
-use syndic_client::api::instruction::meaning;
+use syndic_client::api::families::idempotency::REPEATED;
+use syndic_client::api::instruction::parse_actor;
 use syndic_client::api::number::Whole;
 use syndic_client::api::refusal::ORDER_REPEATED;
 use syndic_client::api::transaction::{Posting, TransactionState, TransactionStatus};
 use syndic_client::client::Client;
 use syndic_client::signer::Signer;
-use syndic_client::submission::{SubmitError, fresh_reference, now, valid_for, valid_until_of};
+use syndic_client::submission::{SubmitError, fresh_reference, valid_until_of};
+use syndic_types::families::idempotency;
 use syndic_types::hash::{self, parse_hex};
 use syndic_types::instruction::{Instruction, Transfer, TransferAmount};
 use syndic_types::numbers::Timestamp;
@@ -38,9 +41,18 @@ pub(crate) struct SigningArguments {
     #[arg(long, value_name = "HEX")]
     pub(crate) reference: Option<String>,
 
+    /// Idempotency key of an account or institution that signs, such as AB11-1001/invoice-17. The ledger applies at most
+    /// one transaction with this key, from any machine and at any later time within its retention. Needs protocol 3
+    #[arg(long, value_name = "OWNER/KEY", value_parser = idempotency_key)]
+    pub(crate) idempotency_key: Option<idempotency::Instruction>,
+
     /// Whether this command made the reference, so that nobody has its transaction yet.
     #[arg(skip)]
     pub(crate) is_new: bool,
+
+    /// Whether the ledger applies the command's instruction once, however often it is signed.
+    #[arg(skip)]
+    pub(crate) is_idempotent: bool,
 
     /// Seconds to wait for the outcome
     #[arg(long, value_name = "SECONDS", default_value_t = 30)]
@@ -56,7 +68,7 @@ pub(crate) struct SigningArguments {
 struct Report<'a> {
     state: TransactionState,
     transaction: &'a str,
-    /// Set if an order was paid before, and nothing moved now: `order_repeated`.
+    /// Set if it was done before, and nothing moved now: `order_repeated` or `idempotency_key_repeated`.
     #[serde(skip_serializing_if = "Option::is_none")]
     code: Option<&'a str>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -124,17 +136,23 @@ pub(crate) async fn act_signed(
     client: &Client,
     signed: &Signed<'_>,
     assets: &AssetBook,
-    instructions: Vec<Instruction>,
+    mut instructions: Vec<Instruction>,
 ) -> Result<String, Failure> {
     let Signed { signing, keys, secret } = signed;
+    if let Some(key) = signing.idempotency_key.clone() {
+        // Last, so that what the others make keeps its id; but these two must be last themselves.
+        let is_taken = matches!(instructions[..], [Instruction::GiftClaim { .. } | Instruction::AuctionSettle { .. }]);
+        instructions.insert(if is_taken { 0 } else { instructions.len() }, key.into());
+    }
     let reference = reference(signing)?;
     let signers: Vec<&dyn Signer> = keys.iter().map(|key| key as &dyn Signer).collect();
     let started = Instant::now();
     let signed = client.build_and_sign(instructions.clone(), &signers, reference, valid_until_of(&reference)).await?;
     let mut written = hex::encode(reference);
+    let signed_once = signing.idempotency_key.is_some() || signing.is_idempotent;
     let order = instructions.iter().find_map(ordered);
     // An order is paid once anyway, whoever repeats it, and an account claims a gift once.
-    let is_once = order.is_some() || matches!(instructions[..], [Instruction::GiftClaim { .. }]);
+    let is_once = order.is_some() || signed_once || matches!(instructions[..], [Instruction::GiftClaim { .. }]);
     if signing.reference.is_none() && !is_once {
         note_new(&written);
     }
@@ -143,13 +161,20 @@ pub(crate) async fn act_signed(
         true => client.submit_again(&signed, patience).await,
         false => client.submit(&signed, patience).await,
     };
-    let (status, is_repeated) = match submitted {
-        Ok(status) => (status, false),
+    let (status, repeat) = match submitted {
+        Ok(status) => (status, None),
+        Err(error) if first_with_key(&error).is_some() => {
+            let first = parse("transaction", first_with_key(&error).unwrap_or_default())?;
+            let status = client.transaction(first, None, Duration::ZERO).await?;
+            written = status.content.as_ref().map(|content| content.reference.clone()).unwrap_or_default();
+            // A node that has pruned the receipt still knows that the key was applied.
+            (TransactionStatus { state: TransactionState::Applied, ..status }, Some(REPEATED))
+        }
         Err(error) => match paid_before(client, order, &error).await {
             Some((transfer, before)) => {
                 before.compare(transfer, assets)?;
                 written = before.status.content.as_ref().map(|content| content.reference.clone()).unwrap_or_default();
-                (before.status, true)
+                (before.status, Some(ORDER_REPEATED))
             }
             None if signing.is_repeat() && matches!(error, SubmitError::Expired { .. }) => {
                 let hint = "if any argument differs from the first attempt, that attempt may have succeeded: check \
@@ -164,8 +189,8 @@ pub(crate) async fn act_signed(
     let report = Report {
         state: status.state,
         transaction: &status.id,
-        code: is_repeated.then_some(ORDER_REPEATED),
-        payment_transaction: is_repeated.then_some(&status.id),
+        code: repeat,
+        payment_transaction: repeat.map(|_| status.id.as_str()),
         reference: written,
         height: status.height,
         position: status.position,
@@ -174,18 +199,39 @@ pub(crate) async fn act_signed(
         meaning: &meanings,
         postings: &status.postings,
         milliseconds: Whole(milliseconds),
-        secret: *secret,
+        // That of an earlier transaction was derived from another reference.
+        secret: secret.filter(|_| repeat.is_none()),
     };
-    global.answer_done(&report, || match is_repeated {
-        true => format!(
-            "already paid, not paid again: {}; final in block {}, transaction {}",
+    global.answer_done(&report, || match repeat {
+        Some(code) => format!(
+            "{}: {}; final in block {}, transaction {}",
+            if code == REPEATED { "already done, not done again" } else { "already paid, not paid again" },
             meanings.join("; "),
             status.height.unwrap_or_default(),
             status.id
         ),
-        false => sentence(&meanings, &status, milliseconds),
+        None => sentence(&meanings, &status, milliseconds),
     });
     Ok(status.id)
+}
+
+/// Reads `OWNER/KEY`.
+fn idempotency_key(text: &str) -> Result<idempotency::Instruction, String> {
+    let parts = text.split_once('/').filter(|(_, key)| !key.is_empty());
+    let (owner, key) =
+        parts.ok_or("expected an account or institution, a slash and a key, such as AB11-1001/invoice-17")?;
+    let by = parse_actor(owner).map_err(|reason| format!("{owner}: {reason}"))?;
+    Ok(idempotency::Instruction::Claim { by, key: key.parse().map_err(|reason| format!("{reason}"))? })
+}
+
+/// The transaction that applied the same instructions with the same idempotency key.
+fn first_with_key(error: &SubmitError) -> Option<&str> {
+    let refusal = match error {
+        SubmitError::RefusedBeforeSending(problem) => problem.refusal.as_ref(),
+        SubmitError::Refused(status) => status.refusal.as_ref(),
+        _ => None,
+    };
+    refusal.filter(|refusal| refusal.code == REPEATED)?.payment_transaction.as_deref()
 }
 
 /// The transfer that an instruction makes for an order.
@@ -219,9 +265,8 @@ fn meanings(instructions: &[Instruction], status: &TransactionStatus, assets: &A
         }
         _ => None,
     };
-    let words = |instruction: &Instruction| meaning(instruction, &|asset| assets.known_decimals(asset.as_str()));
     let all = instructions.iter().enumerate();
-    all.map(|(place, instruction)| words(exact(place, instruction).as_ref().unwrap_or(instruction))).collect()
+    all.map(|(place, instruction)| assets.describe(exact(place, instruction).as_ref().unwrap_or(instruction))).collect()
 }
 
 fn sentence(meanings: &[String], status: &TransactionStatus, milliseconds: u64) -> String {
@@ -320,7 +365,15 @@ mod tests {
     use syndic_types::numbers::Amount;
 
     fn signing(reference: Option<String>) -> SigningArguments {
-        SigningArguments { key: Vec::new(), reference, is_new: false, timeout: 1, valid_for: 300 }
+        SigningArguments {
+            idempotency_key: Default::default(),
+            is_idempotent: Default::default(),
+            key: Vec::new(),
+            reference,
+            is_new: false,
+            timeout: 1,
+            valid_for: 300,
+        }
     }
 
     #[test]

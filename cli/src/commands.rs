@@ -15,6 +15,7 @@ pub(crate) mod evidence;
 pub(crate) mod genesis;
 pub(crate) mod gift;
 pub(crate) mod history;
+pub(crate) mod hold;
 pub(crate) mod institution;
 pub(crate) mod keys;
 pub(crate) mod notarise;
@@ -85,6 +86,9 @@ pub(crate) enum Command {
     Split(split::Split),
     /// Refund a payment in full or in part
     Refund(refund::Refund),
+    /// Two-phase payments: reserve an amount, then capture or release it
+    #[command(subcommand)]
+    Hold(hold::HoldCommand),
     /// Send a gift that one or more recipients claim through a link
     #[command(subcommand)]
     Gift(gift::GiftCommand),
@@ -147,6 +151,7 @@ pub(crate) enum Command {
 
 /// Runs the command of a command line.
 pub(crate) async fn run(line: CommandLine) -> Result<(), Failure> {
+    line.global.chain_time.into_iter().for_each(crate::clock::follow);
     run_command(&line.global, line.command).await?;
     line.global.check_answered()
 }
@@ -163,6 +168,7 @@ async fn run_command(global: &GlobalArguments, command: Command) -> Result<(), F
         Command::Transfer(transfer) => transfer::run(global, &transfer).await,
         Command::Split(split) => split::run(global, &split).await,
         Command::Refund(refund) => refund::run(global, &refund).await,
+        Command::Hold(command) => hold::run(global, &command).await,
         Command::Gift(command) => gift::run(global, &command).await,
         Command::Offer(command) => offer::run(global, &command).await,
         Command::Auction(command) => auction::run(global, &command).await,

@@ -7,8 +7,13 @@ use serde::Serialize;
 use std::collections::BTreeMap;
 use std::io;
 use std::sync::{Arc, OnceLock};
+use syndic_client::api::instruction::describe;
 use syndic_client::client::Client;
+use syndic_client::time_text::ChainTime;
+use syndic_types::asset::AssetCode;
+use syndic_types::families::refusal::Money;
 use syndic_types::genesis::Genesis;
+use syndic_types::instruction::Instruction;
 use syndic_types::numbers::Amount;
 
 /// The node that a command asks unless it is told another.
@@ -33,6 +38,10 @@ pub(crate) struct GlobalArguments {
     /// Print the result as one JSON object
     #[arg(long, global = true, display_order = 101)]
     pub(crate) json: bool,
+
+    /// The nodes' `chain_time` setting, while the chain's time is ahead of real time
+    #[arg(long, global = true, env = "SYNDIC_CHAIN_TIME", value_name = "CHAIN@REAL", hide = true)]
+    pub(crate) chain_time: Option<ChainTime>,
 
     /// Why an answer could not be written.
     #[arg(skip)]
@@ -78,24 +87,34 @@ impl GlobalArguments {
 }
 
 /// The decimals of all assets.
-#[derive(Debug, Default)]
-pub(crate) struct AssetBook(BTreeMap<String, u8>);
+#[derive(Debug, Clone, Default)]
+pub(crate) struct AssetBook {
+    decimals: BTreeMap<String, u8>,
+    /// The asset of amounts that the command's instruction names without one.
+    pays_in: Option<AssetCode>,
+}
 
 impl AssetBook {
     /// Asks the node for all assets.
     pub(crate) async fn load(client: &Client) -> Result<Self, Failure> {
         let list = client.assets().await?;
-        Ok(Self(list.assets.into_iter().map(|asset| (asset.asset, asset.decimals)).collect()))
+        Ok(Self {
+            decimals: list.assets.into_iter().map(|asset| (asset.asset, asset.decimals)).collect(),
+            pays_in: None,
+        })
     }
 
     /// Those that a genesis founds, for whoever has no node to ask.
     pub(crate) fn of(genesis: &Genesis) -> Self {
-        Self(genesis.assets.iter().map(|founding| (founding.asset.to_string(), founding.decimals)).collect())
+        Self {
+            decimals: genesis.assets.iter().map(|founding| (founding.asset.to_string(), founding.decimals)).collect(),
+            pays_in: None,
+        }
     }
 
     /// The decimals of an asset.
     pub(crate) fn decimals(&self, asset: &str) -> Result<u8, Failure> {
-        self.0.get(asset).copied().ok_or_else(|| {
+        self.decimals.get(asset).copied().ok_or_else(|| {
             Failure::usage(format!("unknown asset {asset}")).hint("`syndic asset list` lists all assets")
         })
     }
@@ -108,15 +127,28 @@ impl AssetBook {
 
     /// Writes an amount of an asset as people write it.
     pub(crate) fn text(&self, units: u64, asset: &str) -> String {
-        match self.0.get(asset) {
+        match self.decimals.get(asset) {
             Some(decimals) => format!("{} {asset}", Amount::new(units).to_decimal(*decimals)),
             None => format!("{units} minor units of {asset}"),
         }
     }
 
+    /// The same for an instruction that pays in an asset without naming it.
+    pub(crate) fn paying_in(&self, asset: &str) -> Self {
+        Self { pays_in: asset.parse().ok(), ..self.clone() }
+    }
+
+    /// An instruction in words.
+    pub(crate) fn describe(&self, instruction: &Instruction) -> String {
+        let decimals_of = |asset: AssetCode| self.known_decimals(asset.as_str());
+        let mut money = Money::new(&decimals_of);
+        money.pays_in = self.pays_in;
+        describe(instruction, &money)
+    }
+
     /// The decimals, where they are known.
     pub(crate) fn known_decimals(&self, asset: &str) -> Option<u8> {
-        self.0.get(asset).copied()
+        self.decimals.get(asset).copied()
     }
 }
 

@@ -6,6 +6,7 @@
 
 mod acting;
 mod arguments;
+mod clock;
 mod commands;
 mod context;
 mod failure;

@@ -147,6 +147,7 @@ mod tests {
         };
         let fields = InstructionFields::from(&Instruction::Transfer(transfer.clone()));
         let status = TransactionStatus {
+            events: Default::default(),
             id: "t1".to_owned(),
             state: TransactionState::Applied,
             is_safe_to_repeat: true,

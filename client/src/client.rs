@@ -398,6 +398,22 @@ impl Client {
         self.get(routes::GENESIS).await
     }
 
+    /// The answer of any route, with the query parameters of its query type.
+    ///
+    /// # Errors
+    /// No answer, or the node's problem.
+    pub async fn fetch<T: DeserializeOwned>(
+        &self,
+        route: &str,
+        query: &impl serde::Serialize,
+    ) -> Result<T, ClientError> {
+        let query = serde_json::json!(query);
+        let text = |value: &serde_json::Value| value.as_str().map_or_else(|| value.to_string(), str::to_owned);
+        let texts: Vec<_> = query.as_object().into_iter().flatten().map(|(name, value)| (name, text(value))).collect();
+        let pairs: Vec<_> = texts.iter().map(|(name, text)| (name.as_str(), Some(text.as_str()))).collect();
+        self.get(&with_query(route, &pairs)).await
+    }
+
     async fn get<T: DeserializeOwned>(&self, url: &str) -> Result<T, ClientError> {
         self.read(url, Body::Nothing, Duration::ZERO).await
     }

@@ -143,6 +143,9 @@ macro_rules! counters {
         }
 
         impl Counters {
+            /// What each counts, in the order of [`Self::each`].
+            pub const MEANINGS: &[&str] = &[$(concat!($($doc),+),)*];
+
             /// Name and value of each, for metrics.
             pub fn each(&self) -> impl Iterator<Item = (&'static str, u64)> + use<> {
                 [$((stringify!($name), self.$name),)*].into_iter()

@@ -4,11 +4,19 @@
 //! - relative paths are relative to the file;
 //! - the value of every key, and where it comes from, can be printed ([`Config::effective`]).
 
+mod keys;
+
+pub use keys::{KEYS, Key};
+
 use crate::process::file_error::cure;
+use figment::providers::Serialized;
+use figment::value::{Dict, Map};
+use figment::{Figment, Metadata, Profile, Provider};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
+use syndic_api_schema::time_text::ChainTime;
 use syndic_types::genesis::PROTOCOL_NEWEST;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::signature::PublicKey;
@@ -19,118 +27,8 @@ pub const BLOCKS_BEHIND_SYNCED: u64 = 2;
 /// What precedes a key in the environment: `api` is overridden by `SYNDIC_NODE_API`.
 pub const ENVIRONMENT_PREFIX: &str = "SYNDIC_NODE_";
 
-/// Every key, whether it must be given, what it is when it is not, and what it means.
-pub const KEYS: &[Key] = &[
-    Key { name: "institution", default: None, meaning: "code of the institution that runs this node, such as YZ" },
-    Key { name: "genesis", default: Some("genesis.json"), meaning: "path of the network's genesis file" },
-    Key {
-        name: "data",
-        default: Some("data"),
-        meaning: "directory that holds the chain, the batches and the vote journal",
-    },
-    Key {
-        name: "node_key",
-        default: Some("node.key"),
-        meaning: "path of the node key file; the key identifies this node to its peers",
-    },
-    Key {
-        name: "listen",
-        default: Some("127.0.0.1:7000"),
-        meaning: "address and port on which the node accepts connections from peers",
-    },
-    Key {
-        name: "api",
-        default: Some("127.0.0.1:7100"),
-        meaning: "address and port of the HTTP API; must be a loopback address",
-    },
-    Key {
-        name: "peers",
-        default: Some(""),
-        meaning: "comma-separated peer addresses as CODE=host:port; repeat a code to give fallback addresses. Use \
-                  CODE=KEY@host:port if the peer's node key was replaced before this node joined or while it was \
-                  offline",
-    },
-    Key {
-        name: "observe",
-        default: Some("false"),
-        meaning: "if true, the node follows the chain without a vote journal and never votes; use it when the vote \
-                  journal is lost",
-    },
-    Key {
-        name: "founder",
-        default: Some("true"),
-        meaning: "set to false if the genesis does not list this node's keys, because its institution joined later or \
-                  governance replaced the keys",
-    },
-    Key {
-        name: "snapshot_every",
-        default: Some("600"),
-        meaning: "minimum seconds between the snapshots that this node takes at epoch ends for state sync; 0 disables \
-                  snapshots",
-    },
-    Key {
-        name: "keep",
-        default: Some("0"),
-        meaning: "retention of blocks, receipts and batches in seconds, at least 10800; 0 keeps the full history",
-    },
-    Key {
-        name: "begin",
-        default: Some("snapshot"),
-        meaning: "how a node without a chain starts: `snapshot` uses state sync; `genesis` executes every block and so \
-                  has the full history",
-    },
-    Key {
-        name: "rejoin_after",
-        default: Some("cheaper"),
-        meaning: "when a node with limited retention resyncs from a snapshot instead of catching up block by block: \
-                  `cheaper` when that is less work, or a number of seconds that it must be behind",
-    },
-    Key {
-        name: "protocol",
-        default: Some("newest"),
-        meaning: "highest protocol version that the node supports: `newest`, or a version number to rehearse an \
-                  upgrade",
-    },
-    Key {
-        name: "ready_behind",
-        default: Some("20"),
-        meaning: "number of blocks that a ready node may fall behind its peers and still report ready, at least 2",
-    },
-    Key {
-        name: "ready_late",
-        default: Some("5"),
-        meaning: "seconds that the next block may be overdue, in addition to four idle intervals, before the node \
-                  reports not ready",
-    },
-    Key {
-        name: "table_every",
-        default: Some("8192"),
-        meaning: "flush threshold of the write buffer in KiB; a lower value uses less memory but causes more disk \
-                  writes",
-    },
-    Key {
-        name: "clock_jumps",
-        default: Some("ignore"),
-        meaning: "handling of system clock jumps of more than 5 seconds: `ignore` accepts a jump only if it matches \
-                  the peers' time; `follow` accepts every jump",
-    },
-    Key { name: "log_level", default: Some("info"), meaning: "log level: error, warn, info, debug or trace" },
-    Key { name: "log_format", default: Some("text"), meaning: "log format: text or json" },
-];
-
 /// A block can list batches of the hour before it, and what it did is looked at for another one.
 const KEEP_MIN: u64 = 3 * 60 * 60;
-
-/// A key of the configuration.
-#[derive(Debug)]
-pub struct Key {
-    /// Its name.
-    pub name: &'static str,
-    /// Its value when it is not given; none if it must be given.
-    pub default: Option<&'static str>,
-    /// What it means.
-    pub meaning: &'static str,
-}
 
 /// Where a value came from.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -214,6 +112,8 @@ pub struct Config {
     pub table_every: usize,
     /// Whether every jump of the system clock is believed.
     pub follows_clock_jumps: bool,
+    /// Set while the chain's time is ahead of real time.
+    pub chain_time: Option<ChainTime>,
     /// How much is logged.
     pub log_level: tracing::Level,
     /// How it is logged.
@@ -302,8 +202,33 @@ impl Config {
     }
 }
 
-#[derive(Default)]
-struct Values(BTreeMap<&'static str, (String, Source)>);
+/// The layers of the configuration: a later one overrides an earlier one, key by key.
+struct Values(Figment);
+
+/// One value of a layer. A key with dots is a path into nested tables.
+struct Setting {
+    key: &'static str,
+    value: String,
+    source: Source,
+}
+
+impl Provider for Setting {
+    fn metadata(&self) -> Metadata {
+        Metadata::named(self.source.to_string())
+    }
+
+    fn data(&self) -> Result<Map<Profile, Dict>, figment::Error> {
+        Serialized::default(self.key, &self.value).data()
+    }
+}
+
+impl Default for Values {
+    fn default() -> Self {
+        let setting =
+            |key: &Key| Some(Setting { key: key.name, value: key.default?.to_owned(), source: Source::Default });
+        Self(KEYS.iter().filter_map(setting).fold(Figment::new(), Figment::merge))
+    }
+}
 
 impl Values {
     fn take_overrides(
@@ -348,18 +273,20 @@ impl Values {
         let Some(known) = KEYS.iter().find(|known| known.name == key) else {
             return Err(ConfigError::UnknownKey { place: place.to_owned(), key: key.to_owned(), hint: nearest(key) });
         };
-        self.0.insert(known.name, (value, source));
+        self.0 = std::mem::take(&mut self.0).merge(Setting { key: known.name, value, source });
         Ok(())
     }
 
     fn get(&self, name: &str) -> Result<(&'static Key, String, Source), ConfigError> {
         // Every caller names a key of the table above.
         let key = KEYS.iter().find(|key| key.name == name).unwrap_or(&UNKNOWN);
-        match (self.0.get(key.name), key.default) {
-            (Some((value, source)), _) => Ok((key, value.clone(), source.clone())),
-            (None, Some(default)) => Ok((key, default.to_owned(), Source::Default)),
-            (None, None) => Err(ConfigError::Missing { key: key.name, meaning: key.meaning }),
-        }
+        let value =
+            self.0.extract_inner(key.name).map_err(|_| ConfigError::Missing { key: key.name, meaning: key.meaning })?;
+        let layer = self.0.find_metadata(key.name).map(|layer| layer.name.to_string());
+        let source = [Source::File, Source::Environment, Source::Flag]
+            .into_iter()
+            .find(|source| layer == Some(source.to_string()));
+        Ok((key, value, source.unwrap_or(Source::Default)))
     }
 
     fn parse<T>(&self, name: &str, read: impl Fn(&str) -> Result<T, String>) -> Result<T, ConfigError> {
@@ -430,6 +357,7 @@ impl Values {
                 "follow" => Ok(true),
                 _ => Err("expected ignore or follow".to_owned()),
             })?,
+            chain_time: self.parse("chain_time", |text| (!text.is_empty()).then(|| text.parse()).transpose())?,
             log_level: self.parse("log_level", |text| {
                 text.parse().map_err(|_| "expected error, warn, info, debug or trace".to_owned())
             })?,

@@ -125,7 +125,8 @@ impl Shared {
     /// its author is kept.
     pub fn verify(&self, batch: Batch) -> Option<Result<Verified<CheckedBatch>, Box<InvalidBatch>>> {
         let epoch = self.epochs.of(&self.store, batch.content.epoch).ok()?;
-        let verified = batch.verify(self.chain, |code| epoch.terms.node_key_of(code));
+        let verified =
+            batch.verify_in(self.chain, epoch.terms.parameters.protocol, |code| epoch.terms.node_key_of(code));
         if let Err(invalid) = &verified {
             add(&self.board.tallies.batches_invalid, 1);
             self.note_invalid(invalid);

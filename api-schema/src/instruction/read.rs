@@ -72,6 +72,7 @@ fn read(fields: &InstructionFields) -> Result<Instruction, FieldError> {
     let amount = || whole("amount", fields.amount).map(Amount::new);
     let time_until = || whole("time_until", fields.time_until).map(Timestamp::new);
     Ok(match fields.kind {
+        InstructionKind::Added => fields.added.as_ref().ok_or(FieldError::Missing { field: "kind" })?.read()?,
         InstructionKind::AccountOpen => {
             Instruction::AccountOpen { account: account()?, keys: keys(fields)?, label: text("label", &fields.label)? }
         }

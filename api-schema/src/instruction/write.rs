@@ -2,6 +2,7 @@
 
 use super::{InstructionFields, InstructionKind, RequirementKind, SplitPart};
 use crate::asset::AssetKind;
+use crate::families::AddedInstruction;
 use crate::freeze::FreezeGrade;
 use crate::genesis_file::CandidateEntry;
 use crate::governance::Change;
@@ -113,6 +114,11 @@ impl From<&Instruction> for InstructionFields {
                 kind: InstructionKind::Sponsor,
                 by: Some(by.to_string()),
                 count: Some(Whole(u64::from(*accounts))),
+                ..Self::default()
+            },
+            _ => Self {
+                kind: InstructionKind::Added,
+                added: AddedInstruction::write(instruction).map(Box::new),
                 ..Self::default()
             },
         }

@@ -144,6 +144,7 @@ mod tests {
 
     fn block(height: u64, receipts: usize) -> Arc<ExecutedBlock> {
         let receipt = Receipt {
+            events: Default::default(),
             version: Version,
             transaction: TransactionId(Digest::ZERO),
             outcome: Outcome::Applied { postings: syndic_types::codec::List::new() },

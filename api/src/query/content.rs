@@ -1,28 +1,61 @@
 //! What transactions asked for: read from the batches that this node still has, and put into words.
 
 use super::Api;
-use syndic_api_schema::instruction::{InstructionFields, meaning};
+use super::outcome::postings_of;
+use syndic_api_schema::instruction::{InstructionFields, explain, summary};
+use syndic_api_schema::lookup::Lookup;
 use syndic_api_schema::number::Whole;
+use syndic_api_schema::payment::Movement;
 use syndic_api_schema::transaction::TransactionContent;
 use syndic_storage::{StoredBatch, TransactionLocation};
+use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::hash::Digest;
-use syndic_types::state::{StateKey, StateValue};
+use syndic_types::receipt::{Receipt, Refusal};
 use syndic_types::transaction::{SignedTransaction, Transaction, TransactionId};
 
 impl Api {
+    /// Reads the present state for the words and fields of an answer.
+    pub(crate) fn looking_up<T>(&self, read: impl FnOnce(Lookup<'_>) -> T) -> T {
+        read(Lookup(&|key| self.shared.store.state(key).ok().flatten()))
+    }
+
     /// The decimals of an asset, if it exists.
     pub(crate) fn decimals_of(&self, asset: AssetCode) -> Option<u8> {
-        match self.shared.store.state(&StateKey::Asset(asset)) {
-            Ok(Some(StateValue::Asset(state))) => Some(state.decimals),
-            _ => None,
+        self.looking_up(|state| state.decimals(asset))
+    }
+
+    /// The payments of a receipt, or those of one account.
+    pub(crate) fn payments_of(
+        &self,
+        receipt: &Receipt,
+        content: Option<&Transaction>,
+        account: Option<AccountId>,
+    ) -> Vec<Movement> {
+        let instructions = content.map_or(&[][..], |content| &content.instructions);
+        self.looking_up(|state| Movement::all_of(postings_of(receipt), instructions, account, state))
+    }
+
+    /// The message of a refusal in a receipt.
+    pub(crate) fn message_of(&self, id: &TransactionId, refusal: &Refusal) -> String {
+        let message = self.looking_up(|state| explain(&refusal.reason, None, state));
+        // Only then is the batch worth reading: the instruction tells the asset.
+        let location =
+            message.contains("minor units").then(|| self.shared.store.transaction_location(id).ok()?).flatten();
+        let mut batches = BatchReader::new(self);
+        match location
+            .and_then(|at| batches.transaction(id, &at)?.content.instructions.get(usize::from(refusal.instruction)))
+        {
+            Some(refused) => self.looking_up(|state| explain(&refusal.reason, Some(refused), state)),
+            None => message,
         }
     }
 
     /// Each instruction in words.
     pub(crate) fn meaning_of(&self, transaction: &Transaction) -> Vec<String> {
-        let decimals_of = |asset| self.decimals_of(asset);
-        transaction.instructions.iter().map(|instruction| meaning(instruction, &decimals_of)).collect()
+        self.looking_up(|state| {
+            transaction.instructions.iter().map(|instruction| summary(instruction, state)).collect()
+        })
     }
 
     /// What a transaction asks for.
@@ -66,11 +99,5 @@ impl<'a> BatchReader<'a> {
         let batch = self.batch(&at.batch)?;
         let place = usize::from(at.place);
         (batch.ids.get(place) == Some(id)).then(|| batch.batch.content.transactions.get(place)).flatten()
-    }
-
-    /// A transaction's instructions in words; nothing if its batch is gone.
-    pub(crate) fn meaning(&mut self, id: &TransactionId, at: &TransactionLocation) -> Vec<String> {
-        let api = self.api;
-        self.transaction(id, at).map(|signed| api.meaning_of(&signed.content)).unwrap_or_default()
     }
 }

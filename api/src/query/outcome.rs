@@ -12,6 +12,7 @@ use crate::server::error::Failure;
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
+use syndic_api_schema::families::ReceiptEvent;
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::page::WAIT_MILLISECONDS_MAX;
 use syndic_api_schema::transaction::{Posting, Refusal, TransactionState, TransactionStatus};
@@ -99,6 +100,7 @@ fn without_receipt(id: TransactionId, state: TransactionState) -> TransactionSta
         refusal: None,
         postings: Vec::new(),
         content: None,
+        events: Vec::new(),
     }
 }
 
@@ -135,7 +137,7 @@ impl Api {
         let refusal = match &receipt.outcome {
             Outcome::Applied { .. } => None,
             Outcome::Refused(refusal) => {
-                let message = refusal.reason.describe(|asset| self.decimals_of(*asset));
+                let message = self.message_of(&id, refusal);
                 Some(Refusal::in_words(refusal, message))
             }
         };
@@ -146,6 +148,7 @@ impl Api {
             time: Some(Whole(executed.block.timestamp.get())),
             refusal,
             postings: postings_of(receipt).iter().map(Posting::from).collect(),
+            events: ReceiptEvent::all_of(receipt),
             ..without_receipt(id, state_of(receipt))
         })
     }

@@ -15,6 +15,7 @@ use std::sync::Arc;
 use syndic_api_schema::account::{
     Account, AccountPage, AccountStatus, AccountsQuery, Balance, Balances, FreezeGrade, HistoryEntry, HistoryPage,
 };
+use syndic_api_schema::families::ReceiptEvent;
 use syndic_api_schema::instruction::weighted_keys;
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::page::{AfterQuery, BeforeQuery};
@@ -228,6 +229,7 @@ impl Api {
         let id = receipt.transaction;
         let location = self.shared.store.transaction_location(&id)?;
         let own = postings_of(receipt).iter().filter(|posting| posting.place == Place::Account(account));
+        let content = location.and_then(|at| batches.transaction(&id, &at)).map(|signed| &signed.content);
         Ok(HistoryEntry {
             height: Whole(executed.block.height.get()),
             position,
@@ -235,14 +237,17 @@ impl Api {
             transaction: id.to_string(),
             state: state_of(receipt),
             postings: own.map(Posting::from).collect(),
-            meaning: location.map(|at| batches.meaning(&id, &at)).unwrap_or_default(),
+            meaning: content.map(|content| self.meaning_of(content)).unwrap_or_default(),
+            payments: self.payments_of(receipt, content, Some(account)),
+            events: ReceiptEvent::all_of(receipt),
         })
     }
 }
 
 /// About how many bytes an entry takes.
 fn size_of(entry: &HistoryEntry) -> usize {
-    let words: usize = entry.meaning.iter().map(String::len).sum();
+    let texts = entry.payments.iter().map(|payment| 400 + payment.remittance.as_ref().map_or(0, String::len));
+    let words = entry.meaning.iter().map(String::len).chain(texts).sum::<usize>() + 400 * entry.events.len();
     words + entry.postings.len() * POSTING_BYTES
 }
 

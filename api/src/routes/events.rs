@@ -20,6 +20,7 @@ use std::convert::Infallible;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 use syndic_api_schema::event::{CHAIN_HEADER, CURSOR_HEADER, Event, EventKind, EventsQuery};
+use syndic_api_schema::families::ReceiptEvent;
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::routes;
@@ -221,10 +222,17 @@ impl Api {
             };
             let wanted: Vec<(u32, &Receipt)> =
                 (0u32..).zip(receipts).filter(|(position, _)| is_wanted(*position)).collect();
-            let meanings = if wanted.is_empty() { BTreeMap::new() } else { self.meanings_of(block, &wanted) };
+            let contents = if wanted.is_empty() { BTreeMap::new() } else { self.contents_of(block, &wanted) };
             for (position, receipt) in wanted {
-                let meaning = meanings.get(&receipt.transaction).cloned().unwrap_or_default();
-                events.push_back(transaction_event(block, position, receipt, meaning));
+                let content = contents.get(&receipt.transaction);
+                events.push_back(Event {
+                    transaction: Some(receipt.transaction.to_string()),
+                    state: Some(state_of(receipt)),
+                    meaning: content.map(|content| self.meaning_of(content)).unwrap_or_default(),
+                    payments: self.payments_of(receipt, content, wants.account),
+                    events: ReceiptEvent::all_of(receipt),
+                    ..event(EventKind::Transaction, block, position)
+                });
             }
         }
         let end = count(receipts.len());
@@ -240,21 +248,20 @@ impl Api {
         Ok(events)
     }
 
-    /// The transactions of a block in words, as far as its batches are still here.
-    fn meanings_of(&self, block: &Block, wanted: &[(u32, &Receipt)]) -> BTreeMap<TransactionId, Vec<String>> {
+    /// The transactions of a block, as far as its batches are still here.
+    fn contents_of(&self, block: &Block, wanted: &[(u32, &Receipt)]) -> BTreeMap<TransactionId, Transaction> {
         let wanted: BTreeSet<TransactionId> = wanted.iter().map(|(_, receipt)| receipt.transaction).collect();
         let mut batches = BatchReader::new(self);
-        let mut meanings = BTreeMap::new();
+        let mut contents = BTreeMap::new();
         for digest in &block.batches {
             let Some(batch) = batches.batch(digest) else { continue };
             for (id, signed) in batch.ids.iter().zip(&batch.batch.content.transactions) {
                 if wanted.contains(id) {
-                    let content: &Transaction = &signed.content;
-                    meanings.entry(*id).or_insert_with(|| self.meaning_of(content));
+                    contents.entry(*id).or_insert_with(|| signed.content.clone());
                 }
             }
         }
-        meanings
+        contents
     }
 }
 
@@ -271,14 +278,7 @@ fn event(kind: EventKind, block: &Block, position: u32) -> Event {
         transaction: None,
         state: None,
         meaning: Vec::new(),
-    }
-}
-
-fn transaction_event(block: &Block, position: u32, receipt: &Receipt, meaning: Vec<String>) -> Event {
-    Event {
-        transaction: Some(receipt.transaction.to_string()),
-        state: Some(state_of(receipt)),
-        meaning,
-        ..event(EventKind::Transaction, block, position)
+        payments: Vec::new(),
+        events: Vec::new(),
     }
 }

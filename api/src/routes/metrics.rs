@@ -1,11 +1,11 @@
-//! Metrics in the text format of Prometheus (exposition format 0.0.4), written out by hand: the facts lie on the
-//! board already.
+//! Metrics in the text format of Prometheus (exposition format 0.0.4), read from the node's status at each scrape.
 //!
 //! - every name begins with `syndic_`, every counter ends with `_total`, and each family has one HELP and one TYPE
 //!   line in front of its samples;
 //! - labels have few values, all from the genesis or from this software.
 
-use std::fmt::{Display, Write};
+use prometheus::TextEncoder;
+use prometheus::proto::{Counter, Gauge, LabelPair, Metric, MetricFamily, MetricType};
 use std::sync::atomic::Ordering;
 use syndic_api_schema::status::ProtocolReport;
 use syndic_consensus::agreement::VotingState;
@@ -65,62 +65,62 @@ pub struct Facts<'a> {
     pub board: &'a Board,
 }
 
-#[derive(Debug, Clone, Copy)]
-enum Kind {
-    Counter,
-    Gauge,
-}
-
-/// The text so far.
-struct Page(String);
+/// The families so far.
+struct Page(Vec<MetricFamily>);
 
 impl Page {
     /// Begins a family.
-    fn family(&mut self, name: &str, kind: Kind, help: &str) {
-        let kind = match kind {
-            Kind::Counter => "counter",
-            Kind::Gauge => "gauge",
-        };
-        let help = help.trim().replace('\\', "\\\\").replace('\n', "\\n");
-        // Writing into memory can't fail.
-        let _ = writeln!(self.0, "# HELP syndic_{name} {help}\n# TYPE syndic_{name} {kind}");
+    fn family(&mut self, name: &str, kind: MetricType, help: &str) {
+        let mut family = MetricFamily::default();
+        family.set_name(format!("syndic_{name}"));
+        family.set_help(help.trim().to_owned());
+        family.set_field_type(kind);
+        self.0.push(family);
     }
 
     /// Adds a sample to the family that was begun last.
-    fn sample(&mut self, name: &str, labels: &[(&str, &str)], value: impl Display) {
-        let labels: Vec<String> = labels.iter().map(|(label, text)| format!("{label}=\"{}\"", escaped(text))).collect();
-        let labels = if labels.is_empty() { String::new() } else { format!("{{{}}}", labels.join(",")) };
-        let _ = writeln!(self.0, "syndic_{name}{labels} {value}");
+    fn sample(&mut self, labels: &[(&str, &str)], value: f64) {
+        let label = |(name, text): &(&str, &str)| {
+            let mut pair = LabelPair::default();
+            pair.set_name((*name).to_owned());
+            pair.set_value((*text).to_owned());
+            pair
+        };
+        let (mut metric, mut counter, mut gauge) =
+            (Metric::from_label(labels.iter().map(label).collect()), Counter::default(), Gauge::default());
+        // The encoder reads the one that the family's type names.
+        counter.set_value(value);
+        gauge.set_value(value);
+        metric.set_counter(counter);
+        metric.set_gauge(gauge);
+        if let Some(family) = self.0.last_mut() {
+            family.mut_metric().push(metric);
+        }
     }
 
     fn counter(&mut self, name: &str, help: &str, value: u64) {
-        let name = format!("{name}_total");
-        self.family(&name, Kind::Counter, help);
-        self.sample(&name, &[], value);
+        self.family(&format!("{name}_total"), MetricType::COUNTER, help);
+        self.sample(&[], value as f64);
     }
 
-    fn gauge(&mut self, name: &str, help: &str, value: impl Display) {
-        self.family(name, Kind::Gauge, help);
-        self.sample(name, &[], value);
+    fn gauge(&mut self, name: &str, help: &str, value: impl Into<u64>) {
+        self.family(name, MetricType::GAUGE, help);
+        self.sample(&[], value.into() as f64);
     }
-}
 
-fn escaped(text: &str) -> String {
-    text.replace('\\', "\\\\").replace('"', "\\\"").replace('\n', "\\n")
-}
-
-/// Milliseconds as seconds, exactly.
-fn seconds(milliseconds: u64) -> String {
-    format!("{}.{:03}", milliseconds / 1000, milliseconds % 1000)
+    fn seconds(&mut self, name: &str, help: &str, milliseconds: f64) {
+        self.family(name, MetricType::GAUGE, help);
+        self.sample(&[], milliseconds / 1000.0);
+    }
 }
 
 /// The text.
 pub fn render(facts: &Facts<'_>) -> String {
-    let mut page = Page(String::new());
-    page.family("build_info", Kind::Gauge, "Always 1; the labels give the version, institution and chain id.");
+    let mut page = Page(Vec::new());
+    page.family("build_info", MetricType::GAUGE, "Always 1; the labels give the version, institution and chain id.");
     let version = env!("CARGO_PKG_VERSION");
     let labels = [("version", version), ("institution", &facts.institution), ("chain", &facts.chain)];
-    page.sample("build_info", &labels, 1);
+    page.sample(&labels, 1.0);
     chain(&mut page, facts);
     agreement(&mut page, facts);
     page.gauge(
@@ -128,7 +128,7 @@ pub fn render(facts: &Facts<'_>) -> String {
         "1 if the node is disconnected or stalled, or the chain is halted, otherwise 0.",
         u8::from(facts.has_problem),
     );
-    page.gauge("warnings", "Number of warnings in the node's status.", facts.warnings);
+    page.gauge("warnings", "Number of warnings in the node's status.", facts.warnings as u64);
     if let Some(left) = facts.reveal_links_left {
         page.gauge("reveal_links_left", "Reveal chain links left, minimum over all validators.", left);
     }
@@ -136,17 +136,17 @@ pub fn render(facts: &Facts<'_>) -> String {
     for (name, meaning, value) in facts.board.tallies.each() {
         page.counter(name, meaning, value);
     }
-    for (name, value) in facts.network.each() {
-        page.counter(&format!("network_{name}"), &format!("Network: {}.", name.replace('_', " ")), value);
+    for ((name, value), meaning) in facts.network.each().zip(Counters::MEANINGS) {
+        page.counter(&format!("network_{name}"), meaning, value);
     }
     peers(&mut page, &facts.peers);
-    page.family("disk_bytes", Kind::Gauge, "Disk usage of the data directory, by component.");
+    page.family("disk_bytes", MetricType::GAUGE, "Disk usage of the data directory, by component.");
     for (part, bytes) in &facts.disk {
-        page.sample("disk_bytes", &[("part", part)], bytes);
+        page.sample(&[("part", part)], *bytes as f64);
     }
-    page.family("store_memory_bytes", Kind::Gauge, "Memory usage of the stores, by component.");
+    page.family("store_memory_bytes", MetricType::GAUGE, "Memory usage of the stores, by component.");
     for (part, bytes) in &facts.memory {
-        page.sample("store_memory_bytes", &[("part", part)], bytes);
+        page.sample(&[("part", part)], *bytes as f64);
     }
     if let Some(bytes) = facts.disk_free {
         page.gauge("disk_free_bytes", "Free space on the disk of the data directory.", bytes);
@@ -155,7 +155,9 @@ pub fn render(facts: &Facts<'_>) -> String {
         page.gauge("open_files", "Open file descriptors, including connections.", open);
         page.gauge("open_files_max", "Limit on open file descriptors.", limit);
     }
-    page.0
+    page.0.retain(|family| !family.get_metric().is_empty());
+    // It fails only for a family without a name or a sample.
+    TextEncoder::new().encode_to_string(&page.0).unwrap_or_default()
 }
 
 fn chain(page: &mut Page, facts: &Facts<'_>) {
@@ -171,7 +173,7 @@ fn chain(page: &mut Page, facts: &Facts<'_>) {
         wanted,
     );
     if let Some(epoch) = facts.protocol.wanted_from {
-        page.gauge("protocol_wanted_epoch", "Earliest epoch in which the approved version can activate.", epoch);
+        page.gauge("protocol_wanted_epoch", "Earliest epoch in which the approved version can activate.", epoch.0);
     }
     page.gauge("height", "Latest executed block height.", facts.height);
     page.gauge("final_height", "Latest final block height.", facts.final_height);
@@ -179,7 +181,7 @@ fn chain(page: &mut Page, facts: &Facts<'_>) {
     let (entries, most) = facts.state_entries;
     page.gauge("state_entries", "Number of state entries, all of which the node tracks in memory.", entries);
     page.gauge("state_entries_max", "Maximum number of state entries.", most);
-    page.gauge("block_time_seconds", "Unix time of the latest executed block.", seconds(facts.block_time));
+    page.seconds("block_time_seconds", "Unix time of the latest executed block.", facts.block_time as f64);
     page.gauge("synced", "1 if the node has executed all final blocks, otherwise 0.", u8::from(facts.is_synced));
     page.gauge(
         "fault",
@@ -192,38 +194,40 @@ fn chain(page: &mut Page, facts: &Facts<'_>) {
     page.gauge("blocks_waiting_to_execute", "Final blocks waiting for execution.", waiting);
     page.gauge("transactions_waited_for", "Transactions whose outcome a client is waiting for.", facts.waited_for);
     if let Some(offset) = facts.clock_offset {
-        let sign = if offset < 0 { "-" } else { "" };
-        let value = format!("{sign}{}", seconds(offset.unsigned_abs()));
-        page.gauge("clock_offset_seconds", "Clock offset from the median of the peers; positive means ahead.", value);
+        page.seconds(
+            "clock_offset_seconds",
+            "Clock offset from the median of the peers; positive means ahead.",
+            offset as f64,
+        );
     }
 }
 
 fn agreement(page: &mut Page, facts: &Facts<'_>) {
     let Some(report) = facts.board.agreement() else { return };
-    page.gauge("view", "Current consensus view.", report.view);
+    page.gauge("view", "Current consensus view.", report.view.get());
     let votes = u8::from(report.voting == VotingState::Voting && facts.can_vote);
     page.gauge("voting", "1 if the node is voting, otherwise 0.", votes);
     if let Some(view) = report.last_vote {
-        page.gauge("last_vote_view", "Latest view in which the node voted.", view);
+        page.gauge("last_vote_view", "Latest view in which the node voted.", view.get());
     }
 }
 
 /// A figure of a peer: name, kind, meaning, and how to read it.
-type PeerFigure = (&'static str, Kind, &'static str, fn(&PeerState) -> Option<String>);
+type PeerFigure = (&'static str, MetricType, &'static str, fn(&PeerState) -> Option<f64>);
 
 const PEER_FIGURES: &[PeerFigure] = &[
-    ("peer_connected", Kind::Gauge, "1 if the peer is connected, otherwise 0.", |peer| {
-        Some(u8::from(peer.connected).to_string())
+    ("peer_connected", MetricType::GAUGE, "1 if the peer is connected, otherwise 0.", |peer| {
+        Some(u8::from(peer.connected).into())
     }),
-    ("peer_round_trip_seconds", Kind::Gauge, "Round-trip time of the last probe to the peer.", |peer| {
-        peer.round_trip.map(|time| time.as_secs_f64().to_string())
+    ("peer_round_trip_seconds", MetricType::GAUGE, "Round-trip time of the last probe to the peer.", |peer| {
+        peer.round_trip.map(|time| time.as_secs_f64())
     }),
-    ("peer_bytes_in_total", Kind::Counter, "Bytes received from the peer.", |peer| Some(peer.bytes_in.to_string())),
-    ("peer_bytes_out_total", Kind::Counter, "Bytes sent directly to the peer.", |peer| {
-        Some(peer.bytes_out.to_string())
+    ("peer_bytes_in_total", MetricType::COUNTER, "Bytes received from the peer.", |peer| Some(peer.bytes_in as f64)),
+    ("peer_bytes_out_total", MetricType::COUNTER, "Bytes sent directly to the peer.", |peer| {
+        Some(peer.bytes_out as f64)
     }),
-    ("peer_dropped_messages_total", Kind::Counter, "Outbound messages to the peer that were dropped.", |peer| {
-        Some(peer.dropped_messages.to_string())
+    ("peer_dropped_messages_total", MetricType::COUNTER, "Outbound messages to the peer that were dropped.", |peer| {
+        Some(peer.dropped_messages as f64)
     }),
 ];
 
@@ -232,7 +236,7 @@ fn peers(page: &mut Page, peers: &[PeerState]) {
         page.family(name, *kind, help);
         for peer in peers {
             if let Some(value) = read(peer) {
-                page.sample(name, &[("peer", &peer.name)], value);
+                page.sample(&[("peer", &peer.name)], value);
             }
         }
     }

@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 use std::os::unix::fs::FileExt;
 use std::sync::{Arc, OnceLock};
 use syndic_api_schema::genesis_file::GenesisFile;
-use syndic_api_schema::problem::{PROBLEM_MEDIA_TYPE, Problem};
+use syndic_api_schema::problem::PROBLEM_MEDIA_TYPE;
 use syndic_api_schema::routes;
 use utoipa::openapi::content::ContentBuilder;
 use utoipa::openapi::schema::{KnownFormat, ObjectBuilder, SchemaFormat, SchemaType, Type};
@@ -22,66 +22,14 @@ use utoipa::{IntoResponses, OpenApi, PartialSchema, ToSchema};
 /// Where the description is.
 pub(crate) const OPENAPI: &str = "/openapi.json";
 
-/// The description.
-#[derive(OpenApi)]
-#[openapi(
-    info(
-        title = "Syndic node",
-        description = "The HTTP API of a Syndic node. 64-bit integers are strings of decimal digits. Amounts are in \
-             minor units, and times are in milliseconds since 1970 (UTC). Keys and signatures are `ed25519:` \
-             followed by 64 and 128 hexadecimal digits respectively. Errors are RFC 9457 problem details; branch \
-             on their `code`."
-    ),
-    components(schemas(Problem)),
-    paths(
-        super::status::get_status,
-        super::transactions::submit_transaction,
-        super::transactions::submit_batch,
-        super::transactions::query_transactions,
-        super::transactions::prepare_transaction,
-        super::transactions::get_transaction,
-        super::accounts::list_accounts,
-        super::accounts::get_account,
-        super::accounts::get_balances,
-        super::accounts::get_history,
-        super::paid_orders::list_paid_orders,
-        super::assets::list_assets,
-        super::assets::get_asset,
-        super::institutions::list_institutions,
-        super::proposals::list_proposals,
-        super::proposals::try_proposal,
-        super::proposals::get_proposal,
-        super::proposals::get_parameters,
-        super::blocks::list_blocks,
-        super::blocks::get_block,
-        super::validators::list_validators,
-        super::elections::hold_election,
-        super::proofs::prove_balance,
-        super::proofs::prove_receipt,
-        super::proofs::list_steps,
-        super::audit::get_audit,
-        super::orders::get_order,
-        super::orders::query_orders,
-        super::gifts::get_gift,
-        super::offers::list_offers,
-        super::offers::get_offer,
-        super::vouchers::list_vouchers,
-        super::vouchers::get_voucher,
-        super::payment_requests::list_requests,
-        super::payment_requests::get_request,
-        super::vouchers::get_shown,
-        super::auctions::list_auctions,
-        super::auctions::get_auction,
-        super::records::get_record,
-        super::events::stream_events,
-        get_genesis,
-        get_openapi,
-        super::health::get_metrics,
-        super::health::get_live,
-        super::health::get_ready,
-    )
-)]
-pub(crate) struct Description;
+/// The whole description: what the handlers declare, and the typed forms of instructions.
+pub(crate) fn document() -> serde_json::Value {
+    let mut document = serde_json::json!(super::Description::openapi());
+    if let Some(schemas) = document.pointer_mut("/components/schemas").and_then(serde_json::Value::as_object_mut) {
+        schemas.extend(syndic_api_schema::instruction::instruction_schemas());
+    }
+    document
+}
 
 /// The problems that any route can answer with, by HTTP status.
 pub(crate) struct Problems;
@@ -151,11 +99,9 @@ opaque! {
     tag = "node",
     responses((status = 200, description = "An OpenAPI document.", body = Text, content_type = "application/json"), Problems)
 )]
-pub(crate) async fn get_openapi() -> Result<impl IntoResponse, Failure> {
-    static TEXT: OnceLock<Option<String>> = OnceLock::new();
-    let text = TEXT.get_or_init(|| Description::openapi().to_json().ok());
-    let text = text.as_deref().ok_or_else(|| Failure::failed("failed to serialize the OpenAPI document"))?;
-    Ok(([(header::CONTENT_TYPE, "application/json")], text))
+pub(crate) async fn get_openapi() -> impl IntoResponse {
+    static TEXT: OnceLock<String> = OnceLock::new();
+    ([(header::CONTENT_TYPE, "application/json")], TEXT.get_or_init(|| document().to_string()).as_str())
 }
 
 /// Returns the genesis file.

@@ -169,7 +169,9 @@ fn describe(history: &History<'_>, number: ProposalNumber, state: &ProposalState
     let (status, decided) = match state.outcome {
         ProposalOutcome::Enacted(at) => (ProposalStatus::Enacted, Some(at)),
         ProposalOutcome::Rejected(at) => (ProposalStatus::Rejected, Some(at)),
+        ProposalOutcome::Void(at) => (ProposalStatus::Void, Some(at)),
         ProposalOutcome::Open if now >= state.until => (ProposalStatus::Expired, None),
+        ProposalOutcome::Open if history.is_void(number, state) => (ProposalStatus::Void, None),
         ProposalOutcome::Open => (ProposalStatus::Open, None),
     };
     let is_open = status == ProposalStatus::Open;
@@ -224,7 +226,7 @@ fn tally(history: &History<'_>, when: When, state: &ProposalState) -> Tally {
     Tally { stake_in_favour: voted(true), stake_against: voted(false), stake_needed: Whole(needed), votes }
 }
 
-/// A proposal holds all parameters, so it sets back those that another one has changed since it was made.
+/// In protocols 1 and 2 a proposal holds all parameters, so it sets back those that another one has changed since it was made.
 fn reverted(history: &History<'_>, state: &ProposalState) -> Option<String> {
     let wanted = state.changes.iter().find_map(|change| match change {
         governance::Change::SetParameters(parameters) => Some(parameters),
@@ -245,7 +247,7 @@ fn reverted(history: &History<'_>, state: &ProposalState) -> Option<String> {
 /// The least stake that decides.
 fn stake_needed(stakes: impl Iterator<Item = Weight>, parameters: &Parameters) -> u64 {
     let all: u128 = stakes.map(|stake| u128::from(stake.get())).sum();
-    u64::try_from(all * u128::from(parameters.approval_share) / 10_000 + 1).unwrap_or(u64::MAX)
+    u64::try_from(governance::stake_needed(all, parameters.approval_share)).unwrap_or(u64::MAX)
 }
 
 fn stake_that_counts(member: &InstitutionState) -> Weight {
@@ -286,7 +288,15 @@ fn differing(old: &Parameters, new: &Parameters) -> Vec<(String, String, String)
 
 /// How a change is taken back once it is in effect, in words.
 fn undo(change: &governance::Change, members: &MemberList, now: &Parameters) -> Option<String> {
-    if let governance::Change::SetParameters(parameters) = change {
+    let sets = match change {
+        governance::Change::SetParameters(to) => Some((now, &**to)),
+        governance::Change::UpdateParameters { from, to } => Some((&**from, &**to)),
+        governance::Change::ReserveAssetCode { asset, .. } => {
+            return Some(format!("a proposal with --reserve-asset {asset}=CODE or --release-asset {asset}"));
+        }
+        _ => None,
+    };
+    if let Some((now, parameters)) = sets {
         let differing = differing(now, parameters);
         let options: Vec<String> = differing.iter().map(|(name, old, _)| format!("--set {name}={old}")).collect();
         let until = if parameters.protocol > now.protocol { ", but only before the new version activates" } else { "" };
@@ -311,7 +321,9 @@ fn undo(change: &governance::Change, members: &MemberList, now: &Parameters) -> 
                 operator.keys.iter().map(|key| format!("--operator-key {code}={}", key.key)).collect();
             format!("{} --operator-threshold {}", keys.join(" "), operator.threshold)
         }
-        governance::Change::SetParameters(_) => return None,
+        governance::Change::SetParameters(_)
+        | governance::Change::UpdateParameters { .. }
+        | governance::Change::ReserveAssetCode { .. } => return None,
     };
     Some(format!("a proposal with {options}"))
 }
@@ -328,11 +340,13 @@ fn present(change: &governance::Change, members: &MemberList) -> Option<String> 
             let keys: Vec<String> = member.operator.keys.iter().map(|key| key.key.to_string()).collect();
             format!("operator keys {}, threshold {}", keys.join(", "), member.operator.threshold)
         }
+        governance::Change::SetParameters(_)
+        | governance::Change::UpdateParameters { .. }
+        | governance::Change::ReserveAssetCode { .. } => return None,
         governance::Change::Admit(_)
         | governance::Change::Suspend { .. }
         | governance::Change::Reinstate { .. }
-        | governance::Change::Remove { .. }
-        | governance::Change::SetParameters(_) => match member.status {
+        | governance::Change::Remove { .. } => match member.status {
             InstitutionStatus::Active if member.offence.is_some() => {
                 "active, but its validator is banned for equivocation".to_owned()
             }

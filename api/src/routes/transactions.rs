@@ -391,6 +391,7 @@ pub(crate) async fn prepare_transaction(
         instructions: List::try_from(read_instructions(&request)?)
             .map_err(|error| Failure::malformed(format!("instructions: {error}")).with_field("instructions"))?,
     };
+    content.check_protocol(api.shared.epoch().terms.parameters.protocol).map_err(SubmitError::from)?;
     if let Some(holder) = api.shared.submitter.references().holder(&content, &api.shared.store)? {
         content.valid_until = holder.valid_until;
         if content.id() != holder.id {

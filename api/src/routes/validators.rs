@@ -13,6 +13,7 @@ use syndic_api_schema::routes;
 use syndic_api_schema::validator::ValidatorList;
 use syndic_consensus::turns::Missed;
 use syndic_types::institution::InstitutionCode;
+use syndic_types::numbers::Epoch;
 use syndic_types::numbers::View;
 use syndic_types::validator_set::ValidatorSet;
 
@@ -36,7 +37,10 @@ pub(crate) async fn list_validators(State(api): State<Arc<Api>>) -> Result<Json<
 fn list(api: &Api) -> ValidatorList {
     let epoch = api.shared.epoch();
     let set = &epoch.set;
-    let mut list = ValidatorList::of(set, &electors(set.epoch(), &api.shared.members.present()));
+    // The set was elected by the rules of the epoch before its own.
+    let before = set.epoch().get().checked_sub(1).and_then(|before| api.shared.store.epoch(Epoch::new(before)).ok()?);
+    let protocol = before.as_ref().unwrap_or(&epoch.terms).parameters.protocol;
+    let mut list = ValidatorList::in_protocol(protocol, set, &electors(set.epoch(), &api.shared.members.present()));
     list.next_leaders = next_leaders(api, set);
     if let Some(turns) = api.shared.board.turns(set.epoch()) {
         let (all, recent) = (turns.in_epoch(), turns.each());

@@ -8,10 +8,10 @@ use syndic_api_schema::problem::{PROBLEM_MEDIA_TYPE, Problem, ProblemKind};
 use syndic_api_schema::refusal::REFERENCE_REUSED;
 use syndic_api_schema::transaction::Refusal;
 use syndic_ledger::SkipReason;
-use syndic_node_core::mempool::submit::{SubmitError, may_pass};
+use syndic_node_core::mempool::submit::SubmitError;
 use syndic_storage::StorageError;
-use syndic_types::receipt::RefusalReason;
-use syndic_types::transaction::TransactionId;
+use syndic_types::receipt::{self, RefusalReason};
+use syndic_types::transaction::{TransactionError, TransactionId};
 
 /// Why a request is not answered.
 #[derive(Debug)]
@@ -87,29 +87,34 @@ impl From<SubmitError> for Failure {
     fn from(error: SubmitError) -> Self {
         let detail = error.to_string();
         match error {
+            SubmitError::Malformed(TransactionError::NotActive { instruction, needed, .. }) => {
+                let refusal = receipt::Refusal { instruction, reason: RefusalReason::NotActive(needed) };
+                let hint = format!(
+                    "nothing was queued; once all nodes are upgraded, the members activate it with \
+                     `syndic proposal new --set protocol={needed}`"
+                );
+                let mut failure = Self::new(ProblemKind::RefusedDryRun, detail.clone()).with_hint(hint);
+                failure.0.refusal = Some(Refusal::in_words(&refusal, detail));
+                failure
+            }
             SubmitError::Malformed(_) => Self::malformed(detail),
             SubmitError::DryRun { refusal, message, .. } => {
                 let hint = match &refusal.reason {
+                    // Transient for a node that is behind, but also refused for a deadline by this node's clock.
+                    RefusalReason::AuctionOver(_) => {
+                        "nothing was queued; if you sent this transaction before, query its outcome until it is final"
+                    }
                     RefusalReason::OrderRepeated(_) => {
                         "nothing was queued: the order is already paid, do not pay it again"
                     }
-                    // By this node's clock: a block of an earlier time may still come, with an earlier sending in it.
-                    RefusalReason::TimePassed { .. }
-                    | RefusalReason::AuctionOver(_)
-                    | RefusalReason::CodeOver(_)
-                    | RefusalReason::GiftOver(_)
-                    | RefusalReason::OfferOver(_)
-                    | RefusalReason::ProposalOver(_)
-                    | RefusalReason::RequestOver(_) => {
-                        "nothing was queued; if you sent this transaction before, query its outcome until \
-                         it is final"
-                    }
-                    reason if may_pass(reason) => {
+                    reason if reason.is_transient() => {
                         "nothing was queued; the same transaction may be sent again while it is valid"
                     }
+                    // A deadline has passed by this node's clock only: a block of an earlier time may still come, with an
+                    // earlier sending in it.
                     _ => {
-                        "nothing was queued; retrying this transaction will not help: correct it and sign \
-                         it again"
+                        "nothing was queued, and retrying this transaction will not help; if you sent it before, query \
+                         its outcome until it is final"
                     }
                 };
                 let mut failure = Self::new(ProblemKind::RefusedDryRun, detail).with_hint(hint);

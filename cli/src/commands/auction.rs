@@ -179,13 +179,13 @@ pub(crate) async fn run(global: &GlobalArguments, command: &AuctionCommand) -> R
             Ok(())
         }
         AuctionCommand::Bid(bid) => {
-            let (id, amount) = bid_in(&client, &book, &bid.auction, &bid.amount).await?;
+            let (id, amount, book) = bid_in(&client, &book, &bid.auction, &bid.amount).await?;
             let instruction = Instruction::AuctionBid { auction: id, by: parse("--by", &bid.by)?, amount };
             act(global, &client, &bid.signing, &book, vec![instruction]).await
         }
         AuctionCommand::Seal(bid) => seal(global, &client, &book, bid).await,
         AuctionCommand::Reveal(bid) => {
-            let (id, amount) = bid_in(&client, &book, &bid.auction, &bid.amount).await?;
+            let (id, amount, book) = bid_in(&client, &book, &bid.auction, &bid.amount).await?;
             let (by, salt) = (parse("--by", &bid.by)?, salt_of(&bid.salt)?);
             let instruction = Instruction::AuctionReveal { auction: id, by, amount, salt };
             act(global, &client, &bid.signing, &book, vec![instruction]).await
@@ -201,16 +201,16 @@ fn id_of(text: &str) -> Result<PaymentId, Failure> {
     parse_id(text).map_err(|reason| Failure::usage(reason).hint("`syndic auction list` lists the open auctions"))
 }
 
-/// The auction, and an amount of what is bid in.
+/// The auction, an amount of its currency, and the assets with that currency named.
 async fn bid_in(
     client: &Client,
     book: &AssetBook,
     auction: &str,
     amount: &str,
-) -> Result<(PaymentId, Amount), Failure> {
+) -> Result<(PaymentId, Amount, AssetBook), Failure> {
     let id = id_of(auction)?;
     let currency = client.auction(&id).await?.least.asset;
-    Ok((id, book.amount(amount, &currency)?))
+    Ok((id, book.amount(amount, &currency)?, book.paying_in(&currency)))
 }
 
 fn salt_of(text: &str) -> Result<[u8; 32], Failure> {
@@ -220,7 +220,7 @@ fn salt_of(text: &str) -> Result<[u8; 32], Failure> {
 }
 
 async fn seal(global: &GlobalArguments, client: &Client, book: &AssetBook, bid: &Seal) -> Result<(), Failure> {
-    let (id, amount) = bid_in(client, book, &bid.auction, &bid.amount).await?;
+    let (id, amount, _) = bid_in(client, book, &bid.auction, &bid.amount).await?;
     let (signing, keys) = (&with_reference(&bid.signing)?, key_file::load_all(&bid.signing.key)?);
     // The same one when the command is repeated: a later seal takes the place of an earlier one.
     // Hashed, since it is revealed: a gift that was made with the same reference has that secret for its link.

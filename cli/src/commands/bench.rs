@@ -5,6 +5,7 @@
 
 mod measuring;
 
+use crate::clock::valid_for;
 use crate::context::GlobalArguments;
 use crate::failure::{Exit, Failure};
 use crate::key_file;
@@ -20,7 +21,7 @@ use syndic_client::api::event::EventsQuery;
 use syndic_client::api::problem::ProblemKind;
 use syndic_client::client::{Client, ClientError};
 use syndic_client::signer::{Signer, sign};
-use syndic_client::submission::{build, fresh_reference, valid_for};
+use syndic_client::submission::{build, fresh_reference};
 use syndic_types::account::{AccountId, KeySet, Label};
 use syndic_types::asset::{AssetCode, AssetKind, AssetName, Power, Powers};
 use syndic_types::codec;

@@ -13,6 +13,7 @@ use syndic_types::batch::Batch;
 use syndic_types::genesis::ChainId;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::Instruction;
+use syndic_types::protocol::PROTOCOL_NEWEST;
 use syndic_types::signature::PublicKey;
 
 /// Inspect evidence of misbehaviour by validators and nodes
@@ -64,14 +65,17 @@ async fn check(global: &GlobalArguments, file: &Path, node_key: Option<String>) 
     let batch = Batch::decode(&bytes).map_err(|error| unusable(format!("not a batch file: {error}")))?;
     let (author, epoch, digest) = (batch.content.author, batch.content.epoch, batch.content.digest());
     let client = global.client()?;
-    let chain = ChainId(parse("chain", &client.status().await?.chain)?);
+    let status = client.status().await?;
+    let chain = ChainId(parse("chain", &status.chain)?);
+    // The protocol of an earlier epoch is not known here: the newest accuses nobody falsely.
+    let protocol = if status.epoch.0 == epoch.get() { status.protocol.in_force } else { PROTOCOL_NEWEST };
     let present = client.institutions().await?.institutions.into_iter().find(|each| each.code == author.to_string());
     let signer = signer(author, node_key.as_deref());
     let key = node_key.or_else(|| present?.node_key);
     let key: Option<PublicKey> = key.map(|key| parse("node key", &key)).transpose()?;
     let nothing =
         |why: String| Failure::new(Exit::Refused, format!("the file is not evidence against {author}: {why}"));
-    let fault = match batch.verify(chain, |_| key) {
+    let fault = match batch.verify_in(chain, protocol, |_| key) {
         Ok(_) => return Err(nothing("the batch is valid".to_owned())),
         Err(invalid) if !invalid.accuses_author() => {
             let hint = format!("if the node used a different key in epoch {epoch}, pass that key with --node-key");

@@ -164,8 +164,15 @@ async fn claim(global: &GlobalArguments, client: &Client, claim: &Claim) -> Resu
     };
     let account = to.account();
     let instruction = Instruction::GiftClaim { gift: secret.public(), to };
-    let signing =
-        SigningArguments { key: Vec::new(), reference: None, is_new: false, timeout: claim.timeout, valid_for: 300 };
+    let signing = SigningArguments {
+        idempotency_key: Default::default(),
+        is_idempotent: Default::default(),
+        key: Vec::new(),
+        reference: None,
+        is_new: false,
+        timeout: claim.timeout,
+        valid_for: 300,
+    };
     let signed = Signed { signing: &signing, keys: vec![secret], secret: None };
     act_signed(global, client, &signed, &book, vec![instruction]).await?;
     if claim.open_for.is_some() && !global.json {

@@ -274,7 +274,7 @@ mod tests {
         check(&["CD", "EF", "GH", "JK"], 3, true, None);
         check(&["AB", "CD", "EF", "GH"], 3, false, None);
         check(&["AB", "CD", "EF", "GH"], 3, true, Some("AB would remain a validator"));
-        check(&["CD", "EF", "GH", "JK"], 2, true, Some("unless the nodes of CD come back"));
+        check(&["CD", "EF", "GH", "JK"], 2, true, Some("unless the nodes of CD reconnect"));
     }
 
     #[test]

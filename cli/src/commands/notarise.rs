@@ -69,6 +69,8 @@ pub(crate) async fn run(global: &GlobalArguments, notarise: &Notarise) -> Result
         supersedes: supersedes.map_err(|error| Failure::usage(format!("--supersedes: {error}")))?,
     };
     let signing = SigningArguments {
+        idempotency_key: Default::default(),
+        is_idempotent: Default::default(),
         is_new: false,
         key: notarise.signing.key.clone(),
         reference: notarise.signing.reference.clone(),

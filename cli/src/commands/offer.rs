@@ -106,12 +106,12 @@ pub(crate) async fn run(global: &GlobalArguments, command: &OfferCommand) -> Res
         }
         OfferCommand::Take(take) => {
             let id = id_of(&take.offer)?;
-            let pay = match &take.pay {
-                None => None,
+            let (pay, book) = match &take.pay {
+                None => (None, book),
                 Some(pay) => {
                     let offer = client.offer(&id).await?;
                     let wanted = offer.want.first().map(|leg| leg.asset.clone()).unwrap_or_default();
-                    Some(book.amount(pay, &wanted)?)
+                    (Some(book.amount(pay, &wanted)?), book.paying_in(&wanted))
                 }
             };
             let instruction = Instruction::OfferTake { offer: id, by: parse("--by", &take.by)?, pay };

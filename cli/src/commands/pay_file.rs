@@ -31,6 +31,7 @@ use syndic_types::asset::AssetCode;
 use syndic_types::codec::Text;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::RUN_LABEL_BYTES_MAX;
+use syndic_types::protocol::ProtocolConfig;
 use syndic_types::signature::SecretKey;
 
 /// How many faults are shown; the rest are counted.
@@ -103,6 +104,26 @@ struct Judged {
     edited: usize,
 }
 
+/// Refuses a file with ids or texts that are longer than the chain's protocol takes, before any of it is paid.
+async fn check_protocol(client: &Client, run: &Text<RUN_LABEL_BYTES_MAX>, orders: &[Order]) -> Result<(), Failure> {
+    let newer: Vec<_> = orders
+        .iter()
+        .map(|order| (order.instruction(run).since(), order.line))
+        .filter(|(since, _)| *since > 1)
+        .collect();
+    if newer.is_empty() {
+        return Ok(());
+    }
+    let in_force = ProtocolConfig::for_version(client.status().await?.protocol.in_force);
+    let Some((needed, line)) = newer.into_iter().find(|(since, _)| *since > in_force.version) else { return Ok(()) };
+    let ProtocolConfig { version, order_id_bytes_max, remittance_bytes_max, .. } = in_force;
+    let failure = Failure::usage(format!(
+        "line {line}: protocol {version} takes ids of at most {order_id_bytes_max} bytes and remittance texts of at most \
+         {remittance_bytes_max} bytes; nothing was sent"
+    ));
+    Err(failure.hint(format!("shorten them, or have the consortium activate protocol {needed}")))
+}
+
 pub(crate) async fn run(global: &GlobalArguments, command: &PayFile) -> Result<(), Failure> {
     let started = Instant::now();
     let run = run_label(&command.run)?;
@@ -113,6 +134,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &PayFile) -> Result<(
     let book = AssetBook::load(&client).await?;
     let decimals_of = |asset: AssetCode| book.known_decimals(asset.as_str()).unwrap_or_default();
     let Checked { orders, faults, mut accounts, keys, mut warnings } = command.check(&client, &book).await?;
+    check_protocol(&client, &run, &orders).await?;
     let chain = client.chain().await?;
     let noted = Noted::load(&journal, &chain.to_string(), run.as_str())?;
     let payments = Payments { client: &client, run: &run, noted: &noted, assets: &book };

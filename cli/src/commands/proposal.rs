@@ -72,6 +72,12 @@ pub(crate) struct New {
     /// Set a parameter, such as idle_interval=5000; see "Parameters" in docs/operate/bootstrap.md
     #[arg(long, value_name = "NAME=VALUE")]
     set: Vec<String>,
+    /// Reserve an asset code for one issuer, such as USD=AB. Needs protocol 3
+    #[arg(long, value_name = "ASSET=CODE")]
+    reserve_asset: Vec<String>,
+    /// Lift the reservation of an asset code
+    #[arg(long, value_name = "ASSET")]
+    release_asset: Vec<String>,
     /// Skip the dry run and submit even if the proposal would take effect immediately despite warnings
     #[arg(long)]
     force: bool,
@@ -161,6 +167,7 @@ fn status_text(proposal: &Proposal) -> String {
         ProposalStatus::Open => format!("open until {}", time_text::utc(Timestamp::new(proposal.until.0))),
         ProposalStatus::Enacted => format!("in effect since{at}"),
         ProposalStatus::Rejected => format!("rejected{at}"),
+        ProposalStatus::Void => "void: something that it names has changed since it was made".to_owned(),
         ProposalStatus::Expired => "expired".to_owned(),
     }
 }
@@ -241,6 +248,10 @@ async fn cast(global: &GlobalArguments, client: &Client, vote: &Vote) -> Result<
     let by = parse::<InstitutionCode>("--by", &vote.by)?;
     if vote.approve && !vote.force {
         let proposal = client.proposal(vote.proposal).await?;
+        if proposal.status == ProposalStatus::Void {
+            let failure = Failure::usage(format!("proposal {} is {}", vote.proposal, status_text(&proposal)));
+            return Err(failure.hint("make a new proposal if the change is still wanted"));
+        }
         if let Some(warning) = proposal.warnings.first() {
             let failure = Failure::usage(format!("proposal {}: {warning}", vote.proposal));
             return Err(failure.hint("resolve this first, or add --force to vote anyway"));
@@ -271,6 +282,15 @@ async fn changes(client: &Client, new: &New) -> Result<Vec<Change>, Failure> {
     // First: who is removed may have taken a newcomer's key for its own, to keep it out.
     for text in &new.remove {
         changes.push(Change::Remove { institution: code("--remove", text)? });
+    }
+    for text in &new.reserve_asset {
+        let fault = || Failure::usage(format!("--reserve-asset {text:?}: expected ASSET=CODE, such as USD=AB"));
+        let (asset, issuer) = text.split_once('=').ok_or_else(fault)?;
+        let (asset, issuer) = (parse("--reserve-asset", asset)?, Some(parse("--reserve-asset", issuer)?));
+        changes.push(Change::ReserveAssetCode { asset, issuer });
+    }
+    for text in &new.release_asset {
+        changes.push(Change::ReserveAssetCode { asset: parse("--release-asset", text)?, issuer: None });
     }
     for file in &new.admit {
         let mut admission = read_institution(file)?;
@@ -340,5 +360,7 @@ async fn parameters(client: &Client, changed: &[String]) -> Result<Option<Change
     let present = client.parameters().await?;
     let parameters: Parameters = super::genesis::changed_parameters(&present, &values)?.read();
     parameters.check().map_err(|error| Failure::usage(format!("--set: {error}")))?;
-    Ok(Some(Change::SetParameters(Box::new(parameters))))
+    let named = Change::UpdateParameters { from: Box::new(present.read()), to: Box::new(parameters) };
+    let is_active = named.since() <= client.status().await?.protocol.in_force;
+    Ok(Some(if is_active { named } else { Change::SetParameters(Box::new(parameters)) }))
 }

@@ -1,6 +1,7 @@
 //! `syndic recovery`: go on though a quorum of the validators is lost for good.
 
 use crate::acting::parse;
+use crate::clock::now;
 use crate::context::GlobalArguments;
 use crate::failure::Failure;
 use crate::key_file;
@@ -13,7 +14,6 @@ use syndic_client::client::Client;
 use syndic_client::genesis_file::InstitutionEntry;
 use syndic_client::recovery_file::RecoveryFile;
 use syndic_client::signer::Signer;
-use syndic_client::submission::now;
 use syndic_client::time_text;
 use syndic_types::codec::{List, Version};
 use syndic_types::genesis::{Candidate, ChainId};

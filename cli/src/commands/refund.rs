@@ -54,5 +54,5 @@ pub(crate) async fn run(global: &GlobalArguments, refund: &Refund) -> Result<(),
         sequence: refund.sequence,
         reason: parse("--reason", &refund.reason)?,
     };
-    act(global, &client, &refund.signing, &book, vec![instruction]).await
+    act(global, &client, &refund.signing, &book.paying_in(&asset), vec![instruction]).await
 }

@@ -124,7 +124,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &RequestCommand) -> R
                 }
             };
             let instruction = Instruction::RequestPay { request: id, by: parse("--by", &pay.by)?, amount };
-            act(global, &client, &pay.signing, &book, vec![instruction]).await
+            act(global, &client, &pay.signing, &book.paying_in(&request.asset), vec![instruction]).await
         }
         RequestCommand::Cancel { request, signing } => {
             let instruction = Instruction::RequestCancel { request: id_of(request)? };

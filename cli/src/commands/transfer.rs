@@ -1,6 +1,7 @@
 //! `syndic transfer`: pay one account.
 
 use crate::acting::{SigningArguments, act, parse, with_reference};
+use crate::clock::valid_for;
 use crate::context::{AssetBook, GlobalArguments, amount_text};
 use crate::failure::Failure;
 use crate::similar::{self, Findings};
@@ -8,7 +9,6 @@ use crate::{ordering, output, pay_file};
 use clap::Args;
 use std::time::Duration;
 use syndic_client::client::Client;
-use syndic_client::submission::valid_for;
 use syndic_types::instruction::{self, Instruction, Order, TransferAmount};
 use syndic_types::numbers::{Amount, Timestamp};
 

@@ -4,7 +4,7 @@ use crate::context::GlobalArguments;
 use crate::failure::Failure;
 use crate::showing::{table, text};
 use syndic_client::api::number::Whole;
-use syndic_client::api::validator::{Validator, ValidatorList};
+use syndic_client::api::validator::{StakeShare, Validator, ValidatorList};
 
 pub(crate) async fn run(global: &GlobalArguments) -> Result<(), Failure> {
     let list = global.client()?.validators().await?;
@@ -25,8 +25,18 @@ fn describe(list: &ValidatorList) -> String {
     ]);
     for validator in &list.validators {
         let number = |count: Option<Whole>| count.map_or_else(|| "-".to_owned(), |count| count.to_string());
-        let behind: Vec<String> =
-            validator.stake_behind.iter().map(|share| format!("{} {}", share.by, share.stake)).collect();
+        let behind: Vec<String> = validator
+            .stake_behind
+            .iter()
+            .map(|share| {
+                format!(
+                    "{} {}{}",
+                    share.by,
+                    share.stake,
+                    share.hundredths.map(|rest| format!(".{rest:02}")).unwrap_or_default()
+                )
+            })
+            .collect();
         rows.add_row([
             validator.index.to_string(),
             validator.institution.clone(),
@@ -50,25 +60,30 @@ fn describe(list: &ValidatorList) -> String {
              or it found too few eligible candidates. The next election uses the stakes shown"
                 .to_owned(),
         );
-    } else if list.validators.iter().any(is_cut) {
+    } else if list.validators.iter().any(|validator| is_cut(validator, list)) {
         lines.push("some weights are capped: each validator must stay below a third of the total weight".to_owned());
     }
     lines.join("\n")
 }
 
-fn is_cut(validator: &Validator) -> bool {
-    let behind = validator.stake_behind.iter().fold(0u64, |sum, share| sum.saturating_add(share.stake.0));
-    validator.weight.0 < behind
+/// Whether a validator's share of the weight is below its share of the stake, by more than rounding explains.
+fn is_cut(validator: &Validator, list: &ValidatorList) -> bool {
+    let behind = |validator: &Validator| -> f64 {
+        let stake = |share: &StakeShare| share.stake.0 as f64 + f64::from(share.hundredths.unwrap_or(0)) / 100.0;
+        validator.stake_behind.iter().map(stake).sum()
+    };
+    let share = behind(validator) / list.validators.iter().map(behind).sum::<f64>();
+    let is_heaviest = list.validators.iter().all(|other| other.weight <= validator.weight);
+    is_heaviest && share * 3.0 > 0.999 && (validator.weight.0 as f64) < share * list.weight_total.0 as f64
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use syndic_client::api::validator::StakeShare;
 
     #[test]
     fn validators_show_by_whose_stake_they_sit_who_leads_next_and_what_they_missed() {
-        let share = |(by, stake): (&str, u64)| StakeShare { by: by.to_owned(), stake: Whole(stake) };
+        let share = |(by, stake): (&str, u64)| StakeShare { by: by.to_owned(), stake: Whole(stake), hundredths: None };
         let mut list = ValidatorList {
             epoch: Whole(7),
             digest: "d".to_owned(),

@@ -2,6 +2,7 @@
 
 use super::orders::Order;
 use crate::acting::parse;
+use crate::clock::valid_for;
 use crate::failure::{Exit, Failure};
 use crate::progress::Progress;
 use futures::StreamExt;
@@ -11,7 +12,7 @@ use syndic_client::api::account::{Account, AccountStatus, FreezeGrade};
 use syndic_client::api::problem::ProblemKind;
 use syndic_client::client::{Client, ClientError};
 use syndic_client::signer::Signer;
-use syndic_client::submission::{VALIDITY_DEFAULT, fresh_reference, valid_for};
+use syndic_client::submission::{VALIDITY_DEFAULT, fresh_reference};
 use syndic_types::account::{AccountId, KeySet, Label, WeightedKey};
 use syndic_types::codec::List;
 use syndic_types::institution::InstitutionCode;

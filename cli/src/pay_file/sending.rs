@@ -8,6 +8,7 @@
 
 use super::journal::{Journal, Noted};
 use super::orders::Order;
+use crate::clock::{now, valid_for};
 use crate::failure::Failure;
 use crate::ordering::Payment;
 use crate::progress::Progress;
@@ -21,7 +22,7 @@ use syndic_client::api::refusal::ORDER_REPEATED;
 use syndic_client::api::transaction::{Refusal, TransactionState, TransactionStatus};
 use syndic_client::client::{Client, ClientError};
 use syndic_client::signer::{Signer, sign};
-use syndic_client::submission::{VALIDITY_DEFAULT, build, fresh_reference, now, valid_for};
+use syndic_client::submission::{VALIDITY_DEFAULT, build, fresh_reference};
 use syndic_client::time_text::utc;
 use syndic_types::account::AccountId;
 use syndic_types::codec::{self, Text};

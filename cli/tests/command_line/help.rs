@@ -178,7 +178,7 @@ fn wrong_usage_ends_with_status_2_and_a_missing_node_with_3() {
     check(&["nonsense"], 2, "unrecognized subcommand");
     check(&["balance", "YZ00-1"], 2, "check digits");
     check(&["block", "x"], 2, "invalid block height");
-    check(&["status", "--node", "nowhere"], 2, "no address of a node");
+    check(&["status", "--node", "nowhere"], 2, "invalid node address");
     check(&["status", "--node", "http://127.0.0.1:1"], 3, "can't be reached");
     check(&["verify", "/nonexistent", "--genesis", "/nonexistent"], 2, "No such file");
 }

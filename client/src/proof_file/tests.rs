@@ -34,8 +34,8 @@ fn proofs(chain: &TestChain) -> Vec<Proof> {
         chain.prove_state(holding_key(), Some(&StateValue::Holding(holding))),
         chain.prove_state(holding_key(), None),
         chain.prove_state(StateKey::Parameters, None),
-        chain.prove_receipt(Receipt { version: Version, transaction, outcome: applied }),
-        chain.prove_receipt(Receipt { version: Version, transaction, outcome: refused }),
+        chain.prove_receipt(Receipt { events: Default::default(), version: Version, transaction, outcome: applied }),
+        chain.prove_receipt(Receipt { events: Default::default(), version: Version, transaction, outcome: refused }),
     ]
 }
 

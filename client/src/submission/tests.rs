@@ -53,6 +53,7 @@ fn transaction() -> SignedTransaction {
 
 fn status(state: TransactionState) -> (u16, String) {
     let status = TransactionStatus {
+        events: Default::default(),
         id: String::new(),
         state,
         is_safe_to_repeat: true,

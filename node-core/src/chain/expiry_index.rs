@@ -1,4 +1,4 @@
-//! What is over by time and still sets value aside: its instruction to return needs nobody's signature, and this node sends it.
+//! The index of open reservations (`syndic_ledger::reservation`), by when this node submits their release.
 //!
 //! - the node of the giver's institution does it at once, the others after a while, should that one be away;
 //! - what is open is known from the state at the start, and from each block's changes since;
@@ -7,15 +7,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Mutex, MutexGuard, PoisonError};
+use syndic_ledger::{Reservation, reservation, reservation_prefixes};
 use syndic_storage::{ChainStore, StatePrefix, StorageError};
-use syndic_types::auction::AuctionKind;
 use syndic_types::institution::InstitutionCode;
-use syndic_types::instruction::{Instruction, PaymentId};
+use syndic_types::instruction::Instruction;
 use syndic_types::numbers::Timestamp;
-use syndic_types::signature::PublicKey;
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::transaction::INSTRUCTIONS_MAX;
-use syndic_types::voucher::{Shown, ShownCode};
 
 /// So many milliseconds later the nodes of other institutions do it.
 const OTHERS_AFTER: u64 = 30_000;
@@ -28,31 +26,8 @@ const AGAIN_AT_ONCE: usize = 16;
 /// How many of those that were sent once, with others, go together.
 const SECOND_TIME: usize = 8;
 
-/// What sets value aside until a time.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Held {
-    Gift(PublicKey),
-    Offer(PaymentId),
-    Shown(ShownCode),
-    Auction(PaymentId),
-    /// An auction with sealed bids: nothing follows its settlement in a transaction.
-    Sealed(PaymentId),
-}
-
-impl Held {
-    const fn is_alone(self) -> bool {
-        matches!(self, Self::Sealed(_))
-    }
-
-    pub const fn returned(self) -> Instruction {
-        match self {
-            Self::Gift(gift) => Instruction::GiftReturn { gift },
-            Self::Offer(offer) => Instruction::OfferReturn { offer },
-            Self::Shown(code) => Instruction::VoucherWithdraw { code },
-            Self::Auction(auction) | Self::Sealed(auction) => Instruction::AuctionSettle { auction },
-        }
-    }
-}
+/// An open reservation, by its state key.
+type Held = StateKey;
 
 /// When something ends, and the institution of who set it aside.
 type End = (Timestamp, InstitutionCode);
@@ -69,6 +44,8 @@ struct Open {
     new_alone: New,
     /// What was sent, by when it is sent again.
     again: BTreeSet<(Timestamp, Held)>,
+    /// The instruction that releases each, and whether it needs a transaction of its own.
+    releases: BTreeMap<Held, (Instruction, bool)>,
     /// Where each stands.
     places: BTreeMap<Held, (End, Option<Sent>)>,
 }
@@ -83,8 +60,21 @@ struct Sent {
 }
 
 impl Open {
-    const fn new_like(&mut self, held: Held) -> &mut New {
-        if held.is_alone() { &mut self.new_alone } else { &mut self.new }
+    fn is_alone(&self, held: &Held) -> bool {
+        self.releases.get(held).is_some_and(|(_, is_alone)| *is_alone)
+    }
+
+    fn put(&mut self, held: Held, reservation: Option<Reservation>) {
+        self.set(held, None);
+        self.releases.remove(&held);
+        if let Some(Reservation { until, owner, release, is_alone, .. }) = reservation {
+            self.releases.insert(held, (release, is_alone));
+            self.set(held, Some((until, owner.institution)));
+        }
+    }
+
+    fn new_like(&mut self, held: Held) -> &mut New {
+        if self.is_alone(&held) { &mut self.new_alone } else { &mut self.new }
     }
 
     fn set(&mut self, held: Held, end: Option<End>) {
@@ -117,7 +107,7 @@ impl Open {
         for (_, held) in self.again.iter().take_while(|(at, _)| *at <= now) {
             match self.places.get(held) {
                 Some((_, Some(Sent { repeatedly: true, .. }))) => groups.push(vec![*held]),
-                _ if held.is_alone() => groups.push(vec![*held]),
+                _ if self.is_alone(held) => groups.push(vec![*held]),
                 _ => few.push(*held),
             }
             if few.len() == SECOND_TIME {
@@ -132,7 +122,7 @@ impl Open {
     }
 }
 
-/// The gifts, offers, auctions and shown vouchers that still hold something.
+/// The open reservations.
 #[derive(Default)]
 pub struct Overdue {
     open: Mutex<Open>,
@@ -146,10 +136,10 @@ impl Overdue {
     pub fn read(store: &ChainStore) -> Result<Self, StorageError> {
         let found = Self::default();
         let snapshot = store.snapshot()?;
-        for prefix in [StatePrefix::Gifts, StatePrefix::Offers, StatePrefix::Shown, StatePrefix::Auctions] {
-            for entry in snapshot.scan(prefix, None)? {
+        for prefix in reservation_prefixes() {
+            for entry in snapshot.scan(StatePrefix::Of(prefix), None)? {
                 let (key, value) = entry?;
-                found.note(&key, Some(&value));
+                found.lock().put(key, reservation(&key, &value));
             }
         }
         Ok(found)
@@ -159,31 +149,18 @@ impl Overdue {
         self.open.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// A value of the state, as a block left it.
-    pub fn note(&self, key: &StateKey, value: Option<&StateValue>) {
-        let (held, until, from, is_open) = match (key, value) {
-            (StateKey::Gift(key), Some(StateValue::Gift(gift))) => {
-                (Held::Gift(*key), gift.until, gift.from, !gift.left.is_empty())
-            }
-            (StateKey::Offer(id), Some(StateValue::Offer(state))) => {
-                (Held::Offer(*id), state.offer.until, state.offer.from, !state.left.is_empty())
-            }
-            (StateKey::Shown(code), Some(StateValue::Shown(state))) => {
-                (Held::Shown(*code), state.until, state.from, state.shown == Shown::Open)
-            }
-            (StateKey::Auction(id), Some(StateValue::Auction(state))) => {
-                let is_sealed = matches!(state.auction.kind, AuctionKind::Sealed { .. });
-                let held = if is_sealed { Held::Sealed(*id) } else { Held::Auction(*id) };
-                (held, state.end(), state.auction.from, !state.is_settled)
-            }
-            _ => return,
-        };
-        self.lock().set(held, is_open.then_some((until, from.institution)));
-    }
-
     /// The changes of a block.
     pub fn executed(&self, changes: &BTreeMap<StateKey, Option<StateValue>>) {
-        changes.iter().for_each(|(key, value)| self.note(key, value.as_ref()));
+        let prefixes = reservation_prefixes();
+        for (key, value) in changes.iter().filter(|(key, _)| prefixes.contains(&key.kind())) {
+            self.lock().put(*key, value.as_ref().and_then(|value| reservation(key, value)));
+        }
+    }
+
+    /// The instructions that release some, as far as they are still open.
+    pub fn releases(&self, some: &[Held]) -> Vec<Instruction> {
+        let open = self.lock();
+        some.iter().filter_map(|held| open.releases.get(held)).map(|(release, _)| release.clone()).collect()
     }
 
     /// What this node should return now, in transactions. Notes that they are sent.
@@ -217,11 +194,13 @@ impl Overdue {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use syndic_types::account::AccountId;
     use syndic_types::hash::Digest;
+    use syndic_types::instruction::PaymentId;
     use syndic_types::transaction::TransactionId;
 
     fn auction(number: u8) -> Held {
-        Held::Auction(PaymentId { transaction: TransactionId(Digest::ZERO), instruction: number })
+        StateKey::Auction(PaymentId { transaction: TransactionId(Digest::ZERO), instruction: number })
     }
 
     #[test]
@@ -256,9 +235,12 @@ mod tests {
     fn nothing_goes_together_with_sealed_bids() {
         let own: InstitutionCode = "AB".parse().unwrap();
         let overdue = Overdue::default();
-        let sealed = |number| Held::Sealed(PaymentId { transaction: TransactionId(Digest::ZERO), instruction: number });
-        for held in [auction(1), sealed(2), auction(3), sealed(4)] {
-            overdue.lock().set(held, Some((Timestamp::new(1_000), own)));
+        let sealed = auction;
+        for number in 1..=4 {
+            let (until, owner) = (Timestamp::new(1_000), AccountId { institution: own, number: 1.into() });
+            let (release, is_alone) = (Instruction::AccountClose { account: owner }, number % 2 == 0);
+            let reservation = Reservation { name: String::new(), until, owner, others: Vec::new(), release, is_alone };
+            overdue.lock().put(auction(number), Some(reservation));
         }
         let due = |now: u64| overdue.due(own, Timestamp::new(now));
         assert_eq!(due(1_000), [vec![auction(1), auction(3)], vec![sealed(2)], vec![sealed(4)]]);

@@ -12,6 +12,7 @@ use presence::{Neighbour, Presence};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
+use syndic_api_schema::time_text::ChainTime;
 use syndic_consensus::agreement::VotingState;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::{Height, Timestamp};
@@ -134,9 +135,10 @@ impl Monitor {
         let parameters = &epoch.terms.parameters;
         let ahead = standing.head.timestamp.since(now);
         if ahead > parameters.clock_drift_max.saturating_add(clock::STEP_MAX.unsigned_abs()) {
+            let setting = ChainTime { chain: standing.head.timestamp, real: clock::real() };
             let text = format!(
-                "the last block is dated {} s ahead of this node's clock: see \"A wrong clock\" in \
-                 docs/operate/troubleshooting.md",
+                "the last block is dated {} s ahead of this node's clock. If the clock is right, wait that long, or set \
+                 chain_time = \"{setting}\" on all nodes: see \"A wrong clock\" in docs/operate/troubleshooting.md",
                 ahead / 1000
             );
             return Some(("chain time", text));

@@ -2,6 +2,7 @@
 
 use crate::config::BLOCKS_BEHIND_SYNCED;
 use crate::context::Shared;
+use syndic_consensus::progress::reached_by_a_third;
 use syndic_storage::Head;
 use syndic_types::numbers::{Height, Timestamp, Weight};
 
@@ -43,17 +44,4 @@ fn reported_height(shared: &Shared, now: Timestamp) -> Height {
     let said: Vec<(Height, Weight)> =
         fresh.filter_map(|(key, report)| Some((report.status.height, weight(key)?))).collect();
     reached_by_a_third(said, epoch.set.total())
-}
-
-/// The highest height that more than a third of the weight names or exceeds.
-pub fn reached_by_a_third(mut said: Vec<(Height, Weight)>, total: Weight) -> Height {
-    said.sort_unstable_by_key(|(height, _)| std::cmp::Reverse(*height));
-    let mut weight = 0u128;
-    for (height, more) in said {
-        weight += u128::from(more.get());
-        if weight * 3 > u128::from(total.get()) {
-            return height;
-        }
-    }
-    Height::ZERO
 }

@@ -8,9 +8,7 @@
 //! - an id that is waiting or executed is accepted again without being queued again: repeating is safe;
 //! - where the institution's share of ids is used up, the client hears it: blocks pass over such a transaction without a word.
 
-mod transient;
-
-pub use transient::may_pass;
+mod open_items;
 
 use crate::chain::epochs::Epochs;
 use crate::chain::members::Members;
@@ -25,16 +23,17 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::atomic::Ordering;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
+use syndic_api_schema::instruction::explain;
+use syndic_api_schema::lookup::Lookup;
+use syndic_consensus::progress::reached_by_a_third;
 use syndic_ledger::{SkipReason, StateRead, Unreadable};
 use syndic_storage::{ChainStore, StateView};
-use syndic_types::asset::AssetCode;
 use syndic_types::codec::{DecodeError, encoded_length};
 use syndic_types::genesis::ChainId;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::{Instruction, Transfer};
 use syndic_types::numbers::{Height, Timestamp};
 use syndic_types::receipt::{Outcome, Refusal, RefusalReason};
-use syndic_types::state::{StateKey, StateValue};
 use syndic_types::transaction::{
     IdentifiedTransaction, SignedTransaction, TransactionError, TransactionId, verify_all,
 };
@@ -127,9 +126,9 @@ pub enum SubmitError {
 
 impl SubmitError {
     /// Whether later blocks may lift it.
-    fn may_pass(&self) -> bool {
+    fn is_transient(&self) -> bool {
         match self {
-            Self::DryRun { refusal, .. } => may_pass(&refusal.reason),
+            Self::DryRun { refusal, .. } => refusal.reason.is_transient(),
             Self::Malformed(_)
             | Self::ReferenceReused(_)
             | Self::Skipped(_)
@@ -175,13 +174,14 @@ pub struct StateAndWork {
 }
 
 impl StateAndWork {
-    /// The newest height that is final by this node's word, or by that of more peers than may lie.
+    /// The newest height that is final by this node's word, or by that of more than a third of the weight.
     fn newest_final(&self) -> Height {
         let own = self.board.agreement().map_or(Height::ZERO, |report| report.final_height);
-        let mut told: Vec<Height> = self.board.peers().values().map(|report| report.status.height).collect();
-        told.sort_unstable_by(|one, other| other.cmp(one));
-        let liars = told.len() / 3;
-        told.get(liars).copied().unwrap_or(Height::ZERO).max(own)
+        let epoch = self.epochs.present();
+        let weight = |key| Some(epoch.set.weight(epoch.set.index_of(epoch.terms.author_of(key)?)?));
+        let reports = self.board.peers();
+        let told = reports.iter().filter_map(|(key, report)| Some((report.status.height, weight(key)?)));
+        reached_by_a_third(told.collect(), epoch.set.total()).max(own)
     }
 
     /// How many blocks are final and not executed here, by what anybody says.
@@ -286,7 +286,7 @@ impl Submitter {
         self.judge_again(&mut verdicts, refused, target).await;
         if self.may_lack_blocks() {
             for error in
-                verdicts.iter_mut().filter_map(|verdict| verdict.as_mut().err()).filter(|error| error.may_pass())
+                verdicts.iter_mut().filter_map(|verdict| verdict.as_mut().err()).filter(|error| error.is_transient())
             {
                 *error = SubmitError::Crashed { message: error.to_string() };
             }
@@ -308,7 +308,7 @@ impl Submitter {
                 // There is a verdict for each that decoded.
                 let transaction = verified.next().ok_or(SubmitError::Unreadable)??;
                 self.take(&transaction, &mut taken).inspect_err(|error| {
-                    if error.may_pass() {
+                    if error.is_transient() {
                         refused.push((place, transaction.clone()));
                     }
                 })
@@ -349,7 +349,7 @@ impl Submitter {
             });
             refused = Vec::new();
             for (place, verdict, transaction) in work.await.unwrap_or_default() {
-                if verdict.as_ref().is_err_and(SubmitError::may_pass) {
+                if verdict.as_ref().is_err_and(SubmitError::is_transient) {
                     refused.push((place, transaction));
                 }
                 if let Some(known) = verdicts.get_mut(place) {
@@ -380,6 +380,8 @@ impl Submitter {
             return Err(SubmitError::Inactive);
         }
         let epoch = self.view.epochs.present();
+        // Nodes of earlier versions would penalise whoever passes on a batch with a later instruction.
+        content.check_protocol(epoch.terms.parameters.protocol)?;
         if self.pending.contains(&id, epoch.terms.epoch()) {
             return Ok(id);
         }
@@ -409,8 +411,9 @@ impl Submitter {
             match syndic_ledger::dry_run(state, epoch.moment(judged_at), transaction)? {
                 Outcome::Applied { .. } => Ok(()),
                 Outcome::Refused(refusal) => {
-                    let message = refusal.reason.describe(|asset| decimals_of(state, asset));
-                    let repeated = match (&refusal.reason, content.instructions.get(usize::from(refusal.instruction))) {
+                    let refused = content.instructions.get(usize::from(refusal.instruction));
+                    let message = explain(&refusal.reason, refused, Lookup(&|key| state.get(key).ok().flatten()));
+                    let repeated = match (&refusal.reason, refused) {
                         (RefusalReason::OrderRepeated(_), Some(Instruction::Transfer(transfer))) => {
                             Some(Box::new(transfer.clone()))
                         }
@@ -429,7 +432,7 @@ impl Submitter {
         {
             return Err(SubmitError::ReferenceReused(holder.id));
         }
-        judged?;
+        judged.map_err(|error| open_items::with_open_items(error, content, store))?;
         let bytes = encoded_length(&transaction.signed);
         let waiting = Waiting { transaction: transaction.clone(), bytes };
         let Ok(place) = self.queue.try_reserve() else { return Err(SubmitError::QueueFull) };
@@ -472,13 +475,5 @@ impl Submitter {
     /// How many transactions are judged again now, and how many may be.
     pub fn judged_again(&self) -> (usize, usize) {
         (JUDGED_AGAIN_MAX.saturating_sub(self.judged_again.available_permits()), JUDGED_AGAIN_MAX)
-    }
-}
-
-/// The decimals of an asset, if it exists and can be read.
-fn decimals_of(state: &impl StateRead, asset: &AssetCode) -> Option<u8> {
-    match state.get(&StateKey::Asset(*asset)) {
-        Ok(Some(StateValue::Asset(known))) => Some(known.decimals),
-        _ => None,
     }
 }

@@ -3,8 +3,10 @@
 //! Block times never go back, so a wall clock that jumps ahead at most validators would make every payment expire until
 //! real time has caught up. A running node therefore compares the wall clock with the time since boot, and ignores a jump.
 
+use std::sync::OnceLock;
 use std::sync::atomic::{AtomicI64, Ordering};
 use std::time::{SystemTime, UNIX_EPOCH};
+use syndic_api_schema::time_text::ChainTime;
 use syndic_types::numbers::Timestamp;
 
 /// A step of the wall clock up to this many milliseconds is a correction, and is followed.
@@ -14,6 +16,8 @@ const HANDOVER: &str = "SYNDIC_TRUSTED_CLOCK";
 
 /// The wall clock minus the time since boot, as far as it is trusted, in milliseconds.
 static TRUSTED: AtomicI64 = AtomicI64::new(UNGUARDED);
+
+static CHAIN_TIME: OnceLock<ChainTime> = OnceLock::new();
 
 /// A clock before 1970 reads as 1970.
 fn wall() -> i64 {
@@ -33,8 +37,24 @@ fn read() -> (i64, Option<i64>) {
     (wall, jump.filter(|jump| jump.saturating_abs() > STEP_MAX))
 }
 
-/// Now, in milliseconds since 1970.
+/// Now on the chain, in milliseconds since 1970: the real time, unless the configuration has a `chain_time`.
 pub fn now() -> Timestamp {
+    let real = real();
+    CHAIN_TIME.get().map_or(real, |chain| chain.at(real))
+}
+
+/// Runs on the chain's time from now on.
+pub fn follow(chain_time: ChainTime) {
+    CHAIN_TIME.get_or_init(|| chain_time);
+}
+
+/// The `chain_time` of the configuration, as long as it is ahead of real time.
+pub fn chain_time() -> Option<ChainTime> {
+    CHAIN_TIME.get().copied().filter(|chain| real() < chain.ends())
+}
+
+/// The real time, in milliseconds since 1970.
+pub fn real() -> Timestamp {
     let (wall, jump) = read();
     Timestamp::new(u64::try_from(wall.saturating_sub(jump.unwrap_or_default())).unwrap_or_default())
 }

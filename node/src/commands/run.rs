@@ -23,6 +23,7 @@ const READS_PATIENCE: Duration = Duration::from_secs(15);
 pub fn execute(config: Config) -> Result<(), RunError> {
     let queue = LogQueue::start().map_err(|error| RunError::Said(error.to_string()))?;
     log_to(&config, move || queue.clone());
+    config.chain_time.into_iter().for_each(clock::follow);
     if !config.follows_clock_jumps {
         clock::trust();
     }

@@ -8,7 +8,6 @@ use syndic_node_core::context::Shared;
 use syndic_node_core::mempool::submit::SubmitError;
 use syndic_node_core::process::{clock, entropy};
 use syndic_types::codec::{List, Version};
-use syndic_types::instruction::Instruction;
 use syndic_types::signature::SecretKey;
 use syndic_types::transaction::{Transaction, signers_of};
 
@@ -32,7 +31,7 @@ pub(crate) async fn run(shared: Arc<Shared>, overdue: Arc<Overdue>, node_key: Se
         let (due, mut transactions) = (overdue.due(shared.institution, now), Vec::new());
         for some in &due {
             let Ok(reference) = entropy::bytes() else { return };
-            let instructions: Vec<Instruction> = some.iter().map(|held| held.returned()).collect();
+            let instructions = overdue.releases(some);
             let keys = [node_key.clone()];
             let transaction = Transaction {
                 version: Version,

@@ -23,6 +23,7 @@ use syndic_types::codec;
 use syndic_types::hash::Digest;
 use syndic_types::numbers::Timestamp;
 use syndic_types::proof::key_digest;
+use syndic_types::state::KeyPrefix;
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::transaction::TransactionId;
 
@@ -139,36 +140,28 @@ pub enum StatePrefix {
     Vouchers,
     /// Payment requests.
     Requests,
+    /// The keys with a prefix. New kinds of entries are scanned by this.
+    Of(KeyPrefix),
 }
-
-// The places of the variants in `StateKey`, which the codec writes as the first byte; a test compares.
-const INSTITUTION: u8 = 2;
-const ACCOUNT: u8 = 3;
-const ASSET: u8 = 4;
-const HOLDING: u8 = 5;
-const GIFT: u8 = 15;
-const OFFER: u8 = 17;
-const VOUCHER: u8 = 18;
-const AUCTION: u8 = 20;
-const REQUEST: u8 = 23;
-const SHOWN: u8 = 19;
 
 impl StatePrefix {
     fn bytes(&self) -> Vec<u8> {
-        match self {
-            Self::All => Vec::new(),
-            Self::Institutions => vec![INSTITUTION],
-            Self::Accounts => vec![ACCOUNT],
-            Self::Assets => vec![ASSET],
-            Self::Holdings => vec![HOLDING],
-            Self::Gifts => vec![GIFT],
-            Self::Offers => vec![OFFER],
-            Self::Shown => vec![SHOWN],
-            Self::Auctions => vec![AUCTION],
-            Self::Vouchers => vec![VOUCHER],
-            Self::Requests => vec![REQUEST],
-            Self::HoldingsOf(account) => [vec![HOLDING], codec::encode(account)].concat(),
-        }
+        let prefix = match self {
+            Self::All => return Vec::new(),
+            Self::Of(prefix) => *prefix,
+            Self::HoldingsOf(account) => KeyPrefix::Holding.then(account),
+            Self::Institutions => KeyPrefix::Institution,
+            Self::Accounts => KeyPrefix::Account,
+            Self::Assets => KeyPrefix::Asset,
+            Self::Holdings => KeyPrefix::Holding,
+            Self::Gifts => KeyPrefix::Gift,
+            Self::Offers => KeyPrefix::Offer,
+            Self::Shown => KeyPrefix::Shown,
+            Self::Auctions => KeyPrefix::Auction,
+            Self::Vouchers => KeyPrefix::VoucherTerms,
+            Self::Requests => KeyPrefix::Request,
+        };
+        prefix.as_bytes().to_vec()
     }
 }
 

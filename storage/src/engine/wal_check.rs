@@ -197,7 +197,7 @@ fn record(block: &[u8]) -> Option<(Part, usize)> {
     };
     let length = usize::from(u16::from_le_bytes([length_0, length_1]));
     let payload = rest.get(..length)?;
-    let sum = mask(crc32c([kind].iter().chain(payload)));
+    let sum = checksum(kind, payload);
     (sum == u32::from_le_bytes([sum_0, sum_1, sum_2, sum_3])).then_some((part, length.saturating_add(HEADER_BYTES)))
 }
 
@@ -210,7 +210,7 @@ pub fn with_right_sums(log: &[u8]) -> Vec<u8> {
             let [_, _, _, _, length_0, length_1, kind] = *header;
             let length = usize::from(u16::from_le_bytes([length_0, length_1]));
             let Some((payload, after)) = rest.split_at_mut_checked(length) else { break };
-            let sum = mask(crc32c([kind].iter().chain(payload.iter())));
+            let sum = checksum(kind, payload);
             header.iter_mut().zip(sum.to_le_bytes()).for_each(|(place, byte)| *place = byte);
             block = after;
         }
@@ -222,31 +222,9 @@ const fn mask(sum: u32) -> u32 {
     sum.rotate_right(15).wrapping_add(0xa282_ead8)
 }
 
-const TABLE: [u32; 256] = crc_table();
-
-#[expect(clippy::indexing_slicing, reason = "a constant loop over a table of 256")]
-const fn crc_table() -> [u32; 256] {
-    let mut table = [0; 256];
-    let mut byte = 0;
-    while byte < 256 {
-        let mut sum = byte as u32;
-        let mut bit = 0;
-        while bit < 8 {
-            sum = if sum & 1 == 1 { (sum >> 1) ^ 0x82f6_3b78 } else { sum >> 1 };
-            bit += 1;
-        }
-        table[byte] = sum;
-        byte += 1;
-    }
-    table
-}
-
-fn crc32c<'a>(bytes: impl Iterator<Item = &'a u8>) -> u32 {
-    let step = |sum: u32, byte: &u8| {
-        let place = (sum ^ u32::from(*byte)) & 0xff;
-        (sum >> 8) ^ TABLE.get(place as usize).copied().unwrap_or_default()
-    };
-    !bytes.fold(!0, step)
+/// The checksum of a record, as RocksDB stores it.
+fn checksum(kind: u8, payload: &[u8]) -> u32 {
+    mask(crc32c::crc32c_append(crc32c::crc32c(&[kind]), payload))
 }
 
 #[cfg(test)]
@@ -256,12 +234,12 @@ mod tests {
     #[test]
     fn the_checksum_is_crc_32c() {
         // RFC 3720, appendix B.4.
-        assert_eq!(crc32c(b"123456789".iter()), 0xe306_9283);
-        assert_eq!(crc32c([0u8; 32].iter()), 0x8a91_36aa);
+        assert_eq!(checksum(b'1', b"23456789"), mask(0xe306_9283));
+        assert_eq!(checksum(0, &[0; 31]), mask(0x8a91_36aa));
     }
 
     fn write(log: &mut Vec<u8>, kind: u8, payload: &[u8]) {
-        log.extend_from_slice(&mask(crc32c([kind].iter().chain(payload))).to_le_bytes());
+        log.extend_from_slice(&checksum(kind, payload).to_le_bytes());
         log.extend_from_slice(&(payload.len() as u16).to_le_bytes());
         log.push(kind);
         log.extend_from_slice(payload);

@@ -237,8 +237,13 @@ pub fn receipts() -> Vec<Receipt> {
     ];
     let refusal = Refusal { instruction: 0, reason: RefusalReason::AmountZero };
     vec![
-        Receipt { version: Version, transaction, outcome: Outcome::Applied { postings: list(postings) } },
-        Receipt { version: Version, transaction, outcome: Outcome::Refused(refusal) },
+        Receipt {
+            events: Default::default(),
+            version: Version,
+            transaction,
+            outcome: Outcome::Applied { postings: list(postings) },
+        },
+        Receipt { events: Default::default(), version: Version, transaction, outcome: Outcome::Refused(refusal) },
     ]
 }
 

@@ -40,15 +40,18 @@ impl<'a> History<'a> {
         let (members, present) = (shared.members.present(), parameters(shared));
         let (parameters, stakes, active) = Default::default();
         let mut history = Self { shared, members, present, parameters, stakes, active, is_complete: false };
-        let mut found = 0;
+        let (mut found, mut enacted) = (0, BTreeMap::new());
         for number in (1..=newest).rev().take(NUMBERS_PER_PAGE_MAX) {
             let Some(StateValue::Proposal(state)) = snapshot.get(&StateKey::Proposal(ProposalNumber(number)))? else {
                 continue;
             };
             found += 1;
             if let ProposalOutcome::Enacted(at) = state.outcome {
-                state.changes.iter().for_each(|change| history.add((at, number), change));
+                enacted.insert((at, number), state.changes);
             }
+        }
+        for (when, changes) in enacted {
+            changes.iter().for_each(|change| history.add(when, change));
         }
         history.is_complete = found == newest;
         Ok(history)
@@ -60,11 +63,17 @@ impl<'a> History<'a> {
                 self.parameters.insert(when, **parameters);
                 return;
             }
+            Change::UpdateParameters { from, to } => {
+                let earlier =
+                    self.parameters.values().next_back().and_then(|earlier| earlier.updated(from, to, |_, _, _| {}));
+                self.parameters.insert(when, earlier.unwrap_or(**to));
+                return;
+            }
             Change::Admit(admission) => (Some(admission.stake), Some(true)),
             Change::SetStake { stake, .. } => (Some(*stake), None),
             Change::Reinstate { .. } => (None, Some(true)),
             Change::Suspend { .. } | Change::Remove { .. } => (None, Some(false)),
-            Change::SetNodeKey { .. } | Change::SetOperatorKeys { .. } => return,
+            Change::SetNodeKey { .. } | Change::SetOperatorKeys { .. } | Change::ReserveAssetCode { .. } => return,
         };
         let Some(code) = change.institution() else { return };
         self.stakes.entry(code).or_default().extend(stake.map(|stake| (when, stake)));
@@ -98,6 +107,15 @@ impl<'a> History<'a> {
         let stake =
             before(stakes, when, || founder.map_or(Weight::ZERO, |founder| founder.stake)).unwrap_or(member.stake);
         if is_active { stake } else { Weight::ZERO }
+    }
+
+    /// Whether an open proposal can no longer take effect, because what it names has changed.
+    pub(super) fn is_void(&self, number: ProposalNumber, proposal: &ProposalState) -> bool {
+        let moment = self.shared.epoch().moment(self.shared.store.head().timestamp);
+        self.shared
+            .store
+            .with_state(|state| syndic_ledger::is_void(state, moment, number, &proposal.changes))
+            .unwrap_or(false)
     }
 
     /// The last proposal that changed the parameters.

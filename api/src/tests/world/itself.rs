@@ -50,7 +50,10 @@ async fn where_validators_found_different_results_status_and_readiness_say_who_f
     let world = World::new().await;
     let sides = [[0, 2], [1, 3]].map(|side| side.map(ValidatorIndex).to_vec()).to_vec();
     let told = world.shared.epoch().told(&Disagreement { height: Height::new(7), sides });
-    assert!(told.contains("different results of block 7, and none has a quorum: AA, CC against BB, DD"), "{told}");
+    assert!(
+        told.contains("different results for block 7, and no result has a quorum: AA, CC against BB, DD"),
+        "{told}"
+    );
     let disagreement = Some(told.clone());
     world.shared.board.post_agreement(AgreementReport { disagreement, ..reported(VotingState::Voting) });
     assert_eq!(world.get::<Status>(routes::STATUS).await.lacks, Some(told.clone()));

@@ -36,7 +36,10 @@ async fn validators_show_by_whose_stake_they_sit_who_leads_next_and_who_missed_t
     let mut world = World::new().await;
     let list: ValidatorList = world.get(routes::VALIDATORS).await;
     assert_eq!((list.is_explained, list.next_leaders.join(" ")), (true, "AA BB CC DD AA BB CC DD".to_owned()));
-    assert_eq!(list.validators[1].stake_behind, [StakeShare { by: "BB".to_owned(), stake: Whole(100) }]);
+    assert_eq!(
+        list.validators[1].stake_behind,
+        [StakeShare { hundredths: Default::default(), by: "BB".to_owned(), stake: Whole(100) }]
+    );
     assert_eq!(list.validators[1].views_led, None);
     world.step();
     let list: ValidatorList = world.get(routes::VALIDATORS).await;

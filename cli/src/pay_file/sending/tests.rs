@@ -40,6 +40,7 @@ struct Toy {
 
 fn status(id: &str, state: TransactionState) -> TransactionStatus {
     TransactionStatus {
+        events: Default::default(),
         id: id.to_owned(),
         state,
         is_safe_to_repeat: true,

@@ -25,6 +25,13 @@ pub(super) fn of_clock(shared: &Shared, now: Timestamp, warnings: &mut Warnings)
         );
         warnings.insert("clock jump".to_owned(), text);
     }
+    if let Some(chain_time) = clock::chain_time() {
+        let text = format!(
+            "chain time is ahead of real time until {}: until then `syndic` needs SYNDIC_CHAIN_TIME={chain_time}",
+            syndic_types::time_text::utc(chain_time.ends())
+        );
+        warnings.insert("chain time ahead".to_owned(), text);
+    }
     let tolerated = shared.epoch().terms.parameters.clock_drift_max.max(clock::STEP_MAX.unsigned_abs());
     if let Some(ahead) = ahead.filter(|ahead| ahead.unsigned_abs() > tolerated) {
         let text = format!("this node's clock is {} relative to its peers: correct the system clock", words(ahead));

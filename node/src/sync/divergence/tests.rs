@@ -22,7 +22,7 @@ fn receipt(transaction: u8, postings: &[(Place, u64)]) -> Receipt {
     };
     let postings = List::try_from(postings.iter().map(posting).collect::<Vec<_>>()).unwrap();
     let transaction = TransactionId(Digest::from_bytes([transaction; 32]));
-    Receipt { version: Version, transaction, outcome: Outcome::Applied { postings } }
+    Receipt { events: Default::default(), version: Version, transaction, outcome: Outcome::Applied { postings } }
 }
 
 #[test]

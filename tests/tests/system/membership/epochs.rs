@@ -119,7 +119,7 @@ fn who_misses_its_turns_is_jailed_until_its_operator_asks_it_back() {
     });
     wait_for_validators(&network, &CODES[..4]);
     let listed = network.syndic(&["candidates"]).done().out;
-    assert!(listed.contains("JK would not be elected now: it is jailed since epoch"), "{listed}");
+    assert!(listed.contains("JK would not be elected now: it has been jailed since epoch"), "{listed}");
     let told = "is jailed for missing too many leader slots and cannot be elected";
     network.wait("JK's operator is told", || network.nodes[4].log().contains(told).then_some(()));
 

@@ -54,7 +54,7 @@ fn a_new_protocol_begins_with_an_epoch_and_stops_only_who_does_not_know_it() {
     let new = ["proposal", "new", "--by", "AB", "--key", &key("AB"), "--set", "protocol=2", "--set", &named];
     network.syndic(&new).done();
     let warning = format!(
-        "the nodes of JK do not know version 2 of the protocol: it waits for epoch {from} and until validators"
+        "of JK have not reported support for protocol version 2: activation waits for epoch {from} and until validators"
     );
     network.wait("the proposal warns of JK", || {
         network.syndic(&["proposal", "show", "1"]).done().out.contains(&warning).then_some(())

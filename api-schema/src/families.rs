@@ -1,0 +1,156 @@
+//! The JSON of the added instruction families, and the dispatch to them from the list in `syndic_types::with_families!`.
+
+pub mod hold;
+pub mod idempotency;
+
+use crate::field_error::FieldError;
+use crate::lookup::{Details, Lookup};
+use serde::{Deserialize, Serialize};
+use syndic_types::families::refusal::Money;
+use syndic_types::instruction::{FamilyInstruction, Instruction};
+use syndic_types::receipt::{self, EventKind, RefusalReason};
+use syndic_types::transaction::TransactionId;
+use syndic_types::with_families;
+use utoipa::openapi::{RefOr, Schema};
+use utoipa::{PartialSchema, ToSchema};
+
+/// The JSON form of a family's instructions. Its module implements this for an enum named `InstructionJson`, tagged by `kind`,
+/// whose kinds begin with the module's name.
+pub(crate) trait FamilyJson: Sized + ToSchema {
+    type Instruction;
+    type Refusal;
+    type Event;
+    /// The JSON form of its events, tagged by `kind`.
+    type EventJson;
+
+    fn read(&self) -> Result<Self::Instruction, FieldError>;
+
+    fn write(instruction: &Self::Instruction) -> Self;
+
+    fn event(event: &Self::Event) -> Option<Self::EventJson>;
+
+    /// The instruction in words.
+    fn describe(instruction: &Self::Instruction, money: &Money<'_>) -> String;
+
+    fn details(instruction: &Self::Instruction, state: Lookup<'_>) -> Details;
+
+    /// The earlier transaction that a refusal of a repeat names.
+    fn first_transaction(refusal: &Self::Refusal) -> Option<TransactionId>;
+}
+
+/// Something that an instruction did and that postings do not show.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ReceiptEvent {
+    /// The index of the instruction, from 0.
+    pub instruction: u8,
+    /// What it did.
+    pub detail: EventDetail,
+}
+
+impl ReceiptEvent {
+    /// The events of a receipt.
+    pub fn all_of(receipt: &receipt::Receipt) -> Vec<Self> {
+        let event = |event: &receipt::Event| {
+            Some(Self { instruction: event.instruction, detail: EventDetail::of(&event.kind)? })
+        };
+        receipt.events.iter().filter_map(event).collect()
+    }
+}
+
+macro_rules! dispatch {
+    ($released:tt [$($Name:ident $name:ident),*]) => {
+        /// An instruction of a family that was added after release 0.1.0.
+        #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+        #[serde(untagged)]
+        pub enum AddedInstruction {
+            $(#[doc = concat!("Of [`", stringify!($name), "`].")] $Name($name::InstructionJson),)*
+        }
+
+        /// An event, by its `kind`.
+        #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+        #[serde(untagged)]
+        pub enum EventDetail {
+            $(#[doc = concat!("Of [`", stringify!($name), "`].")] $Name($name::EventJson),)*
+        }
+
+        impl AddedInstruction {
+            /// Parses an instruction, if its kind belongs to an added family.
+            pub(crate) fn parse(kind: &str, json: &str) -> Option<Result<Self, serde_json::Error>> {
+                match kind.split('-').next()? {
+                    $(stringify!($name) => Some(serde_json::from_str(json).map(Self::$Name)),)*
+                    _ => None,
+                }
+            }
+
+            pub(crate) fn read(&self) -> Result<Instruction, FieldError> {
+                match self {
+                    $(Self::$Name(json) => json.read().map(Instruction::from),)*
+                }
+            }
+
+            pub(crate) fn write(instruction: &Instruction) -> Option<Self> {
+                match instruction.family() {
+                    $(FamilyInstruction::$Name(own) => Some(Self::$Name(FamilyJson::write(own))),)*
+                    _ => None,
+                }
+            }
+
+            /// The schema of each kind, and into `parts` those that they refer to.
+            pub(crate) fn schemas(parts: &mut Vec<(String, RefOr<Schema>)>) -> Vec<RefOr<Schema>> {
+                $(<$name::InstructionJson as ToSchema>::schemas(parts);)*
+                [$(kinds_of($name::InstructionJson::schema())),*].concat()
+            }
+        }
+
+        impl EventDetail {
+            fn of(event: &EventKind) -> Option<Self> {
+                match event {
+                    $(EventKind::$Name(event) => $name::InstructionJson::event(event).map(Self::$Name),)*
+                }
+            }
+        }
+
+        impl PartialSchema for EventDetail {
+            fn schema() -> RefOr<Schema> {
+                let kinds = [$(kinds_of($name::EventJson::schema())),*].concat();
+                let union = kinds.into_iter().fold(utoipa::openapi::OneOfBuilder::new(), |union, kind| union.item(kind));
+                union.description(Some("An event, by its `kind`. Later versions add kinds.")).into()
+            }
+        }
+
+        impl ToSchema for EventDetail {
+            fn schemas(parts: &mut Vec<(String, RefOr<Schema>)>) {
+                $(<$name::EventJson as ToSchema>::schemas(parts);)*
+            }
+        }
+
+        pub(crate) fn describe(instruction: &Instruction, money: &Money<'_>) -> Option<String> {
+            match instruction.family() {
+                $(FamilyInstruction::$Name(own) => Some($name::InstructionJson::describe(own, money)),)*
+                _ => None,
+            }
+        }
+
+        pub(crate) fn details(instruction: &Instruction, state: Lookup<'_>) -> Option<Details> {
+            match instruction.family() {
+                $(FamilyInstruction::$Name(own) => Some($name::InstructionJson::details(own, state)),)*
+                _ => None,
+            }
+        }
+
+        pub(crate) fn first_transaction(reason: &RefusalReason) -> Option<TransactionId> {
+            match reason {
+                $(RefusalReason::$Name(own) => $name::InstructionJson::first_transaction(own),)*
+                _ => None,
+            }
+        }
+    };
+}
+
+with_families!(dispatch);
+
+/// The variants of a tagged enum.
+fn kinds_of(schema: RefOr<Schema>) -> Vec<RefOr<Schema>> {
+    if let RefOr::T(Schema::OneOf(union)) = schema { union.items } else { Vec::new() }
+}

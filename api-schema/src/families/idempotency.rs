@@ -1,0 +1,84 @@
+//! Idempotency keys as JSON.
+
+use super::FamilyJson;
+use crate::field_error::FieldError;
+use crate::lookup::{Details, Lookup};
+use crate::text::{Format, texts};
+use serde::{Deserialize, Serialize};
+use syndic_types::codec::Text;
+use syndic_types::families::idempotency::{Event, IDEMPOTENCY_KEY_BYTES_MAX, Instruction, Refusal};
+use syndic_types::families::refusal::Money;
+use syndic_types::instruction::Actor;
+use syndic_types::transaction::TransactionId;
+use utoipa::ToSchema;
+
+/// The code of the refusal of a transaction whose instructions were applied before with the same key.
+pub const REPEATED: &str = "idempotency_key_repeated";
+
+texts! {
+    /// An idempotency key, such as a UUID.
+    IdempotencyKeyText(Text<IDEMPOTENCY_KEY_BYTES_MAX>) as Format::Text(IDEMPOTENCY_KEY_BYTES_MAX);
+    /// An account id or an institution code.
+    ActorText(String) as Format::ACTOR;
+}
+
+/// The instructions.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(tag = "kind", deny_unknown_fields)]
+pub enum InstructionJson {
+    /// Makes the transaction idempotent: the ledger applies at most one with this key and owner. Needs protocol 3.
+    #[serde(rename = "idempotency-key")]
+    #[schema(examples(json!({"kind": "idempotency-key", "by": "AB11-1001", "key": "invoice-2026-117"})))]
+    Claim {
+        /// The key's owner, who must sign.
+        by: ActorText,
+        /// The key.
+        key: IdempotencyKeyText,
+    },
+}
+
+/// There are no events.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(tag = "kind")]
+pub enum EventJson {}
+
+impl FamilyJson for InstructionJson {
+    type Instruction = Instruction;
+    type Refusal = Refusal;
+    type Event = Event;
+    type EventJson = EventJson;
+
+    fn read(&self) -> Result<Instruction, FieldError> {
+        let Self::Claim { by: ActorText(by), key } = self;
+        let by = by.parse().map(Actor::Institution).or_else(|_| by.parse().map(Actor::Account));
+        let by = by.map_err(|reason| FieldError::Invalid { field: "by", reason: reason.to_string() })?;
+        Ok(Instruction::Claim { by, key: key.0.clone() })
+    }
+
+    fn write(Instruction::Claim { by, key }: &Instruction) -> Self {
+        let by = match by {
+            Actor::Account(account) => account.to_string(),
+            Actor::Institution(code) => code.to_string(),
+        };
+        Self::Claim { by: ActorText(by), key: IdempotencyKeyText(key.clone()) }
+    }
+
+    fn event(_: &Event) -> Option<EventJson> {
+        None
+    }
+
+    fn describe(Instruction::Claim { by, key }: &Instruction, _: &Money<'_>) -> String {
+        format!("idempotency key {key:?} of {by}")
+    }
+
+    fn details(_: &Instruction, _: Lookup<'_>) -> Details {
+        Details::default()
+    }
+
+    fn first_transaction(refusal: &Refusal) -> Option<TransactionId> {
+        match refusal {
+            Refusal::Repeated(first) | Refusal::Conflict(first) => Some(*first),
+            Refusal::Malformed => None,
+        }
+    }
+}

@@ -1,0 +1,83 @@
+//! Instructions and refusals in words, with the assets that only the state knows.
+
+use super::meaning::describe;
+use crate::families;
+use crate::lookup::{Details, Lookup};
+use syndic_types::asset::AssetCode;
+use syndic_types::families::refusal::Money;
+use syndic_types::instruction::Instruction;
+use syndic_types::receipt::RefusalReason;
+use syndic_types::state::{StateKey, StateValue};
+
+/// What is known of the payments that an instruction makes.
+pub fn details(instruction: &Instruction, state: Lookup<'_>) -> Details {
+    let text = |text: &str| (!text.is_empty()).then(|| text.to_owned());
+    let paying = |asset: AssetCode| Details { pays_in: Some(asset), ..Details::default() };
+    let named = match instruction {
+        Instruction::Transfer(transfer) => {
+            return Details {
+                order: transfer.order.as_ref().map(|order| (order.run.to_string(), order.id.to_string())),
+                end_to_end_id: transfer.end_to_end_id.as_ref().map(ToString::to_string),
+                remittance: transfer.remittance.as_ref().map(ToString::to_string),
+                ..paying(transfer.asset)
+            };
+        }
+        Instruction::Split { asset, .. } => return paying(*asset),
+        Instruction::Refund { payment, .. } => StateKey::Payment(*payment),
+        Instruction::OfferTake { offer, .. } => StateKey::Offer(*offer),
+        Instruction::AuctionBid { auction, .. } | Instruction::AuctionReveal { auction, .. } => {
+            StateKey::Auction(*auction)
+        }
+        Instruction::RequestPay { request, .. } => StateKey::Request(*request),
+        Instruction::GiftClaim { gift, .. } => StateKey::Gift(*gift),
+        Instruction::VoucherAccept { code, .. } => match state.0(&StateKey::Shown(*code)) {
+            Some(StateValue::Shown(shown)) => StateKey::VoucherTerms(shown.asset),
+            _ => return Details::default(),
+        },
+        _ => return families::details(instruction, state).unwrap_or_default(),
+    };
+    let found = match state.0(&named) {
+        Some(StateValue::Payment(payment)) => paying(payment.asset),
+        Some(StateValue::Offer(state)) => {
+            let [pays_in, receives_in] =
+                [&state.offer.want, &state.offer.give].map(|legs| legs.first().map(|leg| leg.asset));
+            Details { pays_in, receives_in, remittance: text(state.offer.note.as_str()), ..Details::default() }
+        }
+        Some(StateValue::Auction(state)) => paying(state.auction.least.asset),
+        Some(StateValue::Request(state)) => Details {
+            end_to_end_id: text(state.request.reference.as_str()),
+            remittance: text(state.request.note.as_str()),
+            ..paying(state.request.asset)
+        },
+        Some(StateValue::Gift(gift)) => Details { remittance: text(gift.note.as_str()), ..paying(gift.asset) },
+        Some(StateValue::VoucherTerms(state)) => paying(state.terms.currency),
+        _ => Details::default(),
+    };
+    match instruction {
+        Instruction::Refund { reason, .. } => Details { remittance: text(reason.as_str()), ..found },
+        Instruction::VoucherAccept { sale, .. } => Details { end_to_end_id: text(sale.as_str()), ..found },
+        _ => found,
+    }
+}
+
+fn with_money(
+    instruction: Option<&Instruction>,
+    state: Lookup<'_>,
+    write: impl FnOnce(&Money<'_>) -> String,
+) -> String {
+    let decimals_of = |asset| state.decimals(asset);
+    let mut money = Money::new(&decimals_of);
+    let details = instruction.map(|instruction| details(instruction, state)).unwrap_or_default();
+    (money.pays_in, money.receives_in) = (details.pays_in, details.receives_in);
+    write(&money)
+}
+
+/// An instruction in words, each amount with its decimals and asset.
+pub fn summary(instruction: &Instruction, state: Lookup<'_>) -> String {
+    with_money(Some(instruction), state, |money| describe(instruction, money))
+}
+
+/// The message of a refusal, each amount with its decimals and asset.
+pub fn explain(reason: &RefusalReason, refused: Option<&Instruction>, state: Lookup<'_>) -> String {
+    with_money(refused, state, |money| reason.message(money))
+}

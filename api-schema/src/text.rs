@@ -1,0 +1,84 @@
+//! Ids and texts as JSON strings, each with its format and bounds in the OpenAPI description.
+
+use serde::Serializer;
+use syndic_types::account::AccountId;
+use syndic_types::asset::AssetCode;
+use syndic_types::codec::{TEXT_CHARACTERS_MAX, Text};
+use syndic_types::instruction::REMITTANCE_BYTES_MAX;
+use utoipa::PartialSchema;
+use utoipa::openapi::schema::{ObjectBuilder, SchemaFormat, Type};
+use utoipa::openapi::{RefOr, Schema};
+
+/// What a string must look like.
+#[derive(Debug, Clone, Copy)]
+pub(crate) enum Format {
+    /// The name of a format, and its pattern.
+    Named(&'static str, &'static str),
+    /// Any text without control characters, of at most so many bytes of UTF-8.
+    Text(usize),
+}
+
+impl Format {
+    pub(crate) const ACCOUNT: Self = Self::Named("account", "^[A-Z]{2,8}[0-9]{2}-[0-9]{1,20}$");
+    pub(crate) const INSTITUTION: Self = Self::Named("institution", "^[A-Z]{2,8}$");
+    pub(crate) const ACTOR: Self = Self::Named("account-or-institution", "^[A-Z]{2,8}([0-9]{2}-[0-9]{1,20})?$");
+    pub(crate) const ASSET: Self = Self::Named("asset", "^[A-Z][A-Z0-9]{1,11}$");
+
+    pub(crate) fn schema(self, description: Option<&str>) -> RefOr<Schema> {
+        let string = ObjectBuilder::new().schema_type(Type::String);
+        match self {
+            Self::Named(name, pattern) => string
+                .format(Some(SchemaFormat::Custom(name.to_owned())))
+                .pattern(Some(pattern))
+                .description(description)
+                .into(),
+            Self::Text(bytes) if bytes > TEXT_CHARACTERS_MAX => {
+                string.max_length(Some(TEXT_CHARACTERS_MAX)).description(description).into()
+            }
+            Self::Text(bytes) => {
+                let limit = format!("{} At most {bytes} bytes of UTF-8.", description.unwrap_or_default());
+                string.max_length(Some(bytes)).description(Some(limit.trim())).into()
+            }
+        }
+    }
+}
+
+/// Declares a JSON string that is parsed into a type of `syndic-types`.
+macro_rules! texts {
+    ($(#[doc = $doc:literal] $Name:ident($Inner:ty) as $format:expr;)*) => {$(
+        #[doc = $doc]
+        #[derive(Debug, Clone, PartialEq, Eq)]
+        pub struct $Name(pub $Inner);
+
+        impl serde::Serialize for $Name {
+            fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+                serializer.collect_str(&self.0)
+            }
+        }
+
+        impl<'de> serde::Deserialize<'de> for $Name {
+            fn deserialize<D: serde::Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+                let text = <String as serde::Deserialize>::deserialize(deserializer)?;
+                text.parse().map(Self).map_err(serde::de::Error::custom)
+            }
+        }
+
+        impl utoipa::PartialSchema for $Name {
+            fn schema() -> utoipa::openapi::RefOr<utoipa::openapi::Schema> {
+                $format.schema(Some($doc.trim()))
+            }
+        }
+
+        impl utoipa::ToSchema for $Name {}
+    )*};
+}
+pub(crate) use texts;
+
+texts! {
+    /// An account id with its check digits, such as `AB11-1001`.
+    AccountText(AccountId) as Format::ACCOUNT;
+    /// An asset code, such as `EUR`.
+    AssetText(AssetCode) as Format::ASSET;
+    /// Remittance information for the payee.
+    RemittanceText(Text<REMITTANCE_BYTES_MAX>) as Format::Text(REMITTANCE_BYTES_MAX);
+}

@@ -1,0 +1,337 @@
+//! `syndic hold`: two-phase payments.
+//!
+//! Every command can be run again: one that finds its work done says so and succeeds, and one that finds something else done
+//! under the same name fails.
+
+use crate::acting::parse;
+use crate::acting::{SigningArguments, act};
+use crate::context::{AssetBook, GlobalArguments, amount_text};
+use crate::failure::{Exit, Failure};
+use crate::showing::{table, text};
+use clap::{Args, Subcommand, ValueEnum};
+use serde::Serialize;
+use syndic_client::api::families::hold::{HOLD, HOLDS, Hold, HoldPage, HoldQuery, HoldStatus, HoldsQuery};
+use syndic_client::api::problem::ProblemKind;
+use syndic_client::api::text::AccountText;
+use syndic_client::client::{Client, ClientError};
+use syndic_client::time_text::{self, utc};
+use syndic_types::families::hold::{Action, HoldId, Instruction, Party, Terms};
+use syndic_types::numbers::Timestamp;
+
+/// The commands.
+#[derive(Debug, Subcommand)]
+pub(crate) enum HoldCommand {
+    /// Reserve an amount for a payee (try); the payer signs
+    Reserve(Reserve),
+    /// Raise the amount of a hold; the payer signs
+    Increase {
+        #[command(flatten)]
+        name: Name,
+        /// New total, including what was already captured
+        #[arg(value_parser = amount_text, allow_negative_numbers = true)]
+        total: String,
+        #[command(flatten)]
+        signing: SigningArguments,
+    },
+    /// Pay some or all of a hold to its payee (confirm); the payee signs
+    Capture(Capture),
+    /// Return the rest of a hold to its payer (cancel). If the hold does not exist yet, it can never be reserved
+    Release {
+        #[command(flatten)]
+        name: Name,
+        /// Party that signs. The payer can release a hold only after it has expired, or if its terms allow it
+        #[arg(long, value_enum, default_value_t = By::Payee)]
+        by: By,
+        #[command(flatten)]
+        signing: SigningArguments,
+    },
+    /// Show a hold
+    Show(Name),
+    /// List the open holds
+    List(List),
+}
+
+#[derive(Debug, Clone, Copy, ValueEnum)]
+pub(crate) enum By {
+    Payer,
+    Payee,
+}
+
+/// The name of a hold.
+#[derive(Debug, Args)]
+pub(crate) struct Name {
+    /// Reference that names the hold between payer and payee, such as an order number
+    #[arg(value_name = "REFERENCE")]
+    hold: String,
+    /// Payer's account
+    #[arg(long, value_name = "ACCOUNT")]
+    from: String,
+    /// Payee's account
+    #[arg(long, value_name = "ACCOUNT")]
+    to: String,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct Reserve {
+    #[command(flatten)]
+    name: Name,
+    /// Amount to reserve, such as 12.50
+    #[arg(value_parser = amount_text, allow_negative_numbers = true)]
+    amount: String,
+    /// Asset code
+    asset: String,
+    /// Time until the hold expires and is released automatically, such as 30m or 7d
+    #[arg(long = "for", value_name = "DURATION", default_value = "7d", value_parser = time_text::duration)]
+    lasts: u64,
+    /// Allow more than one capture
+    #[arg(long)]
+    multiple_captures: bool,
+    /// Allow the payer to raise the amount
+    #[arg(long)]
+    allow_increase: bool,
+    /// Allow the payer to release the hold before it expires
+    #[arg(long)]
+    payer_may_release: bool,
+    /// Purpose of the hold, at most 140 characters
+    #[arg(long, value_name = "TEXT")]
+    remittance: Option<String>,
+    #[command(flatten)]
+    signing: SigningArguments,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct Capture {
+    #[command(flatten)]
+    name: Name,
+    /// Amount to capture; all that remains if omitted
+    #[arg(value_parser = amount_text, allow_negative_numbers = true)]
+    amount: Option<String>,
+    /// Number of this capture; each number is paid once
+    #[arg(long, default_value_t = 1, value_name = "NUMBER", value_parser = clap::value_parser!(u32).range(1..))]
+    sequence: u32,
+    /// Return the rest to the payer, although the hold allows more captures
+    #[arg(long = "final")]
+    is_final: bool,
+    #[command(flatten)]
+    signing: SigningArguments,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct List {
+    /// Only holds of this payer
+    #[arg(long, value_name = "ACCOUNT")]
+    from: Option<String>,
+    /// Only holds in favour of this payee
+    #[arg(long, value_name = "ACCOUNT")]
+    to: Option<String>,
+    /// Include closed holds and fences
+    #[arg(long)]
+    closed: bool,
+}
+
+/// What a command works with.
+struct Work<'a> {
+    global: &'a GlobalArguments,
+    client: Client,
+    book: AssetBook,
+}
+
+/// The answer of a command that found its work done.
+#[derive(Serialize)]
+struct AlreadyDone {
+    state: &'static str,
+    code: &'static str,
+    hold: Hold,
+}
+
+pub(crate) async fn run(global: &GlobalArguments, command: &HoldCommand) -> Result<(), Failure> {
+    let client = global.client()?;
+    let work = Work { global, book: AssetBook::load(&client).await?, client };
+    match command {
+        HoldCommand::Reserve(reserve) => work.reserve(reserve).await,
+        HoldCommand::Capture(capture) => work.capture(capture).await,
+        HoldCommand::Increase { name, total, signing } => {
+            let (id, _, asset) = work.reserved(name).await?;
+            let total = work.book.amount(total, &asset)?;
+            let is_done = |hold: &Hold| hold.allow_increase && hold.total.0 == total.get();
+            work.once(id, Action::Increase { total }, signing, "hold_total_not_higher", is_done).await
+        }
+        HoldCommand::Release { name, by, signing } => {
+            let by = match by {
+                By::Payer => Party::Payer,
+                By::Payee => Party::Payee,
+            };
+            let is_done = |hold: &Hold| !matches!(hold.status, HoldStatus::Open | HoldStatus::Captured);
+            work.once(name.id()?, Action::Release { by }, signing, "hold_released", is_done).await
+        }
+        HoldCommand::Show(name) => {
+            let hold: Hold = work.client.fetch(HOLD, &HoldQuery::from(&name.id()?)).await?;
+            global.answer(&hold, || work.describe(&hold));
+            Ok(())
+        }
+        HoldCommand::List(list) => work.list(list).await,
+    }
+}
+
+impl Name {
+    fn id(&self) -> Result<HoldId, Failure> {
+        Ok(HoldId {
+            payer: parse("--from", &self.from)?,
+            payee: parse("--to", &self.to)?,
+            reference: parse("reference", &self.hold)?,
+        })
+    }
+}
+
+fn asset_of(hold: &Hold) -> String {
+    hold.asset.as_ref().map(|asset| asset.0.to_string()).unwrap_or_default()
+}
+
+const fn status_text(status: HoldStatus) -> &'static str {
+    match status {
+        HoldStatus::Open => "open",
+        HoldStatus::Captured => "captured",
+        HoldStatus::Released => "released",
+        HoldStatus::Expired => "expired",
+        HoldStatus::Fenced => "fenced",
+    }
+}
+
+impl Work<'_> {
+    async fn find(&self, id: &HoldId) -> Result<Option<Hold>, Failure> {
+        match self.client.fetch(HOLD, &HoldQuery::from(id)).await {
+            Ok(hold) => Ok(Some(hold)),
+            Err(ClientError::Problem(problem)) if problem.code == ProblemKind::NotFound => Ok(None),
+            Err(error) => Err(error.into()),
+        }
+    }
+
+    /// A hold that was reserved, and its asset.
+    async fn reserved(&self, name: &Name) -> Result<(HoldId, Hold, String), Failure> {
+        let id = name.id()?;
+        let hold = self.find(&id).await?.ok_or_else(|| {
+            let failure =
+                Failure::usage(format!("there is no hold {:?} from {} to {}", id.reference, id.payer, id.payee));
+            failure.code("no_hold").hint(format!("`syndic hold list --from {}` lists the payer's holds", id.payer))
+        })?;
+        if hold.status == HoldStatus::Fenced {
+            return Err(Failure::new(Exit::Refused, self.describe(&hold)).code("released_before"));
+        }
+        let asset = asset_of(&hold);
+        Ok((id, hold, asset))
+    }
+
+    async fn reserve(&self, reserve: &Reserve) -> Result<(), Failure> {
+        let amount = self.book.amount(&reserve.amount, &reserve.asset)?;
+        let terms = Terms {
+            asset: parse("asset", &reserve.asset)?,
+            expires: reserve.signing.begun().saturating_add(reserve.lasts),
+            multiple_captures: reserve.multiple_captures,
+            allow_increase: reserve.allow_increase,
+            payer_may_release: reserve.payer_may_release,
+            remittance: parse("--remittance", reserve.remittance.as_deref().unwrap_or_default())?,
+        };
+        // One that has ended unpaid reserves nothing: its try must not count as done.
+        let is_done = |hold: &Hold| {
+            let flags = (hold.multiple_captures, hold.allow_increase, hold.payer_may_release);
+            matches!(hold.status, HoldStatus::Open | HoldStatus::Captured)
+                && (asset_of(hold), hold.total.0) == (reserve.asset.clone(), amount.get())
+                && flags == (reserve.multiple_captures, reserve.allow_increase, reserve.payer_may_release)
+        };
+        self.once(reserve.name.id()?, Action::Reserve { amount, terms }, &reserve.signing, "hold_exists", is_done).await
+    }
+
+    async fn capture(&self, capture: &Capture) -> Result<(), Failure> {
+        let (id, hold, asset) = self.reserved(&capture.name).await?;
+        let asked = capture.amount.as_ref().map(|text| self.book.amount(text, &asset)).transpose()?;
+        let amount = asked.unwrap_or(syndic_types::numbers::Amount::new(hold.remaining.0));
+        let (sequence, is_final) = (capture.sequence, capture.is_final);
+        // Only the last capture can be compared: for an earlier one the ledger's refusal stands.
+        let is_done = |hold: &Hold| {
+            let is_same = match asked {
+                Some(asked) => hold.last_capture_amount.is_some_and(|last| last.0 == asked.get()),
+                None => hold.captured == hold.total,
+            };
+            hold.captures == sequence && is_same && (!is_final || hold.status == HoldStatus::Captured)
+        };
+        self.once(id, Action::Capture { sequence, amount, is_final }, &capture.signing, "capture_repeated", is_done)
+            .await
+    }
+
+    /// Sends an instruction unless the hold shows that it was carried out, before or by a copy that won the race.
+    async fn once(
+        &self,
+        id: HoldId,
+        action: Action,
+        signing: &SigningArguments,
+        code: &'static str,
+        is_done: impl Fn(&Hold) -> bool,
+    ) -> Result<(), Failure> {
+        let hold = match self.find(&id).await? {
+            Some(hold) if is_done(&hold) => hold,
+            found => {
+                let book = self.book.paying_in(&found.as_ref().map(asset_of).unwrap_or_default());
+                let signing = SigningArguments { is_idempotent: true, ..signing.clone() };
+                let instruction = Instruction { hold: id.clone(), action }.into();
+                let Err(failure) = act(self.global, &self.client, &signing, &book, vec![instruction]).await else {
+                    return Ok(());
+                };
+                self.find(&id).await.ok().flatten().filter(is_done).ok_or(failure)?
+            }
+        };
+        let answer = AlreadyDone { state: "applied", code, hold };
+        self.global.answer_done(&answer, || format!("already done, not done again: {}", self.describe(&answer.hold)));
+        Ok(())
+    }
+
+    fn describe(&self, hold: &Hold) -> String {
+        let name = format!("hold {:?} from {} to {}", hold.reference.0, hold.payer.0, hold.payee.0);
+        let Some(expires) = hold.expires else {
+            return format!("{name} was released at {}, before it was reserved", utc(Timestamp::new(hold.created.0)));
+        };
+        let [total, captured, remaining] =
+            [hold.total, hold.captured, hold.remaining].map(|units| self.book.text(units.0, &asset_of(hold)));
+        let purpose = hold.remittance.as_ref().map(|text| format!(": {}", text.0)).unwrap_or_default();
+        let rest = match hold.status {
+            HoldStatus::Open => format!(", {remaining} remains until {}", utc(Timestamp::new(expires.0))),
+            _ => String::new(),
+        };
+        format!("{name} is {}: {captured} of {total} captured{rest}{purpose}", status_text(hold.status))
+    }
+
+    async fn list(&self, list: &List) -> Result<(), Failure> {
+        let account =
+            |option, text: &Option<String>| text.as_ref().map(|text| parse(option, text).map(AccountText)).transpose();
+        let (payer, payee) = (account("--from", &list.from)?, account("--to", &list.to)?);
+        let mut query = HoldsQuery { payer, payee, closed: Some(list.closed), after: None, limit: Some(u32::MAX) };
+        let mut all = HoldPage { holds: Vec::new(), next: None };
+        loop {
+            let page: HoldPage = self.client.fetch(HOLDS, &query).await?;
+            all.holds.extend(page.holds);
+            query.after = page.next;
+            if query.after.is_none() {
+                break;
+            }
+        }
+        all.holds.sort_by_key(|hold| hold.created);
+        self.global.answer(&all, || {
+            let mut rows = table(["reference", "payer", "payee", "status", "remaining", "captured", "expires"]);
+            for hold in &all.holds {
+                let amount = |units| {
+                    hold.asset.as_ref().map(|asset| self.book.text(units, asset.0.as_str())).unwrap_or_default()
+                };
+                rows.add_row([
+                    hold.reference.0.to_string(),
+                    hold.payer.0.to_string(),
+                    hold.payee.0.to_string(),
+                    status_text(hold.status).to_owned(),
+                    amount(hold.remaining.0),
+                    amount(hold.captured.0),
+                    hold.expires.map(|time| utc(Timestamp::new(time.0))).unwrap_or_default(),
+                ]);
+            }
+            if all.holds.is_empty() { "no holds".to_owned() } else { text(&rows) }
+        });
+        Ok(())
+    }
+}

@@ -1,0 +1,117 @@
+//! The keys of the configuration, with their defaults and meanings.
+
+/// Every key, whether it must be given, what it is when it is not, and what it means.
+pub const KEYS: &[Key] = &[
+    Key { name: "institution", default: None, meaning: "code of the institution that runs this node, such as YZ" },
+    Key { name: "genesis", default: Some("genesis.json"), meaning: "path of the network's genesis file" },
+    Key {
+        name: "data",
+        default: Some("data"),
+        meaning: "directory that holds the chain, the batches and the vote journal",
+    },
+    Key {
+        name: "node_key",
+        default: Some("node.key"),
+        meaning: "path of the node key file; the key identifies this node to its peers",
+    },
+    Key {
+        name: "listen",
+        default: Some("127.0.0.1:7000"),
+        meaning: "address and port on which the node accepts connections from peers",
+    },
+    Key {
+        name: "api",
+        default: Some("127.0.0.1:7100"),
+        meaning: "address and port of the HTTP API; must be a loopback address",
+    },
+    Key {
+        name: "peers",
+        default: Some(""),
+        meaning: "comma-separated peer addresses as CODE=host:port; repeat a code to give fallback addresses. Use \
+                  CODE=KEY@host:port if the peer's node key was replaced before this node joined or while it was \
+                  offline",
+    },
+    Key {
+        name: "observe",
+        default: Some("false"),
+        meaning: "if true, the node follows the chain without a vote journal and never votes; use it when the vote \
+                  journal is lost",
+    },
+    Key {
+        name: "founder",
+        default: Some("true"),
+        meaning: "set to false if the genesis does not list this node's keys, because its institution joined later or \
+                  governance replaced the keys",
+    },
+    Key {
+        name: "snapshot_every",
+        default: Some("600"),
+        meaning: "minimum seconds between the snapshots that this node takes at epoch ends for state sync; 0 disables \
+                  snapshots",
+    },
+    Key {
+        name: "keep",
+        default: Some("0"),
+        meaning: "retention of blocks, receipts and batches in seconds, at least 10800; 0 keeps the full history",
+    },
+    Key {
+        name: "begin",
+        default: Some("snapshot"),
+        meaning: "how a node without a chain starts: `snapshot` uses state sync; `genesis` executes every block and so \
+                  has the full history",
+    },
+    Key {
+        name: "rejoin_after",
+        default: Some("cheaper"),
+        meaning: "when a node with limited retention resyncs from a snapshot instead of catching up block by block: \
+                  `cheaper` when that is less work, or a number of seconds that it must be behind",
+    },
+    Key {
+        name: "protocol",
+        default: Some("newest"),
+        meaning: "highest protocol version that the node supports: `newest`, or a version number to rehearse an \
+                  upgrade",
+    },
+    Key {
+        name: "ready_behind",
+        default: Some("20"),
+        meaning: "number of blocks that a ready node may fall behind its peers and still report ready, at least 2",
+    },
+    Key {
+        name: "ready_late",
+        default: Some("5"),
+        meaning: "seconds that the next block may be overdue, in addition to four idle intervals, before the node \
+                  reports not ready",
+    },
+    Key {
+        name: "table_every",
+        default: Some("8192"),
+        meaning: "flush threshold of the write buffer in KiB; a lower value uses less memory but causes more disk \
+                  writes",
+    },
+    Key {
+        name: "clock_jumps",
+        default: Some("ignore"),
+        meaning: "handling of system clock jumps of more than 5 seconds: `ignore` accepts a jump only if it matches \
+                  the peers' time; `follow` accepts every jump",
+    },
+    Key {
+        name: "chain_time",
+        default: Some(""),
+        meaning: "only after a block was dated in the future: CHAIN@REAL, the same on all nodes; the node then runs on the \
+                  chain's time, a tenth slower than real time, until the two meet",
+    },
+    Key { name: "log_level", default: Some("info"), meaning: "log level: error, warn, info, debug or trace" },
+    Key { name: "log_format", default: Some("text"), meaning: "log format: text or json" },
+];
+
+/// A key of the configuration.
+#[derive(Debug)]
+pub struct Key {
+    /// Its name.
+    pub name: &'static str,
+    /// Its value when it is not given; none if it must be given.
+    pub default: Option<&'static str>,
+    /// What it means.
+    pub meaning: &'static str,
+}

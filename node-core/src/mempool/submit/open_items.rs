@@ -1,0 +1,61 @@
+//! What keeps an account from being closed. The ledger only counts it; the node can list it.
+
+use super::SubmitError;
+use syndic_api_schema::lookup::Lookup;
+use syndic_ledger::{reservation, reservation_prefixes};
+use syndic_storage::{ChainStore, StatePrefix, StorageError};
+use syndic_types::account::AccountId;
+use syndic_types::families::refusal::Money;
+use syndic_types::instruction::Instruction;
+use syndic_types::receipt::RefusalReason;
+use syndic_types::state::{StateKey, StateValue};
+use syndic_types::time_text::utc;
+use syndic_types::transaction::Transaction;
+
+/// The most items in a message.
+const LISTED_MAX: usize = 20;
+/// The most entries of one kind that are read for it.
+const READ_MAX: usize = 100_000;
+
+/// Adds the list to the refusal of an `AccountClose` that its institution signed.
+pub(super) fn with_open_items(mut error: SubmitError, transaction: &Transaction, store: &ChainStore) -> SubmitError {
+    if let SubmitError::DryRun { refusal, message, .. } = &mut error
+        && let Some(Instruction::AccountClose { account }) =
+            transaction.instructions.get(usize::from(refusal.instruction))
+        && !matches!(
+            refusal.reason,
+            RefusalReason::Unauthorised(_) | RefusalReason::InstitutionInactive(_) | RefusalReason::NoInstitution(_)
+        )
+        && let Ok(mut items) = open_items(store, *account)
+        && !items.is_empty()
+    {
+        let more = if items.len() > LISTED_MAX { "; and more" } else { "" };
+        items.truncate(LISTED_MAX);
+        *message = format!("{message}. Still open: {}{more}", items.join("; "));
+    }
+    error
+}
+
+fn open_items(store: &ChainStore, account: AccountId) -> Result<Vec<String>, StorageError> {
+    let snapshot = store.snapshot()?;
+    let decimals_of = |asset| Lookup(&|key| snapshot.get(key).ok().flatten()).decimals(asset);
+    let (money, mut items) = (Money::new(&decimals_of), Vec::new());
+    for entry in snapshot.scan(StatePrefix::HoldingsOf(account), None)?.take(LISTED_MAX + 1) {
+        if let (StateKey::Holding(_, asset), StateValue::Holding(holding)) = entry? {
+            let parts = [(holding.available, "available"), (holding.held, "reserved")];
+            let parts = parts.into_iter().filter(|(amount, _)| !amount.is_zero());
+            items.extend(parts.map(|(amount, state)| format!("{} {state}", money.of(amount, asset))));
+        }
+    }
+    for prefix in reservation_prefixes() {
+        for entry in snapshot.scan(StatePrefix::Of(prefix), None)?.take(READ_MAX) {
+            let (key, value) = entry?;
+            let open = reservation(&key, &value).filter(|open| open.owner == account || open.others.contains(&account));
+            items.extend(open.map(|open| format!("{} until {}", open.name, utc(open.until))));
+            if items.len() > LISTED_MAX {
+                return Ok(items);
+            }
+        }
+    }
+    Ok(items)
+}
