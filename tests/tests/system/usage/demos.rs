@@ -92,3 +92,15 @@ fn generated_coupons_are_redeemed_as_the_files_say_and_what_must_be_is_refused()
 fn a_year_of_coupons_is_redeemed_as_the_files_say_and_what_must_be_is_refused() {
     check_coupons(&with_data(), 27);
 }
+
+#[test]
+fn two_phase_orders_are_paid_once_despite_lost_messages_and_a_killed_coordinator() {
+    let report = demo(&Shell::in_checkout(), "", "tcc --orders 20 --json").json();
+    assert_eq!(report["orders"], 20, "{report}");
+    assert_eq!(report["held"], "0.00 EUR", "{report}");
+    assert_eq!(report["paid_twice"], 0, "{report}");
+    assert_eq!(report["coordinator_kills"], 3, "{report}");
+    assert_eq!(report["confirmed"], report["holds"]["captured"], "{report}");
+    assert_eq!(report["late_reserves_refused"], report["faults"]["reserve.delay"], "{report}");
+    assert_eq!(report["is_sound"], true, "{report}");
+}
