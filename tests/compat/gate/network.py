@@ -65,14 +65,17 @@ class Node:
         self.api.request("/v1/status")
         return self.api.get("/v1/status")
 
-    def verify(self, binaries: Binaries) -> None:
-        """Replays the chain of the stopped node from genesis and compares every state root."""
-        binaries.run("syndic-node", "verify", "--config", str(self.config))
+    def verify(self, binaries: Binaries) -> str:
+        """Replays the chain of the stopped node from genesis, compares every state root, and returns the report."""
+        return binaries.run("syndic-node", "verify", "--config", str(self.config))
+
+    def log(self) -> str:
+        """The output of all processes that have run in this node's directory."""
+        path = self.directory / "node.log"
+        return path.read_text(errors="replace") if path.exists() else ""
 
     def log_tail(self) -> str:
-        log = self.directory / "node.log"
-        lines = log.read_text(errors="replace").splitlines()[-LOG_LINES_SHOWN:] if log.exists() else []
-        return "".join(f"\n  {self.name}: {line}" for line in lines)
+        return "".join(f"\n  {self.name}: {line}" for line in self.log().splitlines()[-LOG_LINES_SHOWN:])
 
 
 class Network:

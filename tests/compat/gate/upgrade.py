@@ -1,24 +1,20 @@
-"""The `upgrade` check: a rolling upgrade from the binaries of a release to the current ones, under load."""
+"""The `upgrade` check: a rolling upgrade from a release under load, and then the vote for protocol 3."""
 
+import re
 from dataclasses import replace
 
-from gate import metrics, old_build
+from gate import old_build, penalties
+from gate.activation import Activation
+from gate.binaries import Binaries
 from gate.expect import expect, require
 from gate.load import Load
 from gate.network import Network, Node
+from gate.protocol_3 import PROTOCOL, Customer
 from gate.release import Context
 
 # Short epochs, so that every mix of versions also passes an election.
 EPOCH_SECONDS = 10
 PAYMENTS_PER_NODE_AND_STAGE = 20
-# A node counts here what it holds against its peers.
-PENALTY_METRICS = (
-    "syndic_network_violations_total",
-    "syndic_network_refused_banned_total",
-    "syndic_batches_invalid_total",
-    "syndic_messages_invalid_total",
-    "syndic_evidence_seen_total",
-)
 
 
 def check(context: Context) -> str:
@@ -26,34 +22,70 @@ def check(context: Context) -> str:
     old = replace(current, directory=context.old_bin or old_build.build(context.release))
     version = old.run("syndic-node", "--version")
     require(context.release.version in version.split(), f"{old.directory} holds {version.strip()}, not the release")
+    for binaries, phrases in ((old, penalties.RELEASED_PHRASES), (current, penalties.CURRENT_PHRASES)):
+        penalties.expect_phrases_in((binaries.directory / "syndic-node").read_bytes(), phrases)
     network = Network(current.workdir, context.base_port)
     network.create(old, EPOCH_SECONDS)
-    load = Load(network)
+    load, customer = Load(network), Customer(network, current)
     with network.running(old):
+        # An unreleased build has the version number of the last release, so only this tells the two apart.
+        known = network.nodes[0].status()["protocol"]["known"]
+        require(known < PROTOCOL, f"{old.directory} already supports protocol {known}")
         load.open_accounts()
+        customer.open_accounts()
         with load.flowing():
-            expect_progress(network, load, upgraded=0)
-            for upgraded, node in enumerate(network.nodes, start=1):
-                # Counters restart with the process, so they are read before it stops.
-                expect_no_penalties(node)
-                node.stop()
-                others = [other for other in network.nodes if other is not node]
-                load.wait_for_payments(others, PAYMENTS_PER_NODE_AND_STAGE)
-                node.start(current)
-                network.wait_until_voting()
-                expect_progress(network, load, upgraded)
+            expect_progress(network, load, "before the upgrade")
+            upgrade_nodes(network, load, customer, current)
+            activate(network, load, customer, current)
         payments = load.payments()
-        network.expect_agreement(max(payment.height for payment in payments))
+        height = max(payment.height for payment in payments)
+        network.expect_agreement(height)
+        customer.expect_nothing_else_in_blocks({payment.transaction for payment in payments})
+        network.expect_sound_audit(current)
         for node in network.nodes:
             load.expect_paid_exactly_once(node.api)
-            expect_no_penalties(node)
-        network.expect_sound_audit(current)
+        for node in network.nodes:
+            penalties.expect_none(node)
     for node in network.nodes:
-        node.verify(current)
-    return f"{len(network.nodes)} nodes upgraded, {len(payments)} payments each made exactly once"
+        penalties.expect_none_logged(node)
+        expect_verified(node, current, height)
+    return (
+        f"{len(network.nodes)} nodes upgraded, {customer.refused} early transactions refused, "
+        f"protocol {PROTOCOL} activated, {len(payments)} payments each made exactly once, {height} blocks verified"
+    )
 
 
-def expect_progress(network: Network, load: Load, upgraded: int) -> None:
+def upgrade_nodes(network: Network, load: Load, customer: Customer, current: Binaries) -> None:
+    for upgraded, node in enumerate(network.nodes, start=1):
+        penalties.expect_none(node)
+        node.stop()
+        others = [other for other in network.nodes if other is not node]
+        load.wait_for_payments(others, PAYMENTS_PER_NODE_AND_STAGE)
+        node.start(current)
+        network.wait_until_voting()
+        customer.expect_refusals(network.nodes[:upgraded])
+        expect_progress(network, load, f"{upgraded} of {len(network.nodes)} nodes upgraded")
+
+
+def activate(network: Network, load: Load, customer: Customer, current: Binaries) -> None:
+    activation = Activation(network, current, PROTOCOL)
+    activation.propose()
+    # By now all nodes have reported support and an epoch has ended: only the vote is missing.
+    customer.expect_refusals(network.nodes)
+    activation.approve()
+    activation.wait_until_active()
+    customer.pay()
+    expect_progress(network, load, f"protocol {PROTOCOL} active")
+
+
+def expect_verified(node: Node, current: Binaries, height: int) -> None:
+    """The replay must cover all blocks from genesis to `height`, which is after the activation."""
+    report = node.verify(current)
+    blocks = re.search(r"verified (\d+) blocks", report)
+    require(blocks is not None and int(blocks[1]) >= height, f"{node.name} did not verify {height} blocks: {report}")
+
+
+def expect_progress(network: Network, load: Load, stage: str) -> None:
     """Every node takes payments and leads a block, an epoch ends, and all agree on the state.
 
     Three nodes are a quorum, so a growing chain alone would not show that the fourth takes part.
@@ -76,10 +108,5 @@ def expect_progress(network: Network, load: Load, upgraded: int) -> None:
     network.eventually(every_node_has_led_and_an_epoch_has_ended)
     network.expect_agreement(height)
     for node in network.nodes:
-        expect_no_penalties(node)
-    print(f"{upgraded} of {len(network.nodes)} nodes upgraded: height {height}, {len(load.payments())} payments")
-
-
-def expect_no_penalties(node: Node) -> None:
-    totals = metrics.totals(metrics.scrape(node.api))
-    expect(f"penalties that {node.name} gave its peers", totals, dict.fromkeys(PENALTY_METRICS, 0.0))
+        penalties.expect_none(node)
+    print(f"{stage}: height {height}, {len(load.payments())} payments")
