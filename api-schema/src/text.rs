@@ -1,11 +1,9 @@
 //! Ids and texts as JSON strings, each with its format and bounds in the OpenAPI description.
 
-use serde::Serializer;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::codec::{TEXT_CHARACTERS_MAX, Text};
 use syndic_types::instruction::REMITTANCE_BYTES_MAX;
-use utoipa::PartialSchema;
 use utoipa::openapi::schema::{ObjectBuilder, SchemaFormat, Type};
 use utoipa::openapi::{RefOr, Schema};
 

@@ -12,6 +12,7 @@
 pub mod election;
 pub mod leader_schedule;
 pub mod progress;
+pub mod received;
 pub mod recovery;
 pub mod turns;
 

@@ -143,7 +143,7 @@ fn check_signers(
             by.push(code.to_string());
         }
     }
-    if signed.saturating_mul(3) > total.saturating_mul(2) {
+    if syndic_types::recovery::is_enough_stake(signed, total) {
         return Ok(());
     }
     let by = if by.is_empty() { "nobody".to_owned() } else { by.join(", ") };

@@ -1,4 +1,4 @@
-//! The node: wiring, the only clock, the only randomness, every task and queue. Start reading at [`pipeline`].
+//! The node process: its commands, background tasks and state sync. Start reading at [`pipeline`].
 
 pub mod commands;
 pub mod decoders;

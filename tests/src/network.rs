@@ -2,6 +2,7 @@
 
 pub mod browser;
 pub mod fixture;
+mod http;
 pub mod market;
 pub mod members;
 pub mod ports;

@@ -12,6 +12,9 @@ use page::{Definition, Type};
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
+/// The most characters in any text.
+const CHARACTERS_MAX: usize = 140;
+
 /// A decoded value.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Value {
@@ -238,10 +241,17 @@ impl Reader<'_> {
                 let count = self.count(*max)?;
                 let bytes = self.take(count)?.to_vec();
                 let is_text = std::str::from_utf8(&bytes).is_ok_and(|text| !text.chars().any(is_control));
+                if is_text && String::from_utf8_lossy(&bytes).chars().count() > CHARACTERS_MAX {
+                    return Err(self.fault("at most 140 characters"));
+                }
                 if is_text { Ok(Value::Counted(bytes)) } else { Err(self.fault("text without control characters")) }
             }
-            Type::List(max, element) => {
+            Type::Unused => Err(self.fault("a known tag")),
+            Type::List(min, max, element) => {
                 let count = self.count(*max)?;
+                if count < *min {
+                    return Err(self.fault("the list is not empty"));
+                }
                 let mut elements = Vec::new();
                 for _ in 0..count {
                     elements.push(self.value(element)?);

@@ -94,3 +94,8 @@ impl SignedRecovery {
         self.signatures.iter().map(check).collect()
     }
 }
+
+/// Whether the operators of so much of the total stake can order a recovery: more than two thirds.
+pub const fn is_enough_stake(signed: u128, total: u128) -> bool {
+    signed.saturating_mul(3) > total.saturating_mul(2)
+}

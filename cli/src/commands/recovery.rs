@@ -197,7 +197,7 @@ async fn show(
             ]);
         }
         let place = file.display();
-        let next = if signed * 3 > total * 2 {
+        let next = if syndic_types::recovery::is_enough_stake(signed, total) {
             format!(
                 "the threshold is reached. Every operator stops their node, runs `syndic-node recover {place}` in \
                  the directory of its node.toml, and starts it again"

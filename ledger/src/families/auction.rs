@@ -333,7 +333,7 @@ impl<S: StateRead> Execution<'_, '_, S> {
             _ => seller,
         };
         for (by, deposit) in unrevealed(&state) {
-            // Who is frozen could not reveal: the deposit is not lost. What that costs stands in `docs/reference/ledger/README.md`.
+            // Who is frozen could not reveal: the deposit is not lost. What that costs stands in `docs/reference/ledger/auctions.md`.
             let could_reveal = self.standing(by)?.may_act().is_ok() && self.holding(by, currency)?.may_pay().is_ok();
             if could_reveal {
                 self.exchange_reserved(by, heir, currency, deposit)?;

@@ -1,4 +1,4 @@
-//! Auctions, as `docs/reference/ledger/README.md` says.
+//! Auctions, as `docs/reference/ledger/auctions.md` says.
 
 use crate::reference::{Model, Rule};
 use syndic_types::account::AccountId;

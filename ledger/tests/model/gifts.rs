@@ -1,4 +1,4 @@
-//! Gifts, as `docs/reference/ledger/README.md` says.
+//! Gifts, as `docs/reference/ledger/gifts.md` says.
 
 use crate::consortium::Standing;
 use crate::reference::{Account, Model, Rule, Status};

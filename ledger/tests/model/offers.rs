@@ -1,4 +1,4 @@
-//! Offers, as `docs/reference/ledger/README.md` says.
+//! Offers, as `docs/reference/ledger/offers.md` says.
 
 use crate::reference::{Model, Rule};
 use syndic_types::account::AccountId;

@@ -1,4 +1,4 @@
-//! Payment requests, as `docs/reference/ledger/README.md` says.
+//! Payment requests, as `docs/reference/ledger/requests.md` says.
 
 use crate::reference::{Model, Rule};
 use syndic_types::account::AccountId;

@@ -1,4 +1,4 @@
-//! Vouchers, as `docs/reference/ledger/README.md` says.
+//! Vouchers, as `docs/reference/ledger/vouchers.md` says.
 
 use crate::reference::{Model, Rule};
 use syndic_types::account::AccountId;

@@ -4,6 +4,8 @@
 //!   and named the next set;
 //! - what is in force changes as a whole, on the agreement thread.
 
+pub use syndic_consensus::progress::ends;
+
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, PoisonError};
 use syndic_consensus::agreement::Disagreement;
@@ -158,11 +160,6 @@ pub fn resume(store: &ChainStore, first: &EpochTerms) -> Result<EpochInForce, St
     let turns = turns_until_now(store, &EpochInForce::of(terms.clone())?)?;
     let next = EpochInForce::of(elect(store, &terms, &last, &turns)?)?;
     if named == Some(next.terms.digest()) { Ok(next) } else { EpochInForce::of(terms) }
-}
-
-/// Whether a block is the last one of its epoch, which ends at a time. The genesis block never is.
-pub fn ends(block: &Block, end: Timestamp) -> bool {
-    block.timestamp >= end && block.height.get() > 0
 }
 
 /// The turns of an epoch up to the last block that is executed.

@@ -5,7 +5,6 @@ mod peer_score;
 
 use super::consensus::Event;
 use super::fetch::peer_score::{ALONE_MAX, Asked, Cause};
-use super::inbound::can_be_ordered;
 use super::persist::{Keep, Origin};
 use crate::steps::consensus::restart::known_batch;
 use std::collections::BTreeMap;
@@ -14,6 +13,7 @@ use std::sync::mpsc::SyncSender;
 use std::sync::{Arc, Once};
 use std::time::Duration;
 use syndic_consensus::agreement::{Fetch, Input, Proven};
+use syndic_consensus::received::{can_be_ordered, lead_up_to};
 use syndic_node_core::chain::disaster_recovery::{self, LostQuorumError, Recoveries};
 use syndic_node_core::context::Shared;
 use syndic_node_core::process::clock;
@@ -441,7 +441,7 @@ impl Fetcher {
         });
         let (proven, finality) = checked.await.ok()?.ok()?;
         // Nothing is fetched for blocks that nobody proved.
-        if !hang_together(&blocks, &finality) {
+        if !lead_up_to(&blocks, &finality) {
             return None;
         }
         let count = blocks.len();
@@ -476,11 +476,4 @@ impl Fetcher {
             tokio::spawn(async move { this.batches(missing, Cause::Wanted, Duration::MAX).await });
         }
     }
-}
-
-/// Whether each block names the one before it as its parent, and the last is the one that is proven: then all are final.
-fn hang_together(blocks: &[Block], finality: &Finality) -> bool {
-    let digests: Vec<Digest> = blocks.iter().map(Block::digest).collect();
-    let are_linked = digests.iter().zip(blocks.iter().skip(1)).all(|(digest, next)| next.parent == *digest);
-    are_linked && digests.last().is_some_and(|last| finality.block() == Some(*last))
 }

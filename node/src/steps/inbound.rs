@@ -12,11 +12,12 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::sync::mpsc::SyncSender;
 use syndic_consensus::agreement::Input;
+use syndic_consensus::received::can_be_ordered;
 use syndic_network::{InboundBatch, InboundMessage, Verdict};
 use syndic_node_core::context::Shared;
 use syndic_node_core::process::clock;
 use syndic_node_core::process::status::{PeerReport, add};
-use syndic_types::batch::{BATCH_WINDOW_MILLISECONDS, Batch, BatchContent};
+use syndic_types::batch::Batch;
 use syndic_types::hash::Digest;
 use syndic_types::message::Message;
 use syndic_types::numbers::{Epoch, Timestamp};
@@ -32,8 +33,6 @@ const VERIFICATIONS_MAX: usize = 2;
 const TELL_END_EVERY: u64 = 100;
 /// A vote so many views behind the final one may just be late.
 const LATE_VIEWS: u64 = 16;
-/// How far ahead of this node's clock a batch may have been made, in milliseconds.
-const CREATED_AHEAD_MAX: u64 = 60_000;
 
 /// While so many final blocks wait for this node's executor it takes nothing that makes more of them final; later it catches up
 /// like a node that was away. Far more than a node that catches up lets wait.
@@ -257,13 +256,6 @@ async fn judge(
             Verdict::Reject
         }
     }
-}
-
-/// Whether a block may list a batch now or soon, by this node's clock and epoch. Its author may be an epoch ahead.
-pub(super) fn can_be_ordered(batch: &BatchContent, now: Timestamp, epoch: Epoch) -> bool {
-    let is_stale =
-        now.since(batch.created) >= BATCH_WINDOW_MILLISECONDS || batch.created.since(now) > CREATED_AHEAD_MAX;
-    !is_stale && batch.epoch.since(epoch) <= 1 && epoch.since(batch.epoch) <= 1
 }
 
 /// Decodes a batch and gives it if it has to be verified; it arrives from then on.

@@ -86,8 +86,7 @@ async fn due(shared: &Arc<Shared>, vote_key: &SecretKey, now: Timestamp) -> Vec<
     // Who has stopped votes with another key only. Were it elected all the same, it would be jailed.
     let has_stopped = shared.vote_key == Some(vote_key.public())
         && shared.board.agreement().is_none_or(|report| matches!(report.voting, VotingState::Stopped { .. }));
-    if parameters.epoch_length > 0
-        && now >= epoch.terms.second_half()
+    if syndic_consensus::progress::is_readiness_due(&epoch.terms, now)
         && is_candidate
         && !has_said
         && !has_stopped

@@ -3,6 +3,7 @@
 
 mod ballots;
 mod certificates;
+mod conservation;
 mod due_blocks;
 mod elections;
 mod evidence;
@@ -20,8 +21,10 @@ pub use promises::PromisesChecker;
 pub use tallies::Standing;
 
 use super::disk::Disk;
+use super::ledger::State;
 use super::plan::Plan;
 use ballots::Ballots;
+use conservation::ConservationChecker;
 use due_blocks::DueBlocksChecker;
 use elections::ElectionsChecker;
 use evidence::EvidenceChecker;
@@ -52,6 +55,7 @@ pub struct Checkers {
     /// Every final block.
     pub final_blocks: FinalBlocksChecker,
     ballots: Ballots,
+    conservation: ConservationChecker,
     due_blocks: DueBlocksChecker,
     elections: ElectionsChecker,
     evidence: EvidenceChecker,
@@ -73,6 +77,7 @@ impl Checkers {
             promises: PromisesChecker::default(),
             final_blocks: FinalBlocksChecker::new(genesis),
             ballots: Ballots::new(plan.institutions(), first.content(), liars.iter().copied()),
+            conservation: ConservationChecker::default(),
             due_blocks: DueBlocksChecker::default(),
             elections: ElectionsChecker::new(plan),
             evidence: EvidenceChecker::new(liars.into_iter().collect()),
@@ -95,6 +100,12 @@ impl Checkers {
         if let Err(broken) = result {
             self.broken.get_or_insert(broken);
         }
+    }
+
+    /// A block was executed for the first time: it applied these instructions and left this state.
+    pub fn executed(&mut self, block: (Digest, &Block), applied: &[Instruction], state: &State) {
+        let result = self.conservation.executed(block, applied, state);
+        self.note(result);
     }
 
     /// A node starts from an older disk of a validator, whose own votes it may lack.

@@ -12,15 +12,18 @@ use std::sync::Arc;
 use syndic_consensus::agreement::BatchInfo;
 use syndic_consensus::election::Elector;
 use syndic_ledger::{Effects, StateRead, Unreadable};
+use syndic_types::account::{AccountId, KeySet};
+use syndic_types::asset::{AssetKind, Power, Powers};
 use syndic_types::batch::{Batch, BatchContent, CheckedBatch};
 use syndic_types::block::Block;
 use syndic_types::codec::{List, Text, Version};
-use syndic_types::genesis::{Genesis, GenesisInstitution, Parameters};
+use syndic_types::families::hold::Action;
+use syndic_types::genesis::{Genesis, GenesisAccount, GenesisAsset, GenesisInstitution, Parameters};
 use syndic_types::governance::Admission;
 use syndic_types::hash::{self, Context, Digest};
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::Instruction;
-use syndic_types::numbers::{Epoch, Timestamp};
+use syndic_types::numbers::{Amount, Epoch, Timestamp};
 use syndic_types::receipt::Outcome;
 use syndic_types::signature::{PublicKey, Signature};
 use syndic_types::state::{InstitutionState, StateKey, StateValue};
@@ -82,6 +85,14 @@ impl State {
         }
     }
 
+    /// What an account has available, and what holds reserve of it.
+    pub fn balance(&self, account: AccountId) -> (u64, u64) {
+        match self.values.get(&StateKey::Holding(account, members::currency())).map(|value| &**value) {
+            Some(StateValue::Holding(holding)) => (holding.available.get(), holding.held.get()),
+            _ => (0, 0),
+        }
+    }
+
     fn take(&mut self, effects: Effects) {
         for (key, value) in effects.changes {
             match value {
@@ -123,14 +134,29 @@ impl Ledger {
             GenesisInstitution { code, name, operator, node_key, candidate, stake, approvals }
         };
         let founders: Vec<GenesisInstitution> = plan.weights.iter().enumerate().map(founder).collect();
+        let currency = GenesisAsset {
+            asset: members::currency(),
+            issuer: members::code(0),
+            kind: AssetKind::Currency,
+            decimals: 2,
+            name: Text::default(),
+            supply_max: None,
+            powers: Powers { freeze: Power::Never },
+        };
+        let customer = |number: usize| GenesisAccount {
+            account: members::account(number),
+            keys: KeySet::single(members::customer_key()),
+            label: Text::default(),
+            holdings: List::try_from(vec![(members::currency(), Amount::new(members::OPENING_BALANCE))]).unwrap(),
+        };
         let content = Genesis {
             version: Version,
             name: Text::default(),
             created: genesis.timestamp,
             parameters: plan.parameters,
             institutions: List::try_from(founders).unwrap(),
-            assets: List::new(),
-            accounts: List::new(),
+            assets: List::try_from(vec![currency]).unwrap(),
+            accounts: List::try_from((0..members::CUSTOMERS).map(customer).collect::<Vec<_>>()).unwrap(),
         };
         let values = syndic_ledger::genesis_state(&content).into_iter().map(|(key, value)| (key, Arc::new(value)));
         let (root, receipts_root) = (Digest::ZERO, Digest::ZERO);
@@ -202,9 +228,9 @@ impl Ledger {
         (digest, block): (Digest, &Block),
         protocol: u32,
         infos: &BTreeMap<Digest, BatchInfo>,
-    ) -> Vec<Instruction> {
+    ) -> Option<Vec<Instruction>> {
         if self.states.contains_key(&digest) {
-            return Vec::new();
+            return None;
         }
         let before = &self.states[&block.parent];
         let mut after = before.clone();
@@ -217,7 +243,7 @@ impl Ledger {
         }
         after.root = hash::hash_of(Context::StateValue, &(before.root, digest, after.receipts_root));
         self.states.insert(digest, after);
-        instructions
+        Some(instructions)
     }
 }
 
@@ -243,6 +269,8 @@ fn signers(instruction: &Instruction) -> Vec<PublicKey> {
         Instruction::Ready { by, .. } => {
             members::vote_keys(members::validator_of(*by)).map(|key| key.public()).to_vec()
         }
+        Instruction::Hold(hold) if hold.action == Action::Expire => Vec::new(),
+        Instruction::Transfer(_) | Instruction::Hold(_) => vec![members::customer_key()],
         _ => Vec::new(),
     }
 }

@@ -3,6 +3,8 @@
 use std::collections::BTreeMap;
 use std::sync::{Mutex, OnceLock};
 use syndic_types::account::KeySet;
+use syndic_types::account::{AccountId, AccountNumber};
+use syndic_types::asset::AssetCode;
 use syndic_types::codec::{List, Text, Version};
 use syndic_types::genesis::{Candidate, ChainId, Parameters};
 use syndic_types::governance::Admission;
@@ -87,6 +89,34 @@ pub fn admission(place: usize, stake: u64) -> Admission {
         candidate: Some(Candidate { vote_key: vote_key.public(), reveal: reveal.anchor() }),
         stake: Weight::new(stake),
     }
+}
+
+/// How many customer accounts there are, all at the first institution.
+pub const CUSTOMERS: usize = 3;
+/// What each has at the genesis, in minor units.
+pub const OPENING_BALANCE: u64 = 1000;
+/// All the money that there is.
+pub const SUPPLY: u64 = OPENING_BALANCE * CUSTOMERS as u64;
+
+/// The account of a customer.
+///
+/// # Panics
+/// Its number has more than 20 digits.
+pub fn account(customer: usize) -> AccountId {
+    AccountId { institution: code(0), number: AccountNumber::parse(&(customer + 1).to_string()).unwrap() }
+}
+
+/// The key of every customer.
+pub fn customer_key() -> PublicKey {
+    institution_keys()[0].1
+}
+
+/// The only asset.
+///
+/// # Panics
+/// Its code is malformed.
+pub fn currency() -> AssetCode {
+    "EUR".parse().unwrap()
 }
 
 /// The chain of all simulations.

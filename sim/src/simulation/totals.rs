@@ -80,11 +80,15 @@ pub enum Fault {
     Snapshot,
     /// A quorum was lost for good, and the chain went on by a recovery.
     Recovery,
+    /// A customer's transfer was applied.
+    Transfer,
+    /// A step of a hold was applied.
+    Hold,
 }
 
 impl Fault {
     /// Every kind.
-    pub const ALL: [Self; 37] = [
+    pub const ALL: [Self; 39] = [
         Self::Delay,
         Self::Loss,
         Self::Duplicate,
@@ -122,6 +126,8 @@ impl Fault {
         Self::Admitted,
         Self::Snapshot,
         Self::Recovery,
+        Self::Transfer,
+        Self::Hold,
     ];
 
     /// In one of so many schedules it happens at least.
@@ -140,7 +146,7 @@ impl Fault {
             // Somebody must have asked just that one; there must be a validator more than needed that misses its turns.
             Self::FalseAnswer | Self::Jailed => 200,
             // One decision of many, in the schedules that have any.
-            Self::VotedOut | Self::OtherVoteKey | Self::Upgrade => 100,
+            Self::VotedOut | Self::OtherVoteKey | Self::Upgrade | Self::Hold => 100,
             // Few schedules have a node to admit, or one that is an epoch behind.
             Self::Admitted | Self::Snapshot => 400,
             _ => 25,

@@ -6,6 +6,7 @@ mod epochs;
 mod governance;
 mod host;
 mod network;
+mod payments;
 mod recovery;
 mod snapshots;
 

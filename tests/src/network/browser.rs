@@ -1,10 +1,14 @@
 //! A real browser, driven over the WebDriver protocol (W3C, 2018): Chromium by its own driver.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't reach its browser has failed")]
 
+use crate::network::http::{self, block_on};
 use crate::network::processes::until;
+use fantoccini::error::CmdError;
+use fantoccini::wd::WebDriverCompatibleCommand;
+use fantoccini::{Client, ClientBuilder, Locator};
+use hyper_util::client::legacy::connect::HttpConnector;
+use reqwest::{Method, Url};
 use serde_json::{Value, json};
-use std::io::{BufRead, BufReader, Read, Write};
-use std::net::TcpStream;
 use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
@@ -12,17 +16,38 @@ const PATIENCE: Duration = Duration::from_secs(60);
 
 /// A phone-sized window with a profile of its own.
 pub struct Browser {
-    driver: Child,
-    port: u16,
-    session: String,
+    client: Client,
+    _driver: Driver,
     _profile: tempfile::TempDir,
 }
 
 impl Drop for Browser {
     fn drop(&mut self) {
-        let _ = self.call("DELETE", &format!("/session/{}", self.session), &Value::Null);
-        let _ = self.driver.kill();
-        let _ = self.driver.wait();
+        let _ = block_on(self.client.clone().close());
+    }
+}
+
+/// The driver's process, which ends with the test.
+struct Driver(Child);
+
+impl Drop for Driver {
+    fn drop(&mut self) {
+        let _ = self.0.kill();
+        let _ = self.0.wait();
+    }
+}
+
+/// A command of Chromium's driver that WebDriver lacks: its path and its body.
+#[derive(Debug)]
+struct Extension(&'static str, Value);
+
+impl WebDriverCompatibleCommand for Extension {
+    fn endpoint(&self, base: &Url, session: Option<&str>) -> Result<Url, url::ParseError> {
+        base.join(&format!("session/{}/{}", session.unwrap_or_default(), self.0))
+    }
+
+    fn method_and_body(&self, _: &Url) -> (Method, Option<String>) {
+        (Method::POST, Some(self.1.to_string()))
     }
 }
 
@@ -35,13 +60,10 @@ impl Browser {
         let port = crate::network::ports::lease();
         let mut command = Command::new("chromedriver");
         let command = command.arg(format!("--port={port}")).stdout(Stdio::null()).stderr(Stdio::null());
-        let driver = command.spawn().expect("chromedriver is missing: `scripts/test` installs it");
-        let profile = tempfile::tempdir().unwrap();
-        let mut browser = Self { driver, port, session: String::new(), _profile: profile };
-        until(PATIENCE, || {
-            browser.call("GET", "/status", &Value::Null).filter(|status| status["value"]["ready"] == true)
-        })
-        .expect("chromedriver does not answer");
+        let driver = Driver(command.spawn().expect("chromedriver is missing: `scripts/test` installs it"));
+        let (profile, url) = (tempfile::tempdir().unwrap(), format!("http://127.0.0.1:{port}"));
+        until(PATIENCE, || http::call(|client| client.get(format!("{url}/status"))).ok())
+            .expect("chromedriver does not answer");
         let mut options = vec![
             "--headless=new".to_owned(),
             "--disable-gpu".to_owned(),
@@ -58,21 +80,21 @@ impl Browser {
             "--use-fake-ui-for-media-stream".to_owned(),
             format!("--accept-lang={language}"),
             format!("--lang={language}"),
-            format!("--user-data-dir={}", browser._profile.path().display()),
+            format!("--user-data-dir={}", profile.path().display()),
         ];
         // Chromium runs as root only without its own protection.
         if rustix::process::geteuid().is_root() {
             options.push("--no-sandbox".to_owned());
         }
-        let wanted = json!({ "capabilities": { "alwaysMatch": {
+        let wanted = json!({
             "browserName": "chrome",
             "goog:loggingPrefs": { "browser": "ALL", "performance": "ALL" },
             "goog:chromeOptions": { "args": options, "prefs": { "intl.accept_languages": language } },
-        } } });
-        let answer = browser.call("POST", "/session", &wanted).expect("no session");
-        let session = answer["value"]["sessionId"].as_str();
-        browser.session = session.unwrap_or_else(|| panic!("Chromium does not start: {answer}")).to_owned();
-        browser
+        });
+        let mut builder = ClientBuilder::new(HttpConnector::new());
+        builder.capabilities(wanted.as_object().unwrap().clone());
+        let client = block_on(async move { builder.connect(&url).await }).expect("Chromium does not start");
+        Self { client, _driver: driver, _profile: profile }
     }
 
     /// Opens a page and waits until it is loaded.
@@ -80,7 +102,8 @@ impl Browser {
     /// # Panics
     /// It can't be.
     pub fn open(&self, url: &str) {
-        self.ask("url", &json!({ "url": url }));
+        let (client, url) = (self.client.clone(), url.to_owned());
+        block_on(async move { client.goto(&url).await }).unwrap();
     }
 
     /// Runs a script in every page that is opened from now on, before the page's own: so a browser can lack something.
@@ -90,7 +113,7 @@ impl Browser {
     pub fn before_pages(&self, script: &str) {
         let parameters = json!({ "source": script });
         let command = json!({ "cmd": "Page.addScriptToEvaluateOnNewDocument", "params": parameters });
-        self.ask("goog/cdp/execute", &command);
+        self.extension(Extension("goog/cdp/execute", command));
     }
 
     /// What a script in the page gives.
@@ -98,7 +121,9 @@ impl Browser {
     /// # Panics
     /// It fails.
     pub fn run(&self, script: &str) -> Value {
-        self.ask("execute/sync", &json!({ "script": script, "args": [] }))
+        let (client, source) = (self.client.clone(), script.to_owned());
+        block_on(async move { client.execute(&source, Vec::new()).await })
+            .unwrap_or_else(|error| panic!("{script}: {error}"))
     }
 
     /// All text that a person sees.
@@ -124,20 +149,19 @@ impl Browser {
     /// # Panics
     /// It is not there, or can't be used.
     pub fn act(&self, selector: &str, typed: Option<&str>) {
-        let find = json!({ "using": "css selector", "value": selector });
-        let (command, body) = match typed {
-            Some(text) => ("value", json!({ "text": text })),
-            None => ("click", json!({})),
-        };
         let done = until(PATIENCE, || {
-            let found = self.ask("element", &find);
-            let element = found.as_object().and_then(|found| found.values().next()).and_then(Value::as_str);
-            let element = element.unwrap_or_else(|| panic!("{selector}: {found}"));
-            let answer = self.try_ask(&format!("element/{element}/{command}"), &body);
-            (answer["error"] != "stale element reference").then_some(answer)
+            let (client, selector, typed) = (self.client.clone(), selector.to_owned(), typed.map(str::to_owned));
+            let done = block_on(async move {
+                let element = client.find(Locator::Css(&selector)).await?;
+                match typed {
+                    Some(text) => element.send_keys(&text).await,
+                    None => element.click().await,
+                }
+            });
+            (!done.as_ref().is_err_and(CmdError::is_stale_element_reference)).then_some(done)
         });
-        let answer = done.unwrap_or_else(|| panic!("{selector} is drawn anew all the time"));
-        assert!(answer.get("error").is_none(), "{command} {selector}: {answer}");
+        let done = done.unwrap_or_else(|| panic!("{selector} is redrawn all the time"));
+        done.unwrap_or_else(|error| panic!("{selector}: {error}"));
     }
 
     /// The same as soon as it can be used.
@@ -156,47 +180,13 @@ impl Browser {
     /// # Panics
     /// It does not say.
     pub fn log(&self, kind: &str) -> Vec<String> {
-        let entries = self.ask("se/log", &json!({ "type": kind }));
+        let entries = self.extension(Extension("se/log", json!({ "type": kind })));
         let message = |entry: &Value| entry["message"].as_str().unwrap_or_default().to_owned();
         entries.as_array().unwrap().iter().map(message).collect()
     }
 
-    fn ask(&self, command: &str, body: &Value) -> Value {
-        let value = self.try_ask(command, body);
-        assert!(value.get("error").is_none(), "{command} {body}: {value}");
-        value
-    }
-
-    /// What the driver answers, be it an error.
-    fn try_ask(&self, command: &str, body: &Value) -> Value {
-        let answer = self.call("POST", &format!("/session/{}/{command}", self.session), body);
-        answer.unwrap_or_else(|| panic!("no answer to {command}"))["value"].take()
-    }
-
-    fn call(&self, method: &str, path: &str, body: &Value) -> Option<Value> {
-        let body = if body.is_null() { String::new() } else { body.to_string() };
-        let mut stream = TcpStream::connect(("127.0.0.1", self.port)).ok()?;
-        stream.set_read_timeout(Some(PATIENCE)).ok()?;
-        let head = format!(
-            "{method} {path} HTTP/1.1\r\nhost: localhost\r\nconnection: close\r\ncontent-type: application/json\r\n"
-        );
-        write!(stream, "{head}content-length: {}\r\n\r\n{body}", body.len()).ok()?;
-        // The driver keeps its connections open, whatever it is asked.
-        let mut reader = BufReader::new(stream);
-        let mut length = 0;
-        loop {
-            let mut line = String::new();
-            reader.read_line(&mut line).ok().filter(|read| *read > 0)?;
-            match line.trim_end().split_once(':') {
-                Some((name, value)) if name.eq_ignore_ascii_case("content-length") => {
-                    length = value.trim().parse().ok()?
-                }
-                None if line.trim_end().is_empty() => break,
-                Some(_) | None => {}
-            }
-        }
-        let mut answer = vec![0; length];
-        reader.read_exact(&mut answer).ok()?;
-        serde_json::from_slice(&answer).ok()
+    fn extension(&self, command: Extension) -> Value {
+        let client = self.client.clone();
+        block_on(async move { client.issue_cmd(command).await }).unwrap()
     }
 }

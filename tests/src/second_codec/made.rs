@@ -1,7 +1,7 @@
 //! Values made by the page from a seed: good ones, or ones of which now and then a part breaks a rule.
 
 use super::page::{Definition, Type};
-use super::{Schema, Value};
+use super::{CHARACTERS_MAX, Schema, Value};
 use syndic_sim::simulation::random::Random;
 
 /// The longest list of a value that is made, except those of a bound and one more.
@@ -50,8 +50,11 @@ impl Maker<'_> {
                 if self.breaks() {
                     return Value::Kind(kinds.len() as u32, Vec::new());
                 }
-                let tag = self.random.below(kinds.len());
-                let fields = kinds.get(tag).map(Vec::as_slice).unwrap_or_default();
+                let is_used = |fields: &[Type]| !matches!(fields, [Type::Unused]);
+                let used: Vec<_> = kinds.iter().enumerate().filter(|(_, fields)| is_used(fields)).collect();
+                let Some(&(tag, fields)) = used.get(self.random.below(used.len())) else {
+                    return Value::Kind(0, Vec::new());
+                };
                 Value::Kind(tag as u32, fields.iter().map(|field| self.value(field)).collect())
             }
         }
@@ -76,8 +79,9 @@ impl Maker<'_> {
                 Value::Counted(self.bytes(count))
             }
             Type::Text(max) => self.text(*max),
-            Type::List(max, element) => {
-                let count = self.elements(*max);
+            Type::Unused => Value::Record(Vec::new()),
+            Type::List(min, max, element) => {
+                let count = if *min > 0 && self.breaks() { 0 } else { self.elements(*max).max(*min) };
                 Value::List((0..count).map(|_| self.value(element)).collect())
             }
             Type::Option(inner) => Value::Option(self.random.permille(500).then(|| Box::new(self.value(inner)))),
@@ -118,7 +122,8 @@ impl Maker<'_> {
         let forbidden = ['\n', '\0', '\u{7f}', '\u{9f}'];
         let length = if self.random.permille(50) { max } else { self.random.below(max.min(12) + 1) };
         let mut text = String::new();
-        loop {
+        let characters_max = if max > CHARACTERS_MAX && self.breaks() { CHARACTERS_MAX + 1 } else { CHARACTERS_MAX };
+        for _ in 0..characters_max {
             let from: &[char] = if self.breaks() { &forbidden } else { &characters };
             let character = from.get(self.random.below(from.len())).copied().unwrap_or('x');
             if text.len() + character.len_utf8() > length {

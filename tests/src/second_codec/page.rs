@@ -14,10 +14,13 @@ pub(super) enum Type {
     Bytes(usize),
     Blob(usize),
     Text(usize),
-    List(usize, Box<Self>),
+    /// A list with a least and a greatest length.
+    List(usize, usize, Box<Self>),
     Option(Box<Self>),
     Institution,
     Asset,
+    /// No value is valid.
+    Unused,
     /// The definition at this place.
     Named(usize),
 }
@@ -84,13 +87,14 @@ fn field(word: &str, places: &BTreeMap<String, usize>) -> Type {
         "bytes" => Type::Bytes(inner.parse().unwrap()),
         "blob" => Type::Blob(inner.parse().unwrap()),
         "text" => Type::Text(inner.parse().unwrap()),
-        "list" => {
+        "list" | "nonempty" => {
             let (max, element) = inner.split_once(' ').unwrap();
-            Type::List(max.parse().unwrap(), Box::new(field(element, places)))
+            Type::List(usize::from(name == "nonempty"), max.parse().unwrap(), Box::new(field(element, places)))
         }
         "option" => Type::Option(Box::new(field(inner, places))),
         "institution" => Type::Institution,
         "asset" => Type::Asset,
+        "unused" => Type::Unused,
         name => Type::Named(*places.get(name).unwrap_or_else(|| panic!("the page has no type {name}"))),
     }
 }

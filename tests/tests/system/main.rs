@@ -39,6 +39,7 @@ mod membership {
 mod payments {
     mod events;
     mod expiry;
+    mod holds;
     mod light_client;
     mod lost_answers;
     mod paying_twice;
@@ -50,6 +51,8 @@ mod repo {
     mod dependencies;
     mod field_cases;
     mod layers;
+    mod links;
+    mod reference;
     mod tidy;
 }
 

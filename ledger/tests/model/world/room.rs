@@ -1,4 +1,4 @@
-//! The two bounds of "Room" in `docs/reference/ledger/README.md`, on top of the model. How many entries a transaction adds is found by comparing
+//! The two bounds of "State quota" in `docs/reference/ledger/README.md`, on top of the model. How many entries a transaction adds is found by comparing
 //! the keys of two whole states, of a ledger that has all the room it wants.
 
 use super::*;

@@ -61,6 +61,8 @@ pub(super) struct ElectionsChecker {
     parameters: Parameters,
     /// The version in force.
     protocol: u32,
+    /// Whether the last election divided stake exactly, as those at the end of an epoch of protocol 3 or later do.
+    is_exact: bool,
     /// Who lies, or may run from an older disk: the schedule keeps their weight below a third, and lets some of them go
     /// for it.
     lying: Mask,
@@ -87,6 +89,7 @@ impl ElectionsChecker {
             members: plan.weights.iter().chain(plan.admits.then_some(&0)).enumerate().map(member).collect(),
             parameters: plan.parameters,
             protocol: members::PARAMETERS.protocol,
+            is_exact: false,
             lying: (0..plan.weights.len())
                 .filter(|place| plan.is_lying(*place))
                 .fold(0, |mask, place| mask | bit(place)),
@@ -148,6 +151,7 @@ impl ElectionsChecker {
             let are_same = known == digest;
             return are_same.then_some(()).ok_or_else(|| format!("nodes elect different terms of epoch {epoch}"));
         }
+        self.is_exact = self.protocol >= 3;
         let views: Vec<u64> = blocks.iter().map(|(view, _)| *view).collect();
         self.jail(next, &views, ballots).map_err(|broken| format!("epoch {epoch}: {broken}"))?;
         self.upgrade(next).and_then(|()| self.keys(next)).map_err(|broken| format!("epoch {epoch}: {broken}"))?;
@@ -165,12 +169,16 @@ impl ElectionsChecker {
     pub(super) fn recovered(&mut self, recovery: &Recovery, terms: &EpochTerms) -> Result<(), Broken> {
         self.terms.insert(terms.epoch().get(), terms.digest());
         (self.jailed, self.protocol) = (BTreeMap::new(), terms.parameters.protocol);
+        // From protocol 3 on, weights have a scale of their own.
+        let is_scaled = self.protocol >= 3;
         let seats = &terms.validators.validators;
         let total: u64 = seats.iter().map(|seat| seat.weight.get()).sum();
         let is_right = |seat: &Validator| {
             let (weight, stake) = (seat.weight.get(), self.members[members::validator_of(seat.institution)].stake);
             let mut listed = recovery.validators.iter().map(|(code, candidate)| (*code, candidate.vote_key));
-            listed.any(|listed| listed == (seat.institution, seat.vote_key)) && weight <= stake && 3 * weight < total
+            listed.any(|listed| listed == (seat.institution, seat.vote_key))
+                && (is_scaled || weight <= stake)
+                && 3 * weight < total
         };
         let count = recovery.validators.len().min(usize::from(self.parameters.validators_max));
         if seats.len() == count && seats.iter().all(is_right) && terms.jailed.is_empty() {
@@ -245,7 +253,8 @@ impl ElectionsChecker {
 
     /// Whether somebody who has a seat gets a whole unit of stake, whoever else has one.
     fn has_unit(&self, validator: usize) -> bool {
-        let gives = |member: &Member| member.is_active && member.stake >= member.approves.len() as u64;
+        let least = |member: &Member| if self.is_exact { 1 } else { member.approves.len() as u64 };
+        let gives = |member: &Member| member.is_active && member.stake >= least(member);
         self.members.iter().any(|member| member.approves.contains(&validator) && gives(member))
     }
 
@@ -253,7 +262,7 @@ impl ElectionsChecker {
         usize::from(self.parameters.validators_min.max(4))
     }
 
-    /// The weights with which the sitting validators go on: without those who are out or barred, and the heaviest cut unit by unit.
+    /// The weights with which the sitting validators go on: without those who are out or barred, and the heaviest cut below a third.
     fn sitting(&self, before: &[u64]) -> Vec<u64> {
         let those = |stays: fn(&Member) -> bool| -> Vec<u64> {
             before.iter().zip(&self.members).map(|(weight, member)| if stays(member) { *weight } else { 0 }).collect()
@@ -262,7 +271,7 @@ impl ElectionsChecker {
         let are_enough = |weights: &Vec<u64>| weights.iter().filter(|weight| **weight > 0).count() >= 4;
         let Some(mut left) = choices.into_iter().find(are_enough) else { return before.to_vec() };
         while let Some(heavy) = left.iter().position(|weight| 3 * weight >= left.iter().sum()) {
-            left[heavy] -= 1;
+            left[heavy] = (left.iter().sum::<u64>() - left[heavy] - 1) / 2;
         }
         left
     }
@@ -297,7 +306,9 @@ impl ElectionsChecker {
         if elected.len() < self.needed() || elected.len() > seats {
             return Err("too few are elected, or too many".to_owned());
         }
-        if let Some(heavy) = elected.iter().find(|validator| weights[**validator] > self.standing(**validator)) {
+        if self.is_exact {
+            self.in_proportion(&elected, weights)?;
+        } else if let Some(heavy) = elected.iter().find(|seat| weights[**seat] > self.standing(**seat)) {
             return Err(format!("validator {heavy} weighs more than the stake behind it"));
         }
         let least = elected.iter().map(|validator| self.standing(*validator)).min().unwrap_or_default();
@@ -308,6 +319,24 @@ impl ElectionsChecker {
             }
             _ => Ok(()),
         }
+    }
+
+    /// Below the cap, weights are in the proportions of the stakes, each divided equally among its elected approvals.
+    fn in_proportion(&self, elected: &[usize], weights: &[u64]) -> Result<(), Broken> {
+        // Every number of approvals up to ten divides this.
+        const PARTS: u64 = 2520;
+        let share = |seat: usize| -> u64 {
+            let supporters = self.members.iter().filter(|member| member.is_active && member.approves.contains(&seat));
+            let among = |member: &Member| elected.iter().filter(|each| member.approves.contains(each)).count() as u64;
+            supporters.map(|member| member.stake * PARTS / among(member)).sum()
+        };
+        let cap = weights.iter().copied().max().unwrap_or_default();
+        for (one, other) in elected.iter().flat_map(|one| elected.iter().map(move |other| (*one, *other))) {
+            if weights[one] < cap && weights[one] * share(other) < weights[other] * share(one) {
+                return Err(format!("validator {one} weighs too little beside validator {other}"));
+            }
+        }
+        Ok(())
     }
 
     fn jail(&mut self, next: &EpochTerms, views: &[u64], ballots: &Ballots) -> Result<(), Broken> {

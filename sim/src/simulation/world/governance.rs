@@ -31,12 +31,18 @@ impl World {
         let next = &disk.chain[disk.chain_synced];
         let epoch = next.block.epoch;
         let protocol = disk.terms_of(epoch.get() as usize).parameters.protocol;
-        for instruction in self.ledger.execute((next.digest, &next.block), protocol, &self.batches) {
-            if matches!(instruction, Instruction::Accuse(_)) {
-                self.totals.count(Fault::Barred);
+        let block = (next.digest, &next.block);
+        let Some(applied) = self.ledger.execute(block, protocol, &self.batches) else { return };
+        for instruction in &applied {
+            match instruction {
+                Instruction::Accuse(_) => self.totals.count(Fault::Barred),
+                Instruction::Transfer(_) => self.totals.count(Fault::Transfer),
+                Instruction::Hold(_) => self.totals.count(Fault::Hold),
+                _ => {}
             }
-            self.checkers.took_effect(epoch, &instruction);
+            self.checkers.took_effect(epoch, instruction);
         }
+        self.checkers.executed(block, &applied, self.ledger.state(&next.digest));
     }
 
     /// A node has seen a validator contradict itself.
@@ -63,6 +69,7 @@ impl World {
             }
         }
         said.extend(self.decision(author));
+        said.extend(super::payments::drawn(batch));
         self.ledger.fill(batch, said);
     }
 

@@ -1,6 +1,7 @@
 //! One `syndic-node` process: starting and ending it, and asking its API.
 
 use super::{PATIENCE, number, programs, text, until};
+use crate::network::http;
 use serde_json::Value;
 use std::io::{Read, Write};
 use std::net::TcpStream;
@@ -164,9 +165,7 @@ impl Node {
     /// # Errors
     /// No connection, or no answer.
     pub fn get(&self, path: &str) -> std::io::Result<(u16, String)> {
-        let request = format!("GET {path} HTTP/1.1\r\nhost: localhost\r\nconnection: close\r\n\r\n");
-        let answer = self.raw(request.as_bytes())?;
-        read_answer(&answer).ok_or_else(|| std::io::Error::other(format!("no answer of HTTP: {answer}")))
+        http::call(|client| client.get(format!("{}{path}", self.url())))
     }
 
     /// The first height whose blocks and receipts it has: 1, but for a node that joined with a snapshot.
@@ -189,15 +188,11 @@ impl Node {
     /// # Errors
     /// No connection, or no answer.
     pub fn post(&self, path: &str, kind: &str, body: &[u8]) -> std::io::Result<(u16, String)> {
-        let length = body.len();
-        let head = format!(
-            "POST {path} HTTP/1.1\r\nhost: localhost\r\nconnection: close\r\ncontent-type: {kind}\r\ncontent-length: {length}\r\n\r\n"
-        );
-        let answer = self.raw(&[head.as_bytes(), body].concat())?;
-        read_answer(&answer).ok_or_else(|| std::io::Error::other(format!("no answer of HTTP: {answer}")))
+        let url = format!("{}{path}", self.url());
+        http::call(|client| client.post(url).header("content-type", kind).body(body.to_vec()))
     }
 
-    /// What its API answers to these bytes, as they are.
+    /// What its API answers to these bytes, which need not be valid HTTP.
     ///
     /// # Errors
     /// No connection, or none that ends in time.
@@ -246,10 +241,4 @@ impl Node {
         };
         (1..=last).map(read).collect()
     }
-}
-
-fn read_answer(answer: &str) -> Option<(u16, String)> {
-    let status = answer.strip_prefix("HTTP/1.1 ")?.split(' ').next()?.parse().ok()?;
-    let (_, body) = answer.split_once("\r\n\r\n")?;
-    Some((status, body.to_owned()))
 }

@@ -102,6 +102,34 @@ fn all_clocks_jump_a_day_ahead_and_chain_time_does_not() {
 }
 
 #[test]
+fn after_blocks_dated_a_year_ahead_the_chain_goes_on_with_the_setting_that_the_node_suggests() {
+    let mut network = Network::found_with(&CODES, "idle_interval = 500");
+    let clocks: Vec<Clock> = network.nodes.iter_mut().map(Clock::of).collect();
+    network.start_all();
+    clocks.iter().for_each(|clock| clock.set_ahead(365 * 86_400));
+    let far = syndic_client::submission::now().get() + 300 * 86_400_000;
+    let is_far = |node: &Node| node.status().and_then(|status| number(&status, "block_time")) > Some(far);
+    network.wait("blocks are dated next year", || network.nodes.iter().all(is_far).then_some(()));
+    network.nodes.iter_mut().for_each(|node| assert!(node.stop().success()));
+
+    clocks.iter().for_each(|clock| clock.set_ahead(0));
+    network.nodes.iter_mut().for_each(Node::start);
+    let setting = network.wait("the node suggests a setting", || {
+        let status = network.nodes[0].status()?.to_string();
+        Some(status.split_once("chain_time = \\\"")?.1.split_once('\\')?.0.to_owned())
+    });
+    for node in &mut network.nodes {
+        assert!(node.stop().success());
+        node.configure(&format!("chain_time = \"{setting}\""));
+    }
+    network.start_all();
+    let key = network.argument("AB.key");
+    let create = ["asset", "create", "LATE", "--issuer", "AB", "--name", "Late", "--decimals", "0", "--key", &key];
+    Said::of(network.command(&create).env("SYNDIC_CHAIN_TIME", &setting)).done();
+    network.check_same_chain();
+}
+
+#[test]
 fn a_log_that_nobody_reads_and_a_hangup_stop_no_validator() {
     let mut network = Network::found_with(&CODES, "idle_interval = 500\nepoch_length = 2000");
     network.nodes[..2].iter_mut().for_each(Node::start);

@@ -1,11 +1,11 @@
-//! The README's tour, typed in an empty directory as with installed programs.
+//! The README's tour, the tutorials and the HTTP guide, typed in an empty directory as with installed programs.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't run a command has failed")]
 
 use syndic_tests::network::shell::{Shell, checkout};
 
 /// The commands in the blocks of a document that are marked `console`.
 fn commands(document: &str) -> Vec<String> {
-    let text = std::fs::read_to_string(checkout().join(document)).unwrap();
+    let text = std::fs::read_to_string(checkout().join(document)).unwrap().replace("\\\n", " ");
     let blocks = text.split("```console\n").skip(1).map(|rest| rest.split("```").next().unwrap());
     blocks.flat_map(str::lines).filter_map(|line| line.strip_prefix("$ ")).map(str::to_owned).collect()
 }
@@ -21,6 +21,35 @@ fn every_command_of_the_readme_works_as_it_stands() {
     for expected in ["every node votes", "voting     yes", "true: CD23-2002 has", "sound"] {
         assert!(said.out.contains(expected) || said.err.contains(expected), "{expected:?} is missing:\n{}", said.out);
     }
+}
+
+/// Runs the commands of a page one after another in one shell, and returns all that they printed.
+fn follow(page: &str) -> String {
+    let commands = commands(page);
+    assert!(commands.len() >= 5, "{page} has only {} commands", commands.len());
+    let said = Shell::installed().run(&format!("set -euvo pipefail\n{}\n", commands.join("\n")));
+    assert_eq!(said.status, 0, "{}\n{}", said.out, said.err);
+    said.out
+}
+
+#[test]
+fn the_first_network_tutorial_works() {
+    assert!(follow("docs/tutorials/first-network.md").contains("CD23-2002 has"));
+}
+
+#[test]
+fn the_tutorial_on_issuing_an_asset_works() {
+    assert!(follow("docs/tutorials/issue-an-asset.md").contains("250.00"));
+}
+
+#[test]
+fn the_tutorial_on_paying_over_http_works() {
+    assert!(follow("docs/tutorials/first-payment-over-http.md").contains("applied"));
+}
+
+#[test]
+fn the_examples_of_the_http_guide_work() {
+    assert!(follow("docs/integrate/http-api.md").contains("applied"));
 }
 
 #[test]
