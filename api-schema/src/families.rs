@@ -11,6 +11,7 @@ use syndic_types::instruction::{FamilyInstruction, Instruction};
 use syndic_types::receipt::{self, EventKind, RefusalReason};
 use syndic_types::transaction::TransactionId;
 use syndic_types::with_families;
+use utoipa::openapi::{Object, ObjectBuilder, Type};
 use utoipa::openapi::{RefOr, Schema};
 use utoipa::{PartialSchema, ToSchema};
 
@@ -113,9 +114,7 @@ macro_rules! dispatch {
 
         impl PartialSchema for EventDetail {
             fn schema() -> RefOr<Schema> {
-                let kinds = [$(kinds_of($name::EventJson::schema())),*].concat();
-                let union = kinds.into_iter().fold(utoipa::openapi::OneOfBuilder::new(), |union, kind| union.item(kind));
-                union.description(Some("An event, by its `kind`. Later versions add kinds.")).into()
+                any_event([$(kinds_of($name::EventJson::schema())),*].concat())
             }
         }
 
@@ -149,6 +148,21 @@ macro_rules! dispatch {
 }
 
 with_families!(dispatch);
+
+/// One object with the fields of every kind of event, because many client generators can't handle a union in a response.
+fn any_event(kinds: Vec<RefOr<Schema>>) -> RefOr<Schema> {
+    let (mut event, mut names) = (Object::new(), Vec::new());
+    for kind in kinds {
+        let RefOr::T(Schema::Object(mut kind)) = kind else { continue };
+        if let Some(RefOr::T(Schema::Object(name))) = kind.properties.remove("kind") {
+            names.extend(name.enum_values.unwrap_or_default());
+        }
+        event.properties.extend(kind.properties);
+    }
+    let kind = ObjectBuilder::new().schema_type(Type::String).enum_values(Some(names));
+    let description = "An event. Its `kind` says which other fields it has. Later versions add kinds.";
+    ObjectBuilder::from(event).property("kind", kind).required("kind").description(Some(description)).into()
+}
 
 /// The variants of a tagged enum.
 fn kinds_of(schema: RefOr<Schema>) -> Vec<RefOr<Schema>> {

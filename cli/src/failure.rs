@@ -5,7 +5,7 @@ use serde::Serialize;
 use std::fmt;
 use std::process::ExitCode;
 use syndic_client::api::problem::ProblemKind;
-use syndic_client::api::refusal::{ORDER_REPEATED, REFERENCE_REUSED};
+use syndic_client::api::refusal::ORDER_REPEATED;
 use syndic_client::client::ClientError;
 use syndic_client::submission::SubmitError;
 
@@ -178,12 +178,6 @@ impl From<SubmitError> for Failure {
             SubmitError::RefusedBeforeSending(problem) => {
                 let refusal = problem.refusal.as_ref();
                 let code = refusal.map_or(problem.code.code(), |refusal| refusal.code.as_str());
-                let note = match problem.code {
-                    ProblemKind::RefusedDryRun if code != REFERENCE_REUSED => {
-                        "; nothing was sent, so you can try again"
-                    }
-                    _ => "; nothing was sent",
-                };
                 let hint = match code {
                     ORDER_REPEATED => Some(NEW_ID_HINT.to_owned()),
                     UNAUTHORISED => Some("pass --key FILE once for each key that must sign".to_owned()),
@@ -192,7 +186,7 @@ impl From<SubmitError> for Failure {
                 let payment_transaction = refusal.and_then(|refusal| refusal.payment_transaction.clone());
                 // That an order was paid is final, and nothing about the command is wrong.
                 let exit = if code == ORDER_REPEATED { Exit::Refused } else { Exit::Usage };
-                Self { hint, payment_transaction, ..Self::new(exit, format!("{text}{note}")) }.code(code)
+                Self { hint, payment_transaction, ..Self::new(exit, format!("{text}; nothing was sent")) }.code(code)
             }
             SubmitError::Refused(status) => {
                 let failure = Self::new(Exit::Refused, text)
@@ -202,8 +196,10 @@ impl From<SubmitError> for Failure {
                 let failure = if is_repeated { failure.hint(NEW_ID_HINT) } else { failure };
                 Self { payment_transaction: refusal.payment_transaction, ..failure.code(refusal.code) }
             }
-            SubmitError::Expired { .. } => Self::new(Exit::Expired, text)
-                .hint("the transaction was not executed and never will be; you can run the command again"),
+            SubmitError::Expired { .. } => Self::new(Exit::Expired, text).hint(
+                "the transaction was not executed and never will be; you can run the command again. If it expires \
+                 again, check this machine's clock and the warnings of `syndic status`",
+            ),
             SubmitError::Unknown { .. } => Self::new(Exit::Unknown, text),
         }
     }

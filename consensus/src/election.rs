@@ -338,8 +338,10 @@ fn sitting(before: &EpochTerms, epoch: Epoch, electors: &[Elector]) -> Validator
         same.validators.iter().filter(stays).cloned().collect()
     };
     let left = [those(|elector| !elector.is_barred), those(|_| true)].into_iter().find(|left| left.len() >= 4);
+    let is_exact = ProtocolConfig::for_version(before.parameters.protocol).exact_elections;
+    let cut = if is_exact { exact::cut_if_needed } else { cut_below_a_third };
     if let Some(left) = left
-        && let Ok(weights) = cut_below_a_third(left.iter().map(|each| (each.institution, each.weight.get())).collect())
+        && let Ok(weights) = cut(left.iter().map(|each| (each.institution, each.weight.get())).collect())
     {
         let weight = |code: InstitutionCode| Weight::new(weights.get(&code).copied().unwrap_or_default());
         let left = left.into_iter().map(|each| Validator { weight: weight(each.institution), ..each });

@@ -112,7 +112,9 @@ pub fn five_banks() -> Genesis {
 
 /// Writes the files of the nodes of four banks, each in a directory named by its code.
 pub fn found(directory: &Path) {
-    let mut genesis = Genesis { created: Timestamp::new(5), parameters: Parameters::DEFAULT, ..genesis() };
+    // Each directory gets a chain of its own.
+    let name = directory.file_name().and_then(|name| name.to_str()?.parse().ok()).unwrap_or_default();
+    let mut genesis = Genesis { name, created: Timestamp::new(5), parameters: Parameters::DEFAULT, ..genesis() };
     let mut institutions = genesis.institutions.into_vec();
     for ((institution, code), vote_key) in institutions.iter_mut().zip(["AB", "CD", "EF", "GH"]).zip(vote_keys()) {
         let (node, node_key) = (directory.join(code), key(50 + code.as_bytes()[0]));

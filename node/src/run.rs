@@ -395,7 +395,9 @@ fn read_promises(
 /// A journal of another institution's is one of another node: files were mixed up. A key that nobody has registered is new.
 fn check_vote_key(shared: &Shared, epoch: &EpochInForce, vote_key: PublicKey) -> Result<(), RunError> {
     let members = shared.members.present();
-    let registered = members.iter().filter_map(|(code, member)| Some((*code, member.candidate?.vote_key)));
+    // Anybody can register any key. It is another institution's only once its node has signed with it.
+    let proved = members.iter().filter(|(code, member)| **code == shared.institution || member.ready.is_some());
+    let registered = proved.filter_map(|(code, member)| Some((*code, member.candidate?.vote_key)));
     let sitting = epoch.set.validators().iter().map(|validator| (validator.institution, validator.vote_key));
     let owners: Vec<InstitutionCode> =
         registered.chain(sitting).filter(|(_, key)| *key == vote_key).map(|(code, _)| code).collect();

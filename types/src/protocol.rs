@@ -38,7 +38,7 @@ pub struct ProtocolConfig {
     pub freeze_stops_offers_and_gifts: bool,
     /// Whether a vote key is protected from others only once it has signed for its institution.
     pub vote_keys_need_proof: bool,
-    /// Whether a voucher outside its validity is refused as `not_yet_valid` or `expired`, rather than `required_time`.
+    /// Whether a voucher or a `require` outside its period is refused as `not_yet_valid` or `expired`, rather than `required_time`.
     pub distinct_validity_refusals: bool,
     /// How long a removed institution counts against the limit on institutions; for ever if none.
     pub removed_institution_retention: Option<u64>,

@@ -33,7 +33,9 @@ pub fn parse_utc(text: &str) -> Option<Timestamp> {
             .filter(|_| text.len() == "2026-11-25".len())?
             .duration_since(Date::constant(1970, 1, 1)),
     };
-    u64::try_from(since_1970.as_millis()).ok().map(Timestamp::new)
+    // An offset can push a time past the year 9999.
+    const YEAR_10000: u64 = 253_402_300_800_000;
+    u64::try_from(since_1970.as_millis()).ok().filter(|time| *time < YEAR_10000).map(Timestamp::new)
 }
 
 #[cfg(test)]

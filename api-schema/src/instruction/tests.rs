@@ -154,6 +154,6 @@ fn a_proposal_names_every_operator_key_with_its_weight() {
     let (one, two) = (key(1), key(2));
     assert_eq!(
         change_meaning(&change),
-        format!("set the operator keys of YZ to {one} (weight 1), {two} (weight 2), of which weight 3 has to sign")
+        format!("set the operator keys of YZ to {one} (weight 1), {two} (weight 2), with threshold 3")
     );
 }

@@ -349,7 +349,7 @@ mod tests {
         let text = text();
         for line in [
             "syndic_block_time_seconds 1764046683.001",
-            "syndic_clock_offset_seconds -1.500",
+            "syndic_clock_offset_seconds -1.5",
             "syndic_peer_round_trip_seconds{peer=\"odd \\\"name\\\"\\\\\\n\"} 0.00025",
         ] {
             assert!(text.lines().any(|found| found == line), "{line} in\n{text}");

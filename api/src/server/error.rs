@@ -108,7 +108,7 @@ impl From<SubmitError> for Failure {
                         "nothing was queued: the order is already paid, do not pay it again"
                     }
                     reason if reason.is_transient() => {
-                        "nothing was queued; the same transaction may be sent again while it is valid"
+                        "nothing was queued; if the cause goes away, the same transaction may be sent again while it is valid"
                     }
                     // A deadline has passed by this node's clock only: a block of an earlier time may still come, with an
                     // earlier sending in it.

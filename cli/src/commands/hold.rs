@@ -61,7 +61,7 @@ pub(crate) enum By {
 #[derive(Debug, Args)]
 pub(crate) struct Name {
     /// Reference that names the hold between payer and payee, such as an order number
-    #[arg(value_name = "REFERENCE")]
+    #[arg(value_name = "HOLD")]
     hold: String,
     /// Payer's account
     #[arg(long, value_name = "ACCOUNT")]
@@ -162,7 +162,22 @@ pub(crate) async fn run(global: &GlobalArguments, command: &HoldCommand) -> Resu
                 By::Payee => Party::Payee,
             };
             let is_done = |hold: &Hold| !matches!(hold.status, HoldStatus::Open | HoldStatus::Captured);
-            work.once(name.id()?, Action::Release { by }, signing, "hold_released", is_done).await
+            let id = name.id()?;
+            let released = work.once(id.clone(), Action::Release { by }, signing, "hold_released", is_done).await;
+            released.map_err(|failure| match by {
+                Party::Payee if failure.code.as_deref() == Some("unauthorised") => {
+                    failure.hint("sign with the payee's keys, or add --by payer to release the hold as its payer")
+                }
+                _ => failure,
+            })?;
+            if work.find(&id).await.is_ok_and(|hold| hold.is_some_and(|hold| hold.status == HoldStatus::Fenced)) {
+                crate::output::note(format_args!(
+                    "note: no hold {:?} had been reserved, so no funds were returned. If you expected one, check the \
+                     reference with `syndic hold list`",
+                    id.reference
+                ));
+            }
+            Ok(())
         }
         HoldCommand::Show(name) => {
             let hold: Hold = work.client.fetch(HOLD, &HoldQuery::from(&name.id()?)).await?;

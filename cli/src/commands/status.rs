@@ -99,7 +99,8 @@ fn protocol_text(protocol: &ProtocolReport) -> String {
         let time = protocol.wanted_time.map(|time| format!(", not before {}", utc(Timestamp::new(time.0))));
         let epoch = protocol.wanted_from.map(|epoch| format!(" from epoch {epoch}{}", time.unwrap_or_default()));
         text += &format!(
-            "; upgrade to version {wanted} scheduled{}, once enough validators support it",
+            "; upgrade to version {wanted} scheduled{}, once an election succeeds among candidates that support it \
+             (see `syndic candidates`)",
             epoch.unwrap_or_default()
         );
         if wanted > protocol.known {

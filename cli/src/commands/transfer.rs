@@ -44,7 +44,7 @@ pub(crate) struct Transfer {
     /// Your own payment id, passed on to the payee
     #[arg(long, value_name = "ID")]
     end_to_end_id: Option<String>,
-    /// Remittance text for the payee, at most 140 bytes
+    /// Remittance text for the payee, at most 140 characters (140 bytes before protocol 3)
     #[arg(long, value_name = "TEXT")]
     remittance: Option<String>,
     /// Allow the payee to refund the payment with `syndic refund` for this many days

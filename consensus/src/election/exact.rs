@@ -54,6 +54,24 @@ fn ballots(electors: &[Elector], elected: &BTreeSet<InstitutionCode>) -> Vec<Bal
     electors.iter().map(ballot).filter(|(_, stake, approvals)| *stake > 0 && !approvals.is_empty()).collect()
 }
 
+/// Step 2.
+fn cut_finely(sums: BTreeMap<InstitutionCode, u128>) -> Result<BTreeMap<InstitutionCode, u64>, ElectionError> {
+    let divisor = common_divisor(sums.values().copied());
+    let total = (sums.values().sum::<u128>() / divisor).max(1);
+    let finer = [1, 10, 100].into_iter().find(|factor| total * factor >= TOTAL_MIN).unwrap_or(TOTAL_MIN);
+    let scaled = |sum: u128| narrow((sum / divisor * finer).div_ceil(total.div_ceil(TOTAL_MAX)));
+    cut_below_a_third(sums.into_iter().map(|(code, sum)| (code, scaled(sum))).collect())
+}
+
+/// The weights of validators that stay after a failed election: unchanged, unless one of them now reaches a third.
+pub(super) fn cut_if_needed(
+    weights: BTreeMap<InstitutionCode, u64>,
+) -> Result<BTreeMap<InstitutionCode, u64>, ElectionError> {
+    let wide: BTreeMap<_, _> = weights.iter().map(|(code, weight)| (*code, u128::from(*weight))).collect();
+    let total: u128 = wide.values().sum();
+    if wide.values().all(|weight| 3 * weight < total) { Ok(weights) } else { cut_finely(wide) }
+}
+
 /// The weights of four or more elected candidates, each of which has some stake behind it.
 pub(super) fn weights(
     electors: &[Elector],
@@ -70,11 +88,7 @@ pub(super) fn weights(
         let share = stake / unit * parts.unwrap_or(PARTS_MAX) / approvals.len() as u128;
         approvals.iter().for_each(|code| *sums.entry(*code).or_default() += share);
     }
-    let divisor = common_divisor(sums.values().copied());
-    let total = (sums.values().sum::<u128>() / divisor).max(1);
-    let finer = [1, 10, 100].into_iter().find(|factor| total * factor >= TOTAL_MIN).unwrap_or(TOTAL_MIN);
-    let scaled = |sum: u128| narrow((sum / divisor * finer).div_ceil(total.div_ceil(TOTAL_MAX)));
-    let mut weights = cut_below_a_third(sums.into_iter().map(|(code, sum)| (code, scaled(sum))).collect())?;
+    let mut weights = cut_finely(sums)?;
 
     let divisor = common_divisor(weights.values().map(|weight| u128::from(*weight)));
     let total = (weights.values().map(|weight| u128::from(*weight)).sum::<u128>() / divisor).max(1);
@@ -173,6 +187,16 @@ mod tests {
                 assert_eq!(outcome(protocol, ElectionMethod::Top, 4, &ballots, &IN_ORDER), Some(stakes.to_vec()));
             }
         }
+    }
+
+    #[test]
+    fn the_cut_after_a_failed_election_does_not_depend_on_the_scale_either() {
+        let cut = |weights: [u64; 4]| {
+            let codes = ["AB", "CD", "EF", "GH"].map(|code| code.parse().unwrap());
+            cut_if_needed(codes.into_iter().zip(weights).collect()).unwrap().into_values().collect::<Vec<_>>()
+        };
+        assert_eq!([cut([3, 3, 1, 1]), cut([300, 300, 100, 100])], [[1999, 1999, 1000, 1000]; 2]);
+        assert_eq!(cut([3, 3, 2, 2]), [3, 3, 2, 2]);
     }
 
     #[test]

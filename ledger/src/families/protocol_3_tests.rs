@@ -62,6 +62,33 @@ fn a_whole_parameter_set_from_protocol_2_is_void_in_protocol_3() {
 }
 
 #[test]
+fn evidence_does_not_void_a_proposal_to_remove_the_offender() {
+    check_in(
+        3,
+        "propose YZ admit:NEW:0; vote BK 1 yes | propose YZ remove:NEW | accuse NEW notarize:1 notarize:2 | vote BK 2 yes | propose YZ remove:NEW",
+        "applied | applied | applied | applied | refused 0 institution_inactive",
+    );
+}
+
+#[test]
+fn a_repeat_is_recognised_even_if_an_earlier_instruction_can_no_longer_be_authorised() {
+    check_in(
+        3,
+        "pay A B 1 CZK; once A k | by A pay B A 1 CZK; once A k | by B pay B A 1 CZK; once A k",
+        "applied | refused 1 idempotency_key_conflict | refused 1 unauthorised",
+    );
+}
+
+#[test]
+fn a_required_time_that_has_not_come_is_told_from_one_that_has_passed() {
+    check_both(
+        "at +4999 require time 5000 5001 | at +5000 require time 5000 5001 | at +5001 require time 5000 5001",
+        "refused 0 required_time | applied | refused 0 required_time",
+        "refused 0 not_yet_valid | applied | refused 0 expired",
+    );
+}
+
+#[test]
 fn a_reinstatement_does_not_settle_evidence_that_came_after_it_was_proposed() {
     let open = "propose YZ admit:NEW:0; vote BK 1 yes | accuse NEW notarize:1 notarize:2 | propose YZ reinstate:NEW; propose BK reinstate:NEW";
     check_both(

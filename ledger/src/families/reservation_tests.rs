@@ -309,10 +309,10 @@ fn a_voucher_that_nobody_accepts_is_free_again() {
         "applied | refused 0 time_too_far | refused 0 required_time",
     );
     // It was shown in time, and is accepted as the terms are over.
-    check(
-        &format!("{} | at +299000 present A TEA code1 until 310000 | at +300000 accept code1 B 80", vouchers("5")),
-        "applied | applied | refused 0 required_time",
-    );
+    let late =
+        format!("{} | at +299000 present A TEA code1 until 310000 | at +300000 accept code1 B 80", vouchers("5"));
+    check_in(2, &late, "applied | applied | refused 0 required_time");
+    check_in(3, &late, "applied | applied | refused 0 expired");
 }
 
 #[test]

@@ -186,7 +186,11 @@ fn a_required_fact_that_does_not_hold_refuses_the_whole_transaction() {
         "require A CZK <= 99 | require supply CZK 1 | require D active",
         "refused 0 required_balance | refused 0 required_supply | refused 0 no_account",
     );
-    check("at +5000 require time 5000 5001 | at +5001 require time 5000 5001", "applied | refused 0 required_time");
+    check_in(
+        2,
+        "at +5000 require time 5000 5001 | at +5001 require time 5000 5001",
+        "applied | refused 0 required_time",
+    );
 }
 
 #[test]

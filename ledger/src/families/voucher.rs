@@ -423,16 +423,7 @@ impl<S: StateRead> Execution<'_, '_, S> {
     }
 
     fn check_window(&self, terms: &VoucherTerms) -> Result<(), RefusalReason> {
-        let (now, from, until) = (self.now, terms.from, terms.until);
-        if (from..until).contains(&now) {
-            Ok(())
-        } else if !self.config.distinct_validity_refusals {
-            Err(RefusalReason::RequiredTime { now, from, until })
-        } else if now < from {
-            Err(RefusalReason::NotYetValid(from))
-        } else {
-            Err(RefusalReason::Expired(until))
-        }
+        self.check_validity(terms.from, terms.until)
     }
 
     fn change_supply(

@@ -180,7 +180,7 @@ fn any_program() -> impl Strategy<Value = Vec<(u64, Name, Step)>> {
 /// Three accounts of one asset. One key signs for everybody.
 fn genesis() -> (Genesis, PublicKey) {
     let mut genesis = crate::world::genesis(0);
-    let (bank, asset) = (genesis.institutions[0].clone(), genesis.assets[0].clone());
+    let (bank, asset) = (genesis.institutions[1].clone(), genesis.assets[0].clone());
     let key = bank.operator.keys[0].key;
     let account = |(number, funds): (u64, u64)| GenesisAccount {
         account: AccountId { institution: bank.code, number: number.into() },

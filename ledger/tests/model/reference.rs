@@ -535,8 +535,10 @@ impl Model {
             Requirement::Time { from, until } => {
                 if (from.get()..until.get()).contains(&now) {
                     Ok(())
-                } else {
+                } else if self.protocol < 3 {
                     Err("required_time")
+                } else {
+                    Err(if now < from.get() { "not_yet_valid" } else { "expired" })
                 }
             }
         }

@@ -83,6 +83,11 @@ impl Waiters {
         self.0.lock().map_or(0, |table| table.count)
     }
 
+    /// Whether nobody waits.
+    pub fn is_empty(&self) -> bool {
+        self.len() == 0
+    }
+
     /// The bound of [`Waiters::len`].
     pub const fn limit(&self) -> usize {
         WAITERS_MAX

@@ -128,11 +128,17 @@ fn amount(text: &str) -> bool {
     is_any
 }
 
-/// Whoever leaves out the end of a time means zeros: the whole time begins with what was written.
+/// A time reads back as it is written. One that was given in that form, perhaps without its end, is written as given.
 fn time(text: &str) -> bool {
     let Some(time) = parse_utc(text) else { return false };
     let whole = utc(time);
-    assert!(whole.starts_with(text.strip_suffix('Z').unwrap_or(text)), "{text} is read as {whole}");
+    assert_eq!(parse_utc(&whole), Some(time), "{text} is read as {whole}");
+    let given = text.strip_suffix('Z').unwrap_or(text);
+    let shape = |text: &str| text.replace(|letter: char| letter.is_ascii_digit(), "0");
+    // A leap second is read as the second before it.
+    if shape(&whole).starts_with(&shape(given)) && !given.contains(":60") {
+        assert!(whole.starts_with(given), "{text} is read as {whole}");
+    }
     true
 }
 

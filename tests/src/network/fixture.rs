@@ -80,7 +80,7 @@ fn founded() -> Genesis {
         name: "fixture".parse().expect("a name"),
         created: Timestamp::new(1_700_000_000_000),
         // Named here: the vectors of `docs/reference/wire-format.md` are of this one.
-        parameters: Parameters { idle_interval: 10_000, ..Parameters::DEFAULT },
+        parameters: Parameters { idle_interval: 10_000, protocol: 2, ..Parameters::DEFAULT },
         institutions: list(institutions.collect()),
         assets: list(vec![asset]),
         accounts: list(accounts.to_vec()),

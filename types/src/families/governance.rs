@@ -140,7 +140,7 @@ pub fn stake_needed(active_stake: u128, approval_share: u16) -> u128 {
 /// Something that proposals change, other than the parameters.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
 pub enum Setting {
-    /// Whether an institution is admitted, suspended, removed or banned.
+    /// Whether an institution is admitted, suspended or removed.
     Status(InstitutionCode),
     /// Its stake.
     Stake(InstitutionCode),
@@ -150,6 +150,8 @@ pub enum Setting {
     OperatorKeys(InstitutionCode),
     /// The reservation of an asset code.
     AssetCode(AssetCode),
+    /// The evidence of equivocation against an institution.
+    Offence(InstitutionCode),
 }
 
 /// When a setting last changed.

@@ -159,9 +159,9 @@ with_families! { refusals RefusalReason, money;
         "the redemption code has expired or was withdrawn (its deadline was {until}): present the voucher again",
         until = utc(*until);
     NotYetValid(from) => "not_yet_valid", Transient,
-        "the voucher is not yet valid: it can be used from {from}",
+        "not yet valid: the validity period begins at {from}",
         from = utc(*from);
-    Expired(until) => "expired", Permanent, "the voucher expired at {until}", until = utc(*until);
+    Expired(until) => "expired", Permanent, "expired: the validity period ended at {until}", until = utc(*until);
     VoucherRedeemed { by, at } => "voucher_redeemed", Permanent,
         "{by} already redeemed the voucher, at {at}",
         at = utc(*at);

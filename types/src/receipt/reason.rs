@@ -503,10 +503,10 @@ pub enum RefusalReason {
     /// The instruction needs this protocol version, which is not in force.
     #[error("the instruction needs protocol {0}")]
     NotActive(u32),
-    /// The validity of a voucher has not begun.
+    /// The validity of a voucher, or a required period, has not begun.
     #[error("valid from {}", utc(*.0))]
     NotYetValid(Timestamp),
-    /// The validity of a voucher has ended.
+    /// The validity of a voucher, or a required period, has ended.
     #[error("expired at {}", utc(*.0))]
     Expired(Timestamp),
     /// Governance has reserved the asset code for another issuer.

@@ -156,8 +156,13 @@ fn who_hangs_up_again_and_again_leaves_only_so_many_single_transactions_to_be_ve
 async fn a_node_that_is_behind_says_so_instead_of_refusing() {
     let world = World::new().await;
     let status = NodeStatus { epoch: Epoch::ZERO, view: View::new(9), height: Height::new(7), clock: clock::now() };
-    let peer = world.shared.epoch().terms.node_key_of(&"BB".parse().unwrap()).unwrap();
-    world.shared.board.post_peer(peer, PeerReport { status, heard: clock::now() });
+    let report = |code: &str| {
+        let peer = world.shared.epoch().terms.node_key_of(&code.parse().unwrap()).unwrap();
+        world.shared.board.post_peer(peer, PeerReport { status, heard: clock::now() });
+    };
+    report("BB");
+    assert_eq!(world.submit::<Problem>(&world.pay(1400, None)).await.0, 422, "one validator of four may be lying");
+    report("CC");
     let (status, problem): (_, Problem) = world.submit(&world.pay(1400, None)).await;
     assert_eq!((status, problem.code), (503, ProblemKind::NotReady), "{problem:?}");
     assert!(problem.detail.contains("7 blocks behind") && problem.detail.contains("4.00 CZK"), "{}", problem.detail);
@@ -199,7 +204,7 @@ async fn what_no_block_can_lift_is_refused_at_once_and_is_not_to_be_sent_again()
     world.shared.board.waiting_to_execute.store(1, Ordering::Relaxed);
     let (status, refused): (_, Problem) = world.submit(&world.pay(0, None)).await;
     assert_eq!((status, refused.code), (422, ProblemKind::RefusedDryRun));
-    assert!(refused.hint.unwrap().contains("correct it"));
+    assert!(refused.hint.unwrap().contains("will not help"));
 }
 
 /// Who paid just before the end, lost the answer, and repeats it at another node just after, must not pay anew.

@@ -55,7 +55,7 @@ fn each_fault_names_line_column_and_reason() {
     check("2;;YZ;5;1;x", "account_id", "invalid account number");
     check(";1;YZ;5;1;x", "order_id", "no id");
     check("1;1;YZ;5;1;x", "order_id", "already has an order 1 on line 2");
-    check("123456789012345678901234567890123456;1;YZ;5;1;x", "order_id", "at most 35");
+    check("1234567890123456789012345678901234567;1;YZ;5;1;x", "order_id", "at most 36");
     check("2;1;KA;1;1;x", "", "the same account");
     check("2;1;YZ;5;1", "", "5 cells");
     check("2;1;YZ;5;1;x;y", "", "7 cells");

@@ -52,9 +52,10 @@ impl<S: StateRead> Execution<'_, '_, S> {
         let mut parameters = self.overlay.parameters()?.ok_or(Stop::Unreadable)?.parameters;
         for change in changes {
             let is_outdated = match (change, setting_of(change)) {
-                (_, Some(setting)) => {
-                    self.overlay.last_change(setting)?.is_some_and(|last| last.newest_proposal >= number)
+                (Change::Reinstate { institution }, Some(status)) => {
+                    self.has_changed(status, number)? || self.has_changed(Setting::Offence(*institution), number)?
                 }
+                (_, Some(setting)) => self.has_changed(setting, number)?,
                 (Change::UpdateParameters { from, to }, None) => {
                     parameters.updated(from, to, |_, _, _| {}).map(|updated| parameters = updated).is_none()
                 }
@@ -66,6 +67,10 @@ impl<S: StateRead> Execution<'_, '_, S> {
             }
         }
         Ok(false)
+    }
+
+    fn has_changed(&mut self, setting: Setting, since: ProposalNumber) -> Result<bool, Stop> {
+        Ok(self.overlay.last_change(setting)?.is_some_and(|last| last.newest_proposal >= since))
     }
 
     /// Voids the open proposals that name a setting.

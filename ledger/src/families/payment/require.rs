@@ -3,13 +3,13 @@
 //! - it changes nothing, and nobody signs for it;
 //! - a balance is what is recorded as free, frozen or not.
 
-use crate::execution::expiry::is_over;
 use crate::execution::{Execution, Stop};
 use crate::state::StateRead;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::instruction::Requirement;
 use syndic_types::numbers::Amount;
+use syndic_types::numbers::Timestamp;
 use syndic_types::receipt::RefusalReason;
 
 impl<S: StateRead> Execution<'_, '_, S> {
@@ -33,14 +33,21 @@ impl<S: StateRead> Execution<'_, '_, S> {
                     Err(RefusalReason::RequiredSupply { asset, supply, wanted: amount }.into())
                 }
             }
-            Requirement::Time { from, until } => {
-                let now = self.now;
-                if from <= now && !is_over(until, now) {
-                    Ok(())
-                } else {
-                    Err(RefusalReason::RequiredTime { now, from, until }.into())
-                }
-            }
+            Requirement::Time { from, until } => Ok(self.check_validity(from, until)?),
+        }
+    }
+
+    /// Requires the block's time to lie in a period.
+    pub(crate) fn check_validity(&self, from: Timestamp, until: Timestamp) -> Result<(), RefusalReason> {
+        let now = self.now;
+        if (from..until).contains(&now) {
+            Ok(())
+        } else if !self.config.distinct_validity_refusals {
+            Err(RefusalReason::RequiredTime { now, from, until })
+        } else if now < from {
+            Err(RefusalReason::NotYetValid(from))
+        } else {
+            Err(RefusalReason::Expired(until))
         }
     }
 

@@ -27,6 +27,6 @@ impl<S: StateRead> Execution<'_, '_, S> {
             Ok(())
         })?;
         // An open proposal to reinstate it was made without this evidence.
-        self.record_change(Setting::Status(*accused))
+        self.record_change(Setting::Offence(*accused))
     }
 }

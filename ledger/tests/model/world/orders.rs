@@ -111,7 +111,8 @@ impl World {
             Order::Settle(which) => Instruction::AuctionSettle { auction: self.auction(*which) },
             Order::Terms(number, terms, since, lasting) => {
                 self.deadlines.push(self.now + lasting);
-                let from = Timestamp::new(self.now - since);
+                // Now and then the validity begins later.
+                let from = Timestamp::new(if since % 16 == 7 { self.now + since } else { self.now - since });
                 let until = Timestamp::new(self.now + lasting);
                 let terms = Box::new(syndic_types::voucher::VoucherTerms { from, until, ..terms.clone() });
                 Instruction::VoucherTerms { asset: asset(*number), terms }

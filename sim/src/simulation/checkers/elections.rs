@@ -270,6 +270,15 @@ impl ElectionsChecker {
         let choices = [those(|member| member.is_active && !member.is_barred), those(|member| member.is_active)];
         let are_enough = |weights: &Vec<u64>| weights.iter().filter(|weight| **weight > 0).count() >= 4;
         let Some(mut left) = choices.into_iter().find(are_enough) else { return before.to_vec() };
+        let total: u64 = left.iter().sum();
+        if self.is_exact && left.iter().any(|weight| 3 * weight >= total) {
+            // In lowest terms, then times ten until the total is at least 1000.
+            let divides_all = |divisor: &u64| left.iter().all(|weight| weight.is_multiple_of(*divisor));
+            let least = left.iter().copied().filter(|weight| *weight > 0).min().unwrap_or(1);
+            let divisor = (1..=least).rev().find(divides_all).unwrap_or(1);
+            let factor = [1, 10, 100].into_iter().find(|factor| total / divisor * factor >= 1000).unwrap_or(1000);
+            left.iter_mut().for_each(|weight| *weight = *weight / divisor * factor);
+        }
         while let Some(heavy) = left.iter().position(|weight| 3 * weight >= left.iter().sum()) {
             left[heavy] = (left.iter().sum::<u64>() - left[heavy] - 1) / 2;
         }

@@ -58,8 +58,17 @@ fn bodies_that_are_no_requests_are_refused_and_the_problem_says_where() {
     check_refused("nothing", post(one, BYTES, b""), 400, "malformed", "decode");
     check_refused("plain text", post(one, "text/plain", b"{}"), 415, "malformed", "application/json");
     check_refused("a form", post(one, "application/x-www-form-urlencoded", b"a=b"), 415, "malformed", "Content-Type");
-    check_refused("large", post(one, BYTES, &vec![1; 600 * 1024]), 413, "malformed", "524288");
-    check_refused("larger", post(many, BYTES, &vec![1; 9 * 1024 * 1024]), 413, "malformed", "8388608");
+    // The node answers and closes while the body is still being sent, which an HTTP client reports as an error.
+    let oversized = |path: &str, length: usize| {
+        let head = format!("POST {path} HTTP/1.1\r\nhost: localhost\r\nconnection: close\r\ncontent-type: {BYTES}\r\n");
+        let answer =
+            node.raw(&[format!("{head}content-length: {length}\r\n\r\n").into_bytes(), vec![1; length]].concat());
+        let answer = answer.unwrap();
+        let (head, body) = answer.split_once("\r\n\r\n").unwrap();
+        (head.split(' ').nth(1).unwrap().parse().unwrap(), body.to_owned())
+    };
+    check_refused("large", oversized(one, 600 * 1024), 413, "malformed", "524288");
+    check_refused("larger", oversized(many, 9 * 1024 * 1024), 413, "malformed", "8388608");
     let lie = [&u32::MAX.to_le_bytes()[..], b"short"].concat();
     check_refused("a lie about a length", post(many, BYTES, &lie), 400, "malformed", "transaction 0");
     check_refused("within a length", post(many, BYTES, &[0, 0, 0, 0, 0, 0]), 400, "malformed", "transaction 1");

@@ -19,7 +19,7 @@ use syndic_types::vote::Subject;
 
 const PARAMETERS: &str = "idle_interval = 1000\nleader_timeout = 500\nleader_timeout_max = 2000\n\
                           [stakes]\nAB = 23\nCD = 22\nEF = 22\nGH = 33";
-/// Two capped timeouts: one faulty leader at a time (`docs/internals/consensus.md`, "The bound").
+/// Two capped timeouts: one faulty leader at a time (`docs/internals/consensus.md`, "The liveness bound").
 const FINAL_WITHIN: Duration = Duration::from_secs(2 * 2);
 /// So many of its blocks become final, each of which one honest node had not voted for.
 const SPLITS: usize = 9;

@@ -26,7 +26,7 @@ const RECOVERS_WITHIN: Duration = Duration::from_secs(25);
 /// started just then, the longest resend interval, and a second for the payments themselves.
 const GOES_ON_WITHIN: Duration = Duration::from_secs(2 * 2 + 4 + 1);
 /// While three are away that lead one after the other, nothing is final for no longer than this, by the same reckoning: four capped
-/// timeouts (`docs/internals/consensus.md`, "The bound").
+/// timeouts (`docs/internals/consensus.md`, "The liveness bound").
 const FINAL_WITHOUT_THREE_WITHIN: Duration = Duration::from_secs(4 * 2 + 4 + 1);
 
 /// After an outage of any length a block is final within this. Linux repeats a request for a connection each second, before 6.5 after

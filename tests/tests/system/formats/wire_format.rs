@@ -40,26 +40,14 @@ fn page() -> String {
     std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/reference/wire-format.md")).unwrap()
 }
 
-/// Writes the vectors anew, at the end of the page.
-fn record() {
-    let page = page();
-    let head = page.split("| value | bytes |").next().unwrap();
-    let lines: String = vectors().into_iter().map(|(name, bytes)| format!("| {name} | `{bytes}` |\n")).collect();
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/reference/wire-format.md");
-    std::fs::write(path, format!("{head}| value | bytes |\n| --- | --- |\n{lines}")).unwrap();
-}
-
 #[test]
 fn every_vector_of_the_page_is_the_encoding_of_its_value() {
-    if std::env::var_os("SYNDIC_RECORD").is_some() {
-        record();
-    }
     let page = page();
     for (name, bytes) in vectors() {
         let line = format!("| {name} | `{bytes}` |");
         assert!(
             page.contains(&line),
-            "docs/reference/wire-format.md lacks, or differs from:\n{line}\nrecording it anew (SYNDIC_RECORD=1) is a decision, in its own commit"
+            "docs/reference/wire-format.md lacks, or differs from:\n{line}\na released vector must never change; add a new one by hand"
         );
     }
 }

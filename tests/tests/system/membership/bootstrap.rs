@@ -83,10 +83,11 @@ fn neither_a_genesis_that_elects_nobody_nor_a_key_with_an_empty_passphrase_is_wr
     assert!(!Path::new(&out).exists());
 }
 
-/// With four candidates it can't be suspended or removed unless another is admitted at once.
+/// In protocol 2 it blocks the admission. With four candidates it can't be suspended or removed unless another is admitted at once.
 #[test]
 fn a_member_that_takes_a_newcomers_key_for_its_own_is_replaced_all_the_same() {
-    let mut network = Network::running(&CODES);
+    let mut network = Network::found_with(&CODES, "protocol = 2");
+    network.start_all();
     network.join("JK");
     let file = network.argument("JK/institution.json");
     let by = |code: &str, words: &[&str]| {
@@ -102,4 +103,22 @@ fn a_member_that_takes_a_newcomers_key_for_its_own_is_replaced_all_the_same() {
     vote("2", "EF").done();
     let shown = network.syndic(&["proposal", "show", "2"]).done().out;
     assert!(shown.contains("in effect since"), "{shown}");
+}
+
+#[test]
+fn in_protocol_3_a_member_that_registers_a_newcomers_key_blocks_neither_its_node_nor_its_admission() {
+    let mut network = Network::running(&CODES);
+    let newcomer = network.join("JK");
+    let file = network.argument("JK/institution.json");
+    let by = |network: &Network, code: &str, words: &[&str]| {
+        network.syndic(&[words, &["--force", "--key", &network.argument(&format!("{code}.key"))]].concat()).done()
+    };
+    by(&network, "AB", &["proposal", "new", "--by", "AB", "--admit", &file]);
+    by(&network, "GH", &["institution", "stand", "GH", "--file", &file]);
+    for code in ["CD", "EF"] {
+        by(&network, code, &["proposal", "vote", "1", "--approve", "--by", code]);
+    }
+    let height = network.height();
+    network.nodes[newcomer].start();
+    network.wait("the newcomer follows", || (network.nodes[newcomer].height() >= height).then_some(()));
 }

@@ -50,7 +50,7 @@ fn validators_change_with_the_delegations_while_payments_go_on() {
     let listed = network.syndic(&["candidates"]).done().out;
     assert!(listed.contains("GH, JK"), "{listed}");
     let refused = network.syndic(&["delegate", "GH", "--to", "ZZ", "--key", &key]);
-    assert!(refused.status != 0 && refused.err.contains("ZZ is no candidate"), "{refused:?}");
+    assert!(refused.status != 0 && refused.err.contains("ZZ is not a candidate"), "{refused:?}");
 
     // Two epochs pass without CD; it comes back into the present one.
     let (before, _) = validators(&network, 0);

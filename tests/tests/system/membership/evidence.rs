@@ -93,8 +93,7 @@ fn who_contradicts_itself_is_barred_explained_and_comes_back_for_good_when_the_o
     // Nobody has to do anything for it to be barred.
     let said = network.wait("JK is barred", || Some(shown(&network)).filter(|said| said.contains("JK's validator")));
     let [first, second] = [1, 2].map(|mark| Digest::from_bytes([mark; 32]).short());
-    let meaning =
-        format!("contradicted itself in view {VIEW}: it notarized block {first} and notarized block {second}");
+    let meaning = format!("equivocated in view {VIEW}: it notarized block {first} and notarized block {second}");
     assert!(said.contains(&meaning) && said.contains("--reinstate JK"), "{said}");
     wait_for_validators(&network, others, &CODES[..OFFENDER]);
 

@@ -6,7 +6,8 @@ use syndic_tests::network::processes::Network;
 
 #[test]
 fn history_stays_true_and_a_revert_or_a_failing_election_is_announced() {
-    let mut network = Network::found_with(&["AB", "CD", "EF", "GH"], "idle_interval = 1000\nepoch_length = 4000");
+    let mut network =
+        Network::found_with(&["AB", "CD", "EF", "GH"], "idle_interval = 1000\nepoch_length = 4000\nprotocol = 2");
     network.start_all();
     let by = |code: &str, arguments: &[&str]| {
         network.syndic(&[arguments, &["--key", &network.argument(&format!("{code}.key"))]].concat())

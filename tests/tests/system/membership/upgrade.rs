@@ -21,7 +21,7 @@ fn in_force(node: &Node) -> Option<u64> {
 fn ready_for_it(node: &Node) -> Option<usize> {
     let (_, body) = node.get("/v1/institutions").ok()?;
     let list: serde_json::Value = serde_json::from_str(&body).ok()?;
-    Some(list["institutions"].as_array()?.iter().filter(|member| member["protocol"] == 2).count())
+    Some(list["institutions"].as_array()?.iter().filter(|member| member["protocol"].as_u64() >= Some(2)).count())
 }
 
 fn set_protocol(node: &Node, version: &str) {

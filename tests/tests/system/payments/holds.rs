@@ -47,7 +47,7 @@ impl Shop {
 
     /// The format of the proof of a transaction's receipt, once the proof has verified.
     fn proof_format(&self, outcome: &Value) -> Value {
-        let proof = self.network.syndic(&["proof", "receipt", &text(outcome, "id")]).done();
+        let proof = self.network.syndic(&["proof", "receipt", &text(outcome, "transaction")]).done();
         std::fs::write(self.network.path("proof.json"), &proof.out).unwrap();
         let [file, genesis] = ["proof.json", "genesis.json"].map(|name| self.network.argument(name));
         self.network.syndic(&["verify", &file, "--genesis", &genesis]).done();
@@ -59,7 +59,7 @@ impl Shop {
 fn a_hold_is_captured_in_parts_fenced_and_released_when_it_expires() {
     let shop = Shop::open("");
     let reserved = shop.run("payer", "hold reserve stay 30 EUR --multiple-captures --allow-increase").done().json();
-    shop.refused("payer", "hold reserve stay 30 EUR", "hold_exists");
+    shop.refused("payer", "hold reserve stay 31 EUR", "hold_exists");
     shop.run("payer", "hold increase stay 40").done();
     assert_eq!(shop.balances(), [6000, 0]);
     shop.refused("payer", "transfer 60.01 EUR", "insufficient");
@@ -70,12 +70,13 @@ fn a_hold_is_captured_in_parts_fenced_and_released_when_it_expires() {
     assert!(said.status != 0 && format!("{}{}", said.out, said.err).contains("stay"), "{said:?}");
 
     shop.run("payee", "hold capture stay 15").done();
-    shop.refused("payee", "hold capture stay 15", "capture_repeated");
+    assert_eq!(shop.run("payee", "hold capture stay 15").done().json()["code"], "capture_repeated");
+    shop.refused("payee", "hold capture stay 16", "capture_repeated");
     shop.run("payee", "hold capture stay 5 --sequence 2 --final").done();
     assert_eq!(shop.balances(), [8000, 2000]);
     assert_eq!(shop.hold("stay")["status"], "captured");
 
-    shop.run("payee", "hold release late").done();
+    assert!(shop.run("payee", "hold release late").done().err.contains("no funds were returned"));
     shop.refused("payer", "hold reserve late 1 EUR", "released_before");
 
     shop.run("payer", "hold reserve forgotten 7 EUR --for 10s").done();

@@ -31,7 +31,7 @@ fn of_two_hundred_at_a_time_one_has_the_voucher_and_one_the_last_unit() {
     let code = market.show("5m");
     let (won, lost) = race(|racer| market.accept(&code, "4", racer % 4));
     assert_eq!((won.len(), lost.len()), (1, RACERS - 1));
-    let reason = format!("{} redeemed the voucher at ", market.shop);
+    let reason = format!("{} already redeemed the voucher, at ", market.shop);
     assert!(
         lost.iter().all(|said| said.err.contains(&reason)),
         "{:?}",
@@ -50,7 +50,7 @@ fn of_two_hundred_at_a_time_one_has_the_voucher_and_one_the_last_unit() {
         network.syndic(&["offer", "take", &id, "--by", &market.fund, "--pay", "1", "--key", &fund, "--node", &node])
     });
     assert_eq!((won.len(), lost.len()), (1, RACERS - 1));
-    assert!(lost.iter().all(|said| said.err.contains("took the offer at")), "{:?}", lost[0]);
+    assert!(lost.iter().all(|said| said.err.contains("took the offer, at")), "{:?}", lost[0]);
     assert_eq!((market.has(&market.fund, "TEA"), market.has(&market.alice, "EUR")), (1, 100));
     network.wait_height(network.height());
     network.check_same_chain();

@@ -42,7 +42,7 @@ fn a_payment_is_final_on_every_node_and_all_totals_agree() {
     assert_eq!(text(&network.syndic(&ordered).done().json(), "code"), "order_repeated");
     let too_much = ["transfer", "5000", "DEM", "--from", &alice, "--to", &bob, "--key", &key];
     let said = network.syndic(&too_much);
-    assert!(said.status == 2 && said.err.contains("987.50 DEM free"), "{said:?}");
+    assert!(said.status == 2 && said.err.contains("987.50 DEM available"), "{said:?}");
     assert_eq!(network.available(&network.nodes[3], &bob, "DEM"), 1_250);
     network.check_same_chain();
     network.check_logs();

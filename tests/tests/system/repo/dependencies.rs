@@ -26,6 +26,9 @@ const LICENCES: &[&str] = &[
 /// Crates in the lock file of which no code is linked on any platform that we build for.
 const NOT_LINKED: &[&str] = &["attohttpc"];
 
+/// Crates under another licence that only the tests use. `webdriver` is MPL-2.0, and comes with the browser client.
+const TESTS_ONLY: &[&str] = &["webdriver"];
+
 fn metadata() -> Value {
     let output = Command::new(env!("CARGO"))
         .args(["metadata", "--format-version", "1", "--locked", "--manifest-path"])
@@ -55,13 +58,25 @@ fn is_allowed(expression: &str) -> bool {
 }
 
 #[test]
+fn the_programs_do_not_link_what_is_allowed_only_in_tests() {
+    let tree = Command::new(env!("CARGO"))
+        .args(["tree", "--locked", "--prefix", "none", "-e", "normal", "-p", "syndic-node", "-p", "syndic-cli"])
+        .current_dir(env!("CARGO_MANIFEST_DIR"))
+        .output()
+        .unwrap();
+    let tree = String::from_utf8_lossy(&tree.stdout);
+    let names: Vec<&str> = tree.lines().filter_map(|line| line.split(' ').next()).collect();
+    assert!(names.contains(&"libp2p") && !names.iter().any(|name| TESTS_ONLY.contains(name)), "{tree}");
+}
+
+#[test]
 fn every_licence_is_on_the_list() {
     let metadata = metadata();
     for package in packages(&metadata) {
         let name = package["name"].as_str().unwrap();
         let licence = package["license"].as_str().unwrap_or("none");
         assert!(
-            is_allowed(licence) || NOT_LINKED.contains(&name),
+            is_allowed(licence) || NOT_LINKED.contains(&name) || TESTS_ONLY.contains(&name),
             "{name} has the licence {licence:?}: replace the crate, or decide and extend the list"
         );
     }

@@ -110,7 +110,8 @@ fn the_metrics_and_the_openapi_document_are_those_of_a_running_validator() {
     let network = Network::running(&["AB", "CD", "EF", "GH"]);
     network.wait_height(2);
     let node = &network.nodes[0];
-    let document: serde_json::Value = serde_json::from_str(&node.get("/v1/openapi.json").unwrap().1).unwrap();
+    let document: serde_json::Value = serde_json::from_str(&node.get("/openapi.json").unwrap().1).unwrap();
+    assert!(document["paths"]["/v1/status"].is_object(), "{document}");
     check("openapi.json", &format!("{document:#}\n"));
 
     let mut page = format!(

@@ -13,7 +13,7 @@ use syndic_tests::network::members::{epoch, replace_node_key};
 use syndic_tests::network::processes::{Network, Node, Said, number, programs};
 use syndic_tests::network::snapshots::newest;
 use syndic_types::codec::encode;
-use syndic_types::instruction::{Instruction, REMITTANCE_BYTES_MAX};
+use syndic_types::instruction::Instruction;
 use syndic_types::transaction::{INSTRUCTIONS_MAX, Transaction};
 
 const CODES: [&str; 4] = ["AB", "CD", "EF", "GH"];
@@ -80,7 +80,7 @@ fn a_node_that_was_away_for_long_begins_anew_with_a_snapshot() {
 /// Makes a block of about a quarter of a megabyte, with few signatures.
 fn pay_much(payments: &mut Payments, node: &Node) {
     let Instruction::Transfer(mut transfer) = payments.transfer(1) else { panic!("it is a transfer") };
-    transfer.remittance = Some("x".repeat(REMITTANCE_BYTES_MAX).parse().unwrap());
+    transfer.remittance = Some("x".repeat(140).parse().unwrap());
     let instructions = vec![Instruction::Transfer(transfer); INSTRUCTIONS_MAX];
     let (mut body, mut ids) = (Vec::new(), Vec::new());
     for _ in 0..24 {

@@ -68,7 +68,7 @@ fn without_the_data_generated_orders_are_paid_and_the_suggested_commands_work() 
 #[test]
 fn the_story_of_the_merchants_ends_with_what_each_of_them_has() {
     let told = demo(&Shell::in_checkout(), "", "merchants").out;
-    for line in ["99960.00", "redeemed the voucher at", "sound: ", "/gift#", "/cashier"] {
+    for line in ["99960.00", "already redeemed the voucher", "sound: ", "/gift#", "/cashier"] {
         assert!(told.contains(line), "{line:?} is not told:\n{told}");
     }
 }

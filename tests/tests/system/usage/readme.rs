@@ -53,6 +53,11 @@ fn the_examples_of_the_http_guide_work() {
 }
 
 #[test]
+fn the_examples_of_the_guide_to_two_phase_payments_work() {
+    assert!(follow("docs/integrate/two-phase-payments.md").contains("captured"));
+}
+
+#[test]
 fn the_files_that_the_readme_names_exist() {
     let text = std::fs::read_to_string(checkout().join("README.md")).unwrap();
     let named = text

@@ -91,11 +91,11 @@ fn friends_open_a_link_and_have_their_share_and_the_secret_stays_with_them() {
 
     // The last share, by the command line; then everybody sees who got what.
     let claim = |to: &str| network.syndic(&["gift", "claim", &link, "--to", to]);
-    assert!(claim(&bob).err.contains("claimed its share before"));
+    assert!(claim(&bob).err.contains("already claimed a share"));
     let carol = network.open("EF", 9, &network.new_key("carol.key"));
     claim(&carol).done();
     let late = network.open("GH", 9, &network.new_key("late.key"));
-    assert!(claim(&late).err.contains("nothing is left of the gift"));
+    assert!(claim(&late).err.contains("the gift is fully claimed"));
     assert!(network.syndic(&["gift", "show", &link]).done().out.contains("fully claimed"));
     let claimed: u64 = [&bob, &carol].iter().map(|account| network.available(&network.nodes[0], account, "PTS")).sum();
     assert!((2..30).contains(&claimed), "{claimed}");
@@ -198,7 +198,7 @@ fn of_two_hundred_who_claim_at_a_time_through_four_nodes_exactly_as_many_win_as_
     });
     let (won, lost): (Vec<_>, Vec<_>) = ends.into_iter().partition(|(_, said)| said.status == 0);
     assert_eq!((won.len(), lost.len()), (20, 180));
-    assert!(lost.iter().all(|(_, said)| said.err.contains("nothing is left of the gift")), "{:?}", lost[0]);
+    assert!(lost.iter().all(|(_, said)| said.err.contains("the gift is fully claimed")), "{:?}", lost[0]);
     network.wait_height(network.height());
     for node in &network.nodes {
         let shares: Vec<u64> = won.iter().map(|(account, _)| network.available(node, account, "PTS")).collect();

@@ -36,7 +36,7 @@ fn a_price_falls_until_somebody_buys_and_a_sealed_bid_pays_what_the_second_was()
     let fell =
         ["--lot", "1 TEA", "--least", "5 EUR", "--kind", "dutch", "--start", "20", "--step", "5", "--every", "2s"];
     let dutch = auction(&market, &fell);
-    assert!(bid(&market, &["bid", &dutch, "4"], fund, "fund").err.contains("the price is"));
+    assert!(bid(&market, &["bid", &dutch, "4"], fund, "fund").err.contains("the current price is"));
     network.wait("the price has fallen", || {
         let said = network.syndic(&["auction", "show", &dutch]).done().out;
         said.contains("TEA: 5.00 EUR now").then_some(())
@@ -80,7 +80,7 @@ fn a_price_falls_until_somebody_buys_and_a_sealed_bid_pays_what_the_second_was()
         bid(&market, &["reveal", &id, amount, "--salt", salt], by, name)
     };
     let wrong = reveal("31", &salts[0], fund, "fund").err;
-    assert!(wrong.contains("sealed no bid of this amount"), "{wrong}");
+    assert!(wrong.contains("no unrevealed bid with this amount"), "{wrong}");
     reveal("30", &salts[0], fund, "fund").done();
     // Whoever has the salt can do it.
     reveal("12.50", &salts[1], shop, "fund").done();
@@ -196,7 +196,7 @@ fn a_merchant_begins_a_campaign_and_prints_its_codes_and_everybody_can_follow_it
     explorer.run("[...document.links].find((link) => link.textContent.includes('gives 1 CAKE')).click()");
     explorer.wait_text("What it asked for");
     let shown = explorer.text();
-    assert!(shown.contains("gives 1 CAKE to whoever has the link") && !shown.contains("[object"), "{shown}");
+    assert!(shown.contains("gives 1 CAKE to the holder of the link") && !shown.contains("[object"), "{shown}");
     for (place, expected) in [
         ("validators", "Weight"),
         ("vouchers", "A piece of cake"),

@@ -31,7 +31,7 @@ fn a_voucher_is_redeemed_at_one_till_and_the_merchant_is_paid_at_once() {
     assert!(terms.contains("worth 5.00 EUR, minimum purchase 3.00 EUR") && terms.contains(&market.shop), "{terms}");
 
     let code = market.show("5m");
-    assert!(market.accept(&code, "2.99", 1).err.contains("the purchase must be 300 minor units at least"));
+    assert!(market.accept(&code, "2.99", 1).err.contains("a purchase of at least 3.00 EUR"));
     // Two tills at a time, at two nodes.
     let (first, second) = std::thread::scope(|scope| {
         let other = scope.spawn(|| market.accept(&code, "4", 2));
@@ -39,7 +39,7 @@ fn a_voucher_is_redeemed_at_one_till_and_the_merchant_is_paid_at_once() {
     });
     let (won, lost) = if first.status == 0 { (first, second) } else { (second, first) };
     assert_eq!(won.status, 0, "{}", won.err);
-    assert!(lost.err.contains(&format!("{} redeemed the voucher at ", market.shop)), "{}", lost.err);
+    assert!(lost.err.contains(&format!("{} already redeemed the voucher, at ", market.shop)), "{}", lost.err);
     // Never more than the purchase.
     assert_eq!((market.has(&market.shop, "EUR"), market.has(&market.fund, "EUR")), (400, 9_600));
     let look = network.syndic(&["voucher", "look", &code]).done().out;
@@ -55,7 +55,7 @@ fn a_voucher_is_redeemed_at_one_till_and_the_merchant_is_paid_at_once() {
     let late = market.show("2s");
     assert_eq!(market.has(&market.alice, "TEA"), 2);
     network.wait("the voucher is free", || (market.has(&market.alice, "TEA") == 3).then_some(()));
-    assert!(market.accept(&late, "4", 0).err.contains("show the voucher again"));
+    assert!(market.accept(&late, "4", 0).err.contains("present the voucher again"));
     network.wait_height(network.height());
     network.check_same_chain();
     network.check_logs();
@@ -107,14 +107,14 @@ fn the_highest_bid_has_the_lot_when_the_time_is_over_and_nobody_has_to_ask_for_i
     };
     assert!(network.syndic(&["auction", "list"]).done().out.contains("10.00 EUR"));
     bid(fund, "fund", "10").done();
-    assert!(bid(shop, "shop", "10.49").err.contains("at least"));
+    assert!(bid(shop, "shop", "10.49").err.contains("the minimum is 10.50 EUR"));
     bid(shop, "shop", "10.50").done();
     // Whoever is outbid has everything back at once.
     assert_eq!((market.has(fund, "EUR"), market.has(shop, "EUR"), market.has(alice, "TEA")), (6_000, 2_950, 6));
     network.wait("the lot is the shop's", || (market.has(shop, "TEA") == 4).then_some(()));
     assert_eq!((market.has(alice, "EUR"), market.has(shop, "EUR")), (1_050, 2_950));
     assert!(network.syndic(&["auction", "show", &id]).done().out.contains("sold for 10.50 EUR"));
-    assert!(bid(fund, "fund", "20").err.contains("the auction is over"));
+    assert!(bid(fund, "fund", "20").err.contains("takes no more bids"));
     network.syndic(&["audit"]).done();
 }
 
@@ -172,7 +172,7 @@ fn a_friend_without_an_account_claims_vouchers_shows_one_to_a_cashier_and_forwar
     till.act("#code", Some(&code));
     till.act("#spend", Some("4.50"));
     till.act("#take", None);
-    till.wait_text("redeemed the voucher at");
+    till.wait_text("already redeemed the voucher");
 
     // The other voucher goes on to somebody else; the link is no request of the browser.
     friend.act("[data-asset=TEA]", None);
