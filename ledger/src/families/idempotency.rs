@@ -148,6 +148,14 @@ mod tests {
     }
 
     #[test]
+    fn a_used_key_is_reported_before_the_authorisation_fault_of_an_earlier_instruction_but_only_to_its_owner() {
+        SCRIPT.check(
+            "pay A B 1 CZK; once A k | by A pay B A 1 CZK; once A k | by B pay B A 1 CZK; once A k",
+            "applied | refused 1 idempotency_key_conflict | refused 1 unauthorised",
+        );
+    }
+
+    #[test]
     fn a_key_is_named_once_and_needs_protocol_3() {
         SCRIPT.check(
             "once A k; once A k | once A",

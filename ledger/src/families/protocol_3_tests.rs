@@ -71,15 +71,6 @@ fn evidence_does_not_void_a_proposal_to_remove_the_offender() {
 }
 
 #[test]
-fn a_repeat_is_recognised_even_if_an_earlier_instruction_can_no_longer_be_authorised() {
-    check_in(
-        3,
-        "pay A B 1 CZK; once A k | by A pay B A 1 CZK; once A k | by B pay B A 1 CZK; once A k",
-        "applied | refused 1 idempotency_key_conflict | refused 1 unauthorised",
-    );
-}
-
-#[test]
 fn a_required_time_that_has_not_come_is_told_from_one_that_has_passed() {
     check_both(
         "at +4999 require time 5000 5001 | at +5000 require time 5000 5001 | at +5001 require time 5000 5001",

@@ -99,7 +99,7 @@ fn advice(config: &Config, waited: Duration, has_tried: bool) -> (bool, String) 
         return (
             false,
             format!(
-                "{connect}; otherwise this node will resync from a snapshot in {minutes} minutes and keep its old chain"
+                "{connect}; otherwise this node will resync from a snapshot in {minutes} min and keep its old chain"
             ),
         );
     }
@@ -150,8 +150,8 @@ mod tests {
             assert_eq!(found, goes_on, "{settings}: {advice}");
             assert!(advice.contains(says), "{settings}: {advice}");
         };
-        check("", 0, false, false, "in 60 minutes and keep its old chain");
-        check("", 59, false, false, "in 1 minutes");
+        check("", 0, false, false, "in 60 min and keep its old chain");
+        check("", 59, false, false, "in 1 min and");
         check("", 60, false, true, "as soon as a peer has one");
         check("", 60, true, false, "retries every 10 minutes");
         check("begin = \"genesis\"", 600, false, false, "syndic-node restore");

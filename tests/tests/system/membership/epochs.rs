@@ -83,7 +83,7 @@ fn validators_change_with_the_delegations_while_payments_go_on() {
     std::fs::write(network.path("proof.json"), proof).unwrap();
     network.syndic(&["verify", &file, "--checkpoint", &present]).done();
     let text = std::fs::read_to_string(&checkpoint).unwrap();
-    std::fs::write(&checkpoint, text.replacen("\"weight\": \"1\"", "\"weight\": \"2\"", 1)).unwrap();
+    std::fs::write(&checkpoint, text.replacen("\"weight\": \"", "\"weight\": \"1", 1)).unwrap();
     let refused = network.syndic(&["verify", &file, "--checkpoint", &checkpoint]);
     assert!(refused.status != 0 && refused.err.contains("the file was changed"), "{refused:?}");
 

@@ -39,7 +39,7 @@ fn a_price_falls_until_somebody_buys_and_a_sealed_bid_pays_what_the_second_was()
     assert!(bid(&market, &["bid", &dutch, "4"], fund, "fund").err.contains("the current price is"));
     network.wait("the price has fallen", || {
         let said = network.syndic(&["auction", "show", &dutch]).done().out;
-        said.contains("TEA: 5.00 EUR now").then_some(())
+        said.contains("TEA: current price 5.00 EUR").then_some(())
     });
     bid(&market, &["bid", &dutch, "20"], fund, "fund").done();
     assert_eq!((has(fund, "TEA"), has(fund, "EUR"), has(&market.alice, "EUR")), (1, 5_500, 500));
