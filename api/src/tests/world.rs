@@ -148,7 +148,7 @@ async fn a_wait_ends_with_the_receipt() {
             .body(Body::from(serde_json::to_vec(&request).unwrap()));
         router.oneshot(request.unwrap()).await.unwrap().status()
     });
-    while world.shared.waiters.len() == 0 {
+    while world.shared.waiters.is_empty() {
         tokio::task::yield_now().await;
     }
     world.step();

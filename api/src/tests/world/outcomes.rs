@@ -160,7 +160,7 @@ async fn who_waits_for_what_a_block_passes_over_is_told_at_once_that_its_outcome
     let payment = world.pay_within(2 * 60 * 60 * 1000);
     let path = format!("{}?wait=60000", routes::path(routes::TRANSACTION, &payment.content.id().to_string()));
     let passes_over = async {
-        while world.shared.waiters.len() == 0 {
+        while world.shared.waiters.is_empty() {
             tokio::task::yield_now().await;
         }
         world.execute(vec![payment.clone().verify(world.shared.chain).unwrap()], clock::now());
