@@ -74,8 +74,8 @@ fn the_description_has_nothing_that_generators_of_clients_cannot_digest() {
     for forbidden in ["anyOf", "\"null\"", "int64", "float", "double", "additionalProperties\":{"] {
         assert!(!text.contains(forbidden), "{forbidden} in the description");
     }
-    // Unions only by `kind`: of instructions, which `InstructionFields` includes, and of events.
-    assert_eq!([text.matches("oneOf").count(), text.matches("allOf").count()], [2, 1]);
+    // The only union is that of instructions, by `kind`, which `InstructionFields` includes.
+    assert_eq!([text.matches("oneOf").count(), text.matches("allOf").count()], [1, 1]);
     let description = described();
     let schemas = description["components"]["schemas"].as_object().unwrap();
     for (name, schema) in schemas {

@@ -445,7 +445,6 @@ fn a_million_instructions_reach_every_kind_of_outcome() {
         "refund_exceeds",
         "required_balance",
         "required_supply",
-        "required_time",
         "not_yet_valid",
         "expired",
         "record_exists",
