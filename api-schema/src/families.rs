@@ -2,6 +2,8 @@
 
 pub mod hold;
 pub mod idempotency;
+pub mod key_recovery;
+pub mod restricted_key;
 
 use crate::field_error::FieldError;
 use crate::lookup::{Details, Lookup};
@@ -78,10 +80,11 @@ macro_rules! dispatch {
         impl AddedInstruction {
             /// Parses an instruction, if its kind belongs to an added family.
             pub(crate) fn parse(kind: &str, json: &str) -> Option<Result<Self, serde_json::Error>> {
-                match kind.split('-').next()? {
-                    $(stringify!($name) => Some(serde_json::from_str(json).map(Self::$Name)),)*
-                    _ => None,
-                }
+                let is_of = |family: &str| kind.starts_with(&format!("{}-", family.replace('_', "-")));
+                $(if is_of(stringify!($name)) {
+                    return Some(serde_json::from_str(json).map(Self::$Name));
+                })*
+                None
             }
 
             pub(crate) fn read(&self) -> Result<Instruction, FieldError> {

@@ -1,7 +1,9 @@
 //! Public keys with their weights.
 
+use crate::field_error::FieldError;
 use serde::{Deserialize, Serialize};
-use syndic_types::account::KeySet;
+use syndic_types::account::{self, KeySet};
+use syndic_types::codec::List;
 use utoipa::ToSchema;
 
 /// A public key and its signing weight.
@@ -17,4 +19,28 @@ pub struct WeightedKey {
 /// The keys of a set, as the API writes them.
 pub fn weighted_keys(keys: &KeySet) -> Vec<WeightedKey> {
     keys.keys.iter().map(|key| WeightedKey { key: key.key.to_string(), weight: key.weight }).collect()
+}
+
+/// The keys of a set in words.
+pub(crate) fn keys_text(keys: &KeySet) -> String {
+    match &*keys.keys {
+        [key] => key.key.to_string(),
+        several => {
+            let each: Vec<String> = several.iter().map(|key| format!("{} (weight {})", key.key, key.weight)).collect();
+            format!("{}, with threshold {}", each.join(", "), keys.threshold)
+        }
+    }
+}
+
+/// The set that the API's keys stand for.
+pub(crate) fn key_set(keys: &[WeightedKey], threshold: u32) -> Result<KeySet, FieldError> {
+    let invalid = |reason: String| FieldError::Invalid { field: "keys", reason };
+    let read = |key: &WeightedKey| {
+        let parsed = key.key.parse().map_err(|reason| invalid(format!("{}: {reason}", key.key)))?;
+        Ok(account::WeightedKey { key: parsed, weight: key.weight })
+    };
+    let keys = keys.iter().map(read).collect::<Result<Vec<_>, FieldError>>()?;
+    let set = KeySet { threshold, keys: List::try_from(keys).map_err(|reason| invalid(reason.to_string()))? };
+    set.check().map_err(|reason| invalid(reason.to_string()))?;
+    Ok(set)
 }

@@ -20,6 +20,7 @@ impl Format {
     pub(crate) const ACCOUNT: Self = Self::Named("account", "^[A-Z]{2,8}[0-9]{2}-[0-9]{1,20}$");
     pub(crate) const INSTITUTION: Self = Self::Named("institution", "^[A-Z]{2,8}$");
     pub(crate) const ACTOR: Self = Self::Named("account-or-institution", "^[A-Z]{2,8}([0-9]{2}-[0-9]{1,20})?$");
+    pub(crate) const PUBLIC_KEY: Self = Self::Named("public-key", "^ed25519:[0-9a-f]{64}$");
     pub(crate) const ASSET: Self = Self::Named("asset", "^[A-Z][A-Z0-9]{1,11}$");
 
     pub(crate) fn schema(self, description: Option<&str>) -> RefOr<Schema> {
@@ -77,6 +78,8 @@ texts! {
     AccountText(AccountId) as Format::ACCOUNT;
     /// An asset code, such as `EUR`.
     AssetText(AssetCode) as Format::ASSET;
+    /// A public key: `ed25519:` and 64 hexadecimal digits.
+    PublicKeyText(syndic_types::signature::PublicKey) as Format::PUBLIC_KEY;
     /// Remittance information for the payee.
     RemittanceText(Text<REMITTANCE_BYTES_MAX>) as Format::Text(REMITTANCE_BYTES_MAX);
 }

@@ -7,6 +7,7 @@
 
 pub(crate) mod expiry;
 pub(crate) mod holding;
+pub(crate) mod restricted;
 pub(crate) mod signers;
 
 use crate::context::Moment;

@@ -11,10 +11,12 @@ mod gift;
 mod governance;
 mod hold;
 mod idempotency;
+mod key_recovery;
 mod offer;
 mod payment;
 mod record;
 mod request;
+mod restricted_key;
 mod validator;
 pub(crate) mod voucher;
 

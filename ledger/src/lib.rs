@@ -38,3 +38,4 @@ pub use families::{reservation, reservation_prefixes};
 pub use genesis::{found, genesis_state};
 pub use preview::{is_void, preview};
 pub use state::{StateRead, Unreadable};
+pub use transaction::actors;

@@ -108,7 +108,7 @@ pub(crate) fn account(name: &str) -> AccountId {
     AccountId { institution: institution.parse().unwrap(), number: AccountNumber::from(number) }
 }
 
-fn key(name: &str) -> PublicKey {
+pub(crate) fn key(name: &str) -> PublicKey {
     SecretKey::from_seed(hash::hash(Context::Document, name.as_bytes()).as_bytes()).public()
 }
 

@@ -2,6 +2,7 @@
 
 use crate::checks::TransactionChange;
 use crate::context::Moment;
+use crate::execution::restricted::Need;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
 use crate::families::{self, Class};
@@ -9,7 +10,9 @@ use crate::invariants;
 use crate::state::{Overlay, StateRead, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::codec::List;
+use syndic_types::families::restricted_key;
 use syndic_types::instruction::{Actor, Instruction};
+use syndic_types::numbers::Timestamp;
 use syndic_types::receipt::{EVENTS_MAX, Event, Outcome, POSTINGS_MAX, Place, Posting, Refusal, RefusalReason};
 use syndic_types::transaction::{Transaction, TransactionId};
 
@@ -28,6 +31,20 @@ struct Applied {
     concerned: Vec<AccountId>,
 }
 
+/// The accounts and institutions on whose behalf a transaction acts: those that would have to sign it now.
+///
+/// # Errors
+/// The state could not be read.
+pub fn actors(state: &impl StateRead, now: Timestamp, transaction: &Transaction) -> Result<Vec<Actor>, Unreadable> {
+    let mut overlay = Overlay::new(state);
+    let mut signers = Signers { named: Some(Vec::new()), ..Signers::new(&mut overlay, now, transaction) };
+    for (place, instruction) in (0u8..).zip(&transaction.instructions) {
+        signers.place = place;
+        families::authorise(instruction, &mut signers)?;
+    }
+    Ok(signers.named.unwrap_or_default())
+}
+
 /// Runs a transaction on the overlay.
 pub(crate) fn run_transaction<S: StateRead>(
     overlay: &mut Overlay<'_, S>,
@@ -36,9 +53,8 @@ pub(crate) fn run_transaction<S: StateRead>(
     content: &Transaction,
 ) -> Result<Ran, Unreadable> {
     overlay.begin();
-    let (instructions, keys) = (&*content.instructions, &*content.signers);
-    let mut signers =
-        Signers { overlay, now: moment.now, instructions, keys, place: 0, met: Vec::new(), missing: None };
+    let instructions = &*content.instructions;
+    let mut signers = Signers::new(overlay, moment.now, content);
     for (place, instruction) in (0u8..).zip(instructions) {
         signers.place = place;
         // No valid batch has such an instruction: this is for callers that execute without verifying one.
@@ -47,15 +63,15 @@ pub(crate) fn run_transaction<S: StateRead>(
             _ => families::authorise(instruction, &mut signers)?,
         }
     }
-    let Signers { met, missing, .. } = signers;
-    let accounts = met.into_iter().filter_map(|actor| match actor {
+    let Signers { met, restricted, missing, .. } = signers;
+    let accounts = met.into_iter().chain(restricted.iter().map(|(_, key)| key.owner)).filter_map(|actor| match actor {
         Actor::Account(account) => Some(account),
         Actor::Institution(_) => None,
     });
     let mut concerned: Vec<AccountId> = accounts.collect();
     let result = match missing {
         Some(refusal) => Err(refusal),
-        None => run_instructions(overlay, moment, id, instructions)?,
+        None => run_instructions(overlay, moment, id, instructions, &restricted)?,
     };
     let (outcome, events) = match result {
         Ok(Applied { postings, events, concerned: others }) => {
@@ -81,12 +97,19 @@ fn run_instructions<S: StateRead>(
     moment: Moment,
     transaction: TransactionId,
     instructions: &[Instruction],
+    restricted: &[(u8, restricted_key::Key)],
 ) -> Result<Result<Applied, Refusal>, Unreadable> {
     let entries = overlay.count();
     let mut execution = Execution::new(overlay, moment, transaction, instructions)?;
     for (place, instruction) in (0u8..).zip(instructions) {
         execution.instruction = place;
-        match families::apply(instruction, &mut execution) {
+        // No instruction that a restricted key may sign debits more than one signer.
+        let spender = restricted.iter().find(|(at, _)| *at == place && Need::of(instruction).counts_as_spending());
+        let applied = match spender {
+            Some((_, key)) => execution.charged_to(*key, |execution| families::apply(instruction, execution)),
+            None => families::apply(instruction, &mut execution),
+        };
+        match applied {
             Ok(()) => {}
             Err(Stop::Refused(reason)) => return Ok(Err(Refusal { instruction: place, reason })),
             Err(Stop::Unreadable) => return Err(Unreadable),

@@ -218,6 +218,11 @@ pub enum KeySetError {
 }
 
 impl KeySet {
+    /// What an entry stores that holds only while its owner has these keys.
+    pub fn digest(&self) -> crate::hash::Digest {
+        crate::hash::hash_of(crate::hash::Context::KeySet, self)
+    }
+
     /// One key that decides alone.
     pub fn single(key: PublicKey) -> Self {
         let keys = List::try_from(vec![WeightedKey { key, weight: 1 }]).unwrap_or_default();

@@ -8,10 +8,12 @@ pub mod gift;
 pub mod governance;
 pub mod hold;
 pub mod idempotency;
+pub mod key_recovery;
 pub mod offer;
 pub mod payment;
 pub mod record;
 pub mod request;
+pub mod restricted_key;
 pub mod voucher;
 
 pub mod refusal;
@@ -28,7 +30,9 @@ macro_rules! with_families {
             ]
             [
                 Idempotency idempotency,
-                Hold hold
+                Hold hold,
+                RestrictedKey restricted_key,
+                KeyRecovery key_recovery
             ]
             $($arguments)*
         }

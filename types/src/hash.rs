@@ -178,6 +178,10 @@ contexts! {
     Name = "syndic 2026 name v1",
     /// The instructions of a transaction with an idempotency key.
     Instructions = "syndic 2026 instructions v1",
+    /// The keys of an account or institution.
+    KeySet = "syndic 2026 key set v1",
+    /// What an account's key signs to read the account's data at a public listener.
+    SignedRead = "syndic 2026 signed read v1",
     /// What operators sign to go on without a quorum.
     Recovery = "syndic 2026 recovery v1",
     /// Blinding factors of bulk signature verification.

@@ -22,6 +22,26 @@ texts! {
     ActorText(String) as Format::ACTOR;
 }
 
+impl ActorText {
+    /// The account or institution.
+    ///
+    /// # Errors
+    /// The text is neither.
+    pub fn read(&self, field: &'static str) -> Result<Actor, FieldError> {
+        let actor = self.0.parse().map(Actor::Institution).or_else(|_| self.0.parse().map(Actor::Account));
+        actor.map_err(|reason| FieldError::Invalid { field, reason: reason.to_string() })
+    }
+}
+
+impl From<Actor> for ActorText {
+    fn from(actor: Actor) -> Self {
+        Self(match actor {
+            Actor::Account(account) => account.to_string(),
+            Actor::Institution(code) => code.to_string(),
+        })
+    }
+}
+
 /// The instructions.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(tag = "kind", deny_unknown_fields)]
@@ -49,18 +69,12 @@ impl FamilyJson for InstructionJson {
     type EventJson = EventJson;
 
     fn read(&self) -> Result<Instruction, FieldError> {
-        let Self::Claim { by: ActorText(by), key } = self;
-        let by = by.parse().map(Actor::Institution).or_else(|_| by.parse().map(Actor::Account));
-        let by = by.map_err(|reason| FieldError::Invalid { field: "by", reason: reason.to_string() })?;
-        Ok(Instruction::Claim { by, key: key.0.clone() })
+        let Self::Claim { by, key } = self;
+        Ok(Instruction::Claim { by: by.read("by")?, key: key.0.clone() })
     }
 
     fn write(Instruction::Claim { by, key }: &Instruction) -> Self {
-        let by = match by {
-            Actor::Account(account) => account.to_string(),
-            Actor::Institution(code) => code.to_string(),
-        };
-        Self::Claim { by: ActorText(by), key: IdempotencyKeyText(key.clone()) }
+        Self::Claim { by: ActorText::from(*by), key: IdempotencyKeyText(key.clone()) }
     }
 
     fn event(_: &Event) -> Option<EventJson> {

@@ -2,8 +2,8 @@
 
 use super::write::{actor_text, document_text};
 use crate::families;
+use crate::keys::keys_text;
 use crate::offer::id_text;
-use syndic_types::account::KeySet;
 use syndic_types::asset::AssetCode;
 use syndic_types::auction::AuctionKind;
 use syndic_types::evidence::{Accusation, Testimony};
@@ -302,16 +302,6 @@ fn requirement_meaning(requirement: &Requirement, money: &Money<'_>) -> String {
 }
 
 /// Every key: who signs or votes for a set has to see whom it gives the power.
-fn keys_text(keys: &KeySet) -> String {
-    match &*keys.keys {
-        [key] => key.key.to_string(),
-        several => {
-            let each: Vec<String> = several.iter().map(|key| format!("{} (weight {})", key.key, key.weight)).collect();
-            format!("{}, with threshold {}", each.join(", "), keys.threshold)
-        }
-    }
-}
-
 fn with(before: &str, text: &str) -> String {
     if text.is_empty() { String::new() } else { format!("{before}{text}") }
 }

@@ -4,7 +4,6 @@ use super::{InstructionFields, InstructionKind, RequirementKind, SplitPart};
 use crate::asset::AssetKind;
 use crate::field_error::FieldError;
 use crate::freeze::FreezeGrade;
-use crate::keys::WeightedKey;
 use crate::number::Whole;
 use crate::offer::{Leg, parse_id};
 use std::fmt::Display;
@@ -400,18 +399,7 @@ fn requirement(fields: &InstructionFields) -> Result<Requirement, FieldError> {
 }
 
 fn keys(fields: &InstructionFields) -> Result<KeySet, FieldError> {
-    let keys = needed("keys", fields.keys.as_ref())?;
-    let read = |key: &WeightedKey| {
-        let parsed = key.key.parse().map_err(|reason| invalid("keys", format!("{}: {reason}", key.key)))?;
-        Ok(account::WeightedKey { key: parsed, weight: key.weight })
-    };
-    let keys = keys.iter().map(read).collect::<Result<Vec<_>, FieldError>>()?;
-    let set = KeySet {
-        threshold: fields.threshold.unwrap_or(1),
-        keys: List::try_from(keys).map_err(|reason| invalid("keys", reason))?,
-    };
-    set.check().map_err(|reason| invalid("keys", reason))?;
-    Ok(set)
+    crate::keys::key_set(needed("keys", fields.keys.as_ref())?, fields.threshold.unwrap_or(1))
 }
 
 /// Reads an actor: an account, or an institution's code.

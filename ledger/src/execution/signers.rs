@@ -5,15 +5,19 @@
 //! - an account or asset that does not exist yet is judged by the instruction that makes it earlier in the transaction.
 
 use super::expiry::{Expires, is_over};
+use super::restricted::{self, Need};
 use crate::state::{Overlay, StateRead, Unreadable};
 use syndic_types::account::{AccountId, KeySet};
 use syndic_types::asset::AssetCode;
+use syndic_types::families::restricted_key;
+use syndic_types::hash::Digest;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::{Actor, Instruction};
 use syndic_types::numbers::Timestamp;
 use syndic_types::receipt::{Refusal, RefusalReason};
 use syndic_types::signature::PublicKey;
 use syndic_types::state::InstitutionStatus;
+use syndic_types::transaction::Transaction;
 
 /// The check of one transaction.
 pub(crate) struct Signers<'c, 'a, S> {
@@ -26,11 +30,36 @@ pub(crate) struct Signers<'c, 'a, S> {
     pub(crate) place: u8,
     /// The actors whose keys were found to have signed, each once.
     pub(crate) met: Vec<Actor>,
+    /// The restricted keys that signed in place of their owners' own keys, each with the place of its instruction.
+    pub(crate) restricted: Vec<(u8, restricted_key::Key)>,
     /// The first fault.
     pub(crate) missing: Option<Refusal>,
+    /// If this is set, no keys are checked: it collects the actors that must sign.
+    pub(crate) named: Option<Vec<Actor>>,
 }
 
-impl<'c, S: StateRead> Signers<'c, '_, S> {
+impl<'c, 'a, S: StateRead> Signers<'c, 'a, S> {
+    pub(crate) fn new(overlay: &'c mut Overlay<'a, S>, now: Timestamp, transaction: &'c Transaction) -> Self {
+        let (instructions, keys) = (&*transaction.instructions, &*transaction.signers);
+        Self {
+            overlay,
+            now,
+            instructions,
+            keys,
+            place: 0,
+            met: Vec::new(),
+            restricted: Vec::new(),
+            missing: None,
+            named: None,
+        }
+    }
+
+    /// Whether an actor was found to have signed the present instruction, with its own keys or a restricted one.
+    pub(crate) fn has_signed(&self, actor: Actor) -> bool {
+        self.met.contains(&actor)
+            || self.restricted.iter().any(|(place, key)| *place == self.place && key.owner == actor)
+    }
+
     /// Records a fault of the present instruction. The check goes on.
     pub(crate) fn refuse(&mut self, reason: RefusalReason) -> Result<(), Unreadable> {
         self.missing.get_or_insert(Refusal { instruction: self.place, reason });
@@ -82,6 +111,10 @@ impl<'c, S: StateRead> Signers<'c, '_, S> {
 
     /// Requires the keys of an account or an institution.
     pub(crate) fn actor(&mut self, actor: Actor) -> Result<(), Unreadable> {
+        if let Some(named) = &mut self.named {
+            named.push(actor);
+            return Ok(());
+        }
         if self.met.contains(&actor) {
             return Ok(());
         }
@@ -103,10 +136,34 @@ impl<'c, S: StateRead> Signers<'c, '_, S> {
             },
         };
         if !is_met {
-            return self.refuse(RefusalReason::Unauthorised(actor));
+            return self.restricted_key_of(actor);
         }
         self.met.push(actor);
         Ok(())
+    }
+
+    /// Requires a restricted key of an actor whose own keys did not sign. The first signer that is permitted counts.
+    fn restricted_key_of(&mut self, owner: Actor) -> Result<(), Unreadable> {
+        let mut fault = RefusalReason::Unauthorised(owner);
+        let instruction = self.instructions.get(usize::from(self.place));
+        let Some(instruction) = instruction.filter(|_| self.keys.len() <= restricted_key::SIGNERS_MAX) else {
+            return self.refuse(fault);
+        };
+        for key in self.keys.iter().map(|key| restricted_key::Key { owner, key: *key }) {
+            let Some(state) = restricted::stored(self.overlay, key)? else { continue };
+            if Some(state.granted_by) != keys_digest(self.overlay, owner)? {
+                continue;
+            }
+            fault = RefusalReason::RestrictedKey(if is_over(state.terms.until, self.now) {
+                restricted_key::Refusal::Expired(state.terms.until)
+            } else if Need::of(instruction).is_met_by((owner, &state.terms), self.overlay, self.instructions)? {
+                self.restricted.push((self.place, key));
+                return Ok(());
+            } else {
+                restricted_key::Refusal::NotPermitted(owner)
+            });
+        }
+        self.refuse(fault)
     }
 
     fn earlier(&self) -> impl Iterator<Item = &'c Instruction> {
@@ -120,4 +177,15 @@ impl<'c, S: StateRead> Signers<'c, '_, S> {
             (*account == wanted).then_some(keys)
         })
     }
+}
+
+/// The digest of an actor's own keys, if the actor exists.
+pub(crate) fn keys_digest<S: StateRead>(
+    overlay: &mut Overlay<'_, S>,
+    actor: Actor,
+) -> Result<Option<Digest>, Unreadable> {
+    Ok(match actor {
+        Actor::Account(account) => overlay.account(account)?.map(|state| state.keys.digest()),
+        Actor::Institution(code) => overlay.institution(code)?.map(|state| state.operator.digest()),
+    })
 }

@@ -35,7 +35,7 @@ impl Family for Rules {
         signers.actor(*by)?;
         // Here, so that a repeat is recognised before any instruction can be refused for what the first one did.
         let conflict = conflict(signers.overlay, Key::of(*by, key), signers.instructions, signers.now)?;
-        if conflict.is_some() && signers.met.contains(by) {
+        if conflict.is_some() && signers.has_signed(*by) {
             // It also comes before the faults of earlier instructions, which the first transaction may have caused.
             signers.missing = None;
         }

@@ -1,0 +1,302 @@
+//! Restricted keys as JSON.
+
+use super::FamilyJson;
+use super::idempotency::ActorText;
+use crate::field_error::FieldError;
+use crate::lookup::{Details, Lookup};
+use crate::number::Whole;
+use crate::text::{AssetText, Format, PublicKeyText, texts};
+use serde::{Deserialize, Serialize};
+use syndic_types::asset::ASSET_CODE_LENGTH_MAX;
+use syndic_types::codec::{List, Text};
+use syndic_types::families::refusal::Money;
+use syndic_types::families::restricted_key::{self as types, Event, Instruction, Key, LABEL_BYTES_MAX, Refusal, State};
+use syndic_types::numbers::{Amount, Timestamp};
+use syndic_types::time_text::utc;
+use syndic_types::transaction::TransactionId;
+use utoipa::{IntoParams, ToSchema};
+
+/// The restricted keys of an account or institution ([`RestrictedKeyPage`]).
+pub const RESTRICTED_KEYS: &str = "/v1/restricted-keys";
+
+texts! {
+    /// The owner's name for a restricted key, such as `till 3`.
+    KeyLabelText(Text<LABEL_BYTES_MAX>) as Format::Text(LABEL_BYTES_MAX);
+    /// The first characters of asset codes, such as `CAFE`.
+    AssetPrefixText(Text<ASSET_CODE_LENGTH_MAX>) as Format::Named("asset-prefix", "^[A-Z][A-Z0-9]{0,11}$");
+}
+
+macro_rules! permissions {
+    ($($(#[doc = $doc:literal])+ $Name:ident $text:literal,)*) => {
+        /// A kind of instructions that a restricted key may sign.
+        #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+        #[serde(rename_all = "lowercase")]
+        pub enum KeyPermission {
+            $($(#[doc = $doc])+ $Name,)*
+        }
+
+        impl KeyPermission {
+            /// Every permission, with its name and meaning.
+            pub const ALL: &[(Self, &str, &str)] = &[$((Self::$Name, $text, concat!($($doc),+)),)*];
+
+            /// Its name.
+            pub const fn name(self) -> &'static str {
+                match self {
+                    $(Self::$Name => $text,)*
+                }
+            }
+        }
+
+        impl From<KeyPermission> for types::Permission {
+            fn from(permission: KeyPermission) -> Self {
+                match permission {
+                    $(KeyPermission::$Name => Self::$Name,)*
+                }
+            }
+        }
+
+        impl From<types::Permission> for KeyPermission {
+            fn from(permission: types::Permission) -> Self {
+                match permission {
+                    $(types::Permission::$Name => Self::$Name,)*
+                }
+            }
+        }
+    };
+}
+
+permissions! {
+    /// Read the account's data at a public listener.
+    Read "read",
+    /// Make transfers and splits, and pay payment requests.
+    Transfer "transfer",
+    /// Refund payments that the account received.
+    Refund "refund",
+    /// Reserve, capture and release holds.
+    Hold "hold",
+    /// Create and return gifts.
+    Gift "gift",
+    /// Create, take and return offers.
+    Offer "offer",
+    /// Create auctions and place open bids.
+    Auction "auction",
+    /// Create and cancel payment requests.
+    Request "request",
+    /// Present and withdraw the account's vouchers.
+    Present "present",
+    /// Redeem vouchers as a merchant.
+    Redeem "redeem",
+    /// Reverse the account's redemptions.
+    Reverse "reverse",
+    /// Notarise documents.
+    Record "record",
+    /// For an institution: create and mint vouchers and points under an asset prefix.
+    Campaign "campaign",
+}
+
+/// An amount of an asset per day.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct DailyAmount {
+    /// The asset.
+    pub asset: AssetText,
+    /// The amount, in minor units.
+    pub amount: Whole,
+}
+
+/// What a restricted key may do.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct KeyTerms {
+    /// The kinds of instructions that it may sign.
+    pub permissions: Vec<KeyPermission>,
+    /// What it may pay or reserve per day (UTC), for at most 8 assets. It cannot spend any other asset.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub daily_limits: Vec<DailyAmount>,
+    /// For `campaign`: how the codes of its assets must begin.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub asset_prefix: Option<AssetPrefixText>,
+    /// When it expires, in milliseconds since 1970.
+    pub until: Whole,
+    /// The owner's name for it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub label: Option<KeyLabelText>,
+}
+
+impl KeyTerms {
+    /// The terms in the ledger's order.
+    ///
+    /// # Errors
+    /// There are too many permissions or limits.
+    pub fn read(&self) -> Result<types::Terms, FieldError> {
+        let invalid = |reason: String| FieldError::Invalid { field: "terms", reason };
+        let mut permissions: Vec<types::Permission> = self.permissions.iter().map(|each| (*each).into()).collect();
+        let limit = |limit: &DailyAmount| types::Limit { asset: limit.asset.0, amount: Amount::new(limit.amount.0) };
+        let mut limits: Vec<_> = self.daily_limits.iter().map(limit).collect();
+        permissions.sort();
+        limits.sort_by_key(|limit| limit.asset);
+        Ok(types::Terms {
+            permissions: List::try_from(permissions).map_err(|error| invalid(format!("permissions: {error}")))?,
+            daily_limits: List::try_from(limits).map_err(|error| invalid(format!("daily_limits: {error}")))?,
+            asset_prefix: self.asset_prefix.clone().map(|prefix| prefix.0).unwrap_or_default(),
+            until: Timestamp::new(self.until.0),
+            label: self.label.clone().map(|label| label.0).unwrap_or_default(),
+        })
+    }
+}
+
+impl From<&types::Terms> for KeyTerms {
+    fn from(terms: &types::Terms) -> Self {
+        let limit =
+            |limit: &types::Limit| DailyAmount { asset: AssetText(limit.asset), amount: Whole(limit.amount.get()) };
+        Self {
+            permissions: terms.permissions.iter().map(|each| (*each).into()).collect(),
+            daily_limits: terms.daily_limits.iter().map(limit).collect(),
+            asset_prefix: (!terms.asset_prefix.as_str().is_empty())
+                .then(|| AssetPrefixText(terms.asset_prefix.clone())),
+            until: Whole(terms.until.get()),
+            label: (!terms.label.as_str().is_empty()).then(|| KeyLabelText(terms.label.clone())),
+        }
+    }
+}
+
+/// The instructions.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(tag = "kind", deny_unknown_fields)]
+pub enum InstructionJson {
+    /// Lets a further key sign some kinds of instructions for its owner, or replaces that key's terms. Needs protocol 3.
+    #[serde(rename = "restricted-key-grant")]
+    #[schema(examples(json!({
+        "kind": "restricted-key-grant", "owner": "AB11-1001",
+        "key": "ed25519:3b6a27bcceb6a42d62a3a8d02a6f0d73653215771de243a63ac048a18b59da29",
+        "terms": {"permissions": ["transfer"], "daily_limits": [{"asset": "EUR", "amount": "5000"}], "until": "1830000000000"}
+    })))]
+    Grant {
+        /// The account or institution, whose own keys must sign.
+        owner: ActorText,
+        /// The restricted key.
+        key: PublicKeyText,
+        /// What it may do.
+        terms: KeyTerms,
+    },
+    /// Revokes a restricted key. Needs protocol 3.
+    #[serde(rename = "restricted-key-revoke")]
+    #[schema(examples(json!({
+        "kind": "restricted-key-revoke", "owner": "AB11-1001",
+        "key": "ed25519:3b6a27bcceb6a42d62a3a8d02a6f0d73653215771de243a63ac048a18b59da29"
+    })))]
+    Revoke {
+        /// The account or institution, whose own keys must sign.
+        owner: ActorText,
+        /// The restricted key.
+        key: PublicKeyText,
+    },
+}
+
+/// There are no events.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(tag = "kind")]
+pub enum EventJson {}
+
+impl FamilyJson for InstructionJson {
+    type Instruction = Instruction;
+    type Refusal = Refusal;
+    type Event = Event;
+    type EventJson = EventJson;
+
+    fn read(&self) -> Result<Instruction, FieldError> {
+        let (Self::Grant { owner, key, .. } | Self::Revoke { owner, key }) = self;
+        let key = Key { owner: owner.read("owner")?, key: key.0 };
+        Ok(match self {
+            Self::Grant { terms, .. } => Instruction::Grant(key, terms.read()?),
+            Self::Revoke { .. } => Instruction::Revoke(key),
+        })
+    }
+
+    fn write(instruction: &Instruction) -> Self {
+        match instruction {
+            Instruction::Grant(Key { owner, key }, terms) => {
+                Self::Grant { owner: (*owner).into(), key: PublicKeyText(*key), terms: terms.into() }
+            }
+            Instruction::Revoke(Key { owner, key }) => {
+                Self::Revoke { owner: (*owner).into(), key: PublicKeyText(*key) }
+            }
+        }
+    }
+
+    fn event(_: &Event) -> Option<EventJson> {
+        None
+    }
+
+    fn describe(instruction: &Instruction, money: &Money<'_>) -> String {
+        let (Key { owner, key }, terms) = match instruction {
+            Instruction::Revoke(Key { owner, key }) => return format!("{owner} revokes the restricted key {key}"),
+            Instruction::Grant(key, terms) => (key, terms),
+        };
+        let names: Vec<&str> = terms.permissions.iter().map(|each| KeyPermission::from(*each).name()).collect();
+        let limits: Vec<String> = terms.daily_limits.iter().map(|limit| money.of(limit.amount, limit.asset)).collect();
+        let limits = match (&limits[..], terms.asset_prefix.as_str()) {
+            ([], "") => "no spending".to_owned(),
+            ([], prefix) => format!("asset codes that begin with {prefix}"),
+            _ => format!("at most {} a day", limits.join(" and ")),
+        };
+        format!("{owner} permits key {key}: {}; {limits}; until {}", names.join(", "), utc(terms.until))
+    }
+
+    fn details(_: &Instruction, _: Lookup<'_>) -> Details {
+        Details::default()
+    }
+
+    fn first_transaction(_: &Refusal) -> Option<TransactionId> {
+        None
+    }
+}
+
+/// Selects restricted keys.
+#[derive(Debug, Clone, Serialize, Deserialize, IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
+pub struct RestrictedKeysQuery {
+    /// The account or institution.
+    pub owner: ActorText,
+    /// The `next` of the previous page.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(nullable = false)]
+    pub after: Option<PublicKeyText>,
+}
+
+/// A restricted key that can sign now.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct RestrictedKey {
+    /// The public key.
+    pub key: PublicKeyText,
+    /// What it may do.
+    pub terms: KeyTerms,
+    /// What it has spent today (UTC), for each of its limits.
+    pub spent_today: Vec<DailyAmount>,
+}
+
+impl RestrictedKey {
+    /// A stored key, at a time.
+    pub fn of(key: Key, state: &State, now: Timestamp) -> Self {
+        let spent = |limit: &types::Limit| DailyAmount {
+            asset: AssetText(limit.asset),
+            amount: Whole(state.spent_on(now, limit.asset).get()),
+        };
+        let spent_today = state.terms.daily_limits.iter().map(spent).collect();
+        Self { key: PublicKeyText(key.key), terms: (&state.terms).into(), spent_today }
+    }
+}
+
+/// A page of restricted keys.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct RestrictedKeyPage {
+    /// The keys, in ascending order.
+    pub keys: Vec<RestrictedKey>,
+    /// The `after` for the next page, if there is one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub next: Option<PublicKeyText>,
+}

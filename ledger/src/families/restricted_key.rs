@@ -1,0 +1,122 @@
+//! Restricted keys: granting and revoking them. `execution::restricted` has what they may sign.
+//!
+//! - a key never spends more in a day than its limits;
+//! - a key can be revoked also while its account is frozen or the state is full.
+
+use super::{Class, Expiry, Family, Nothing, Profile};
+use crate::checks::{Rule, TransactionChange};
+use crate::execution::expiry::{self, Reservation, is_over};
+use crate::execution::restricted::stored;
+use crate::execution::signers::{Signers, keys_digest};
+use crate::execution::{Execution, Stop};
+use crate::state::{Overlay, StateRead, Unreadable};
+use syndic_types::account::{AccountId, KeySet};
+use syndic_types::codec::{List, Version};
+use syndic_types::families::restricted_key::{Instruction, Key, Permission, Refusal, State, Terms};
+use syndic_types::instruction::Actor;
+use syndic_types::numbers::Timestamp;
+use syndic_types::receipt::{Invariant, RefusalReason};
+use syndic_types::state::{EndingKey, KeyPrefix, StateKey, StateValue};
+
+pub(crate) struct Rules;
+
+impl Family for Rules {
+    type Instruction<'a> = &'a Instruction;
+    type Expiry = Self;
+    type Audit = Nothing;
+    type History = Nothing;
+    const INVARIANTS: &'static [(Invariant, Rule)] = &[(Invariant::FamilyRulesHold, limits_are_kept)];
+
+    fn profile(instruction: &Instruction) -> Profile {
+        let class = match instruction {
+            Instruction::Grant(..) => Class::Ordinary,
+            Instruction::Revoke(_) => Class::Releases,
+        };
+        Profile { class, long_entry: None }
+    }
+
+    fn authorise<S: StateRead>(instruction: &Instruction, signers: &mut Signers<'_, '_, S>) -> Result<(), Unreadable> {
+        let (Instruction::Grant(key, _) | Instruction::Revoke(key)) = instruction;
+        signers.actor(key.owner)
+    }
+
+    fn apply<S: StateRead>(instruction: &Instruction, execution: &mut Execution<'_, '_, S>) -> Result<(), Stop> {
+        match instruction {
+            Instruction::Grant(key, terms) => grant(execution, *key, terms),
+            Instruction::Revoke(key) => {
+                stored(execution.overlay, *key)?.ok_or(RefusalReason::RestrictedKey(Refusal::Unknown(key.owner)))?;
+                Ok(execution.overlay.set(StateKey::RestrictedKey(*key), None)?)
+            }
+        }
+    }
+}
+
+fn grant<S: StateRead>(execution: &mut Execution<'_, '_, S>, key: Key, terms: &Terms) -> Result<(), Stop> {
+    if let Actor::Account(account) = key.owner {
+        execution.standing(account)?.not_closed()?.may_act()?;
+    }
+    super::account::check_keys(&KeySet::single(key.key))?;
+    if !is_well_formed(key.owner, terms) {
+        return Err(RefusalReason::RestrictedKey(Refusal::Malformed).into());
+    }
+    for limit in &terms.daily_limits {
+        execution.existing_asset(limit.asset)?;
+    }
+    execution.check_deadline(terms.until)?;
+    // The signers were checked, so the owner exists.
+    let granted_by = keys_digest(execution.overlay, key.owner)?.ok_or(RefusalReason::Unauthorised(key.owner))?;
+    let state = State { version: Version, granted_by, terms: terms.clone(), day: 0, spent: List::new() };
+    let key = StateKey::RestrictedKey(key);
+    execution.overlay.set(key, Some(StateValue::RestrictedKey(Box::new(state))))?;
+    Ok(expiry::note(execution.overlay, terms.until, EndingKey::Entry(key))?)
+}
+
+fn is_well_formed(owner: Actor, terms: &Terms) -> bool {
+    let runs_campaigns = terms.permissions.contains(&Permission::Campaign);
+    let suits_owner = match owner {
+        Actor::Account(_) => !runs_campaigns,
+        Actor::Institution(_) => {
+            terms.daily_limits.is_empty()
+                && terms.permissions.iter().all(|each| matches!(each, Permission::Campaign | Permission::Record))
+        }
+    };
+    suits_owner
+        && !terms.permissions.is_empty()
+        && terms.permissions.is_sorted_by(|one, next| one < next)
+        && terms.daily_limits.is_sorted_by(|one, next| one.asset < next.asset)
+        && runs_campaigns != terms.asset_prefix.as_str().is_empty()
+}
+
+impl Expiry for Rules {
+    const RESERVATIONS: &'static [KeyPrefix] = &[];
+
+    fn reservation(_: &StateKey, _: &StateValue) -> Option<Reservation> {
+        None
+    }
+
+    fn can_forget<S: StateRead>(
+        overlay: &mut Overlay<'_, S>,
+        key: StateKey,
+        now: Timestamp,
+    ) -> Result<bool, Unreadable> {
+        let StateKey::RestrictedKey(key) = key else { return Ok(false) };
+        Ok(stored(overlay, key)?.is_some_and(|state| is_over(state.terms.until, now)))
+    }
+
+    fn check_closing<S: StateRead>(_: &mut Overlay<'_, S>, _: AccountId) -> Result<(), Stop> {
+        Ok(())
+    }
+}
+
+/// No key has spent more of an asset than its limit.
+fn limits_are_kept(change: &TransactionChange<'_>) -> bool {
+    change.touched.iter().all(|touched| match touched.after {
+        Some(StateValue::RestrictedKey(state)) => state.spent.iter().all(|spent| {
+            state.terms.daily_limits.iter().any(|limit| limit.asset == spent.asset && limit.amount >= spent.amount)
+        }),
+        _ => true,
+    })
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,174 @@
+//! Restricted keys: further keys of an account or institution that sign only some kinds of instructions, up to an amount a
+//! day and until an expiry.
+
+use super::Described;
+use crate::asset::{ASSET_CODE_LENGTH_MAX, AssetCode};
+use crate::codec::{Decode, Encode, List, Text, Version};
+use crate::families::refusal::refusals;
+use crate::hash::Digest;
+use crate::ids::Actor;
+use crate::numbers::{Amount, Timestamp};
+use crate::signature::PublicKey;
+use crate::time_text::utc;
+
+/// The most permissions of a key.
+pub const PERMISSIONS_MAX: usize = 32;
+/// The most assets that a key can spend.
+pub const DAILY_LIMITS_MAX: usize = 8;
+/// The longest label, in bytes of UTF-8.
+pub const LABEL_BYTES_MAX: usize = 64;
+/// Restricted keys count only in a transaction with at most so many signers: each signer costs a read of the state.
+pub const SIGNERS_MAX: usize = 4;
+/// The period of a daily limit, which begins at midnight UTC.
+pub const DAY_MILLISECONDS: u64 = 24 * 60 * 60 * 1000;
+
+/// A kind of instructions that a key may sign.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+pub enum Permission {
+    /// No instruction: signed read requests for the account.
+    Read,
+    /// Transfers and splits.
+    Transfer,
+    /// Refunds of payments that the account received.
+    Refund,
+    /// Holds, as payer or payee.
+    Hold,
+    /// Creating and returning gifts.
+    Gift,
+    /// Creating, taking and returning offers.
+    Offer,
+    /// Auctions, except sealed bids.
+    Auction,
+    /// Creating and cancelling payment requests. Paying one is a transfer.
+    Request,
+    /// Presenting and withdrawing the account's vouchers.
+    Present,
+    /// Redeeming vouchers as a merchant.
+    Redeem,
+    /// Reversing the account's redemptions.
+    Reverse,
+    /// Notarising documents.
+    Record,
+    /// For an institution: creating and minting vouchers and points whose codes begin with the key's prefix.
+    Campaign,
+}
+
+/// An amount of an asset.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+pub struct Limit {
+    /// The asset.
+    pub asset: AssetCode,
+    /// The amount.
+    pub amount: Amount,
+}
+
+/// What a key may do.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+pub struct Terms {
+    /// In ascending order, each once.
+    pub permissions: List<Permission, PERMISSIONS_MAX>,
+    /// What it may spend or reserve in a day, in ascending order of the assets; nothing of any other asset.
+    pub daily_limits: List<Limit, DAILY_LIMITS_MAX>,
+    /// How the asset codes of its campaigns begin; empty without [`Permission::Campaign`].
+    pub asset_prefix: Text<ASSET_CODE_LENGTH_MAX>,
+    /// When it expires (exclusive).
+    pub until: Timestamp,
+    /// What the owner calls it, such as `till 3`.
+    pub label: Text<LABEL_BYTES_MAX>,
+}
+
+/// The instructions. The owner's own keys sign both.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+pub enum Instruction {
+    /// Adds a key, or replaces its terms.
+    Grant(Key, Terms),
+    /// Removes a key.
+    Revoke(Key),
+}
+
+impl Described for Instruction {
+    fn since(&self) -> u32 {
+        3
+    }
+
+    fn steps(&self) -> usize {
+        1
+    }
+}
+
+/// Names a restricted key.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+pub struct Key {
+    /// For whom it signs.
+    pub owner: Actor,
+    /// The public key.
+    pub key: PublicKey,
+}
+
+/// A key that was granted.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct State {
+    /// The format.
+    pub version: Version<1>,
+    /// The digest of the owner's keys at the grant. It is void while the owner has other keys.
+    pub granted_by: Digest,
+    /// What it may do.
+    pub terms: Terms,
+    /// The day of `spent`, counted from 1970.
+    pub day: u64,
+    /// What it spent on that day.
+    pub spent: List<Limit, DAILY_LIMITS_MAX>,
+}
+
+impl State {
+    /// The day in which a time lies.
+    pub fn day_of(time: Timestamp) -> u64 {
+        time.get().checked_div(DAY_MILLISECONDS).unwrap_or_default()
+    }
+
+    /// What the key has spent of an asset on the day of a time.
+    pub fn spent_on(&self, time: Timestamp, asset: AssetCode) -> Amount {
+        let spent = self.spent.iter().find(|spent| spent.asset == asset).filter(|_| self.day == Self::day_of(time));
+        spent.map_or(Amount::ZERO, |spent| spent.amount)
+    }
+}
+
+/// Why a restricted key can't be used, granted or revoked.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+pub enum Refusal {
+    /// The key of this owner lacks the permission.
+    NotPermitted(Actor),
+    /// The key expired at this time.
+    Expired(Timestamp),
+    /// The instruction spends more than is left for today.
+    DailyLimit {
+        /// The asset.
+        asset: AssetCode,
+        /// What is left.
+        left: Amount,
+        /// What it spends.
+        wanted: Amount,
+    },
+    /// The terms contradict themselves or the owner.
+    Malformed,
+    /// The owner has no such key.
+    Unknown(Actor),
+}
+
+refusals! { Refusal, money;
+    NotPermitted(owner) => "key_not_permitted", Transient,
+        "not authorised: the restricted key of {owner} is not permitted to sign this instruction";
+    Expired(until) => "key_expired", Transient,
+        "not authorised: the restricted key expired at {until}", until = utc(*until);
+    DailyLimit { asset, left, wanted } => "key_daily_limit", Transient,
+        "daily limit exceeded: the restricted key can spend {left} more today (UTC), {wanted} required",
+        left = money.of(*left, *asset), wanted = money.of(*wanted, *asset);
+    Malformed => "key_terms_malformed", Permanent,
+        "invalid terms: a restricted key needs sorted permissions and limits without repeats; `campaign` is for \
+         institutions and needs an asset prefix; an institution's key can otherwise have only `record`";
+    Unknown(owner) => "no_restricted_key", Transient, "{owner} has no such restricted key";
+}
+
+/// There are none.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+pub enum Event {}
