@@ -5,6 +5,7 @@
 //! - ids, keys, accounts, codes and digests are strings, written as `syndic-types` prints them;
 //! - a request with a field that is not known is refused; an answer may gain fields.
 
+pub mod access;
 pub mod account;
 pub mod asset;
 pub mod auction;

@@ -28,7 +28,7 @@ pub enum ProblemKind {
     NotFound,
     /// The node cannot serve the request yet: it is starting or catching up, or the data is not available yet.
     NotReady,
-    /// The request is not allowed.
+    /// The request is not allowed: status 401 if its credential is missing or invalid, otherwise 403.
     NotAllowed,
     /// An internal error occurred. The request may or may not have taken effect.
     Failed,

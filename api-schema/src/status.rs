@@ -78,6 +78,10 @@ pub struct Status {
     pub state_entries: Whole,
     /// The maximum number of state entries: the parameter `state_entries_max`.
     pub state_entries_max: Whole,
+    /// The URL of the node's public listener, which links and QR codes begin with.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub public_url: Option<String>,
 }
 
 /// The active protocol version and any pending upgrade.

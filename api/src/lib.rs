@@ -2,6 +2,7 @@
 //!
 //! - whoever asks is hostile until shown otherwise: `guard` looks at hosts, origins and deadlines, `connection_limit` at
 //!   connections, `extract` at bodies and queries, each with bounds; where room is short, who waits longest makes it;
+//! - `access` decides who may call which route, and whose data they see;
 //! - every error is a problem (RFC 9457), also those of the routing itself;
 //! - handlers only read, and hand transactions to the submitter; nothing here decides about votes or money.
 
@@ -9,6 +10,9 @@ mod listener;
 mod routes;
 
 mod query;
+
+pub mod access;
+
 mod server;
 
 pub mod decoders;
@@ -16,6 +20,6 @@ pub mod decoders;
 #[cfg(test)]
 mod tests;
 
-pub use listener::{Progress, bind, serve, serve_joining};
+pub use listener::{Listeners, Progress, serve};
 pub use routes::{metrics, router};
 pub use server::connection_limit::HANDLES_MAX;

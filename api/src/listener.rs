@@ -1,32 +1,143 @@
 //! Listening: connections in, until the node stops.
+//!
+//! Each listener has its own connections, memory for bodies and queues for reads. The public one also has its own threads,
+//! of a lower priority: no flood of visitors takes what the API or consensus needs.
 
 mod syncing;
 
-pub use syncing::{Progress, serve_joining};
+pub use syncing::Progress;
 
-use crate::server::connection_limit::{Bounds, Seats};
+use crate::access::{Access, Listener};
+use crate::query::Api;
+use crate::routes::router_for;
+use crate::server::connection_limit::{Bounds, HANDLES_MAX, Seats};
 use crate::server::guard::Hosts;
 use axum::Router;
+use axum::http::{Request, Uri};
+use axum_server::tls_rustls::{RustlsAcceptor, RustlsConfig};
 use std::convert::Infallible;
 use std::io;
 use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
-use syndic_node_core::config::Config;
+use syndic_node_core::config::{AccessConfig, Endpoint};
 use syndic_node_core::context::Shared;
 use syndic_node_core::process::run_error::{RunError, said};
 use syndic_node_core::process::status::Board;
 use tokio::net::TcpListener;
-use tokio::runtime::Handle;
+use tokio::runtime::{Handle, Runtime};
 use tokio::sync::watch;
+use tower::ServiceExt;
 
 /// The largest head of a request, in bytes, and what is buffered of a body.
 const HEAD_BYTES_MAX: usize = 32 * 1024;
 /// How long answers that were begun may take when the node stops.
 const STOP_PATIENCE: Duration = Duration::from_secs(5);
+/// The nice value of the public listener's threads.
+const PUBLIC_NICENESS: i32 = 10;
+/// The threads that read and verify for the public listener.
+const PUBLIC_READERS_MAX: usize = 4;
 
-/// Serves the API on some workers until `stopping` turns true; then no connection is taken any more, and what was begun ends within
-/// a few seconds.
+/// The sockets of a node's listeners.
+pub struct Listeners {
+    access: Arc<Access>,
+    sockets: Vec<(Listener, std::net::TcpListener)>,
+}
+
+fn endpoints(config: &AccessConfig) -> Vec<(Listener, Endpoint)> {
+    let api = config.api.iter().map(|each| (if each.has_tls { Listener::Protected } else { Listener::Local }, *each));
+    let public = config.public.iter().map(|public| (Listener::Public, public.endpoint));
+    api.chain(public).chain(config.metrics.map(|endpoint| (Listener::Metrics, endpoint))).collect()
+}
+
+impl Listeners {
+    /// How many connections the listeners of a configuration may have open at a time.
+    pub fn handles_max(config: &AccessConfig) -> u64 {
+        HANDLES_MAX * endpoints(config).len() as u64
+    }
+
+    /// Takes the addresses.
+    ///
+    /// # Errors
+    /// One is in use, or is not of this machine.
+    pub async fn bind(access: &Arc<Access>) -> Result<Self, RunError> {
+        let mut sockets = Vec::new();
+        for (listener, Endpoint { address, .. }) in endpoints(&access.config) {
+            let what = if matches!(listener, Listener::Local | Listener::Protected) { "API" } else { listener.name() };
+            let taken = |error| {
+                said(format!("cannot listen on the {what} address {address}: {error}; is another process using it?"))
+            };
+            // A listener wakes the runtime that it was made in, so it changes hands as one of the standard library.
+            sockets.push((listener, TcpListener::bind(address).await.and_then(TcpListener::into_std).map_err(taken)?));
+        }
+        Ok(Self { access: access.clone(), sockets })
+    }
+
+    /// Serves on some workers until `stopping` turns true; then no connection is taken any more, and what was begun ends
+    /// within a few seconds.
+    ///
+    /// # Errors
+    /// A listener fails.
+    pub async fn serve(self, workers: &Handle, shared: Arc<Shared>, stopping: watch::Receiver<bool>) -> io::Result<()> {
+        let Self { access, sockets } = self;
+        let new_api = || Arc::new(Api::new(shared.clone(), access.clone()));
+        let (own_api, mut visitors, mut tasks) = (new_api(), None, Vec::new());
+        for (listener, socket) in sockets {
+            let (api, workers, prefix) = match access.config.public.as_ref().filter(|_| listener == Listener::Public) {
+                Some(public) => (new_api(), visitors.insert(public_runtime()?).handle(), public.prefix()),
+                None => (own_api.clone(), workers, ""),
+            };
+            let router = router_for(api, listener, hosts_of(listener, socket.local_addr()?));
+            let service = Service { router, prefix: prefix.to_owned(), tls: access.server_tls(listener) };
+            let (stopping, board) = (stopping.clone(), shared.board.clone());
+            let task = workers.spawn(async move {
+                service.serve(TcpListener::from_std(socket)?, stopping, Bounds::NODE, board).await
+            });
+            tasks.push(async { task.await? });
+        }
+        let served = futures::future::try_join_all(tasks).await;
+        if let Some(runtime) = visitors {
+            tokio::task::spawn_blocking(move || runtime.shutdown_timeout(STOP_PATIENCE)).await?;
+        }
+        served.map(drop)
+    }
+
+    /// Tells how far state sync is, until it is dropped.
+    ///
+    /// # Errors
+    /// A listener fails.
+    pub async fn serve_joining(self, progress: Arc<Progress>) -> io::Result<()> {
+        let (_goes_on, stopping) = watch::channel(false);
+        let serve = async |(listener, socket): (Listener, std::net::TcpListener)| {
+            // Nobody is authenticated yet, so the details are for the operator's own listeners.
+            let progress = matches!(listener, Listener::Local | Listener::Metrics).then(|| progress.clone());
+            let router = syncing::router(progress, hosts_of(listener, socket.local_addr()?));
+            let service = Service { router, prefix: String::new(), tls: self.access.server_tls(listener) };
+            service.serve(TcpListener::from_std(socket)?, stopping.clone(), Bounds::NODE, Arc::default()).await
+        };
+        futures::future::try_join_all(self.sockets.into_iter().map(serve)).await.map(drop)
+    }
+}
+
+const fn hosts_of(listener: Listener, address: SocketAddr) -> Hosts {
+    if matches!(listener, Listener::Local) { Hosts::bound_to(address) } else { Hosts::any() }
+}
+
+fn public_runtime() -> io::Result<Runtime> {
+    tokio::runtime::Builder::new_multi_thread()
+        .worker_threads(1)
+        .max_blocking_threads(PUBLIC_READERS_MAX)
+        .thread_name("public")
+        // On Linux this is the priority of the calling thread alone.
+        .on_thread_start(|| {
+            let _ = rustix::process::setpriority_process(None, PUBLIC_NICENESS);
+        })
+        .enable_all()
+        .build()
+}
+
+/// Serves the API without credentials on a socket of the caller's, which should be on loopback. [`Listeners`] serves what a
+/// configuration names.
 ///
 /// # Errors
 /// The listener fails.
@@ -36,51 +147,61 @@ pub async fn serve(
     shared: Arc<Shared>,
     stopping: watch::Receiver<bool>,
 ) -> io::Result<()> {
-    let (hosts, board) = (Hosts::bound_to(listener.local_addr()?), shared.board.clone());
-    // A listener wakes the runtime that it was made in.
-    let listener = listener.into_std()?;
-    let serving = workers.spawn(async move {
-        serve_router(
-            TcpListener::from_std(listener)?,
-            crate::routes::router_for(shared, hosts),
-            stopping,
-            Bounds::NODE,
-            board,
-        )
-        .await
-    });
-    serving.await?
+    let sockets = vec![(Listener::Local, listener.into_std()?)];
+    Listeners { access: Arc::default(), sockets }.serve(workers, shared, stopping).await
 }
 
-pub(super) async fn serve_router(
-    listener: TcpListener,
-    router: Router,
-    mut stopping: watch::Receiver<bool>,
-    bounds: Bounds,
-    board: Arc<Board>,
-) -> io::Result<()> {
-    let handle = axum_server::Handle::new();
-    let mut server = axum_server::Server::<SocketAddr>::from_listener(listener)
-        .acceptor(Seats::new(bounds, board))
-        .handle(handle.clone())
-        .first_request_timeout(bounds.head_deadline)
-        .http1_only();
-    server.http_builder().http1().header_read_timeout(bounds.head_deadline).max_buf_size(HEAD_BYTES_MAX);
-    let ending = async {
-        // A sender that is gone means that the node is going too.
-        let _ = stopping.wait_for(|stops| *stops).await;
-        handle.graceful_shutdown(Some(STOP_PATIENCE));
-        std::future::pending::<Infallible>().await
-    };
-    tokio::select! {
-        result = server.serve(router.into_make_service()) => result,
-        never = ending => match never {},
+/// What one socket serves.
+pub(crate) struct Service {
+    pub(crate) router: Router,
+    /// The path of the public URL. A proxy may pass it on or remove it.
+    pub(crate) prefix: String,
+    pub(crate) tls: Option<RustlsConfig>,
+}
+
+impl Service {
+    pub(crate) async fn serve(
+        self,
+        socket: TcpListener,
+        mut stopping: watch::Receiver<bool>,
+        bounds: Bounds,
+        board: Arc<Board>,
+    ) -> io::Result<()> {
+        let (handle, seats) = (axum_server::Handle::new(), Seats::new(bounds, board, self.tls.is_none()));
+        let mut server = axum_server::Server::<SocketAddr>::from_listener(socket)
+            .handle(handle.clone())
+            .first_request_timeout(bounds.head_deadline)
+            .http1_only();
+        server.http_builder().http1().header_read_timeout(bounds.head_deadline).max_buf_size(HEAD_BYTES_MAX);
+        let prefix: Arc<str> = self.prefix.into();
+        let service =
+            tower::make::Shared::new(self.router.map_request(move |request| without_prefix(request, &prefix)));
+        let serving = async {
+            match self.tls {
+                // The seat comes first, so that a handshake that takes long is evicted like any other slow request.
+                Some(tls) => server.acceptor(RustlsAcceptor::new(tls).acceptor(seats)).serve(service).await,
+                None => server.acceptor(seats).serve(service).await,
+            }
+        };
+        let ending = async {
+            // A sender that is gone means that the node is going too.
+            let _ = stopping.wait_for(|stops| *stops).await;
+            handle.graceful_shutdown(Some(STOP_PATIENCE));
+            std::future::pending::<Infallible>().await
+        };
+        tokio::select! {
+            result = serving => result,
+            never = ending => match never {},
+        }
     }
 }
 
-/// Takes the address of the API.
-pub async fn bind(config: &Config) -> Result<TcpListener, RunError> {
-    let taken =
-        |error| said(format!("cannot listen on the API address {}: {error}; is another process using it?", config.api));
-    TcpListener::bind(config.api).await.map_err(taken)
+fn without_prefix<B>(mut request: Request<B>, prefix: &str) -> Request<B> {
+    let rest = request.uri().path_and_query().and_then(|path| path.as_str().strip_prefix(prefix));
+    if let Some(uri) =
+        rest.filter(|rest| !prefix.is_empty() && rest.starts_with('/')).and_then(|rest| rest.parse::<Uri>().ok())
+    {
+        *request.uri_mut() = uri;
+    }
+    request
 }

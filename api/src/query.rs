@@ -9,6 +9,7 @@ pub(crate) mod pagination;
 pub(crate) mod readiness;
 pub(crate) mod top_k;
 
+use crate::access::Access;
 use crate::server::error::Failure;
 use crate::server::eviction;
 use crate::server::read_queue::{self, Turns};
@@ -34,6 +35,7 @@ pub(crate) const WAITS_MAX: usize = 512;
 /// What the handlers share.
 pub(crate) struct Api {
     pub(crate) shared: Arc<Shared>,
+    pub(crate) access: Arc<Access>,
     pub(crate) long_reads: Arc<Semaphore>,
     pub(crate) audits: Arc<Semaphore>,
     pub(crate) event_streams: Arc<Semaphore>,
@@ -66,7 +68,7 @@ pub(crate) fn processors_shared() -> usize {
 }
 
 impl Api {
-    pub(crate) fn new(shared: Arc<Shared>) -> Self {
+    pub(crate) fn new(shared: Arc<Shared>, access: Arc<Access>) -> Self {
         Self {
             long_reads: Arc::new(Semaphore::new(LONG_READS_MAX)),
             audits: Arc::new(Semaphore::new(AUDITS_MAX)),
@@ -85,6 +87,7 @@ impl Api {
             disk: DiskCache::default(),
             readiness: readiness::Readiness::new(shared.ready),
             shared,
+            access,
         }
     }
 

@@ -1,5 +1,8 @@
 //! The route table, and one module of handlers for each resource.
+//!
+//! Each route states its access rule: the right that a role needs, whose data it shows, and whether visitors may call it.
 
+pub(crate) mod account_keys;
 pub(crate) mod accounts;
 pub(crate) mod assets;
 pub(crate) mod auctions;
@@ -27,19 +30,27 @@ pub(crate) mod transactions;
 pub(crate) mod validators;
 pub(crate) mod vouchers;
 
+use crate::access::Listener;
+use crate::access::enforce::{Gate, enforce};
+use crate::access::observe::observe;
+use crate::access::policy::Data::{Everybody, OfPath, OfQuery, Open, Scoped};
+use crate::access::policy::Right::{Audit, Monitor, Read, Submit};
+use crate::access::policy::Rule;
+use crate::access::policy::Visitors::{Private, Public, Signed};
 use crate::query::Api;
 use crate::server::body_budget;
 use crate::server::guard::{self, Hosts};
 use axum::Router;
+use axum::http::Method;
 use axum::middleware::from_fn_with_state;
 use std::sync::Arc;
-use syndic_api_schema::families::hold;
+use syndic_api_schema::families::{hold, key_recovery, restricted_key};
 use syndic_api_schema::problem::Problem;
 use syndic_api_schema::routes;
 use syndic_node_core::context::Shared;
 
 macro_rules! routed {
-    ($($method:ident $path:expr => $module:ident::$handler:ident;)*) => {
+    ($($method:ident $path:expr => $module:ident::$handler:ident $rule:tt;)*) => {
         /// The OpenAPI description of every route.
         #[derive(utoipa::OpenApi)]
         #[openapi(
@@ -55,9 +66,8 @@ macro_rules! routed {
         )]
         pub(crate) struct Description;
 
-        /// Method and path of every route.
-        #[cfg(test)]
-        pub(crate) const ROUTED: &[(&str, &str)] = &[$((stringify!($method), $path),)*];
+        /// Method, path and access rule of every route.
+        pub(crate) const ROUTED: &[(&str, &str, Rule)] = &[$((stringify!($method), $path, Rule $rule),)*];
 
         fn routed() -> Router<Arc<Api>> {
             Router::new()$(.route($path, axum::routing::$method($module::$handler)))*
@@ -66,68 +76,83 @@ macro_rules! routed {
 }
 
 routed! {
-    get routes::STATUS => status::get_status;
-    post routes::TRANSACTIONS => transactions::submit_transaction;
-    post routes::TRANSACTIONS_BATCH => transactions::submit_batch;
-    post routes::TRANSACTIONS_QUERY => transactions::query_transactions;
-    post routes::TRANSACTIONS_PREPARE => transactions::prepare_transaction;
-    get routes::TRANSACTION => transactions::get_transaction;
-    get routes::ACCOUNTS => accounts::list_accounts;
-    get routes::ACCOUNT => accounts::get_account;
-    get routes::ACCOUNT_BALANCES => accounts::get_balances;
-    get routes::ACCOUNT_HISTORY => accounts::get_history;
-    get routes::ACCOUNT_ORDERS => paid_orders::list_paid_orders;
-    get routes::ASSETS => assets::list_assets;
-    get routes::ASSET => assets::get_asset;
-    get routes::INSTITUTIONS => institutions::list_institutions;
-    get routes::PROPOSALS => proposals::list_proposals;
-    post routes::PROPOSALS_TRIAL => proposals::try_proposal;
-    get routes::PROPOSAL => proposals::get_proposal;
-    get routes::PARAMETERS => proposals::get_parameters;
-    get routes::BLOCKS => blocks::list_blocks;
-    get routes::BLOCK => blocks::get_block;
-    get routes::VALIDATORS => validators::list_validators;
-    get routes::ELECTION => elections::hold_election;
-    get routes::PROOF_BALANCE => proofs::prove_balance;
-    get routes::PROOF_RECEIPT => proofs::prove_receipt;
-    get routes::PROOF_STEPS => proofs::list_steps;
-    get routes::AUDIT => audit::get_audit;
-    get routes::ORDERS => orders::get_order;
-    post routes::ORDERS_QUERY => orders::query_orders;
-    get routes::GIFT => gifts::get_gift;
-    get routes::OFFERS => offers::list_offers;
-    get routes::OFFER => offers::get_offer;
-    get routes::VOUCHERS => vouchers::list_vouchers;
-    get routes::VOUCHER => vouchers::get_voucher;
-    get routes::REQUESTS => payment_requests::list_requests;
-    get routes::REQUEST => payment_requests::get_request;
-    get routes::SHOWN => vouchers::get_shown;
-    get routes::AUCTIONS => auctions::list_auctions;
-    get routes::AUCTION => auctions::get_auction;
-    get hold::HOLDS => holds::list_holds;
-    get hold::HOLD => holds::get_hold;
-    get routes::RECORDS => records::get_record;
-    get routes::EVENTS => events::stream_events;
-    get routes::GENESIS => openapi::get_genesis;
-    get openapi::OPENAPI => openapi::get_openapi;
-    get health::METRICS => health::get_metrics;
-    get health::LIVE => health::get_live;
-    get health::READY => health::get_ready;
+    get routes::STATUS => status::get_status (Read, Scoped, Public);
+    post routes::TRANSACTIONS => transactions::submit_transaction (Submit, Scoped, Public);
+    post routes::TRANSACTIONS_BATCH => transactions::submit_batch (Submit, Scoped, Private);
+    post routes::TRANSACTIONS_QUERY => transactions::query_transactions (Read, Scoped, Private);
+    post routes::TRANSACTIONS_PREPARE => transactions::prepare_transaction (Submit, Scoped, Public);
+    get routes::TRANSACTION => transactions::get_transaction (Read, Scoped, Public);
+    get routes::ACCOUNTS => accounts::list_accounts (Read, Scoped, Private);
+    get routes::ACCOUNT => accounts::get_account (Read, OfPath, Signed);
+    get routes::ACCOUNT_BALANCES => accounts::get_balances (Read, OfPath, Signed);
+    get routes::ACCOUNT_HISTORY => accounts::get_history (Read, OfPath, Signed);
+    get routes::ACCOUNT_ORDERS => paid_orders::list_paid_orders (Read, OfPath, Signed);
+    get routes::ASSETS => assets::list_assets (Read, Open, Public);
+    get routes::ASSET => assets::get_asset (Read, Open, Public);
+    get routes::INSTITUTIONS => institutions::list_institutions (Read, Open, Private);
+    get routes::PROPOSALS => proposals::list_proposals (Read, Open, Private);
+    post routes::PROPOSALS_TRIAL => proposals::try_proposal (Read, Open, Private);
+    get routes::PROPOSAL => proposals::get_proposal (Read, Open, Private);
+    get routes::PARAMETERS => proposals::get_parameters (Read, Open, Private);
+    get routes::BLOCKS => blocks::list_blocks (Read, Open, Private);
+    get routes::BLOCK => blocks::get_block (Read, Scoped, Private);
+    get routes::VALIDATORS => validators::list_validators (Read, Open, Private);
+    get routes::ELECTION => elections::hold_election (Read, Open, Private);
+    get routes::PROOF_BALANCE => proofs::prove_balance (Read, OfQuery(&["account"]), Signed);
+    get routes::PROOF_RECEIPT => proofs::prove_receipt (Read, Scoped, Signed);
+    get routes::PROOF_STEPS => proofs::list_steps (Read, Open, Public);
+    get routes::AUDIT => audit::get_audit (Audit, Everybody, Private);
+    get routes::ORDERS => orders::get_order (Read, OfQuery(&["payer"]), Signed);
+    post routes::ORDERS_QUERY => orders::query_orders (Read, Scoped, Private);
+    get routes::GIFT => gifts::get_gift (Read, Open, Public);
+    get routes::OFFERS => offers::list_offers (Read, Scoped, Public);
+    get routes::OFFER => offers::get_offer (Read, Open, Public);
+    get routes::VOUCHERS => vouchers::list_vouchers (Read, Open, Public);
+    get routes::VOUCHER => vouchers::get_voucher (Read, Open, Public);
+    get routes::REQUESTS => payment_requests::list_requests (Read, OfQuery(&["account"]), Signed);
+    get routes::REQUEST => payment_requests::get_request (Read, Open, Public);
+    get routes::SHOWN => vouchers::get_shown (Read, Open, Public);
+    get routes::AUCTIONS => auctions::list_auctions (Read, Open, Public);
+    get routes::AUCTION => auctions::get_auction (Read, Open, Public);
+    get hold::HOLDS => holds::list_holds (Read, OfQuery(&["payer", "payee"]), Private);
+    get hold::HOLD => holds::get_hold (Read, OfQuery(&["payer", "payee"]), Signed);
+    get restricted_key::RESTRICTED_KEYS => account_keys::list_restricted_keys (Read, OfQuery(&["owner"]), Signed);
+    get key_recovery::KEY_RECOVERY => account_keys::get_key_recovery (Read, OfPath, Signed);
+    get routes::RECORDS => records::get_record (Read, Open, Private);
+    get routes::EVENTS => events::stream_events (Read, Scoped, Signed);
+    get routes::GENESIS => openapi::get_genesis (Read, Everybody, Private);
+    get openapi::OPENAPI => openapi::get_openapi (Read, Open, Public);
+    get health::METRICS => health::get_metrics (Monitor, Open, Private);
+    get health::LIVE => health::get_live (Monitor, Open, Private);
+    get health::READY => health::get_ready (Monitor, Open, Private);
+}
+
+fn rule_of(method: &Method, route: &str) -> Option<Rule> {
+    let method = if method == Method::HEAD { "get" } else { method.as_str() };
+    let routed = ROUTED.iter().find(|(own, path, _)| *path == route && own.eq_ignore_ascii_case(method));
+    // The pages are the same for everybody, and get their data from the routes above.
+    let page = || syndic_web::ASSETS.iter().any(|asset| asset.path == route).then_some(Rule(Read, Open, Public));
+    routed.map(|(.., rule)| *rule).or_else(page)
 }
 
 /// The API of a running node, for loopback hosts only.
 pub fn router(shared: Arc<Shared>) -> Router {
-    router_for(shared, Hosts::loopback())
+    router_for(Arc::new(Api::new(shared, Arc::default())), Listener::Local, Hosts::loopback())
 }
 
-pub(crate) fn router_for(shared: Arc<Shared>, hosts: Hosts) -> Router {
-    guarded(routed().merge(pages::routes()).with_state(Arc::new(Api::new(shared))), hosts)
+pub(crate) fn router_for(api: Arc<Api>, listener: Listener, hosts: Hosts) -> Router {
+    let access = api.access.clone();
+    let gate = Arc::new(Gate::new(access.clone(), listener, api.shared.clone(), rule_of));
+    let routes = with_fallbacks(routed().merge(pages::routes()).with_state(api));
+    guarded(routes.layer(from_fn_with_state(gate, enforce)), hosts)
+        .layer(from_fn_with_state((access, listener), observe))
 }
 
-/// Puts the guard around routes, and problems where no route is.
+/// Puts problems where no route is.
+pub(crate) fn with_fallbacks(routes: Router) -> Router {
+    routes.fallback(guard::no_such_path).method_not_allowed_fallback(guard::no_such_method)
+}
+
 pub(crate) fn guarded(routes: Router, hosts: Hosts) -> Router {
-    routes
-        .fallback(guard::no_such_path)
-        .method_not_allowed_fallback(guard::no_such_method)
-        .layer(from_fn_with_state((hosts, body_budget::Bodies::default()), guard::guard))
+    routes.layer(from_fn_with_state((hosts, body_budget::Bodies::default()), guard::guard))
 }

@@ -38,7 +38,7 @@ fn the_description_has_every_route_and_no_other() {
             methods.as_object().unwrap().keys().map(move |method| (method.clone(), path.clone()))
         })
         .collect();
-    let routed = ROUTED.iter().map(|(method, path)| ((*method).to_owned(), (*path).to_owned())).collect();
+    let routed = ROUTED.iter().map(|(method, path, _)| ((*method).to_owned(), (*path).to_owned())).collect();
     assert_eq!(found, routed);
 }
 
@@ -98,7 +98,7 @@ fn toy() -> Router {
         .route("/large", axum::routing::get(async || "x".repeat(64 * 1024 * 1024)))
         .route("/slow", axum::routing::get(async || tokio::time::sleep(Duration::from_secs(60)).await))
         .route("/panics", axum::routing::get(panics));
-    guarded(router, Hosts::loopback())
+    guarded(crate::routes::with_fallbacks(router), Hosts::loopback())
 }
 
 #[expect(clippy::panic, reason = "this is what is tested")]
@@ -228,7 +228,8 @@ async fn served(connections: usize) -> (std::net::SocketAddr, tokio::sync::watch
     let address = listener.local_addr().unwrap();
     let (stop, stopping) = tokio::sync::watch::channel(false);
     let bounds = Bounds { connections, head_deadline: DEADLINE, write_stall: DEADLINE };
-    tokio::spawn(crate::listener::serve_router(listener, toy(), stopping, bounds, Arc::default()));
+    let service = crate::listener::Service { router: toy(), prefix: String::new(), tls: None };
+    tokio::spawn(service.serve(listener, stopping, bounds, Arc::default()));
     (address, stop)
 }
 

@@ -6,6 +6,9 @@ use crate::failure::{Exit, Failure};
 use crate::key_file;
 use crate::ordering::{Payment, Repeated};
 use crate::output;
+use crate::signing_key::{SigningKey, random};
+use crate::unsigned;
+pub(crate) use crate::unsigned::Secret;
 use clap::Args;
 use serde::Serialize;
 use std::path::PathBuf;
@@ -17,24 +20,28 @@ use syndic_client::api::refusal::ORDER_REPEATED;
 use syndic_client::api::transaction::{Posting, TransactionState, TransactionStatus};
 use syndic_client::client::Client;
 use syndic_client::signer::Signer;
-use syndic_client::submission::{SubmitError, fresh_reference, valid_until_of};
+use syndic_client::submission::{SubmitError, build, fresh_reference, valid_until_of};
 use syndic_types::families::idempotency;
 use syndic_types::hash::{self, parse_hex};
 use syndic_types::instruction::{Instruction, Transfer, TransferAmount};
 use syndic_types::numbers::Timestamp;
-use syndic_types::signature::SecretKey;
-use syndic_types::transaction::VALIDITY_MILLISECONDS_MAX;
+use syndic_types::transaction::{SignedTransaction, VALIDITY_MILLISECONDS_MAX};
 
 /// How a reference of this program can be told from any other bytes: its time is within the last year. An old one is
 /// executed no more, and a node says what became of it.
 const REFERENCE_AGE_MILLISECONDS_MAX: u64 = 366 * 24 * 60 * 60 * 1000;
 
 /// Options of every command that signs.
-#[derive(Debug, Clone, Args)]
+#[derive(Debug, Clone, Default, Args)]
 pub(crate) struct SigningArguments {
     /// Key file to sign with; repeat for several keys
     #[arg(long, env = "SYNDIC_KEY", value_name = "FILE", value_delimiter = ',', required = true)]
     pub(crate) key: Vec<PathBuf>,
+
+    /// Send nothing, but write the transaction to this file for `syndic sign` and `syndic submit`. --key then names each
+    /// signer by key file or public key, and the transaction is valid for an hour by default
+    #[arg(long, value_name = "FILE")]
+    pub(crate) unsigned: Option<PathBuf>,
 
     /// Retry reference printed by an earlier attempt. A retry with the same arguments and keys is idempotent. A node
     /// that has recently seen the first attempt refuses a retry with different arguments
@@ -59,7 +66,7 @@ pub(crate) struct SigningArguments {
     pub(crate) timeout: u64,
 
     /// Validity period of the transaction in seconds, at most 3600
-    #[arg(long, value_name = "SECONDS", default_value_t = 300, value_parser = clap::value_parser!(u64).range(1..=3600))]
+    #[arg(long, value_name = "SECONDS", default_value_t = 300, default_value_if("unsigned", clap::builder::ArgPredicate::IsPresent, "3600"), value_parser = clap::value_parser!(u64).range(1..=3600))]
     pub(crate) valid_for: u64,
 }
 
@@ -104,7 +111,7 @@ pub(crate) async fn act_for_id(
     assets: &AssetBook,
     instructions: Vec<Instruction>,
 ) -> Result<String, Failure> {
-    let keys = key_file::load_all(&signing.key)?;
+    let keys = signing.keys()?;
     act_signed(global, client, &Signed { signing, keys, secret: None }, assets, instructions).await
 }
 
@@ -113,21 +120,9 @@ pub(crate) struct Signed<'a> {
     /// The options.
     pub(crate) signing: &'a SigningArguments,
     /// The keys.
-    pub(crate) keys: Vec<SecretKey>,
+    pub(crate) keys: Vec<SigningKey>,
     /// What comes into being with the transaction.
     pub(crate) secret: Option<Secret<'a>>,
-}
-
-/// What is to be handed on, to whom it is for.
-#[derive(Clone, Copy, Serialize)]
-#[serde(rename_all = "snake_case")]
-pub(crate) enum Secret<'a> {
-    /// Whoever has it can claim a gift.
-    Link(&'a str),
-    /// A merchant who has it can redeem a voucher.
-    VoucherCode(&'a str),
-    /// Whoever has it can reveal a sealed bid.
-    Salt(&'a str),
 }
 
 /// The same with keys that are at hand.
@@ -145,10 +140,27 @@ pub(crate) async fn act_signed(
         instructions.insert(if is_taken { 0 } else { instructions.len() }, key.into());
     }
     let reference = reference(signing)?;
+    if let Some(path) = &signing.unsigned {
+        let public: Vec<_> = keys.iter().map(SigningKey::public).collect();
+        let content = build(client.chain().await?, instructions, &public, reference, valid_until_of(&reference));
+        unsigned::create(global, path, content.map_err(SubmitError::from)?, keys, assets, *secret)?;
+        return Err(Failure::reported(Exit::Deferred));
+    }
     let signers: Vec<&dyn Signer> = keys.iter().map(|key| key as &dyn Signer).collect();
-    let started = Instant::now();
-    let signed = client.build_and_sign(instructions.clone(), &signers, reference, valid_until_of(&reference)).await?;
-    let mut written = hex::encode(reference);
+    let transaction = client.build_and_sign(instructions, &signers, reference, valid_until_of(&reference)).await?;
+    submit(global, client, (signing, *secret), assets, &transaction).await
+}
+
+/// Submits a signed transaction and says what happened; gives its id.
+pub(crate) async fn submit(
+    global: &GlobalArguments,
+    client: &Client,
+    (signing, secret): (&SigningArguments, Option<Secret<'_>>),
+    assets: &AssetBook,
+    signed: &SignedTransaction,
+) -> Result<String, Failure> {
+    let (started, instructions) = (Instant::now(), &*signed.content.instructions);
+    let mut written = hex::encode(signed.content.reference);
     let signed_once = signing.idempotency_key.is_some() || signing.is_idempotent;
     let order = instructions.iter().find_map(ordered);
     // An order is paid once anyway, whoever repeats it, and an account claims a gift once.
@@ -158,8 +170,8 @@ pub(crate) async fn act_signed(
     }
     let (id, patience) = (signed.content.id(), Duration::from_secs(signing.timeout));
     let submitted = match signing.is_repeat() {
-        true => client.submit_again(&signed, patience).await,
-        false => client.submit(&signed, patience).await,
+        true => client.submit_again(signed, patience).await,
+        false => client.submit(signed, patience).await,
     };
     let (status, repeat) = match submitted {
         Ok(status) => (status, None),
@@ -184,8 +196,10 @@ pub(crate) async fn act_signed(
             None => return Err(explain(error, client.node(), &id.to_string(), &written, is_once)),
         },
     };
+    // So that what the command asks next is answered with its effects, by whichever node.
+    client.require_height(status.height.unwrap_or_default().0);
     let milliseconds = u64::try_from(started.elapsed().as_millis()).unwrap_or(u64::MAX);
-    let meanings = meanings(&instructions, &status, assets);
+    let meanings = meanings(instructions, &status, assets);
     let report = Report {
         state: status.state,
         transaction: &status.id,
@@ -317,17 +331,33 @@ impl SigningArguments {
     }
 
     /// A secret for this act that only whoever has the key can work out, and does again when the command is repeated.
-    pub(crate) fn secret(&self, keys: &[SecretKey]) -> [u8; 32] {
+    /// For a transaction file no key is at hand, so the secret is random.
+    pub(crate) fn secret(&self, keys: &[SigningKey]) -> Result<[u8; 32], Failure> {
+        if self.unsigned.is_some() {
+            return random();
+        }
         let text = format!("syndic secret of {}", self.reference.as_deref().unwrap_or_default());
-        let signed = keys.first().map(|key| key.sign(text.as_bytes()));
-        *hash::hash_of(hash::Context::Document, &signed).as_bytes()
+        let signed = keys.first().map(|key| key.sign_bytes(text.as_bytes())).transpose().map_err(Failure::usage)?;
+        Ok(*hash::hash_of(hash::Context::Document, &signed).as_bytes())
+    }
+
+    /// The keys that sign: now, or later in a transaction file.
+    pub(crate) fn keys(&self) -> Result<Vec<SigningKey>, Failure> {
+        if self.unsigned.is_some() {
+            return self.key.iter().map(|given| key_file::public_key(given).map(SigningKey::Absent)).collect();
+        }
+        if self.key.iter().any(|given| given.to_str().is_some_and(|text| text.starts_with("ed25519:"))) {
+            return Err(Failure::usage("--key: a public key cannot sign")
+                .hint("name a key file, or add --unsigned FILE to have the transaction signed elsewhere"));
+        }
+        key_file::load_all(&self.key)
     }
 }
 
 /// The options with the reference of this act, said now if it is new; for what follows from it.
 pub(crate) fn with_reference(signing: &SigningArguments) -> Result<SigningArguments, Failure> {
     let written = hex::encode(reference(signing)?);
-    if signing.reference.is_none() {
+    if signing.reference.is_none() && signing.unsigned.is_none() {
         note_new(&written);
     }
     Ok(SigningArguments { reference: Some(written), is_new: !signing.is_repeat(), ..signing.clone() })
@@ -365,15 +395,7 @@ mod tests {
     use syndic_types::numbers::Amount;
 
     fn signing(reference: Option<String>) -> SigningArguments {
-        SigningArguments {
-            idempotency_key: Default::default(),
-            is_idempotent: Default::default(),
-            key: Vec::new(),
-            reference,
-            is_new: false,
-            timeout: 1,
-            valid_for: 300,
-        }
+        SigningArguments { reference, timeout: 1, valid_for: 300, ..SigningArguments::default() }
     }
 
     #[test]

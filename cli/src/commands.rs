@@ -12,22 +12,28 @@ pub(crate) mod checkpoint;
 pub(crate) mod completions;
 pub(crate) mod delegate;
 pub(crate) mod evidence;
+pub(crate) mod found;
 pub(crate) mod genesis;
 pub(crate) mod gift;
 pub(crate) mod history;
 pub(crate) mod hold;
 pub(crate) mod institution;
+pub(crate) mod key_recovery;
 pub(crate) mod keys;
 pub(crate) mod notarise;
 pub(crate) mod offer;
 pub(crate) mod pay_file;
+pub(crate) mod profile;
 pub(crate) mod proof;
 pub(crate) mod proposal;
 pub(crate) mod recovery;
 pub(crate) mod refund;
 pub(crate) mod request;
+pub(crate) mod restricted_key;
+pub(crate) mod sign;
 pub(crate) mod split;
 pub(crate) mod status;
+pub(crate) mod submit;
 pub(crate) mod testnet;
 pub(crate) mod transfer;
 pub(crate) mod tx;
@@ -67,6 +73,12 @@ pub(crate) enum Command {
     /// Create and inspect key files
     #[command(subcommand)]
     Keys(keys::Keys),
+    /// Save nodes and credentials under a name, for --profile
+    #[command(subcommand)]
+    Profile(profile::ProfileCommand),
+    /// Found a network together with other institutions
+    #[command(subcommand)]
+    Found(found::Found),
     /// Create, inspect and validate genesis files
     #[command(subcommand)]
     Genesis(genesis::Genesis),
@@ -77,6 +89,12 @@ pub(crate) enum Command {
     /// Open, manage and inspect accounts
     #[command(subcommand)]
     Account(account::Account),
+    /// Grant and revoke keys that may sign only some instructions, such as a till's
+    #[command(subcommand)]
+    RestrictedKey(restricted_key::RestrictedKeyCommand),
+    /// Replace an account's lost keys, after a delay in which its holder can object
+    #[command(subcommand)]
+    KeyRecovery(key_recovery::KeyRecoveryCommand),
     /// Create, mint, burn and inspect assets
     #[command(subcommand)]
     Asset(asset::Asset),
@@ -106,6 +124,10 @@ pub(crate) enum Command {
     Request(request::RequestCommand),
     /// Pay the orders in a payment file, each exactly once
     PayFile(pay_file::PayFile),
+    /// Show a transaction file and sign it; needs no network
+    Sign(sign::Sign),
+    /// Send a signed transaction file; sending it again never executes it twice
+    Submit(submit::Submit),
     /// Show an account's balances
     Balance(balance::Balance),
     /// List an account's transactions, newest first
@@ -147,6 +169,9 @@ pub(crate) enum Command {
     Bench(bench::Bench),
     /// Print a shell completion script
     Completions(completions::Completions),
+    /// Write the manual pages into a directory
+    #[command(hide = true)]
+    Manual { directory: std::path::PathBuf },
 }
 
 /// Runs the command of a command line.
@@ -160,6 +185,13 @@ async fn run_command(global: &GlobalArguments, command: Command) -> Result<(), F
     match command {
         Command::Testnet(command) => testnet::run(global, &command),
         Command::Keys(keys) => keys::run(global, &keys),
+        Command::Profile(command) => profile::run(global, &command),
+        Command::Found(command) => found::run(global, &command).await,
+        Command::RestrictedKey(command) => restricted_key::run(global, &command).await,
+        Command::KeyRecovery(command) => key_recovery::run(global, &command).await,
+        Command::Sign(command) => sign::run(global, &command),
+        Command::Submit(command) => submit::run(global, &command).await,
+        Command::Manual { directory } => completions::write_manual(&directory),
         Command::Genesis(genesis) => genesis::run(global, &genesis),
         Command::Status(status) => status::run(global, &status).await,
         Command::Watch(watch) => watch::run(global, &watch).await,

@@ -1,5 +1,6 @@
 //! What every command is given: which nodes, and how to answer.
 
+use crate::connection::Connection;
 use crate::failure::Failure;
 use crate::output;
 use clap::Args;
@@ -43,6 +44,9 @@ pub(crate) struct GlobalArguments {
     #[arg(long, global = true, env = "SYNDIC_CHAIN_TIME", value_name = "CHAIN@REAL", hide = true)]
     pub(crate) chain_time: Option<ChainTime>,
 
+    #[command(flatten)]
+    pub(crate) connection: Connection,
+
     /// Why an answer could not be written.
     #[arg(skip)]
     lost: Arc<OnceLock<String>>,
@@ -51,7 +55,7 @@ pub(crate) struct GlobalArguments {
 impl GlobalArguments {
     /// A client of the nodes.
     pub(crate) fn client(&self) -> Result<Client, Failure> {
-        Ok(Client::of_nodes(&self.node)?)
+        self.connection.client(&self.node)
     }
 
     /// Answers: the object with `--json`, else the text. Says whether somebody still reads.
@@ -150,6 +154,15 @@ impl AssetBook {
     pub(crate) fn known_decimals(&self, asset: &str) -> Option<u8> {
         self.decimals.get(asset).copied()
     }
+}
+
+/// What links to the web pages begin with: what was given, the node's public URL, or the node's own address.
+pub(crate) async fn pages_url(client: &Client, given: Option<&str>) -> String {
+    let url = match given {
+        Some(given) => Some(given.to_owned()),
+        None => client.status().await.ok().and_then(|status| status.public_url),
+    };
+    url.as_deref().unwrap_or_else(|| client.node()).trim_end_matches('/').to_owned()
 }
 
 /// Takes an amount on the command line; what it means is known when the decimals of its asset are.

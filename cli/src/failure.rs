@@ -18,6 +18,8 @@ const UNAUTHORISED: &str = "unauthorised";
 /// The exit status.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Exit {
+    /// No failure: the transaction was written to a file, and the command ends there.
+    Deferred = 0,
     /// Refused by the ledger. Final.
     Refused = 1,
     /// Wrong usage, or refused before anything was sent.
@@ -149,6 +151,11 @@ impl From<ClientError> for Failure {
         let text = error.to_string();
         match error {
             ClientError::Address { .. } => Self::usage(text),
+            ClientError::Unreachable { reason, .. } if reason.contains("invalid peer certificate") => {
+                Self::new(Exit::Unreachable, text).hint(
+                    "pass the certificate of the node's CA with --ca FILE, and use a host name that the node's certificate lists",
+                )
+            }
             ClientError::Unreachable { .. } => Self::new(Exit::Unreachable, text)
                 .hint("check that the node is running, or choose another node with --node or SYNDIC_NODE"),
             // Asking changes nothing, so nothing is unknown: there is just no answer.

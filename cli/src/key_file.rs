@@ -1,10 +1,13 @@
-//! Key files: one secret key each, encrypted with a passphrase (age, scrypt), or, for test networks, not.
+//! Key files: one secret key each, encrypted with a passphrase (age, scrypt), or, for test networks, not. A key in a
+//! PKCS#11 token has a file too, which only says where it is.
 //!
 //! - a file is written once, readable by its owner only, and never over another; it is on the disk before its public half is told;
 //! - an unprotected one says so in itself, and the command says so when it uses it.
 
 use crate::failure::Failure;
 use crate::output;
+use crate::pkcs11::{Token, TokenKey, Uri};
+use crate::signing_key::{SigningKey, random};
 use age::secrecy::{ExposeSecret, SecretString};
 use icu_normalizer::{ComposingNormalizerBorrowed, DecomposingNormalizerBorrowed};
 use std::fmt;
@@ -18,6 +21,7 @@ use syndic_types::signature::{PublicKey, SecretKey};
 const HEADER: &str = "syndic key 1";
 const UNPROTECTED: &str = "none, for test networks only: whoever reads this file can sign with its key";
 const PROTECTED: &str = "passphrase (age, scrypt)";
+const IN_TOKEN: &str = "pkcs11 (the secret key stays in the token)";
 /// The work to open a key file: 2^18 steps, 256 MiB, about a second. It is fixed, and not measured on the machine that
 /// makes the file: a busy or slower one must open it too.
 const WORK_FACTOR: u8 = 18;
@@ -27,6 +31,8 @@ const WORK_FACTOR_MAX: u8 = 22;
 const FILE_BYTES_MAX: u64 = 16 * 1024;
 /// Names a file that holds the passphrase.
 pub(crate) const PASSPHRASE_FILE: &str = "SYNDIC_PASSPHRASE_FILE";
+/// Names a file that holds the PIN of a PKCS#11 token.
+const PIN_FILE: &str = "SYNDIC_PIN_FILE";
 
 /// How a key file is protected.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -35,6 +41,8 @@ pub(crate) enum Protection {
     None,
     /// By a passphrase.
     Passphrase,
+    /// By a PKCS#11 token and its PIN.
+    Token,
 }
 
 /// A key file, taken apart.
@@ -93,6 +101,7 @@ impl KeyFile {
         let protection = match field(3, "protection: ")? {
             text if text.starts_with("none") => Protection::None,
             text if text.starts_with("passphrase") => Protection::Passphrase,
+            text if text.starts_with("pkcs11") => Protection::Token,
             _ => return Err(KeyFileError::Shape { line: 3, expected: "protection: passphrase" }),
         };
         let secret = field(4, "secret: ")?.trim().to_owned();
@@ -180,36 +189,72 @@ impl fmt::Display for KeyFile {
         let protection = match self.protection {
             Protection::None => UNPROTECTED,
             Protection::Passphrase => PROTECTED,
+            Protection::Token => IN_TOKEN,
         };
         writeln!(formatter, "{HEADER}\npublic: {}\nprotection: {protection}\nsecret: {}", self.public, self.secret)
     }
 }
 
 /// Makes a new random key and writes its file.
-pub(crate) fn create(path: &Path, protection: Protection) -> Result<KeyFile, Failure> {
-    let mut seed = [0; 32];
-    getrandom::fill(&mut seed)
-        .map_err(|error| Failure::usage(format!("cannot get random bytes from the operating system: {error}")))?;
-    let passphrase = match protection {
-        Protection::None => None,
-        Protection::Passphrase => Some(new_passphrase(path)?),
-    };
-    let file = KeyFile::seal(&SecretKey::from_seed(&seed), passphrase, WORK_FACTOR)?;
+pub(crate) fn create(path: &Path, has_passphrase: bool) -> Result<KeyFile, Failure> {
+    let passphrase = has_passphrase.then(|| new_passphrase(path)).transpose()?;
+    let file = KeyFile::seal(&SecretKey::from_seed(&random()?), passphrase, WORK_FACTOR)?;
     file.write(path)?;
     Ok(file)
 }
 
-/// Reads a secret key, asking for the passphrase if there is one. Unprotected ones are counted in `unprotected`.
-pub(crate) fn load(path: &Path, unprotected: &mut usize) -> Result<SecretKey, Failure> {
+/// Writes the file of a key that is found or generated in a token.
+pub(crate) fn create_for_token(
+    path: &Path,
+    uri: &Uri,
+    key_of: fn(Token) -> Result<TokenKey, String>,
+) -> Result<KeyFile, Failure> {
+    if path.exists() {
+        return Err(Failure::usage(format!("key file {} exists", path.display()))
+            .hint("a key file is never overwritten: choose another name"));
+    }
+    let key = open_token(uri).and_then(key_of).map_err(Failure::usage)?;
+    let file = KeyFile { public: key.public, protection: Protection::Token, secret: uri.to_string() };
+    file.write(path)?;
+    Ok(file)
+}
+
+fn open_token(uri: &Uri) -> Result<Token, String> {
+    let ask = || prompt(&format!("PIN of the token {}: ", uri.token), ("PIN", PIN_FILE));
+    Token::open(uri, || {
+        secret_from_file(PIN_FILE)
+            .unwrap_or_else(ask)
+            .map_err(|failure| failure.error + &failure.hint.map(|hint| format!("; {hint}")).unwrap_or_default())
+    })
+}
+
+/// Opens a key, asking for its passphrase or PIN. Unprotected ones are counted in `unprotected`.
+pub(crate) fn load(path: &Path, unprotected: &mut usize) -> Result<SigningKey, Failure> {
     let file = KeyFile::read(path)?;
+    let fault = |reason: &dyn fmt::Display| Failure::usage(format!("key file {}: {reason}", path.display()));
     let opened = match file.protection {
         Protection::None => {
             *unprotected = unprotected.saturating_add(1);
             file.open(None)
         }
         Protection::Passphrase => file.open_with(&passphrase(path)?),
+        Protection::Token => {
+            let key = file.secret.parse().and_then(|uri| open_token(&uri)?.key()).map_err(|reason| fault(&reason))?;
+            if key.public != file.public {
+                return Err(fault(&"the token holds another key under this label"));
+            }
+            return Ok(SigningKey::Token(key.into()));
+        }
     };
-    opened.map_err(|error| Failure::usage(format!("key file {}: {error}", path.display())))
+    opened.map(SigningKey::from).map_err(|error| fault(&error))
+}
+
+/// A public key that is written out, or that of a key file, for which no passphrase is needed.
+pub(crate) fn public_key(given: &Path) -> Result<PublicKey, Failure> {
+    match given.to_str().filter(|text| text.starts_with("ed25519:")) {
+        Some(text) => text.parse().map_err(|reason| Failure::usage(format!("key {text:?}: {reason}"))),
+        None => KeyFile::read(given).map(|file| file.public),
+    }
 }
 
 /// A passphrase in the form NFKC, so that it does not depend on the keyboard or system that typed it.
@@ -225,7 +270,7 @@ pub(crate) fn identity_of(passphrase: SecretString, work_factor_max: u8) -> age:
 }
 
 /// Reads several secret keys, and says once if some are unprotected.
-pub(crate) fn load_all(paths: &[impl AsRef<Path>]) -> Result<Vec<SecretKey>, Failure> {
+pub(crate) fn load_all(paths: &[impl AsRef<Path>]) -> Result<Vec<SigningKey>, Failure> {
     let mut unprotected = 0;
     let keys = paths.iter().map(|path| load(path.as_ref(), &mut unprotected)).collect::<Result<Vec<_>, _>>()?;
     note_unprotected(unprotected);
@@ -239,21 +284,21 @@ pub(crate) fn note_unprotected(count: usize) {
     }
 }
 
-fn passphrase_from_file() -> Option<Result<SecretString, Failure>> {
-    let path = std::env::var_os(PASSPHRASE_FILE)?;
+fn secret_from_file(variable: &str) -> Option<Result<SecretString, Failure>> {
+    let path = std::env::var_os(variable)?;
     let read = fs::read_to_string(&path).map(|text| SecretString::from(text.trim_end_matches(['\r', '\n']).to_owned()));
-    Some(read.map_err(|error| Failure::usage(format!("{PASSPHRASE_FILE} {}: {error}", path.display()))))
+    Some(read.map_err(|error| Failure::usage(format!("{variable} {}: {error}", path.display()))))
 }
 
 fn passphrase(path: &Path) -> Result<SecretString, Failure> {
-    if let Some(passphrase) = passphrase_from_file() {
+    if let Some(passphrase) = secret_from_file(PASSPHRASE_FILE) {
         return passphrase;
     }
-    prompt(&format!("Passphrase for {}: ", path.display()))
+    prompt(&format!("Passphrase for {}: ", path.display()), PASSPHRASE)
 }
 
 fn new_passphrase(path: &Path) -> Result<SecretString, Failure> {
-    let passphrase = passphrase_from_file().unwrap_or_else(|| prompt_twice(path))?;
+    let passphrase = secret_from_file(PASSPHRASE_FILE).unwrap_or_else(|| prompt_twice(path))?;
     if passphrase.expose_secret().is_empty() {
         return Err(Failure::usage("the passphrase is empty; no file was written")
             .hint("to create a key file without a passphrase (for test networks only), add --unprotected"));
@@ -262,18 +307,20 @@ fn new_passphrase(path: &Path) -> Result<SecretString, Failure> {
 }
 
 fn prompt_twice(path: &Path) -> Result<SecretString, Failure> {
-    let first = prompt(&format!("New passphrase for {}: ", path.display()))?;
-    if first.expose_secret() != prompt("Repeat the passphrase: ")?.expose_secret() {
+    let first = prompt(&format!("New passphrase for {}: ", path.display()), PASSPHRASE)?;
+    if first.expose_secret() != prompt("Repeat the passphrase: ", PASSPHRASE)?.expose_secret() {
         return Err(Failure::usage("the passphrases do not match; no file was written"));
     }
     Ok(first)
 }
 
-fn prompt(text: &str) -> Result<SecretString, Failure> {
+const PASSPHRASE: (&str, &str) = ("passphrase", PASSPHRASE_FILE);
+
+/// Asks for a secret, which has a name and a variable for its file.
+fn prompt(text: &str, (name, variable): (&str, &str)) -> Result<SecretString, Failure> {
     rpassword::prompt_password(text).map(SecretString::from).map_err(|error| {
-        Failure::usage(format!("cannot prompt for the passphrase: {error}")).hint(format!(
-            "without a terminal, set {PASSPHRASE_FILE} to the path of a file that contains the passphrase"
-        ))
+        Failure::usage(format!("cannot prompt for the {name}: {error}"))
+            .hint(format!("without a terminal, set {variable} to the path of a file that contains the {name}"))
     })
 }
 
@@ -335,9 +382,9 @@ mod tests {
         fs::create_dir_all(&directory).unwrap();
         let path = directory.join("a.key");
         let _ = fs::remove_file(&path);
-        create(&path, Protection::None).unwrap();
+        create(&path, false).unwrap();
         assert_eq!(fs::metadata(&path).unwrap().permissions().mode() & 0o777, 0o600);
-        assert!(create(&path, Protection::None).unwrap_err().hint.unwrap().contains("never overwritten"));
+        assert!(create(&path, false).unwrap_err().hint.unwrap().contains("never overwritten"));
         assert_eq!(load(&path, &mut 0).unwrap().public(), KeyFile::read(&path).unwrap().public);
         let text = fs::read_to_string(&path).unwrap();
         for (content, hint) in [("", "from a backup"), (&text[..40], "from a backup"), ("a letter", "keys new")] {

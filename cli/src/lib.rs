@@ -8,14 +8,18 @@ mod acting;
 mod arguments;
 mod clock;
 mod commands;
+mod connection;
 mod context;
 mod failure;
 mod key_file;
 mod ordering;
 mod output;
+mod pkcs11;
 mod progress;
 mod showing;
+mod signing_key;
 mod similar;
+mod unsigned;
 
 mod pay_file;
 
@@ -23,14 +27,19 @@ pub mod decoders;
 #[doc(hidden)]
 pub mod testnet;
 
-use clap::Parser;
+use clap::{CommandFactory, FromArgMatches};
 use commands::CommandLine;
 use std::pin::Pin;
 use std::process::ExitCode;
 
 /// Does what the command line says.
 pub fn run() -> ExitCode {
-    let line = match CommandLine::try_parse() {
+    let parsed = CommandLine::command().try_get_matches().and_then(|matches| {
+        let mut line = CommandLine::from_arg_matches(&matches)?;
+        line.global.connection.note_typed(&matches);
+        Ok(line)
+    });
+    let line = match parsed {
         Ok(line) => line,
         Err(error) => return arguments::refuse(&error, std::env::args_os()),
     };

@@ -8,16 +8,18 @@ mod address;
 mod consortium;
 mod following;
 mod lists;
+mod options;
 mod reading;
 mod set_aside;
+mod transport;
 
 pub(crate) use address::base;
 pub use following::FollowError;
+pub use options::{ClientOptions, OptionsError};
 
-use crate::proof_file::PROOF_FILE_BYTES_MAX;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
-use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
 use std::time::Duration;
 use syndic_api_schema::account::{Account, AccountPage, AccountsQuery, HistoryPage};
 use syndic_api_schema::asset::Asset;
@@ -42,14 +44,8 @@ use tokio::sync::OnceCell;
 
 /// How long a connection may take.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
-/// How long an answer may take, beyond what was asked to be waited.
-const ANSWER_TIMEOUT: Duration = Duration::from_secs(20);
 /// The reason of a request that got no answer in that time.
 const TIMED_OUT: &str = "timed out";
-/// The largest answer that is read, in bytes: a genesis with millions of accounts.
-const ANSWER_BYTES_MAX: usize = 2 * 1024 * 1024 * 1024;
-/// What is asked of a node that is not believed: its answer gets no more memory than a proof may have.
-const CHECKED: [&str; 4] = [routes::STATUS, routes::PROOF_BALANCE, routes::PROOF_RECEIPT, routes::PROOF_STEPS];
 
 /// One or several nodes of one chain.
 #[derive(Debug)]
@@ -57,6 +53,9 @@ pub struct Client {
     http: reqwest::Client,
     nodes: Vec<String>,
     credentials: address::Credentials,
+    options: ClientOptions,
+    /// The height that reads wait for; 0 for none.
+    min_height: AtomicU64,
     current: AtomicUsize,
     chain: OnceCell<ChainId>,
 }
@@ -131,17 +130,32 @@ impl Client {
     /// # Errors
     /// A text that is no address, or no text at all.
     pub fn of_nodes(urls: &[String]) -> Result<Self, ClientError> {
+        Self::with_options(urls, ClientOptions::default()).map_err(|error| match error {
+            OptionsError::Client(error) => error,
+            other => ClientError::Answer { url: String::new(), reason: other.to_string() },
+        })
+    }
+
+    /// The same with credentials, or with other CA certificates than the system's.
+    ///
+    /// # Errors
+    /// A text that is no address, or a certificate that can't be used.
+    pub fn with_options(urls: &[String], options: ClientOptions) -> Result<Self, OptionsError> {
         // Another part of the process may have chosen a provider before; any will do.
         let _ = rustls::crypto::ring::default_provider().install_default();
         let nodes = urls.iter().map(|url| base(url)).collect::<Result<Vec<_>, _>>()?;
         let first = nodes.first().ok_or_else(|| ClientError::Address { url: String::new() })?;
-        let http = reqwest::Client::builder()
-            .connect_timeout(CONNECT_TIMEOUT)
-            .no_proxy()
+        let http = options
+            .http(reqwest::Client::builder().connect_timeout(CONNECT_TIMEOUT).no_proxy())?
             .build()
             .map_err(|error| ClientError::Answer { url: first.clone(), reason: chain_of(&error) })?;
-        let credentials = address::Credentials::of(urls);
-        Ok(Self { http, nodes, credentials, current: AtomicUsize::new(0), chain: OnceCell::new() })
+        let (credentials, (min_height, current, chain)) = (address::Credentials::of(urls), Default::default());
+        Ok(Self { http, nodes, credentials, options, min_height, current, chain })
+    }
+
+    /// From now on, a node answers a read only once it has executed this height, such as that of the client's own payment.
+    pub fn require_height(&self, height: u64) {
+        self.min_height.fetch_max(height, Ordering::Relaxed);
     }
 
     /// The address of the node that is asked next.
@@ -418,63 +432,6 @@ impl Client {
         self.read(url, Body::Nothing, Duration::ZERO).await
     }
 
-    async fn ask<T: DeserializeOwned>(
-        &self,
-        node: &str,
-        method: &str,
-        url: &str,
-        body: Body,
-        wait: Duration,
-    ) -> Result<T, ClientError> {
-        let address = self.credentials.target(node, url);
-        let request = if method == "POST" { self.http.post(&address) } else { self.http.get(&address) };
-        let request = match body {
-            Body::Nothing => request,
-            Body::Json(bytes) => request.header("content-type", "application/json").body(bytes),
-            Body::Bytes(bytes) => request.header("content-type", "application/octet-stream").body(bytes),
-        };
-        let sent = request.timeout(ANSWER_TIMEOUT.saturating_add(wait)).send().await;
-        let response = sent.map_err(|error| not_answered(node, &error))?;
-        let status = response.status();
-        let bytes = limited_body(node, response, answer_bytes_max(url)).await?;
-        if status.is_success() {
-            return serde_json::from_slice(&bytes)
-                .map_err(|error| ClientError::Answer { url: node.to_owned(), reason: error.to_string() });
-        }
-        let problem = serde_json::from_slice::<Problem>(&bytes).map_err(|_| {
-            let text: String = String::from_utf8_lossy(&bytes).chars().filter(|c| !c.is_control()).take(200).collect();
-            let (url, reason) = (node.to_owned(), format!("{status}: {text}"));
-            // A proxy says so when it lost the node's answer.
-            let is_lost = (502..=504).contains(&status.as_u16());
-            if is_lost { ClientError::Interrupted { url, reason } } else { ClientError::Answer { url, reason } }
-        })?;
-        Err(ClientError::Problem(Box::new(problem)))
-    }
-
-    /// Opens a stream of server-sent events.
-    pub(crate) async fn open_stream(
-        &self,
-        node: &str,
-        url: &str,
-        last: Option<&str>,
-    ) -> Result<reqwest::Response, ClientError> {
-        let mut request = self.http.get(self.credentials.target(node, url)).header("accept", "text/event-stream");
-        if let Some(last) = last {
-            request = request.header("last-event-id", last);
-        }
-        // For the head alone: the body has no end.
-        let sent = tokio::time::timeout(ANSWER_TIMEOUT, request.send()).await.map_err(|_| timed_out(node))?;
-        let response = sent.map_err(|error| not_answered(node, &error))?;
-        if response.status().is_success() {
-            return Ok(response);
-        }
-        let bytes = limited_body(node, response, answer_bytes_max(url)).await?;
-        match serde_json::from_slice::<Problem>(&bytes) {
-            Ok(problem) => Err(ClientError::Problem(Box::new(problem))),
-            Err(error) => Err(ClientError::Answer { url: node.to_owned(), reason: error.to_string() }),
-        }
-    }
-
     fn unreadable(&self, reason: &str) -> ClientError {
         ClientError::Answer { url: self.node().to_owned(), reason: reason.to_owned() }
     }
@@ -482,42 +439,6 @@ impl Client {
 
 pub(crate) fn timed_out(node: &str) -> ClientError {
     ClientError::Interrupted { url: node.to_owned(), reason: TIMED_OUT.to_owned() }
-}
-
-fn answer_bytes_max(url: &str) -> usize {
-    if CHECKED.iter().any(|route| url.starts_with(route)) { PROOF_FILE_BYTES_MAX } else { ANSWER_BYTES_MAX }
-}
-
-async fn limited_body(node: &str, mut response: reqwest::Response, bytes_max: usize) -> Result<Vec<u8>, ClientError> {
-    let mut bytes = Vec::new();
-    loop {
-        match response.chunk().await {
-            Ok(Some(chunk)) if bytes.len().saturating_add(chunk.len()) <= bytes_max => {
-                bytes.extend_from_slice(&chunk);
-            }
-            Ok(Some(_)) => {
-                return Err(ClientError::Answer {
-                    url: node.to_owned(),
-                    reason: "the response is too large".to_owned(),
-                });
-            }
-            Ok(None) => return Ok(bytes),
-            Err(error) => {
-                return Err(ClientError::Interrupted { url: node.to_owned(), reason: chain_of(&error) });
-            }
-        }
-    }
-}
-
-fn not_answered(node: &str, error: &reqwest::Error) -> ClientError {
-    let (url, reason) = (node.to_owned(), chain_of(error));
-    if error.is_connect() || error.is_builder() {
-        ClientError::Unreachable { url, reason }
-    } else if error.is_timeout() {
-        ClientError::Interrupted { url, reason: TIMED_OUT.to_owned() }
-    } else {
-        ClientError::Interrupted { url, reason }
-    }
 }
 
 /// The innermost causes say what happened, the outer ones only that something did.

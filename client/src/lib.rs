@@ -8,8 +8,10 @@ pub use syndic_api_schema::{self as api, genesis_file, recovery_file, time_text}
 
 pub mod client;
 pub mod events;
+pub mod profile;
 pub mod signer;
 pub mod submission;
+pub mod transaction_file;
 
 pub mod checkpoint;
 pub mod proof_file;

@@ -4,8 +4,10 @@
 //! - relative paths are relative to the file;
 //! - the value of every key, and where it comes from, can be printed ([`Config::effective`]).
 
+mod access;
 mod keys;
 
+pub use access::{AccessConfig, CertificateFiles, Endpoint, OidcConfig, PublicConfig, is_secure_url};
 pub use keys::{KEYS, Key};
 
 use crate::process::file_error::cure;
@@ -85,8 +87,10 @@ pub struct Config {
     pub node_key: PathBuf,
     /// For other nodes.
     pub listen: SocketAddr,
-    /// For clients.
+    /// For clients: the first of the API's addresses.
     pub api: SocketAddr,
+    /// All listeners for clients.
+    pub access: AccessConfig,
     /// Where the others are.
     pub peers: BTreeMap<InstitutionCode, Vec<String>>,
     /// Node keys of others that neither the genesis nor the chain here may know.
@@ -120,6 +124,8 @@ pub struct Config {
     pub log_format: LogFormat,
     /// Every key as it is in force, and where it came from.
     pub effective: Vec<(&'static str, String, Source)>,
+    /// The file that it was read from; none if it was parsed from a text.
+    pub file: Option<PathBuf>,
 }
 
 /// Why a configuration can't be used.
@@ -188,7 +194,20 @@ impl Config {
         let mut values = Values::default();
         values.take_file(path, &text)?;
         values.take_overrides(environment, flags)?;
-        values.check(path.parent().unwrap_or_else(|| Path::new(".")))
+        let config = values.check(path.parent().unwrap_or_else(|| Path::new(".")))?;
+        Ok(Self { file: Some(path.to_owned()), ..config })
+    }
+
+    /// Reads the file again, with the same overrides.
+    ///
+    /// # Errors
+    /// As for [`Self::load`].
+    pub fn reload(&self) -> Result<Self, ConfigError> {
+        let Some(path) = &self.file else { return Ok(self.clone()) };
+        let overrides =
+            self.effective.iter().filter(|(.., source)| matches!(source, Source::Environment | Source::Flag));
+        let flags: Vec<_> = overrides.map(|(key, value, _)| ((*key).to_owned(), value.clone())).collect();
+        Self::load(path, std::iter::empty(), &flags)
     }
 
     /// Reads the text of a file that nothing overrides; `path` is only where it would lie.
@@ -307,13 +326,15 @@ impl Values {
             .map(|key| self.get(key.name).map(|(key, value, source)| (key.name, value, source)))
             .collect::<Result<Vec<_>, _>>()?;
         let (peers, peer_keys) = self.parse("peers", read_peers)?;
+        let (listen, access) = (address("listen")?, self.access(directory)?);
         let config = Config {
             institution: self.parse("institution", |text| text.parse().map_err(|error| format!("{error}")))?,
             genesis: path("genesis")?,
             data: path("data")?,
             node_key: path("node_key")?,
-            listen: address("listen")?,
-            api: self.parse("api", read_api_address)?,
+            listen,
+            api: access.api.first().map_or(listen, |endpoint| endpoint.address),
+            access,
             peers,
             peer_keys,
             observe: self.parse("observe", |text| text.parse().map_err(|_| "expected true or false".to_owned()))?,
@@ -367,6 +388,7 @@ impl Values {
                 _ => Err("expected text or json".to_owned()),
             })?,
             effective,
+            file: None,
         };
         Ok(config)
     }
@@ -395,19 +417,6 @@ fn nearest(key: &str) -> String {
     best.map_or_else(String::new, |known| {
         format!(", did you mean `{}`? (`syndic-node check-config --keys` lists all keys)", known.name)
     })
-}
-
-fn read_api_address(text: &str) -> Result<SocketAddr, String> {
-    let address: SocketAddr =
-        text.parse().map_err(|_| "expected an IP address and port, such as 127.0.0.1:7100".to_owned())?;
-    if !address.ip().is_loopback() {
-        return Err(
-            "the API has no access control, so it listens only on a loopback address; for remote clients, put a \
-             reverse proxy with TLS and authentication in front of 127.0.0.1"
-                .to_owned(),
-        );
-    }
-    Ok(address)
 }
 
 type Peers = (BTreeMap<InstitutionCode, Vec<String>>, BTreeSet<(InstitutionCode, PublicKey)>);
@@ -499,7 +508,6 @@ mod tests {
         check_refused("institution = 1.5", &[], &[], "must be a quoted string");
         assert_eq!(load("institution = \"YZ\"\nready_behind = 31", &[], &[]).unwrap().ready.behind, 31);
         check_refused("institution = \"YZ\"\npeers = [\"AB=x:1\", 5]", &[], &[], "every item of `peers`");
-        check_refused("institution = \"YZ\"\napi = \"0.0.0.0:7100\"", &[], &[], "reverse proxy");
         check_refused("institution = \"YZ\"\npeers = \"AB\"", &[], &[], "not CODE=host:port");
         check_refused("institution = \"YZ\"\npeers = \"AB=ed25519:0@x:1\"", &[], &[], "hexadecimal digits");
         check_refused("institution = \"YZ\"\ninstitution = \"AB\"", &[], &[], "duplicate key");

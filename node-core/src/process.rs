@@ -6,6 +6,7 @@ pub mod entropy;
 pub mod fd_limit;
 pub mod file_error;
 pub mod free_space;
+pub mod latencies;
 pub mod log_queue;
 pub mod run_error;
 pub mod status;

@@ -1,16 +1,20 @@
 //! The commands of `syndic-node`, one a file.
 
 pub mod backup;
+pub mod certificate;
 pub mod check_config;
+pub mod doctor;
 pub mod init;
 pub mod new_node_key;
 pub mod new_vote_key;
 pub mod recover;
 pub mod restore;
 pub mod run;
+pub mod token;
 pub mod verify;
 
 mod copying;
+mod encrypted_backup;
 
 use std::os::unix::fs::MetadataExt;
 use syndic_node_core::config::Config;

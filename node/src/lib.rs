@@ -13,6 +13,9 @@ mod sync;
 
 pub mod steps;
 
+mod logging;
+mod systemd;
+
 // The paths of release 0.1.0.
 pub use steps::consensus::restart as recover;
 pub use syndic_api::{self as api, metrics};

@@ -1,10 +1,11 @@
 //! `syndic-node`: the node of one institution.
 
-use clap::{Parser, Subcommand};
+use clap::{CommandFactory, Parser, Subcommand};
 use std::path::PathBuf;
 use std::process::ExitCode;
 use syndic_node::commands::{
-    backup, check_config, check_user, init, new_node_key, new_vote_key, recover, restore, run, verify,
+    backup, certificate, check_config, check_user, doctor, init, new_node_key, new_vote_key, recover, restore, run,
+    token, verify,
 };
 use syndic_node::config::Config;
 use syndic_node::run::RunError;
@@ -27,19 +28,46 @@ struct Arguments {
 #[derive(clap::Args)]
 struct Place {
     /// The configuration file.
-    #[arg(long, default_value = "node.toml", env = "SYNDIC_CONFIG")]
+    #[arg(long, default_value = "node.toml", env = "SYNDIC_CONFIG", global = true)]
     config: PathBuf,
     /// Override a configuration key, as KEY=VALUE. Can be repeated.
-    #[arg(long = "set", value_parser = read_pair)]
+    #[arg(long = "set", value_parser = read_pair, global = true)]
     set: Vec<(String, String)>,
 }
 
 #[derive(Subcommand)]
 enum Command {
     /// Create the keys and the configuration file for a new node.
-    Init(init::Init),
-    /// Run the node until it receives SIGTERM or SIGINT.
+    Init {
+        #[command(flatten)]
+        init: Box<init::Init>,
+        #[command(flatten)]
+        listening: init::Listening,
+    },
+    /// Run the node until it receives SIGTERM or SIGINT. SIGHUP reloads peers, log level, certificates and tokens.
     Run(Place),
+    /// Check ports, clock, disk, certificates and the link to every other member.
+    Doctor {
+        #[command(flatten)]
+        place: Place,
+        /// Print one JSON object.
+        #[arg(long)]
+        json: bool,
+    },
+    /// Create, list and revoke API tokens.
+    Token {
+        #[command(flatten)]
+        place: Place,
+        #[command(subcommand)]
+        command: token::Token,
+    },
+    /// Create TLS certificates for the node and its clients.
+    Certificate {
+        #[command(flatten)]
+        place: Place,
+        #[command(subcommand)]
+        command: certificate::Certificate,
+    },
     /// Check the stored data by re-executing the chain and comparing every state root. Stop the node first.
     Verify(Place),
     /// Back up the chain and its batches, even while the node runs. Backups never include keys or the vote journal.
@@ -49,6 +77,9 @@ enum Command {
         /// A new or empty directory for the backup. Only its owner will be able to read it.
         #[arg(value_name = "DIR")]
         directory: PathBuf,
+        /// Encrypt the backup to this age public key (age1...). Can be repeated.
+        #[arg(long, value_name = "RECIPIENT")]
+        encrypt_to: Vec<age::x25519::Recipient>,
     },
     /// Restore the chain from a backup, leaving the vote journal unchanged. Stop the node first.
     Restore {
@@ -57,6 +88,9 @@ enum Command {
         /// The directory that `syndic-node backup` created.
         #[arg(value_name = "DIR")]
         directory: PathBuf,
+        /// The age identity file that decrypts an encrypted backup.
+        #[arg(long, value_name = "FILE")]
+        identity: Option<PathBuf>,
     },
     /// Create a new vote key and vote journal, to rotate the key or to replace a lost or damaged journal.
     NewVoteKey {
@@ -87,6 +121,14 @@ enum Command {
     },
     /// Print the release version and the supported protocol and format versions.
     Version,
+    /// Print a shell completion script.
+    Completions {
+        /// The shell.
+        shell: clap_complete::Shell,
+    },
+    /// Write the manual pages into a directory.
+    #[command(hide = true)]
+    Manual { directory: PathBuf },
 }
 
 fn read_pair(text: &str) -> Result<(String, String), String> {
@@ -115,14 +157,29 @@ fn load_with_logs(place: &Place) -> Result<Config, RunError> {
 
 fn main() -> ExitCode {
     let result = match Arguments::parse().command {
-        Command::Init(arguments) => init::execute(&arguments),
+        Command::Init { init, listening } => init::execute_with(&init, &listening),
+        Command::Doctor { place, json } => load(&place).and_then(|config| doctor::execute(&config, json)),
+        Command::Token { place, command } => {
+            load_for_stores(&place).and_then(|config| token::execute(&config, &command))
+        }
+        Command::Certificate { place, command } => {
+            load_for_stores(&place).and_then(|config| certificate::execute(&config, &command))
+        }
+        Command::Completions { shell } => {
+            let mut script = Vec::new();
+            clap_complete::generate(shell, &mut Arguments::command(), "syndic-node", &mut script);
+            std::io::Write::write_all(&mut std::io::stdout(), &script)
+                .map_err(|error| RunError::Said(error.to_string()))
+        }
+        Command::Manual { directory } => clap_mangen::generate_to(Arguments::command(), &directory)
+            .map_err(|error| RunError::Said(format!("{}: {error}", directory.display()))),
         Command::Run(place) => load(&place).and_then(run::execute),
         Command::Verify(place) => load_with_logs(&place).and_then(|config| verify::execute(&config)),
-        Command::Backup { place, directory } => {
-            load_with_logs(&place).and_then(|config| backup::execute(&config, &directory))
+        Command::Backup { place, directory, encrypt_to } => {
+            load_with_logs(&place).and_then(|config| backup::execute_for(&config, &directory, &encrypt_to))
         }
-        Command::Restore { place, directory } => {
-            load_with_logs(&place).and_then(|config| restore::execute(&config, &directory))
+        Command::Restore { place, directory, identity } => {
+            load_with_logs(&place).and_then(|config| restore::execute_with(&config, &directory, identity.as_deref()))
         }
         Command::NewVoteKey { place, while_running } => {
             load_for_stores(&place).and_then(|config| new_vote_key::execute(&config, while_running))

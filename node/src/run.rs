@@ -1,8 +1,8 @@
 //! A running node: everything is opened, recovered and wired here, in the order of the pipeline, and closed in order.
 
+mod reload;
 mod startup_log;
 
-use crate::pipeline;
 use crate::steps::consensus::restart;
 use crate::steps::consensus::{EVENTS_MAX, Event, Host, Wiring};
 use crate::steps::execute::{Ahead, Executor};
@@ -14,8 +14,11 @@ use crate::sync::divergence;
 use crate::sync::{resync, state_sync};
 use crate::tasks::{backup, batch_gc, disk_monitor, duties, pruning};
 use crate::tasks::{expiry, peer_admission};
+use crate::{pipeline, systemd};
 use std::sync::Arc;
 use std::time::Duration;
+use syndic_api::Listeners;
+use syndic_api::access::Access;
 use syndic_consensus::agreement::Recovered;
 use syndic_network::{Network, NetworkEvents, NetworkHandle};
 use syndic_node_core::chain::disaster_recovery::Recoveries;
@@ -153,13 +156,16 @@ pub enum Ended {
 /// # Errors
 /// It can't start, or it met a fault after which it must not go on.
 pub async fn run(config: Config, api_workers: &tokio::runtime::Handle) -> Result<Ended, RunError> {
-    // Log rotation and closing terminals send SIGHUP. Once it is registered, it no longer ends the process.
-    let _ignored = tokio::signal::unix::signal(tokio::signal::unix::SignalKind::hangup());
+    // Once SIGHUP is registered, it no longer ends the process. One that comes during the start is acted on afterwards.
+    let hangups = tokio::signal::unix::signal(tokio::signal::unix::SignalKind::hangup()).map_err(said)?;
+    let watchdog = systemd::Watchdog::start();
     let identity = Identity::read(&config)?;
-    fd_limit::prepare(syndic_api::HANDLES_MAX, identity.genesis.institutions.len() + ADMITTED_MAX).map_err(said)?;
-    state_sync::join(&config, &identity).await?;
+    let access = Arc::new(Access::open(&config.access)?);
+    fd_limit::prepare(Listeners::handles_max(&config.access), identity.genesis.institutions.len() + ADMITTED_MAX)
+        .map_err(said)?;
+    state_sync::join(&config, &identity, &access).await?;
     let stores = Stores::open(&config, &identity)?;
-    let listener = syndic_api::bind(&config).await.inspect_err(|_| stores.close_unused())?;
+    let listeners = Listeners::bind(&access).await.inspect_err(|_| stores.close_unused())?;
     let own_key = OwnKey::new(&config, &identity, stores.members.node_key_of(&config.institution));
     let named = members::named_keys(&config, identity.set.chain(), stores.chain.head().height);
     let named_keys = members::unknown_keys(&stores.chain, &named).inspect_err(|_| stores.close_unused())?;
@@ -173,9 +179,14 @@ pub async fn run(config: Config, api_workers: &tokio::runtime::Handle) -> Result
     let (stopper, stopping) = Stopper::new(board.clone());
     tokio::spawn(stop_on_signal(stopper.clone()));
     let running = wire(&config, identity, stores, network.clone(), events, board.clone(), &stopper, stopping.clone())?;
-    tokio::spawn(peer_admission::admit(running.shared.clone(), own_key, config.peers.clone(), named_keys));
+    let (peers, reloaded_peers) = watch::channel((config.peers.clone(), named_keys));
+    tokio::spawn(peer_admission::admit(running.shared.clone(), own_key, reloaded_peers));
+    let reloader = reload::Reloader { started_with: config.clone(), shared: running.shared.clone(), access, peers };
+    tokio::spawn(reloader.on(hangups));
+    watchdog.follow(&running.shared);
+    systemd::ready("running");
     tracing::info!(api = %config.api, listen = %config.listen, institution = %config.institution, chain = %running.shared.chain, "running");
-    let served = syndic_api::serve(api_workers, listener, running.shared.clone(), stopping.clone()).await;
+    let served = listeners.serve(api_workers, running.shared.clone(), stopping.clone()).await;
     if let Err(error) = served {
         stopper.fail(format!("the API server stopped: {error}"));
     }
@@ -202,6 +213,7 @@ async fn stop_on_signal(stopper: Stopper) {
         _ = interrupt.recv() => {}
     }
     tracing::info!("stopping");
+    systemd::stopping();
     stopper.stop();
 }
 

@@ -4,7 +4,6 @@
 
 use crate::routes::health;
 use crate::server::body_budget::Bodies;
-use crate::server::connection_limit::Bounds;
 use crate::server::error::Failure;
 use crate::server::guard::{self, Hosts};
 use axum::Router;
@@ -14,13 +13,10 @@ use axum::http::header;
 use axum::middleware::from_fn_with_state;
 use axum::response::IntoResponse;
 use axum::routing::get;
-use std::io;
 use std::sync::Arc;
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 use syndic_api_schema::problem::ProblemKind;
-use tokio::net::TcpListener;
-use tokio::sync::watch;
 
 /// What a node that joins does, or waits for.
 pub struct Progress(Mutex<Said>);
@@ -52,27 +48,18 @@ impl Progress {
     }
 }
 
-/// Answers until it is dropped.
-///
-/// # Errors
-/// The listener fails.
-pub async fn serve_joining(listener: TcpListener, progress: Arc<Progress>) -> io::Result<()> {
-    let hosts = Hosts::bound_to(listener.local_addr()?);
-    let (_goes_on, stopping) = watch::channel(false);
-    super::serve_router(listener, router(progress, hosts), stopping, Bounds::NODE, Arc::default()).await
-}
-
-fn router(progress: Arc<Progress>, hosts: Hosts) -> Router {
+pub(super) fn router(progress: Option<Arc<Progress>>, hosts: Hosts) -> Router {
     // The body is read: who is still sending might not hear the answer.
-    let tell = move |_: Result<Bytes, BytesRejection>| std::future::ready(last(how_far(&progress)));
+    let tell = move |_: Result<Bytes, BytesRejection>| std::future::ready(last(how_far(progress.as_deref())));
     Router::new()
         .route(health::LIVE, get(async || last("live\n")))
         .fallback(tell)
         .layer(from_fn_with_state((hosts, Bodies::default()), guard::guard))
 }
 
-fn how_far(progress: &Progress) -> Failure {
-    Failure::new(ProblemKind::NotReady, format!("the node is joining: {}", progress.text()))
+fn how_far(progress: Option<&Progress>) -> Failure {
+    let text = progress.map_or_else(|| "state sync is running".to_owned(), Progress::text);
+    Failure::new(ProblemKind::NotReady, format!("the node is joining: {text}"))
         .with_hint("state sync continues automatically, and resumes after a restart")
 }
 
@@ -93,7 +80,7 @@ mod tests {
     #[tokio::test]
     async fn whatever_is_asked_of_a_node_that_joins_is_answered_by_how_far_it_is() {
         let progress = Arc::new(Progress::new("no peer has let it in so far".to_owned()));
-        let router = router(progress.clone(), Hosts::loopback());
+        let router = router(Some(progress.clone()), Hosts::loopback());
         let ask = async |method: &str, path: &str| {
             let request = Request::builder().method(method).uri(path).header("host", "localhost");
             let response = router.clone().oneshot(request.body(Body::from("{}")).unwrap()).await.unwrap();

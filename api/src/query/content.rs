@@ -2,6 +2,7 @@
 
 use super::Api;
 use super::outcome::postings_of;
+use std::collections::{BTreeMap, BTreeSet};
 use syndic_api_schema::instruction::{InstructionFields, explain, summary};
 use syndic_api_schema::lookup::Lookup;
 use syndic_api_schema::number::Whole;
@@ -10,6 +11,7 @@ use syndic_api_schema::transaction::TransactionContent;
 use syndic_storage::{StoredBatch, TransactionLocation};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
+use syndic_types::block::Block;
 use syndic_types::hash::Digest;
 use syndic_types::receipt::{Receipt, Refusal};
 use syndic_types::transaction::{SignedTransaction, Transaction, TransactionId};
@@ -49,6 +51,26 @@ impl Api {
             Some(refused) => self.looking_up(|state| explain(&refusal.reason, Some(refused), state)),
             None => message,
         }
+    }
+
+    /// The transactions of a block, as far as its batches are still here.
+    pub(crate) fn contents_of(
+        &self,
+        block: &Block,
+        wanted: &[(u32, &Receipt)],
+    ) -> BTreeMap<TransactionId, Transaction> {
+        let wanted: BTreeSet<TransactionId> = wanted.iter().map(|(_, receipt)| receipt.transaction).collect();
+        let mut batches = BatchReader::new(self);
+        let mut contents = BTreeMap::new();
+        for digest in &block.batches {
+            let Some(batch) = batches.batch(digest) else { continue };
+            for (id, signed) in batch.ids.iter().zip(&batch.batch.content.transactions) {
+                if wanted.contains(id) {
+                    contents.entry(*id).or_insert_with(|| signed.content.clone());
+                }
+            }
+        }
+        contents
     }
 
     /// Each instruction in words.

@@ -1,6 +1,7 @@
 //! Accounts: who controls them, what they hold, what touched them.
 
 use super::openapi::Problems;
+use crate::access::caller::{Caller, Scope};
 use crate::query::Api;
 use crate::query::account_index::page_of;
 use crate::query::block_cache::ExecutedBlock;
@@ -25,6 +26,7 @@ use syndic_storage::StatePrefix;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::institution::InstitutionCode;
+use syndic_types::instruction::Actor;
 use syndic_types::numbers::Height;
 use syndic_types::receipt::Place;
 use syndic_types::state::{self, AccountState, StateKey, StateValue};
@@ -44,6 +46,7 @@ const POSTING_BYTES: usize = 150;
 )]
 pub(crate) async fn list_accounts(
     State(api): State<Arc<Api>>,
+    caller: Caller,
     Arguments(query): Arguments<AccountsQuery>,
 ) -> Result<Json<AccountPage>, Failure> {
     let institution: Option<InstitutionCode> =
@@ -52,7 +55,18 @@ pub(crate) async fn list_accounts(
     let limit = page_limit(query.limit);
     api.long_read(move |api| {
         let index = api.accounts.accounts(&api.shared.store)?;
-        let (page, has_more) = page_of(&index, institution, after, limit);
+        let named: Vec<AccountId>;
+        let (page, has_more) = match (&caller.scope, institution) {
+            (Scope::All, _) => page_of(&index, institution, after, limit),
+            (Scope::Institution(own), _) => {
+                caller.scope.check(Actor::Institution(institution.unwrap_or(*own)))?;
+                page_of(&index, Some(*own), after, limit)
+            }
+            (Scope::Accounts(accounts), _) => {
+                named = accounts.iter().copied().filter(|account| index.binary_search(account).is_ok()).collect();
+                page_of(&named, institution, after, limit)
+            }
+        };
         let next = if has_more { page.last().map(ToString::to_string) } else { None };
         let accounts: Result<Vec<Account>, Failure> = page.iter().map(|account| api.account(*account)).collect();
         Ok(AccountPage { accounts: accounts?, next })
@@ -123,13 +137,14 @@ pub(crate) async fn get_balances(
 )]
 pub(crate) async fn get_history(
     State(api): State<Arc<Api>>,
+    caller: Caller,
     Segment(account): Segment,
     Arguments(query): Arguments<BeforeQuery>,
 ) -> Result<Json<HistoryPage>, Failure> {
     let account: AccountId = parsed("account", &account)?;
     let before = query.before.as_deref().map(read_place).transpose()?;
     let limit = page_limit(query.limit);
-    api.long_read(move |api| api.history(account, before, limit, PAGE_SIZE_MAX)).await.map(Json)
+    api.long_read(move |api| api.history(&caller.scope, account, before, limit, PAGE_SIZE_MAX)).await.map(Json)
 }
 
 /// Before which block a page ends, or before which position in a block.
@@ -181,6 +196,7 @@ impl Api {
 
     pub(crate) fn history(
         &self,
+        scope: &Scope,
         account: AccountId,
         before: Option<Before>,
         limit: usize,
@@ -204,7 +220,7 @@ impl Api {
         let mut following = places.iter().skip(1);
         for (height, position) in &places {
             let entry =
-                self.history_entry(account, self.executed_after(&mut last, *height)?, *position, &mut batches)?;
+                self.history_entry(scope, account, self.executed_after(&mut last, *height)?, *position, &mut batches)?;
             size += size_of(&entry);
             entries.push(entry);
             let next = following.next();
@@ -220,6 +236,7 @@ impl Api {
 
     fn history_entry(
         &self,
+        scope: &Scope,
         account: AccountId,
         executed: &ExecutedBlock,
         position: u32,
@@ -237,9 +254,11 @@ impl Api {
             transaction: id.to_string(),
             state: state_of(receipt),
             postings: own.map(Posting::from).collect(),
-            meaning: content.map(|content| self.meaning_of(content)).unwrap_or_default(),
+            meaning: content
+                .map(|content| scope.meaning(self.meaning_of(content), content, receipt))
+                .unwrap_or_default(),
             payments: self.payments_of(receipt, content, Some(account)),
-            events: ReceiptEvent::all_of(receipt),
+            events: scope.events(ReceiptEvent::all_of(receipt)),
         })
     }
 }

@@ -1,6 +1,7 @@
 //! Blocks, as this node executed them.
 
 use super::openapi::Problems;
+use crate::access::caller::{Caller, Scope};
 use crate::query::Api;
 use crate::query::block_cache::ExecutedBlock;
 use crate::query::outcome::state_of;
@@ -58,6 +59,7 @@ pub(crate) async fn list_blocks(
 )]
 pub(crate) async fn get_block(
     State(api): State<Arc<Api>>,
+    caller: Caller,
     Segment(height): Segment,
     Arguments(query): Arguments<BlockQuery>,
 ) -> Result<Json<BlockDetail>, Failure> {
@@ -66,7 +68,7 @@ pub(crate) async fn get_block(
         digits => Height::new(parsed::<Whole>("height", digits)?.0),
     };
     let (from, limit) = (query.from.unwrap_or_default(), page_limit(query.limit));
-    api.long_read(move |api| api.block_detail(height, from, limit)).await.map(Json)
+    api.long_read(move |api| api.block_detail(&caller.scope, height, from, limit)).await.map(Json)
 }
 
 impl Api {
@@ -111,12 +113,17 @@ impl Api {
         Ok((shown, executed))
     }
 
-    fn block_detail(&self, height: Height, from: u32, limit: usize) -> Result<BlockDetail, Failure> {
+    fn block_detail(&self, scope: &Scope, height: Height, from: u32, limit: usize) -> Result<BlockDetail, Failure> {
         let (block, executed) = self.block(height)?;
         let receipts = &executed.receipts;
         let start = usize::try_from(from).unwrap_or(usize::MAX);
-        let shown = (0u32..).zip(receipts).skip(start).take(limit);
+        let mut shown: Vec<(u32, &Receipt)> = (0u32..).zip(receipts).skip(start).take(limit).collect();
+        if !scope.is_all() {
+            let contents = self.contents_of(&executed.block, &shown);
+            shown.retain(|(_, receipt)| scope.is_concerned_by(receipt, contents.get(&receipt.transaction)));
+        }
         let transactions: Vec<BlockTransaction> = shown
+            .into_iter()
             .map(|(position, receipt)| BlockTransaction {
                 position,
                 id: receipt.transaction.to_string(),

@@ -5,8 +5,8 @@
 
 use super::blocks::{applied, count};
 use super::openapi::Problems;
+use crate::access::caller::{Caller, Scope};
 use crate::query::Api;
-use crate::query::content::BatchReader;
 use crate::query::outcome::state_of;
 use crate::server::error::{Failure, parsed};
 use crate::server::extract::Arguments;
@@ -29,9 +29,9 @@ use syndic_node_core::process::clock;
 use syndic_node_core::process::status::Health;
 use syndic_types::account::AccountId;
 use syndic_types::block::Block;
+use syndic_types::instruction::Actor;
 use syndic_types::numbers::Height;
 use syndic_types::receipt::Receipt;
-use syndic_types::transaction::{Transaction, TransactionId};
 use tokio::sync::{OwnedSemaphorePermit, watch};
 
 /// How often a stream without events shows that it lives; clients give up after a minute.
@@ -62,6 +62,7 @@ const TURN: Duration = Duration::from_millis(2);
 )]
 pub(crate) async fn stream_events(
     State(api): State<Arc<Api>>,
+    caller: Caller,
     Arguments(query): Arguments<EventsQuery>,
     headers: HeaderMap,
 ) -> Result<impl IntoResponse, Failure> {
@@ -83,6 +84,7 @@ pub(crate) async fn stream_events(
         (height, position) => format!("{height}:{}", position - 1),
     };
     let account: Option<AccountId> = query.account.as_deref().map(|account| parsed("account", account)).transpose()?;
+    account.map_or(Ok(()), |account| caller.scope.check(Actor::Account(account)))?;
     // A stream that ends can't say why, and its client would come back for ever.
     if api.shared.store.origin()?.is_some_and(|origin| next.0 <= origin.height.get()) {
         api.long_read(move |api| api.executed_block(Height::new(next.0))).await?;
@@ -92,7 +94,11 @@ pub(crate) async fn stream_events(
         .map_err(|_| Failure::new(ProblemKind::TryLater, "too many event streams are open"))?;
     let feed = Feed {
         next,
-        wants: Wants { transactions: account.is_some() || query.transactions.unwrap_or_default(), account },
+        wants: Wants {
+            transactions: account.is_some() || query.transactions.unwrap_or_default(),
+            account,
+            scope: caller.scope,
+        },
         ready: VecDeque::new(),
         executed: api.shared.executed.clone(),
         stopping: api.shared.stopping.clone(),
@@ -130,8 +136,9 @@ pub(crate) fn read_cursor(text: &str) -> Result<(u64, u32), Failure> {
 }
 
 /// What a stream's client wants.
-#[derive(Clone, Copy)]
+#[derive(Clone)]
 struct Wants {
+    scope: Scope,
     transactions: bool,
     account: Option<AccountId>,
 }
@@ -166,8 +173,8 @@ impl Feed {
                 }
                 continue;
             }
-            let (api, wants) = (Arc::clone(&self.api), self.wants);
-            let read = self.api.streams.read(move || api.events_of_turn((height, first), wants)).await;
+            let (api, wants) = (Arc::clone(&self.api), self.wants.clone());
+            let read = self.api.streams.read(move || api.events_of_turn((height, first), &wants)).await;
             let read = read.inspect_err(|failure| tracing::warn!("closing an event stream: {}", failure.0.detail));
             let (events, last) = read.ok()?;
             (self.ready, self.next) = (events, (last.checked_add(1)?, 0));
@@ -195,7 +202,7 @@ impl Api {
     }
 
     /// The events from a height and position on, as far as one turn goes, and the last height that they are of.
-    fn events_of_turn(&self, (height, first): (u64, u32), wants: Wants) -> Result<(VecDeque<Event>, u64), Failure> {
+    fn events_of_turn(&self, (height, first): (u64, u32), wants: &Wants) -> Result<(VecDeque<Event>, u64), Failure> {
         let (begun, newest) = (Instant::now(), *self.shared.executed.borrow());
         let (mut events, mut last) = (self.events_of(Height::new(height), first, wants)?, height);
         for next in (height..=newest).skip(1).take_while(|_| begun.elapsed() < TURN) {
@@ -208,7 +215,7 @@ impl Api {
     }
 
     /// The events of a block from a position on, in order.
-    fn events_of(&self, height: Height, first: u32, wants: Wants) -> Result<VecDeque<Event>, Failure> {
+    fn events_of(&self, height: Height, first: u32, wants: &Wants) -> Result<VecDeque<Event>, Failure> {
         let executed = self.executed_block(height)?;
         let (block, receipts) = (&executed.block, &executed.receipts);
         let mut events = VecDeque::new();
@@ -224,13 +231,18 @@ impl Api {
                 (0u32..).zip(receipts).filter(|(position, _)| is_wanted(*position)).collect();
             let contents = if wanted.is_empty() { BTreeMap::new() } else { self.contents_of(block, &wanted) };
             for (position, receipt) in wanted {
-                let content = contents.get(&receipt.transaction);
+                let (content, scope) = (contents.get(&receipt.transaction), &wants.scope);
+                if wants.account.is_none() && !scope.is_concerned_by(receipt, content) {
+                    continue;
+                }
                 events.push_back(Event {
                     transaction: Some(receipt.transaction.to_string()),
                     state: Some(state_of(receipt)),
-                    meaning: content.map(|content| self.meaning_of(content)).unwrap_or_default(),
-                    payments: self.payments_of(receipt, content, wants.account),
-                    events: ReceiptEvent::all_of(receipt),
+                    meaning: content
+                        .map(|content| scope.meaning(self.meaning_of(content), content, receipt))
+                        .unwrap_or_default(),
+                    payments: scope.payments(self.payments_of(receipt, content, wants.account)),
+                    events: scope.events(ReceiptEvent::all_of(receipt)),
                     ..event(EventKind::Transaction, block, position)
                 });
             }
@@ -246,22 +258,6 @@ impl Api {
             });
         }
         Ok(events)
-    }
-
-    /// The transactions of a block, as far as its batches are still here.
-    fn contents_of(&self, block: &Block, wanted: &[(u32, &Receipt)]) -> BTreeMap<TransactionId, Transaction> {
-        let wanted: BTreeSet<TransactionId> = wanted.iter().map(|(_, receipt)| receipt.transaction).collect();
-        let mut batches = BatchReader::new(self);
-        let mut contents = BTreeMap::new();
-        for digest in &block.batches {
-            let Some(batch) = batches.batch(digest) else { continue };
-            for (id, signed) in batch.ids.iter().zip(&batch.batch.content.transactions) {
-                if wanted.contains(id) {
-                    contents.entry(*id).or_insert_with(|| signed.content.clone());
-                }
-            }
-        }
-        contents
     }
 }
 

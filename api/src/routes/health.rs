@@ -12,6 +12,7 @@ use axum::response::IntoResponse;
 use std::sync::Arc;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_node_core::context::Shared;
+use syndic_node_core::context::health::presence;
 use syndic_node_core::context::protocol;
 use syndic_node_core::context::sync_status::Standing;
 use syndic_node_core::process::clock;
@@ -79,7 +80,18 @@ pub(crate) async fn get_metrics(State(api): State<Arc<Api>>) -> impl IntoRespons
     let (shared, now) = (&*api.shared, clock::now());
     let standing = Standing::of(shared, now);
     let health = Health::of(shared);
-    let text = metrics::render(&Facts {
+    let voting = super::status::voting(shared, &health, &presence::neighbours(shared, now));
+    let validators = super::validators::list(&api).validators.into_iter();
+    let service = metrics::Service {
+        weight: (voting.weight_heard.0, voting.weight_total.0),
+        proposals: validators
+            .map(|each| {
+                (each.institution, each.views_led.unwrap_or_default().0, each.views_missed.unwrap_or_default().0)
+            })
+            .collect(),
+        access: &api.access,
+    };
+    let mut text = metrics::render(&Facts {
         institution: shared.institution.to_string(),
         chain: shared.chain.to_string(),
         epoch: shared.epoch().terms.epoch().get(),
@@ -104,6 +116,7 @@ pub(crate) async fn get_metrics(State(api): State<Arc<Api>>) -> impl IntoRespons
         disk: disk.into_iter().map(|part| (part.part, part.bytes.0)).collect(),
         board: &shared.board,
     });
+    text += &metrics::render_service(&service, &shared.board);
     ([(header::CONTENT_TYPE, metrics::CONTENT_TYPE)], text)
 }
 

@@ -1,10 +1,13 @@
 //! Metrics in the text format of Prometheus (exposition format 0.0.4), read from the node's status at each scrape.
 //!
-//! - every name begins with `syndic_`, every counter ends with `_total`, and each family has one HELP and one TYPE
+//! - every name but the standard `process_` ones begins with `syndic_`, every counter ends with `_total`, and each family has one HELP and one TYPE
 //!   line in front of its samples;
 //! - labels have few values, all from the genesis or from this software.
 
+use crate::access::Access;
 use prometheus::TextEncoder;
+use prometheus::core::Collector;
+use prometheus::process_collector::ProcessCollector;
 use prometheus::proto::{Counter, Gauge, LabelPair, Metric, MetricFamily, MetricType};
 use std::sync::atomic::Ordering;
 use syndic_api_schema::status::ProtocolReport;
@@ -69,6 +72,12 @@ pub struct Facts<'a> {
 struct Page(Vec<MetricFamily>);
 
 impl Page {
+    fn text(mut self) -> String {
+        self.0.retain(|family| !family.get_metric().is_empty());
+        // It fails only for a family without a name or a sample.
+        TextEncoder::new().encode_to_string(&self.0).unwrap_or_default()
+    }
+
     /// Begins a family.
     fn family(&mut self, name: &str, kind: MetricType, help: &str) {
         let mut family = MetricFamily::default();
@@ -155,9 +164,58 @@ pub fn render(facts: &Facts<'_>) -> String {
         page.gauge("open_files", "Open file descriptors, including connections.", open);
         page.gauge("open_files_max", "Limit on open file descriptors.", limit);
     }
-    page.0.retain(|family| !family.get_metric().is_empty());
-    // It fails only for a family without a name or a sample.
-    TextEncoder::new().encode_to_string(&page.0).unwrap_or_default()
+    page.text()
+}
+
+/// What there is to say beyond [`Facts`], whose fields are fixed by release 0.1.0.
+pub(crate) struct Service<'a> {
+    /// The voting weight of the connected validators, and of all.
+    pub(crate) weight: (u64, u64),
+    /// Each validator with its leader slots in this epoch, and those that it missed.
+    pub(crate) proposals: Vec<(String, u64, u64)>,
+    pub(crate) access: &'a Access,
+}
+
+/// The text that follows that of [`render`].
+pub(crate) fn render_service(service: &Service<'_>, board: &Board) -> String {
+    let (mut page, (connected, total), access) = (Page(Vec::new()), service.weight, service.access);
+    page.gauge(
+        "quorum_weight_connected",
+        "Voting weight of the voting validators that this node is connected to, itself included.",
+        connected,
+    );
+    let required = u64::try_from(u128::from(total) * 2 / 3 + 1).unwrap_or(u64::MAX);
+    page.gauge(
+        "quorum_weight_required",
+        "Voting weight that is needed to finalize a block: more than two thirds.",
+        required,
+    );
+    page.gauge("validator_set_weight", "Voting weight of all validators.", total);
+    page.family("validator_leader_slots", MetricType::GAUGE, "Leader slots of the validator in this epoch.");
+    service.proposals.iter().for_each(|(code, slots, _)| page.sample(&[("validator", code)], *slots as f64));
+    page.family(
+        "validator_missed_proposals",
+        MetricType::GAUGE,
+        "Leader slots in this epoch in which the validator got no block finalized.",
+    );
+    service.proposals.iter().for_each(|(code, _, missed)| page.sample(&[("validator", code)], *missed as f64));
+    page.family(
+        "tls_certificate_expiry_timestamp_seconds",
+        MetricType::GAUGE,
+        "Unix time at which the listener's certificate chain expires.",
+    );
+    for (listener, expires) in access.certificate_expiries() {
+        page.sample(&[("listener", listener)], (expires.get() / 1000) as f64);
+    }
+    page.gauge(
+        "config_last_reload_successful",
+        "0 if the last reload (SIGHUP) failed, otherwise 1.",
+        u8::from(!access.has_failed_reload()),
+    );
+    page.counter("access_log_lines_dropped", "Access log lines that could not be written.", access.log_lines_dropped());
+    static PROCESS: std::sync::LazyLock<ProcessCollector> = std::sync::LazyLock::new(ProcessCollector::for_self);
+    page.0.extend([board.latencies.collect(), access.requests.collect(), PROCESS.collect()].concat());
+    page.text()
 }
 
 fn chain(page: &mut Page, facts: &Facts<'_>) {

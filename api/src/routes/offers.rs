@@ -1,6 +1,7 @@
 //! Offers: what can be had for what.
 
 use super::openapi::Problems;
+use crate::access::caller::Caller;
 use crate::query::Api;
 use crate::query::top_k::First;
 use crate::server::error::Failure;
@@ -28,8 +29,8 @@ const LISTED_MAX: usize = 1_000;
     tag = "offers",
     responses((status = 200, description = "Up to 1000 open offers, newest first.", body = OfferList), Problems)
 )]
-pub(crate) async fn list_offers(State(api): State<Arc<Api>>) -> Result<Json<OfferList>, Failure> {
-    let read = |api: &Api| {
+pub(crate) async fn list_offers(State(api): State<Arc<Api>>, caller: Caller) -> Result<Json<OfferList>, Failure> {
+    let read = move |api: &Api| {
         let (snapshot, now) = (api.shared.store.snapshot()?, clock::now());
         let newest = |(id, state): &(PaymentId, OfferState)| (Reverse(state.created), *id);
         let mut found = First::new(LISTED_MAX, newest);
@@ -37,6 +38,7 @@ pub(crate) async fn list_offers(State(api): State<Arc<Api>>) -> Result<Json<Offe
             if let (StateKey::Offer(id), StateValue::Offer(state)) = entry?
                 && !state.left.is_empty()
                 && now < state.offer.until
+                && state.offer.to.is_none_or(|to| caller.scope.has(to) || caller.scope.has(state.offer.from))
             {
                 found.add((id, *state));
             }

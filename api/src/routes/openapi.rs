@@ -1,5 +1,6 @@
 //! The description of the API (OpenAPI), made from the handlers themselves, and the genesis file.
 
+use crate::access::policy::{Right, Rule, Visitors};
 use crate::query::Api;
 use crate::server::error::Failure;
 use axum::body::Body;
@@ -7,6 +8,7 @@ use axum::extract::State;
 use axum::http::header;
 use axum::response::IntoResponse;
 use futures::StreamExt;
+use serde_json::{Value, json};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::os::unix::fs::FileExt;
@@ -28,7 +30,45 @@ pub(crate) fn document() -> serde_json::Value {
     if let Some(schemas) = document.pointer_mut("/components/schemas").and_then(serde_json::Value::as_object_mut) {
         schemas.extend(syndic_api_schema::instruction::instruction_schemas());
     }
+    describe_access(&mut document);
     document
+}
+
+/// Adds to each operation what its rule says, and the header that any request may carry.
+fn describe_access(document: &mut Value) {
+    let schemes = json!({
+        "token": {"type": "http", "scheme": "bearer", "description": "An API token, or a JWT of the node's OIDC provider."},
+        "signedRead": {
+            "type": "apiKey", "in": "header", "name": "Authorization",
+            "description": "At the public listener: `Syndic-Signature` with a signature by a key of the account.",
+        },
+    });
+    if let Some(components) = document.get_mut("components").and_then(Value::as_object_mut) {
+        components.insert("securitySchemes".to_owned(), schemes);
+    }
+    for (method, path, Rule(right, _, visitors)) in super::ROUTED {
+        let operation =
+            document.get_mut("paths").and_then(|paths| paths.get_mut(path)?.get_mut(method)?.as_object_mut());
+        let Some(operation) = operation else { continue };
+        // The empty requirement is for loopback and for client certificates.
+        let (public, security) = match visitors {
+            Visitors::Private => ("no", json!([{}, {"token": []}])),
+            Visitors::Signed => ("signed", json!([{}, {"token": []}, {"signedRead": []}])),
+            Visitors::Public => ("yes", json!([{}, {"token": []}])),
+        };
+        operation.insert("security".to_owned(), security);
+        operation.insert("x-roles".to_owned(), json!(right.role_names()));
+        operation.insert("x-public".to_owned(), json!(public));
+        if *right == Right::Read
+            && let Some(parameters) = operation.entry("parameters").or_insert(json!([])).as_array_mut()
+        {
+            let description = "Wait up to 10 seconds until the node has executed this block; otherwise return 503.";
+            let schema = json!({"type": "string", "pattern": "^[0-9]+$"});
+            parameters.push(
+                json!({"name": "Syndic-Min-Height", "in": "header", "description": description, "schema": schema}),
+            );
+        }
+    }
 }
 
 /// The problems that any route can answer with, by HTTP status.
@@ -36,7 +76,8 @@ pub(crate) struct Problems;
 
 const PROBLEMS: &[(u16, &str)] = &[
     (400, "`malformed`: the request is invalid."),
-    (403, "`not-allowed`: the Host header is not accepted, or the request is cross-origin."),
+    (401, "`not-allowed`: the credential is missing, invalid, expired or revoked."),
+    (403, "`not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin."),
     (404, "`not-found`: the resource does not exist."),
     (405, "`malformed`: the path does not support this method."),
     (408, "`malformed`: the body did not arrive in time."),

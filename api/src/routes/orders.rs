@@ -1,6 +1,7 @@
 //! Order keys: whether an order was paid, and by which transaction.
 
 use super::openapi::Problems;
+use crate::access::caller::Caller;
 use crate::query::Api;
 use crate::server::error::{Failure, parsed};
 use crate::server::extract::{Arguments, JsonBody};
@@ -40,11 +41,15 @@ pub(crate) async fn get_order(
 )]
 pub(crate) async fn query_orders(
     State(api): State<Arc<Api>>,
+    caller: Caller,
     JsonBody(request): JsonBody<OrdersRequest>,
 ) -> Result<Json<OrdersAnswer>, Failure> {
     if request.orders.len() > ORDERS_QUERY_MAX {
         let detail = format!("orders: at most {ORDERS_QUERY_MAX} are allowed per request");
         return Err(Failure::malformed(detail).with_field("orders"));
+    }
+    for order in &request.orders {
+        caller.scope.check(syndic_types::instruction::Actor::Account(parsed("payer", &order.payer)?))?;
     }
     let read = move |api: &Api| {
         let snapshot = api.shared.store.snapshot()?;

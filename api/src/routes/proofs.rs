@@ -5,6 +5,7 @@
 //!   certificate of its own is given up for a newer one where that is possible.
 
 use super::openapi::Problems;
+use crate::access::caller::{Caller, forbidden};
 use crate::query::Api;
 use crate::server::error::{Failure, parsed};
 use crate::server::extract::Arguments;
@@ -66,6 +67,7 @@ pub(crate) async fn prove_balance(
 )]
 pub(crate) async fn prove_receipt(
     State(api): State<Arc<Api>>,
+    caller: Caller,
     Arguments(query): Arguments<ReceiptProofQuery>,
 ) -> Result<Json<ProofDocument>, Failure> {
     let id: TransactionId = parsed("transaction", &query.transaction)?;
@@ -80,6 +82,10 @@ pub(crate) async fn prove_receipt(
         };
         let location = store.transaction_location(&id)?.ok_or_else(missing)?;
         let receipt = store.receipt(location.height, location.position)?.ok_or_else(missing)?;
+        if !caller.scope.sees_receipt(&receipt) {
+            return Err(forbidden("the receipt shows the balances of accounts outside the scope of this credential")
+                .with_hint("a proof cannot be abridged: ask the node's operator for it"));
+        }
         let path = store.receipt_path(location.height, location.position)?.ok_or_else(missing)?;
         Ok((location, receipt, path))
     };

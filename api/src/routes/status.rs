@@ -2,6 +2,7 @@
 
 use super::openapi::Problems;
 use super::proposals::parameters;
+use crate::access::caller::Caller;
 use crate::query::Api;
 use axum::Json;
 use axum::extract::State;
@@ -41,14 +42,14 @@ const DISK_MEASURED_FOR: Duration = Duration::from_secs(10);
     tag = "node",
     responses((status = 200, description = "The node status.", body = Status), Problems)
 )]
-pub(crate) async fn get_status(State(api): State<Arc<Api>>) -> Json<Status> {
-    let disk = api.disk().await;
+pub(crate) async fn get_status(State(api): State<Arc<Api>>, caller: Caller) -> Json<Status> {
+    let disk = if caller.role.is_some() { api.disk().await } else { Vec::new() };
     let (shared, now) = (&*api.shared, clock::now());
     let standing = Standing::of(shared, now);
     let Standing { head, final_height, .. } = standing;
     let agreement = shared.board.agreement();
     let (connections, health, neighbours) = (shared.peers(), Health::of(shared), presence::neighbours(shared, now));
-    Json(Status {
+    Json(caller.status(Status {
         chain: shared.chain.to_string(),
         name: shared.genesis.name.to_string(),
         institution: shared.institution.to_string(),
@@ -78,14 +79,15 @@ pub(crate) async fn get_status(State(api): State<Arc<Api>>) -> Json<Status> {
         disk_free_bytes: disk_free(shared),
         state_entries: Whole(shared.store.state_entries()),
         state_entries_max: Whole(parameters(shared).state_entries_max),
-    })
+        public_url: api.access.config.public.as_ref().map(|public| public.url.clone()),
+    }))
 }
 
 fn milliseconds(offset: i64) -> i32 {
     i32::try_from(offset).unwrap_or(if offset < 0 { i32::MIN } else { i32::MAX })
 }
 
-fn voting(shared: &Shared, health: &Health, neighbours: &BTreeMap<InstitutionCode, Neighbour>) -> Voting {
+pub(super) fn voting(shared: &Shared, health: &Health, neighbours: &BTreeMap<InstitutionCode, Neighbour>) -> Voting {
     let (agreement, epoch) = (shared.board.agreement(), shared.epoch());
     let set = &epoch.set;
     let is_observer = agreement.as_ref().is_some_and(|report| report.voting == VotingState::Observer);
@@ -114,7 +116,7 @@ fn voting(shared: &Shared, health: &Health, neighbours: &BTreeMap<InstitutionCod
         }
         (None, Some(VotingState::WaitingForStartRecords { recorded })) => {
             let names: Vec<String> = recorded.iter().map(|index| epoch.code_of(*index)).collect();
-            let names = if names.is_empty() { "nobody".to_owned() } else { names.join("none") };
+            let names = if names.is_empty() { "nobody".to_owned() } else { names.join(", ") };
             let reason = format!(
                 "waiting until validators with more than two thirds of the voting weight have recorded its \
                  start (so far: {names})"

@@ -2,6 +2,7 @@
 
 use super::openapi::{EncodedTransaction, EncodedTransactions, Problems};
 use super::paid_orders::{OrderReader, repeated_order};
+use crate::access::caller::Caller;
 use crate::query::Api;
 use crate::query::content::BatchReader;
 use crate::query::outcome::{Asked, Found, wait_of};
@@ -57,6 +58,7 @@ use utoipa::IntoParams;
 )]
 pub(crate) async fn submit_transaction(
     State(api): State<Arc<Api>>,
+    caller: Caller,
     Arguments(query): Arguments<WaitQuery>,
     request: Request,
 ) -> Result<(StatusCode, Json<TransactionStatus>), Failure> {
@@ -68,22 +70,42 @@ pub(crate) async fn submit_transaction(
         MediaType::Json => read_submission(&read_json(&body.bytes)?)?,
     };
     drop(body);
+    api.check_scope(&caller, [&signed.content])?;
     let (id, content) = (signed.content.id(), signed.content.clone());
     let asked = (id, Some(content.valid_until));
     api.validities.note(id, content.valid_until);
     let place = Arc::clone(&api.singles).acquire_owned().await.ok();
     let answer = match api.shared.submitter.submit_all(vec![Ok(signed)], place).await.pop() {
         Some(Ok(_)) => api.await_outcome(asked, wait_of(query.wait)).await,
-        Some(Err(error)) => api.known_already(asked, error, wait_of(query.wait)).await,
+        Some(Err(error)) => api.known_already(asked, caller.scope.refusal(error), wait_of(query.wait)).await,
         None => return Err(Failure::failed("the submission produced no result: send the same transaction again")),
     };
-    let mut status = api.with_first_payment(answer, &content).await?;
+    // A credential's scope has the payer. A visitor could be anybody who got hold of the signed transaction.
+    let answer = if caller.role.is_some() { api.with_first_payment(answer, &content).await } else { answer };
+    let mut status = caller.scope.outcome(answer?);
     status.content = Some(api.content_of(&content));
     let is_known = status.state != TransactionState::Unknown;
     Ok((if is_known { StatusCode::OK } else { StatusCode::ACCEPTED }, Json(status)))
 }
 
 impl Api {
+    /// Refuses transactions of which one is not the caller's to submit.
+    fn check_scope<'a>(
+        &self,
+        caller: &Caller,
+        contents: impl IntoIterator<Item = &'a Transaction>,
+    ) -> Result<(), Failure> {
+        if caller.scope.is_all() {
+            return Ok(());
+        }
+        let now = clock::now();
+        contents.into_iter().try_for_each(|content| {
+            let actors = self.shared.store.with_state(|state| syndic_ledger::actors(state, now, content));
+            let checked = caller.check_transaction(content, &actors.map_err(SubmitError::from)?);
+            checked.map_err(|failure| failure.with_instance(content.id()).with_hint("nothing was queued"))
+        })
+    }
+
     /// What is known of a transaction that was not taken. One that was executed before is no fault of who repeats it:
     /// the first receipt answers, whatever else there was to say. One whose time is over may still be executed, in a
     /// block of an earlier time, so it has expired only when that is certain.
@@ -169,7 +191,8 @@ fn read_hex(field: &str, text: &str) -> Result<Vec<u8>, Failure> {
 /// Each transaction is accepted or rejected individually, and the response does not wait for outcomes. A transaction
 /// that was already executed is reported as `duplicate`: query its outcome. `expired` is reported only if the
 /// transaction was not executed and never will be. In a binary body, each encoded transaction is prefixed with its
-/// length as a 4-byte little-endian integer.
+/// length as a 4-byte little-endian integer. If any transaction is outside the credential's scope, the whole request is
+/// refused with 403.
 #[utoipa::path(
     post,
     path = routes::TRANSACTIONS_BATCH,
@@ -177,14 +200,22 @@ fn read_hex(field: &str, text: &str) -> Result<Vec<u8>, Failure> {
     request_body(content((BatchRequest = "application/json"), (EncodedTransactions = "application/octet-stream"))),
     responses((status = 200, description = "One result per transaction, in request order.", body = BatchAnswer), Problems)
 )]
-pub(crate) async fn submit_batch(State(api): State<Arc<Api>>, request: Request) -> Result<Json<BatchAnswer>, Failure> {
+pub(crate) async fn submit_batch(
+    State(api): State<Arc<Api>>,
+    caller: Caller,
+    request: Request,
+) -> Result<Json<BatchAnswer>, Failure> {
     let (parts, body) = request.into_parts();
     let media_type = MediaType::of(&parts.headers)?;
     let body = read_body(&parts, body, BATCH_BODY_BYTES_MAX).await?;
     let place = Arc::clone(&api.batches).acquire_owned().await.ok();
     // Decoding a thousand transactions is work for a processor. It goes on where the asker is gone, and keeps its place until then.
+    let (checker, scope) = (Arc::clone(&api), caller.scope.clone());
     let decode = tokio::task::spawn_blocking(move || {
-        let decoded = read_batch(media_type, &body.bytes);
+        let decoded = read_batch(media_type, &body.bytes).and_then(|decoded| {
+            let contents = decoded.iter().filter_map(|(_, signed)| Some(&signed.as_ref().ok()?.content));
+            checker.check_scope(&caller, contents).map(|()| decoded)
+        });
         drop(body);
         (decoded, place)
     });
@@ -200,7 +231,8 @@ pub(crate) async fn submit_batch(State(api): State<Arc<Api>>, request: Request) 
     }
     let signed = decoded.into_iter().map(|(_, signed)| signed).collect();
     let results = api.shared.submitter.submit_all(signed, place).await;
-    let results: Vec<_> = asked.into_iter().zip(results).collect();
+    let results: Vec<_> =
+        asked.into_iter().zip(results.into_iter().map(|result| result.map_err(|error| scope.refusal(error)))).collect();
     let items = if results.iter().all(|(_, result)| result.is_ok()) {
         results.into_iter().map(|(asked, _)| accepted(asked)).collect()
     } else {
@@ -302,12 +334,14 @@ fn check_count(field: &'static str, count: usize) -> Result<(), Failure> {
 )]
 pub(crate) async fn query_transactions(
     State(api): State<Arc<Api>>,
+    caller: Caller,
     JsonBody(request): JsonBody<StatusesRequest>,
 ) -> Result<Json<StatusesAnswer>, Failure> {
     check_count("ids", request.ids.len())?;
     let ids: Result<Vec<TransactionId>, Failure> = request.ids.iter().map(|id| parsed("ids", id)).collect();
     let asked: Vec<_> = ids?.into_iter().map(|id| (id, None)).collect();
-    Ok(Json(StatusesAnswer { transactions: api.await_outcomes(asked, wait_of(request.wait)).await? }))
+    let outcomes = api.await_outcomes(asked, wait_of(request.wait)).await?;
+    Ok(Json(StatusesAnswer { transactions: outcomes.into_iter().map(|status| caller.scope.outcome(status)).collect() }))
 }
 
 /// Options for an outcome query.
@@ -334,17 +368,23 @@ pub(crate) struct OutcomeQuery {
 )]
 pub(crate) async fn get_transaction(
     State(api): State<Arc<Api>>,
+    caller: Caller,
     Segment(id): Segment,
     Arguments(query): Arguments<OutcomeQuery>,
 ) -> Result<Json<TransactionStatus>, Failure> {
     let id: TransactionId = parsed("transaction", &id)?;
     let valid_until = query.valid_until.map(|until| Timestamp::new(until.0));
-    let mut status = api.await_outcome((id, valid_until), wait_of(query.wait)).await?;
+    let mut status = caller.scope.outcome(api.await_outcome((id, valid_until), wait_of(query.wait)).await?);
     if status.height.is_some() {
         let read = move |api: &Api| {
             let Some(location) = api.shared.store.transaction_location(&id)? else { return Ok(None) };
             let mut batches = BatchReader::new(api);
-            Ok(batches.transaction(&id, &location).map(|signed| api.content_of(&signed.content)))
+            let Some(signed) = batches.transaction(&id, &location) else { return Ok(None) };
+            let is_seen = caller.scope.is_all()
+                || caller
+                    .scope
+                    .sees_content(&signed.content, api.executed_block(location.height)?.receipt(location.position)?);
+            Ok(is_seen.then(|| api.content_of(&signed.content)))
         };
         status.content = api.long_read(read).await?;
     }
@@ -365,6 +405,7 @@ pub(crate) async fn get_transaction(
 )]
 pub(crate) async fn prepare_transaction(
     State(api): State<Arc<Api>>,
+    caller: Caller,
     JsonBody(request): JsonBody<PrepareRequest>,
 ) -> Result<Json<PrepareAnswer>, Failure> {
     let seconds = request.valid_for_seconds.unwrap_or(VALID_FOR_SECONDS_DEFAULT);
@@ -392,6 +433,7 @@ pub(crate) async fn prepare_transaction(
             .map_err(|error| Failure::malformed(format!("instructions: {error}")).with_field("instructions"))?,
     };
     content.check_protocol(api.shared.epoch().terms.parameters.protocol).map_err(SubmitError::from)?;
+    api.check_scope(&caller, [&content])?;
     if let Some(holder) = api.shared.submitter.references().holder(&content, &api.shared.store)? {
         content.valid_until = holder.valid_until;
         if content.id() != holder.id {

@@ -34,7 +34,7 @@ pub(crate) async fn list_validators(State(api): State<Arc<Api>>) -> Result<Json<
     api.long_read(|api| Ok(list(api))).await.map(Json)
 }
 
-fn list(api: &Api) -> ValidatorList {
+pub(super) fn list(api: &Api) -> ValidatorList {
     let epoch = api.shared.epoch();
     let set = &epoch.set;
     // The set was elected by the rules of the epoch before its own.

@@ -73,13 +73,19 @@ pub(crate) struct Seats {
     waited_for: Places,
     /// Where it is counted who lost a seat or got none.
     board: Arc<Board>,
+    /// Whether a refusal can be written without a TLS handshake.
+    is_plain: bool,
 }
 
+/// The other end of a request's connection, among its extensions.
+#[derive(Clone, Copy)]
+pub(crate) struct PeerAddress(pub(crate) std::net::IpAddr);
+
 impl Seats {
-    pub(crate) fn new(bounds: Bounds, board: Arc<Board>) -> Self {
+    pub(crate) fn new(bounds: Bounds, board: Arc<Board>, is_plain: bool) -> Self {
         let free = Arc::new(Semaphore::new(bounds.connections));
         let doorway = Arc::new(Semaphore::new(DOORWAY_MAX as usize));
-        Self { bounds, free, doorway, waited_for: Places::default(), board }
+        Self { bounds, free, doorway, waited_for: Places::default(), board, is_plain }
     }
 
     /// A seat for a connection; one that gets none is told so, if there is room to wait for that.
@@ -95,7 +101,9 @@ impl Seats {
         if let Some(permit) = self.take().await {
             return Ok(permit);
         }
-        refuse(stream, self.bounds.connections).await;
+        if self.is_plain {
+            refuse(stream, self.bounds.connections).await;
+        }
         Err(all_taken())
     }
 
@@ -154,11 +162,11 @@ impl<S: Send + 'static> Accept<TcpStream, S> for Seats {
         Box::pin(async move {
             let permit = seats.admit(&mut stream).await?;
             stream.set_nodelay(true)?;
-            let seat = seats.seat(permit);
+            let (peer, seat) = (PeerAddress(stream.peer_addr()?.ip()), seats.seat(permit));
             let closed = Box::pin(seat.closed.clone().cancelled_owned());
             let seated =
                 Seated { stream, write_stall: seats.bounds.write_stall, stall: None, closed, _seat: Arc::clone(&seat) };
-            Ok((seated, Noted { inner: service, seat }))
+            Ok((seated, Noted { inner: service, seat, peer }))
         })
     }
 }
@@ -261,6 +269,7 @@ impl AsyncWrite for Seated {
 #[derive(Clone)]
 pub(crate) struct Noted<S> {
     inner: S,
+    peer: PeerAddress,
     seat: Arc<Seat>,
 }
 
@@ -279,6 +288,7 @@ where
 
     fn call(&mut self, mut request: Request<B>) -> Self::Future {
         let seat = Arc::clone(&self.seat);
+        request.extensions_mut().insert(self.peer);
         if request.body().is_end_stream() {
             seat.has_asked();
         } else {
@@ -298,6 +308,6 @@ where
 }
 
 /// Whether an answer goes on for as long as both sides like. There is a bound for these of their own.
-fn is_endless(answer: &Response) -> bool {
+pub(crate) fn is_endless(answer: &Response) -> bool {
     answer.headers().get(header::CONTENT_TYPE).is_some_and(|kind| kind.as_bytes().starts_with(b"text/event-stream"))
 }

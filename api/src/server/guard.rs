@@ -1,8 +1,9 @@
 //! What every request passes before it is looked at: whom it was meant for, where it comes from, how long it may
 //! take.
 //!
-//! - the node speaks to programs on its own machine: a name that somebody re-points to 127.0.0.1 (DNS rebinding)
-//!   is refused by the Host header, a web page's POST by its Origin, and no answer carries a CORS header;
+//! - the API on loopback needs no credential, so it refuses a name that somebody re-points to 127.0.0.1 (DNS rebinding)
+//!   by the Host header;
+//! - every listener refuses the POST of another site's page by its Origin, and no answer carries a CORS header;
 //! - no answer but an audit's takes long, and no panic is more than one failed request.
 
 use super::body_budget::Bodies;
@@ -28,17 +29,23 @@ const AUDIT_DEADLINE: Duration = Duration::MAX;
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Hosts {
     bound: Option<IpAddr>,
+    is_any: bool,
 }
 
 impl Hosts {
     /// The names and addresses of this machine's loopback.
     pub(crate) const fn loopback() -> Self {
-        Self { bound: None }
+        Self { bound: None, is_any: false }
+    }
+
+    /// For a listener that gives nothing to a request only because of where it comes from.
+    pub(crate) const fn any() -> Self {
+        Self { bound: None, is_any: true }
     }
 
     /// The same, and the address on which the API listens.
     pub(crate) const fn bound_to(address: SocketAddr) -> Self {
-        Self { bound: Some(address.ip()) }
+        Self { bound: Some(address.ip()), is_any: false }
     }
 
     /// Whether a Host header, with or without a port, names this node.
@@ -49,7 +56,8 @@ impl Hosts {
         }
         let name = authority.host();
         let bare = name.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')).unwrap_or(name);
-        name.eq_ignore_ascii_case("localhost")
+        self.is_any
+            || name.eq_ignore_ascii_case("localhost")
             || bare.parse::<IpAddr>().is_ok_and(|address| address.is_loopback() || self.bound == Some(address))
     }
 

@@ -159,7 +159,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &Account) -> Result<(
 }
 
 impl Holder {
-    fn keys(&self) -> Result<KeySet, Failure> {
+    pub(super) fn keys(&self) -> Result<KeySet, Failure> {
         let keys = self.holders.iter().map(|text| {
             let (key, weight) = text.split_once('=').unwrap_or((text, "1"));
             Ok(WeightedKey { key: parse("--holder", key)?, weight: parse("the weight in --holder", weight)? })

@@ -4,7 +4,6 @@ use crate::acting::{Secret, Signed, SigningArguments, act, act_for_id, act_signe
 use crate::commands::offer::leg;
 use crate::context::{AssetBook, GlobalArguments, amount_text};
 use crate::failure::Failure;
-use crate::key_file;
 use crate::output;
 use crate::showing::{table, text};
 use clap::{Args, Subcommand, ValueEnum};
@@ -221,10 +220,10 @@ fn salt_of(text: &str) -> Result<[u8; 32], Failure> {
 
 async fn seal(global: &GlobalArguments, client: &Client, book: &AssetBook, bid: &Seal) -> Result<(), Failure> {
     let (id, amount, _) = bid_in(client, book, &bid.auction, &bid.amount).await?;
-    let (signing, keys) = (&with_reference(&bid.signing)?, key_file::load_all(&bid.signing.key)?);
+    let (signing, keys) = (&with_reference(&bid.signing)?, bid.signing.keys()?);
     // The same one when the command is repeated: a later seal takes the place of an earlier one.
     // Hashed, since it is revealed: a gift that was made with the same reference has that secret for its link.
-    let derived = || Ok(*hash::hash(hash::Context::Document, &signing.secret(&keys)).as_bytes());
+    let derived = || Ok(*hash::hash(hash::Context::Document, &signing.secret(&keys)?).as_bytes());
     let salt = bid.salt.as_deref().map_or_else(derived, salt_of)?;
     let (by, written) = (parse("--by", &bid.by)?, hex::encode(salt));
     // Said before it is sent: should the answer be lost, the salt is not.

@@ -10,6 +10,7 @@ use crate::context::GlobalArguments;
 use crate::failure::{Exit, Failure};
 use crate::key_file;
 use crate::progress::Progress;
+use crate::signing_key::SigningKey;
 use clap::Args;
 use futures::StreamExt;
 use serde::Serialize;
@@ -124,7 +125,7 @@ pub(crate) async fn run(global: &GlobalArguments, bench: &Bench) -> Result<(), F
 }
 
 /// Acts as an institution and waits for the outcome.
-async fn act(client: &Client, operator: &SecretKey, instructions: Vec<Instruction>) -> Result<(), Failure> {
+async fn act(client: &Client, operator: &SigningKey, instructions: Vec<Instruction>) -> Result<(), Failure> {
     let valid_until = valid_for(PATIENCE);
     let signers: [&dyn Signer; 1] = [operator];
     let signed = client.build_and_sign(instructions, &signers, fresh_reference(valid_until), valid_until).await?;
@@ -132,7 +133,7 @@ async fn act(client: &Client, operator: &SecretKey, instructions: Vec<Instructio
     Ok(())
 }
 
-async fn prepare_asset(client: &Client, issuer: InstitutionCode, operator: &SecretKey) -> Result<AssetCode, Failure> {
+async fn prepare_asset(client: &Client, issuer: InstitutionCode, operator: &SigningKey) -> Result<AssetCode, Failure> {
     let asset: AssetCode = crate::acting::parse("asset", &format!("BN{issuer}"))?;
     match client.asset(asset.as_str()).await {
         Ok(_) => return Ok(asset),
@@ -159,7 +160,7 @@ impl Bench {
         client: &Client,
         institution: InstitutionCode,
         asset: AssetCode,
-        operator: &SecretKey,
+        operator: &SigningKey,
     ) -> Result<Vec<(AccountId, SecretKey)>, Failure> {
         let mut random = [0; 32];
         getrandom::fill(&mut random)

@@ -1,4 +1,4 @@
-//! `syndic completions`: completions for a shell.
+//! `syndic completions`: completions for a shell; and the manual pages.
 
 use crate::commands::CommandLine;
 use crate::failure::Failure;
@@ -19,4 +19,9 @@ pub(crate) fn run(completions: &Completions) -> Result<(), Failure> {
     output::print(&String::from_utf8_lossy(&script))
         .map_err(|error| Failure::usage(format!("cannot write the completion script: {error}")))?;
     Ok(())
+}
+
+pub(crate) fn write_manual(directory: &std::path::Path) -> Result<(), Failure> {
+    clap_mangen::generate_to(CommandLine::command(), directory)
+        .map_err(|error| Failure::usage(format!("{}: {error}", directory.display())))
 }

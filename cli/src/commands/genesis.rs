@@ -155,7 +155,7 @@ pub(crate) fn run(global: &GlobalArguments, command: &Genesis) -> Result<(), Fai
 }
 
 /// Refuses a genesis with which nobody should found a chain; gives how many validators it elects.
-fn check_founding(genesis: &TypesGenesis, file: &Path) -> Result<usize, Failure> {
+pub(super) fn check_founding(genesis: &TypesGenesis, file: &Path) -> Result<usize, Failure> {
     let fault = |reason: String| Failure::usage(format!("{}: {reason}", file.display()));
     if let Some(asset) = genesis.assets.iter().find(|asset| asset.decimals > DECIMALS_MAX) {
         return Err(fault(format!("{} has {} decimals; the maximum is {DECIMALS_MAX}", asset.asset, asset.decimals)));
@@ -202,6 +202,12 @@ fn read_founder(path: &Path) -> Result<InstitutionEntry, Failure> {
         Failure::usage(format!("{}: {error}", path.display()))
             .hint("expected an institution.json written by `syndic-node init`")
     })
+}
+
+/// Refuses a description that is unusable whoever the members are.
+pub(super) fn check_description(text: &str) -> Result<(), Failure> {
+    let described: Description = toml::from_str(text).map_err(|error| Failure::usage(error.to_string().trim_end()))?;
+    changed_parameters(&ParametersEntry::from(&Parameters::DEFAULT), &described.parameters).map(drop)
 }
 
 pub(crate) fn make(text: &str, founders: Vec<InstitutionEntry>) -> Result<TypesGenesis, Failure> {
@@ -322,7 +328,7 @@ fn account(described: &DescribedAccount, assets: &[DescribedAsset]) -> Result<Ac
     })
 }
 
-fn describe(genesis: &TypesGenesis) -> String {
+pub(super) fn describe(genesis: &TypesGenesis) -> String {
     // A genesis that elects nobody can still be looked at.
     let validators = ValidatorList::of_genesis(genesis).map(|list| list.validators).unwrap_or_default();
     let weight_of = |code: &str| validators.iter().find(|validator| validator.institution == code);

@@ -1,9 +1,8 @@
 //! `syndic gift`: give to whoever has a link.
 
 use crate::acting::{Secret, Signed, SigningArguments, act, act_signed, parse, with_reference};
-use crate::context::{AssetBook, GlobalArguments, amount_text};
+use crate::context::{AssetBook, GlobalArguments, amount_text, pages_url};
 use crate::failure::Failure;
-use crate::key_file;
 use crate::output;
 use clap::{Args, Subcommand};
 use qrcode::QrCode;
@@ -62,7 +61,7 @@ pub(crate) struct Create {
     /// Note shown to recipients
     #[arg(long, default_value = "", hide_default_value = true)]
     note: String,
-    /// Base URL of the web pages used in the link; defaults to the node's URL
+    /// Base URL of the web pages used in the link; defaults to the node's public URL, or else to the node's URL
     #[arg(long, env = "SYNDIC_PAGES", value_name = "URL")]
     pages: Option<String>,
     #[command(flatten)]
@@ -119,8 +118,8 @@ fn key_of(link: &str) -> Result<PublicKey, Failure> {
 async fn make(global: &GlobalArguments, client: &Client, create: &Create) -> Result<(), Failure> {
     let book = AssetBook::load(client).await?;
     let signing = with_reference(&create.signing)?;
-    let keys = key_file::load_all(&signing.key)?;
-    let seed = signing.secret(&keys);
+    let keys = signing.keys()?;
+    let seed = signing.secret(&keys)?;
     let secret = SecretKey::from_seed(&seed);
     let gift = types::Gift {
         from: parse("--from", &create.from)?,
@@ -132,7 +131,7 @@ async fn make(global: &GlobalArguments, client: &Client, create: &Create) -> Res
         until: signing.begun().saturating_add(create.lasts),
         note: parse("--note", &create.note)?,
     };
-    let pages = create.pages.as_deref().unwrap_or_else(|| client.node()).trim_end_matches('/');
+    let pages = pages_url(client, create.pages.as_deref()).await;
     let link = format!("{pages}/gift#{}", hex::encode(seed));
     // Said before it is sent: should the answer be lost, the link is not.
     if !global.json {
@@ -164,16 +163,8 @@ async fn claim(global: &GlobalArguments, client: &Client, claim: &Claim) -> Resu
     };
     let account = to.account();
     let instruction = Instruction::GiftClaim { gift: secret.public(), to };
-    let signing = SigningArguments {
-        idempotency_key: Default::default(),
-        is_idempotent: Default::default(),
-        key: Vec::new(),
-        reference: None,
-        is_new: false,
-        timeout: claim.timeout,
-        valid_for: 300,
-    };
-    let signed = Signed { signing: &signing, keys: vec![secret], secret: None };
+    let signing = SigningArguments { timeout: claim.timeout, valid_for: 300, ..SigningArguments::default() };
+    let signed = Signed { signing: &signing, keys: vec![secret.into()], secret: None };
     act_signed(global, client, &signed, &book, vec![instruction]).await?;
     if claim.open_for.is_some() && !global.json {
         output::note(format_args!("note:  the gift was credited to the new account {account}"));

@@ -3,6 +3,7 @@
 use crate::context::GlobalArguments;
 use crate::failure::Failure;
 use crate::key_file::{self, KeyFile, Protection};
+use crate::pkcs11::{Token, Uri};
 use clap::Subcommand;
 use serde::Serialize;
 use std::path::{Path, PathBuf};
@@ -18,6 +19,19 @@ pub(crate) enum Keys {
         /// Store the key without a passphrase (for test networks only)
         #[arg(long)]
         unprotected: bool,
+        /// Generate the key inside a PKCS#11 token, such as an HSM: pkcs11:token=LABEL;object=LABEL?module-path=LIBRARY.
+        /// The key file then only says where the key is
+        #[arg(long, value_name = "URI", conflicts_with = "unprotected")]
+        pkcs11: Option<Uri>,
+    },
+    /// Write a key file for an Ed25519 key that already exists in a PKCS#11 token
+    Import {
+        /// Where the key is: pkcs11:token=LABEL;object=LABEL?module-path=LIBRARY
+        #[arg(long, value_name = "URI")]
+        pkcs11: Uri,
+        /// Key file to write; an existing file is never overwritten
+        #[arg(long, value_name = "FILE")]
+        out: PathBuf,
     },
     /// Print the public key of a key file
     Show {
@@ -35,9 +49,10 @@ struct Report<'a> {
 
 pub(crate) fn run(global: &GlobalArguments, keys: &Keys) -> Result<(), Failure> {
     let (path, file) = match keys {
-        Keys::New { out, unprotected } => {
-            let protection = if *unprotected { Protection::None } else { Protection::Passphrase };
-            let file = key_file::create(out, protection)?;
+        Keys::New { out, pkcs11: Some(uri), .. } => (out, key_file::create_for_token(out, uri, Token::generate)?),
+        Keys::Import { out, pkcs11 } => (out, key_file::create_for_token(out, pkcs11, Token::key)?),
+        Keys::New { out, unprotected, pkcs11: None } => {
+            let file = key_file::create(out, !unprotected)?;
             if *unprotected {
                 key_file::note_unprotected(1);
             }
@@ -45,7 +60,7 @@ pub(crate) fn run(global: &GlobalArguments, keys: &Keys) -> Result<(), Failure> 
         }
         Keys::Show { file } => (file, KeyFile::read(file)?),
     };
-    let is_protected = file.protection == Protection::Passphrase;
+    let is_protected = file.protection != Protection::None;
     let report = Report { public: file.public.to_string(), file: path, is_protected };
     global.answer(&report, || file.public.to_string());
     Ok(())

@@ -43,6 +43,10 @@ struct OptionalSigning {
     /// Key file to sign with; repeat for several keys
     #[arg(long, env = "SYNDIC_KEY", value_name = "FILE", value_delimiter = ',', required_unless_present = "check")]
     key: Vec<PathBuf>,
+    /// Send nothing, but write the transaction to this file for `syndic sign` and `syndic submit`. --key then names each
+    /// signer by key file or public key, and the transaction is valid for an hour by default
+    #[arg(long, value_name = "FILE")]
+    unsigned: Option<PathBuf>,
     /// Retry reference printed by an earlier attempt; a retry with the same arguments and keys is idempotent
     #[arg(long, value_name = "HEX")]
     reference: Option<String>,
@@ -50,7 +54,7 @@ struct OptionalSigning {
     #[arg(long, value_name = "SECONDS", default_value_t = 30)]
     timeout: u64,
     /// Validity period of the transaction in seconds, at most 3600
-    #[arg(long, value_name = "SECONDS", default_value_t = 300, value_parser = clap::value_parser!(u64).range(1..=3600))]
+    #[arg(long, value_name = "SECONDS", default_value_t = 300, default_value_if("unsigned", clap::builder::ArgPredicate::IsPresent, "3600"), value_parser = clap::value_parser!(u64).range(1..=3600))]
     valid_for: u64,
 }
 
@@ -69,13 +73,12 @@ pub(crate) async fn run(global: &GlobalArguments, notarise: &Notarise) -> Result
         supersedes: supersedes.map_err(|error| Failure::usage(format!("--supersedes: {error}")))?,
     };
     let signing = SigningArguments {
-        idempotency_key: Default::default(),
-        is_idempotent: Default::default(),
-        is_new: false,
+        unsigned: notarise.signing.unsigned.clone(),
         key: notarise.signing.key.clone(),
         reference: notarise.signing.reference.clone(),
         timeout: notarise.signing.timeout,
         valid_for: notarise.signing.valid_for,
+        ..SigningArguments::default()
     };
     act(global, &client, &signing, &AssetBook::default(), vec![instruction]).await
 }

@@ -18,6 +18,7 @@ use crate::pay_file::report::{self, Summary, beside};
 use crate::pay_file::rows::{self, Row};
 use crate::pay_file::sending::{Outcome, Sender};
 use crate::progress::Progress;
+use crate::signing_key::SigningKey;
 use crate::similar::{self, Findings};
 use clap::Args;
 use serde::Serialize;
@@ -32,7 +33,6 @@ use syndic_types::codec::Text;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::RUN_LABEL_BYTES_MAX;
 use syndic_types::protocol::ProtocolConfig;
-use syndic_types::signature::SecretKey;
 
 /// How many faults are shown; the rest are counted.
 const FAULTS_SHOWN: usize = 20;
@@ -92,7 +92,7 @@ struct Checked {
     orders: Vec<Order>,
     faults: Vec<Fault>,
     accounts: Accounts,
-    keys: Vec<SecretKey>,
+    keys: Vec<SigningKey>,
     warnings: Vec<String>,
 }
 
@@ -298,7 +298,7 @@ impl PayFile {
         &self,
         order: &Order,
         accounts: &Accounts,
-        keys: &[SecretKey],
+        keys: &[SigningKey],
         able: &BTreeSet<AccountId>,
     ) -> Option<String> {
         for account in [order.payer, order.payee].into_iter().filter(|account| accounts.missing.contains(account)) {
@@ -345,7 +345,7 @@ impl PayFile {
         Ok((layout, rows))
     }
 
-    fn keys(&self) -> Result<Vec<SecretKey>, Failure> {
+    fn keys(&self) -> Result<Vec<SigningKey>, Failure> {
         let mut paths = self.payer_key.clone();
         if let Some(directory) = &self.key_directory {
             let fault = |error: std::io::Error| Failure::usage(format!("{}: {error}", directory.display()));
@@ -464,7 +464,7 @@ impl PayFile {
     }
 
     /// Fails if an account is to be opened and no operator key is named for it. A dry run without any key only looks.
-    fn check_operators(&self, accounts: &Accounts, keys: &[SecretKey]) -> Result<(), Failure> {
+    fn check_operators(&self, accounts: &Accounts, keys: &[SigningKey]) -> Result<(), Failure> {
         let is_named = |code: InstitutionCode| {
             self.operator_key.iter().any(|text| text.split_once('=').is_none_or(|(named, _)| named == code.as_str()))
         };
@@ -480,12 +480,12 @@ impl PayFile {
         client: &Client,
         to_send: &[(usize, &Order)],
         accounts: &mut Accounts,
-        keys: &[SecretKey],
+        keys: &[SigningKey],
     ) -> Result<(), Failure> {
         if accounts.missing.is_empty() || !self.open_accounts {
             return Ok(());
         }
-        let mut operators: BTreeMap<InstitutionCode, SecretKey> = BTreeMap::new();
+        let mut operators: BTreeMap<InstitutionCode, SigningKey> = BTreeMap::new();
         let mut unprotected = 0;
         for text in &self.operator_key {
             let (code, path) = text.split_once('=').ok_or_else(|| {

@@ -1,7 +1,7 @@
 //! `syndic request`: ask for a payment, and pay what is asked for.
 
 use crate::acting::{SigningArguments, act, act_for_id, parse, with_reference};
-use crate::context::{AssetBook, GlobalArguments, amount_text};
+use crate::context::{AssetBook, GlobalArguments, amount_text, pages_url};
 use crate::failure::Failure;
 use crate::output;
 use crate::showing::{table, text};
@@ -68,7 +68,7 @@ pub(crate) struct Create {
     /// Note shown to the payer
     #[arg(long, default_value = "", hide_default_value = true)]
     note: String,
-    /// Base URL of the web pages used in the link; defaults to the node's URL
+    /// Base URL of the web pages used in the link; defaults to the node's public URL, or else to the node's URL
     #[arg(long, env = "SYNDIC_PAGES", value_name = "URL")]
     pages: Option<String>,
     #[command(flatten)]
@@ -155,7 +155,7 @@ async fn make(global: &GlobalArguments, client: &Client, book: &AssetBook, creat
     let instruction = Instruction::RequestCreate(Box::new(request));
     let id = act_for_id(global, client, &signing, book, vec![instruction]).await?;
     if !global.json {
-        let pages = create.pages.as_deref().unwrap_or_else(|| client.node()).trim_end_matches('/');
+        let pages = pages_url(client, create.pages.as_deref()).await;
         let link = format!("{pages}/wallet#pay={id}:0");
         if let Ok(code) = QrCode::new(link.as_bytes()) {
             output::note(format_args!("{}", code.render::<Dense1x2>().build()));

@@ -4,7 +4,6 @@ use crate::acting::{Secret, Signed, SigningArguments, act, act_signed, parse, wi
 use crate::commands::offer::leg;
 use crate::context::{AssetBook, GlobalArguments, amount_text};
 use crate::failure::Failure;
-use crate::key_file;
 use crate::output;
 use crate::showing::{table, text};
 use clap::{Args, Subcommand};
@@ -216,8 +215,8 @@ pub(crate) async fn run(global: &GlobalArguments, command: &VoucherCommand) -> R
                 spend: book.amount(&accept.spend, &shown.terms.currency)?,
                 sale: parse("--sale", &accept.sale)?,
             };
-            let mut keys = key_file::load_all(&accept.signing.key)?;
-            keys.push(code);
+            let mut keys = accept.signing.keys()?;
+            keys.push(code.into());
             let signed = Signed { signing: &accept.signing, keys, secret: None };
             act_signed(global, &client, &signed, &book, vec![instruction]).await.map(drop)
         }
@@ -314,24 +313,24 @@ async fn at_once(global: &GlobalArguments, client: &Client, book: &AssetBook, re
     // What is worth nothing by itself has a balance.
     let amount = if terms.worth.is_some() { Amount::new(1) } else { spend };
     let signing = with_reference(&redeem.signing)?;
-    let mut keys = key_file::load_all(&signing.key)?;
+    let mut keys = signing.keys()?;
     // The code follows from the reference, so that a repeated command is the same transaction.
-    let key = SecretKey::from_seed(&signing.secret(&keys));
+    let key = SecretKey::from_seed(&signing.secret(&keys)?);
     // As long as the transaction is valid, but less than the ledger allows, whose clock may be a little behind.
     let shown_for = signing.valid_for.saturating_mul(1000).min(SHOWN_MILLISECONDS_MAX - 60_000);
     let until = signing.begun().saturating_add(shown_for);
     let (from, by, code) = (parse("--from", &redeem.from)?, parse("--by", &redeem.by)?, key.public());
     let shown = Instruction::VoucherShow { from, asset, amount, code, until };
     let accepted = Instruction::VoucherAccept { code, by, spend, sale: parse("--sale", &redeem.sale)? };
-    keys.push(key);
+    keys.push(key.into());
     let signed = Signed { signing: &signing, keys, secret: None };
     act_signed(global, client, &signed, book, vec![shown, accepted]).await.map(drop)
 }
 
 async fn present(global: &GlobalArguments, client: &Client, book: &AssetBook, show: &Show) -> Result<(), Failure> {
     let signing = with_reference(&show.signing)?;
-    let keys = key_file::load_all(&signing.key)?;
-    let seed = signing.secret(&keys);
+    let keys = signing.keys()?;
+    let seed = signing.secret(&keys)?;
     let (from, asset) = (parse("--from", &show.from)?, parse("the voucher", &show.asset)?);
     let public = SecretKey::from_seed(&seed).public();
     // What an earlier attempt has shown is no longer free.

@@ -5,6 +5,7 @@ use crate::acting::parse;
 use crate::clock::valid_for;
 use crate::failure::{Exit, Failure};
 use crate::progress::Progress;
+use crate::signing_key::SigningKey;
 use futures::StreamExt;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -17,7 +18,6 @@ use syndic_types::account::{AccountId, KeySet, Label, WeightedKey};
 use syndic_types::codec::List;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::Instruction;
-use syndic_types::signature::SecretKey;
 
 /// How many accounts are asked for at once.
 const QUESTIONS_AT_ONCE: usize = 32;
@@ -44,6 +44,7 @@ impl Accounts {
     pub(crate) async fn look_up(client: &Client, orders: &[Order]) -> Result<Self, Failure> {
         let all: BTreeSet<AccountId> = orders.iter().flat_map(|order| [order.payer, order.payee]).collect();
         let progress = Progress::start(u64::try_from(all.len()).unwrap_or(u64::MAX), "accounts looked up");
+        let payers: BTreeSet<AccountId> = orders.iter().map(|order| order.payer).collect();
         let mut accounts = Self::default();
         let ask = async |account: AccountId| (account, client.account(&account.to_string()).await);
         let mut answers = futures::stream::iter(all).map(ask).buffer_unordered(QUESTIONS_AT_ONCE);
@@ -59,6 +60,8 @@ impl Accounts {
                 Err(ClientError::Problem(problem)) if problem.code == ProblemKind::NotFound => {
                     accounts.missing.insert(account);
                 }
+                // A payee outside the credential's scope: the ledger will say whether it can be paid.
+                Err(ClientError::Problem(problem)) if problem.status == 403 && !payers.contains(&account) => {}
                 Err(error) => return Err(error.into()),
             }
         }
@@ -73,13 +76,13 @@ impl Accounts {
     }
 
     /// For each payer the given keys that act for it; payers for whom none suffice are left out.
-    pub(crate) fn signers(&self, orders: &[Order], keys: &[SecretKey]) -> BTreeMap<AccountId, Vec<SecretKey>> {
+    pub(crate) fn signers(&self, orders: &[Order], keys: &[SigningKey]) -> BTreeMap<AccountId, Vec<SigningKey>> {
         let payers: BTreeSet<AccountId> = orders.iter().map(|order| order.payer).collect();
         let signers_of = |payer: AccountId| {
             let set = self.known.get(&payer)?;
-            let fitting: Vec<SecretKey> =
+            let fitting: Vec<SigningKey> =
                 keys.iter().filter(|key| set.keys.iter().any(|known| known.key == key.public())).cloned().collect();
-            let public: Vec<_> = fitting.iter().map(SecretKey::public).collect();
+            let public: Vec<_> = fitting.iter().map(SigningKey::public).collect();
             set.is_met_by(&public).then_some((payer, fitting))
         };
         payers.into_iter().filter_map(signers_of).collect()
@@ -90,8 +93,8 @@ impl Accounts {
         &mut self,
         client: &Client,
         payers: &BTreeSet<AccountId>,
-        payer_key: Option<&SecretKey>,
-        operators: &BTreeMap<InstitutionCode, SecretKey>,
+        payer_key: Option<&SigningKey>,
+        operators: &BTreeMap<InstitutionCode, SigningKey>,
     ) -> Result<(), Failure> {
         let mut by_institution: BTreeMap<InstitutionCode, Vec<(AccountId, KeySet)>> = BTreeMap::new();
         for account in &self.missing {
@@ -102,12 +105,12 @@ impl Accounts {
         }
         let total = u64::try_from(self.missing.len()).unwrap_or(u64::MAX);
         let progress = Progress::start(total, "accounts opened");
-        let jobs: Vec<(&SecretKey, Vec<(AccountId, KeySet)>)> = by_institution
+        let jobs: Vec<(&SigningKey, Vec<(AccountId, KeySet)>)> = by_institution
             .iter()
             .filter_map(|(code, accounts)| Some((operators.get(code)?, accounts)))
             .flat_map(|(key, accounts)| accounts.chunks(OPENED_AT_ONCE).map(move |chunk| (key, chunk.to_vec())))
             .collect();
-        let open = async |(key, accounts): (&SecretKey, Vec<(AccountId, KeySet)>)| {
+        let open = async |(key, accounts): (&SigningKey, Vec<(AccountId, KeySet)>)| {
             let result = open_some(client, key, &accounts).await;
             progress.advance(u64::try_from(accounts.len()).unwrap_or_default());
             result.map(|()| accounts)
@@ -132,7 +135,7 @@ pub(crate) fn no_operator(account: AccountId) -> Failure {
     ))
 }
 
-async fn open_some(client: &Client, operator: &SecretKey, accounts: &[(AccountId, KeySet)]) -> Result<(), Failure> {
+async fn open_some(client: &Client, operator: &SigningKey, accounts: &[(AccountId, KeySet)]) -> Result<(), Failure> {
     let instructions = accounts
         .iter()
         .map(|(account, keys)| Instruction::AccountOpen {

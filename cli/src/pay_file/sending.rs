@@ -12,6 +12,7 @@ use crate::clock::{now, valid_for};
 use crate::failure::Failure;
 use crate::ordering::Payment;
 use crate::progress::Progress;
+use crate::signing_key::SigningKey;
 use futures::StreamExt;
 use std::cell::Cell;
 use std::collections::BTreeMap;
@@ -29,7 +30,7 @@ use syndic_types::codec::{self, Text};
 use syndic_types::genesis::ChainId;
 use syndic_types::instruction::RUN_LABEL_BYTES_MAX;
 use syndic_types::numbers::Timestamp;
-use syndic_types::signature::{PublicKey, SecretKey};
+use syndic_types::signature::PublicKey;
 
 /// How many orders go in one request.
 pub(crate) const CHUNK_ORDERS: usize = 200;
@@ -64,7 +65,7 @@ pub(crate) struct Sender<'a> {
     pub(crate) client: &'a Client,
     pub(crate) chain: ChainId,
     pub(crate) run: &'a Text<RUN_LABEL_BYTES_MAX>,
-    pub(crate) signers: &'a BTreeMap<AccountId, Vec<SecretKey>>,
+    pub(crate) signers: &'a BTreeMap<AccountId, Vec<SigningKey>>,
     pub(crate) journal: &'a Mutex<Journal>,
     /// What earlier commands sent.
     pub(crate) noted: &'a Noted,
@@ -204,7 +205,7 @@ impl Sender<'_> {
         for item in items.iter_mut().filter(|item| item.outcome.is_none() && item.signed.is_none()) {
             let keys = self.signers.get(&item.order.payer).map(Vec::as_slice).unwrap_or_default();
             let signers: Vec<&dyn Signer> = keys.iter().map(|key| key as &dyn Signer).collect();
-            let public: Vec<PublicKey> = keys.iter().map(SecretKey::public).collect();
+            let public: Vec<PublicKey> = keys.iter().map(SigningKey::public).collect();
             let instructions = vec![item.order.instruction(self.run)];
             let content = build(self.chain, instructions, &public, fresh_reference(valid_until), valid_until)
                 .map_err(|error| Failure::usage(format!("order {}: {error}", item.order.id)))?;

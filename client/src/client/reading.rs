@@ -50,6 +50,8 @@ impl Client {
                 Err(ClientError::Interrupted { reason, .. }) => lost = Some(reason.clone()),
                 Err(ClientError::Unreachable { .. }) => {}
                 Err(ClientError::Problem(problem)) if problem.code == ProblemKind::NotReady => {}
+                // A rate limit: this node will answer in a moment.
+                Err(ClientError::Problem(problem)) if problem.status == 429 => lost = Some(problem.detail.clone()),
                 _ => return result,
             }
             untried = untried.saturating_sub(1);

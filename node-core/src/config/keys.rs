@@ -22,7 +22,98 @@ pub const KEYS: &[Key] = &[
     Key {
         name: "api",
         default: Some("127.0.0.1:7100"),
-        meaning: "address and port of the HTTP API; must be a loopback address",
+        meaning: "comma-separated addresses and ports of the HTTP API. On loopback it needs no credential; on any other \
+                  address, or with `https://` in front, it uses TLS and requires one",
+    },
+    Key {
+        name: "public",
+        default: Some(""),
+        meaning: "address and port of the public listener, for phones and tills. It uses TLS unless the address is loopback \
+                  or has `http://` in front",
+    },
+    Key {
+        name: "public_url",
+        default: Some(""),
+        meaning: "URL at which visitors reach the public listener, such as https://pay.example; links and QR codes begin \
+                  with it",
+    },
+    Key {
+        name: "public_proxies",
+        default: Some("127.0.0.1,::1"),
+        meaning: "comma-separated IP addresses of the reverse proxies whose X-Forwarded-For header names the visitor",
+    },
+    Key {
+        name: "public_rate_limit",
+        default: Some("50"),
+        meaning: "requests per second for each visitor of the public listener; 0 disables the limit",
+    },
+    Key {
+        name: "public_tls_certificate",
+        default: Some(""),
+        meaning: "certificate chain of the public listener, if it differs from `tls_certificate`",
+    },
+    Key { name: "public_tls_key", default: Some(""), meaning: "private key of `public_tls_certificate`" },
+    Key {
+        name: "metrics",
+        default: Some(""),
+        meaning: "address and port of the metrics listener, which serves only /metrics and /health/*, without credentials; \
+                  `https://` in front enables TLS",
+    },
+    Key {
+        name: "tls_certificate",
+        default: Some("tls/node.pem"),
+        meaning: "path of the certificate chain (PEM) for listeners that use TLS",
+    },
+    Key {
+        name: "tls_key",
+        default: Some("tls/node.key"),
+        meaning: "path of the private key (PEM) of `tls_certificate`",
+    },
+    Key {
+        name: "tls_client_ca",
+        default: Some(""),
+        meaning: "path of the CA certificates (PEM) that issue client certificates; without it, none are accepted",
+    },
+    Key {
+        name: "credentials",
+        default: Some("credentials.json"),
+        meaning: "path of the file in which `syndic-node token` keeps token hashes and the names of client certificates",
+    },
+    Key {
+        name: "rate_limit",
+        default: Some("1000"),
+        meaning: "requests per second for each credential that has no limit of its own; 0 disables the limit",
+    },
+    Key {
+        name: "oidc_issuer",
+        default: Some(""),
+        meaning: "issuer URL of an OpenID Connect provider whose JWTs are accepted as credentials",
+    },
+    Key {
+        name: "oidc_audience",
+        default: Some(""),
+        meaning: "value that the `aud` claim of a JWT must contain; required with `oidc_issuer`",
+    },
+    Key {
+        name: "oidc_ca",
+        default: Some(""),
+        meaning: "path of the CA certificates (PEM) of the provider, if the system does not trust it",
+    },
+    Key {
+        name: "oidc_role_claim",
+        default: Some("syndic_role"),
+        meaning: "claim of a JWT that holds its role; dots lead into nested objects",
+    },
+    Key {
+        name: "oidc_scope_claim",
+        default: Some("syndic_scope"),
+        meaning: "claim of a JWT that holds its scope; dots lead into nested objects",
+    },
+    Key {
+        name: "access_log",
+        default: Some("on"),
+        meaning: "log of requests to the protected API and the public listener: `on` writes access.log in the data \
+                  directory; or `off`, or a path",
     },
     Key {
         name: "peers",

@@ -122,7 +122,7 @@ tallies! {
     journal_microseconds,
     /// Validators seen contradicting themselves.
     evidence_seen,
-    /// Connections of the API's clients that were closed or refused because all seats were taken.
+    /// Connections of the API's clients that were closed or refused because the connection limit was reached.
     connections_dropped,
 }
 
@@ -146,6 +146,8 @@ pub struct Board {
     pub waiting_to_execute: AtomicU64,
     /// Counts.
     pub tallies: Tallies,
+    /// How long the steps take.
+    pub latencies: super::latencies::Latencies,
 }
 
 fn read<T: Clone>(place: &Mutex<T>) -> Option<T> {
@@ -164,6 +166,13 @@ pub fn add(tally: &AtomicU64, more: u64) {
 }
 
 impl Board {
+    /// Counts a write of the vote journal.
+    pub fn note_journal_write(&self, took: Duration) {
+        add(&self.tallies.journal_writes, 1);
+        add(&self.tallies.journal_microseconds, took.as_micros() as u64);
+        self.latencies.journal.observe(took.as_secs_f64());
+    }
+
     /// Posts what the agreement thread says.
     pub fn post_agreement(&self, report: AgreementReport) {
         write(&self.agreement, |place| *place = Some(report));

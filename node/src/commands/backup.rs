@@ -2,9 +2,12 @@
 //! vote journal nor a key is ever in it.
 
 use super::copying::{self, STORES, at};
-use crate::tasks::backup::manifest::Manifest;
+use super::encrypted_backup;
+use crate::tasks::backup::manifest::{self, Manifest};
 use crate::tasks::backup::{self, Request};
+use age::x25519::Recipient;
 use std::io::ErrorKind;
+use std::os::unix::fs::MetadataExt;
 use std::path::Path;
 use syndic_node_core::chain::disaster_recovery::RECOVERIES;
 use syndic_node_core::config::Config;
@@ -17,6 +20,14 @@ use syndic_storage::{BatchStore, ChainStart, ChainStore};
 /// # Errors
 /// There is no chain, the directory can't be used, the node does not answer, or a disk fails.
 pub fn execute(config: &Config, directory: &Path) -> Result<(), RunError> {
+    execute_for(config, directory, &[])
+}
+
+/// The same, encrypted to some age recipients unless there are none.
+///
+/// # Errors
+/// As for [`execute`].
+pub fn execute_for(config: &Config, directory: &Path, recipients: &[Recipient]) -> Result<(), RunError> {
     let (data, place) = (&config.data, directory.display());
     if !ChainStore::is_there(data)? {
         return Err(said(format!("{} has no chain yet, so there is nothing to back up", data.display())));
@@ -33,13 +44,22 @@ pub fn execute(config: &Config, directory: &Path) -> Result<(), RunError> {
     }
     let copy = backup::copy(data);
     let manifest = Manifest::read(&copy)?;
-    let is_on_same_disk = take(&copy, directory)?;
-    request.check_standing()?;
     // Without them nobody can follow a chain that went on after a lost quorum.
-    if data.join(RECOVERIES).exists() {
-        copying::copy(data, directory, &[RECOVERIES])?;
-    }
-    manifest.write(directory).map_err(at(directory))?;
+    let recoveries = Some(data.join(RECOVERIES)).filter(|path| path.exists());
+    let is_on_same_disk = if recipients.is_empty() {
+        let is_on_same_disk = take(&copy, directory)?;
+        request.check_standing()?;
+        if recoveries.is_some() {
+            copying::copy(data, directory, &[RECOVERIES])?;
+        }
+        manifest.write(directory).map_err(at(directory))?;
+        is_on_same_disk
+    } else {
+        let parts = STORES.into_iter().chain([manifest::NAME]).map(|name| copy.join(name)).chain(recoveries);
+        encrypted_backup::write(directory, &parts.collect::<Vec<_>>(), recipients, || request.check_standing())?;
+        let disk = |path: &Path| std::fs::metadata(path).map(|found| found.dev()).ok();
+        disk(directory) == disk(data)
+    };
     drop(request);
     println!("backed up the chain and its batches up to block {} to {place}", manifest.height);
     if is_on_same_disk {
@@ -48,8 +68,9 @@ pub fn execute(config: &Config, directory: &Path) -> Result<(), RunError> {
     println!("the backup contains neither the keys nor the vote journal; an old vote journal must never be restored");
     println!(
         "to restore the backup, stop the node, move {0}/chain and {0}/batches aside, and run\n  syndic-node restore \
-         {place} --config node.toml",
-        data.display()
+         {place}{1} --config node.toml",
+        data.display(),
+        if recipients.is_empty() { "" } else { " --identity FILE" }
     );
     Ok(())
 }

@@ -9,7 +9,7 @@ use syndic_node_core::process::run_error::RunError;
 pub fn print_keys() {
     for key in KEYS {
         let default = key.default.map_or("must be given".to_owned(), |default| format!("default {default:?}"));
-        println!("{:<12} {} ({default})", key.name, key.meaning);
+        println!("{:<22} {} ({default})", key.name, key.meaning);
     }
     println!("\nThe environment variable SYNDIC_NODE_<KEY> overrides the file, and --set KEY=VALUE overrides both.");
 }
@@ -20,8 +20,9 @@ pub fn print_keys() {
 /// What would keep the node from starting.
 pub fn execute(config: &Config) -> Result<(), RunError> {
     for (key, value, source) in &config.effective {
-        println!("{key:<12} {value:<40} {source}");
+        println!("{key:<22} {value:<40} {source}");
     }
+    syndic_api::access::Access::load(&config.access)?;
     let identity = Identity::read(config)?;
     // The accounts too, which later starts need not check.
     syndic_node_core::keys::identity::read_genesis(config)?;

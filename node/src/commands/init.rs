@@ -39,7 +39,7 @@ pub struct Init {
     /// Address and port on which the node accepts connections from peers.
     #[arg(long, default_value = "127.0.0.1:7000")]
     pub listen: String,
-    /// Address and port of the HTTP API.
+    /// Comma-separated addresses and ports of the HTTP API. Beyond loopback it needs --tls-host.
     #[arg(long, default_value = "127.0.0.1:7100")]
     pub api: String,
     /// Comma-separated peer addresses, as CODE=host:port.
@@ -56,11 +56,52 @@ pub struct Init {
     pub reveal_links: u32,
 }
 
+/// The options of `syndic-node init` for clients on other machines.
+#[derive(Debug, Default, clap::Args)]
+pub struct Listening {
+    /// Create a TLS certificate for this DNS name or IP address. Can be repeated.
+    #[arg(long = "tls-host", value_name = "HOST", value_delimiter = ',', value_parser = super::certificate::host)]
+    pub tls_hosts: Vec<String>,
+    /// Address and port of the public listener, for phones and tills.
+    #[arg(long, requires = "public_url")]
+    pub public: Option<String>,
+    /// URL at which visitors reach the public listener.
+    #[arg(long, value_name = "URL", requires = "public")]
+    pub public_url: Option<String>,
+    /// Address and port of the metrics listener, for Prometheus and load balancers.
+    #[arg(long)]
+    pub metrics: Option<String>,
+}
+
+impl Listening {
+    /// Its lines of the configuration.
+    fn text(&self) -> String {
+        let client_ca = (!self.tls_hosts.is_empty()).then(|| "tls/ca.pem".to_owned());
+        let keys = [
+            ("public", &self.public),
+            ("public_url", &self.public_url),
+            ("metrics", &self.metrics),
+            ("tls_client_ca", &client_ca),
+        ];
+        let line =
+            |(key, value): (&str, &Option<String>)| Some(format!("{key} = {}\n", toml::Value::from(value.clone()?)));
+        keys.into_iter().filter_map(line).collect()
+    }
+}
+
 /// Makes the files, none of which may exist. Whatever can be refused is refused before the first of them is made.
 ///
 /// # Errors
 /// An option is of no use, a file exists already, or can't be written.
 pub fn execute(init: &Init) -> Result<(), RunError> {
+    execute_with(init, &Listening::default())
+}
+
+/// The same with further listeners.
+///
+/// # Errors
+/// As for [`execute`].
+pub fn execute_with(init: &Init, listening: &Listening) -> Result<(), RunError> {
     let [configuration, key_file, founding, genesis, data] =
         ["node.toml", "node.key", "institution.json", "genesis.json", "data"].map(|name| init.dir.join(name));
     if let Some(there) = [&configuration, &key_file, &founding].into_iter().find(|path| path.exists()) {
@@ -70,9 +111,21 @@ pub fn execute(init: &Init) -> Result<(), RunError> {
         let cure = "restore its node.toml and node.key, or choose another --dir";
         return Err(said(format!("{} contains a node's vote journal: {cure}", data.display())));
     }
-    let text = configuration_text(init);
-    Config::parse(&configuration, &text)
+    let text = configuration_text(init) + &listening.text();
+    let config = Config::parse(&configuration, &text)
         .map_err(|error| said(format!("no files were created: {}", option_fault(&error))))?;
+    let access = &config.access;
+    let mut endpoints =
+        access.api.iter().chain(&access.metrics).chain(access.public.iter().map(|public| &public.endpoint));
+    if let Some(endpoint) = endpoints.find(|endpoint| endpoint.has_tls)
+        && listening.tls_hosts.is_empty()
+        && !access.certificate.chain.exists()
+    {
+        return Err(said(format!(
+            "no files were created: {} needs a TLS certificate; add --tls-host NAME to create one, or use a loopback address",
+            endpoint.address
+        )));
+    }
     let joined = init.join.as_deref().map(read_genesis).transpose()?;
     let has_genesis = genesis.exists();
     if let Some((_, chain)) = &joined
@@ -96,6 +149,12 @@ pub fn execute(init: &Init) -> Result<(), RunError> {
     write_new(&founding, &format!("{}\n", serde_json::to_string_pretty(&entry).map_err(said)?))?;
     write_new(&configuration, &text)?;
     println!("created {} and the keys for the node of {}", configuration.display(), init.institution);
+    if !listening.tls_hosts.is_empty() {
+        super::certificate::create(&config, &listening.tls_hosts, super::certificate::VALIDITY_DEFAULT)?;
+    }
+    if access.is_protected() {
+        println!("the API needs a credential before the node can start: syndic-node token create NAME --role ROLE");
+    }
     if let Some((text, chain)) = joined {
         if !has_genesis {
             write_new(&genesis, &text)?;
@@ -117,7 +176,7 @@ pub fn execute(init: &Init) -> Result<(), RunError> {
 /// What is wrong with a configuration, in the words of the option that it was made of.
 fn option_fault(error: &ConfigError) -> String {
     match error {
-        ConfigError::BadValue { key, value, reason, .. } => format!("--{key} {value:?}: {reason}"),
+        ConfigError::BadValue { key, value, reason, .. } => format!("--{} {value:?}: {reason}", key.replace('_', "-")),
         other => other.to_string(),
     }
 }

@@ -2,6 +2,7 @@
 //! stays as it is, and none is made.
 
 use super::copying::{self, STORES, at};
+use super::encrypted_backup;
 use crate::tasks::backup;
 use crate::tasks::backup::manifest::Manifest;
 use std::path::Path;
@@ -20,10 +21,26 @@ const ENTRIES_BETWEEN_LINES: u64 = 1_000_000;
 /// # Errors
 /// The backup is interrupted, changed or of another chain, there is a chain, or a disk fails.
 pub fn execute(config: &Config, directory: &Path) -> Result<(), RunError> {
+    execute_with(config, directory, None)
+}
+
+/// The same for a backup that may be encrypted, with the age identity file that opens it.
+///
+/// # Errors
+/// As for [`execute`], or the backup can't be decrypted.
+pub fn execute_with(config: &Config, directory: &Path, identity: Option<&Path>) -> Result<(), RunError> {
     let data = &config.data;
-    let manifest = Manifest::read(directory)?;
+    let archive = if directory.is_file() { directory.to_owned() } else { directory.join(encrypted_backup::ARCHIVE) };
+    let identity = identity.filter(|_| archive.exists());
+    if archive.exists() && identity.is_none() && archive.extension().is_some_and(|end| end == "age") {
+        return Err(said(format!("{} is encrypted: add --identity FILE, with the age key", archive.display())));
+    }
     let chain = syndic_node_core::keys::identity::read_chain(config)?;
-    manifest.check(directory, chain)?;
+    let manifest_in =
+        |place: &Path| Manifest::read(place).and_then(|found| found.check(directory, chain).map(|()| found));
+    if identity.is_none() {
+        manifest_in(directory)?;
+    }
     for store in STORES {
         let place = data.join(store);
         if !copying::is_free(&place)? {
@@ -38,15 +55,21 @@ pub fn execute(config: &Config, directory: &Path) -> Result<(), RunError> {
     // Beside them, so that they come to their places whole; what an interrupted attempt left has no value.
     let unfinished = backup::restoring(data);
     backup::remove(&unfinished).map_err(at(&unfinished))?;
-    let has_recoveries = directory.join(RECOVERIES).exists() && !data.join(RECOVERIES).exists();
-    let parts: Vec<&str> = has_recoveries.then_some(RECOVERIES).into_iter().chain(STORES).collect();
-    let prepared =
-        copying::copy(directory, &unfinished, &parts).and_then(|()| check(&unfinished, directory, chain, &manifest));
-    if prepared.is_err() {
-        let _ = backup::remove(&unfinished);
-    }
-    prepared?;
-    for part in parts {
+    let parts_in = |place: &Path| -> Vec<&str> {
+        let has_recoveries = place.join(RECOVERIES).exists() && !data.join(RECOVERIES).exists();
+        has_recoveries.then_some(RECOVERIES).into_iter().chain(STORES).collect()
+    };
+    let prepare = || {
+        let manifest = match identity {
+            Some(identity) => {
+                encrypted_backup::read(&archive, identity, &unfinished).and_then(|()| manifest_in(&unfinished))
+            }
+            None => copying::copy(directory, &unfinished, &parts_in(directory)).and_then(|()| manifest_in(directory)),
+        }?;
+        check(&unfinished, directory, chain, &manifest).map(|()| manifest)
+    };
+    let manifest = prepare().inspect_err(|_| drop(backup::remove(&unfinished)))?;
+    for part in parts_in(&unfinished) {
         std::fs::rename(unfinished.join(part), data.join(part)).map_err(at(&data.join(part)))?;
     }
     copying::sync(data)?;
@@ -171,6 +194,35 @@ mod tests {
         drop(journal);
         lose_chain(&config);
         execute(&config, &backup).unwrap();
+    }
+
+    #[test]
+    fn an_encrypted_backup_opens_with_any_of_its_keys_and_not_when_it_was_changed() {
+        use age::secrecy::ExposeSecret;
+        let directory = tempfile::tempdir().unwrap();
+        let (config, head, _) = backed_up(directory.path());
+        let keys = [(); 3].map(|()| age::x25519::Identity::generate());
+        let (backup, identity) = (directory.path().join("encrypted"), directory.path().join("key.txt"));
+        crate::commands::backup::execute_for(&config, &backup, &[keys[0].to_public(), keys[1].to_public()]).unwrap();
+        assert!(names(&backup).iter().eq(["backup.tar.age"]));
+        lose_chain(&config);
+        check_refused(&config, &backup, "add --identity FILE");
+        let restore = |key: usize| {
+            std::fs::write(&identity, keys[key].to_string().expose_secret()).unwrap();
+            let before = names(&config.data);
+            let restored = execute_with(&config, &backup, Some(&identity)).map_err(|error| error.to_string());
+            restored.inspect_err(|_| assert_eq!(names(&config.data), before))
+        };
+        assert!(restore(2).unwrap_err().contains("not encrypted to a key in"));
+        let archive = backup.join("backup.tar.age");
+        let bytes = std::fs::read(&archive).unwrap();
+        assert!(!bytes.windows(10).any(|text| text == b"state_root"));
+        std::fs::write(&archive, &bytes[..bytes.len() - 1]).unwrap();
+        assert!(restore(1).unwrap_err().contains("cannot unpack"));
+        std::fs::write(&archive, &bytes).unwrap();
+        restore(1).unwrap();
+        let genesis = syndic_node_core::keys::identity::read_genesis(&config).unwrap();
+        assert_eq!(ChainStore::open(&config.data, &genesis).unwrap().0.head(), head);
     }
 
     #[test]

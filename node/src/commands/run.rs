@@ -1,17 +1,14 @@
 //! `syndic-node run`: runs the node.
 
+use crate::logging;
 use crate::run::{self, Ended};
 use std::os::unix::process::CommandExt;
 use std::time::{Duration, Instant};
-use syndic_node_core::config::{Config, LogFormat};
+use syndic_node_core::config::Config;
 use syndic_node_core::process::clock;
 use syndic_node_core::process::log_queue::{self, LogQueue};
 use syndic_node_core::process::run_error::RunError;
 use tokio::runtime::Runtime;
-use tracing_subscriber::filter::{LevelFilter, Targets};
-use tracing_subscriber::fmt::MakeWriter;
-use tracing_subscriber::layer::SubscriberExt;
-use tracing_subscriber::util::SubscriberInitExt;
 
 /// How long the end of the process waits for reads that still go on, such as an audit.
 const READS_PATIENCE: Duration = Duration::from_secs(15);
@@ -22,7 +19,7 @@ const READS_PATIENCE: Duration = Duration::from_secs(15);
 /// It can't start, or it met a fault after which it must not go on.
 pub fn execute(config: Config) -> Result<(), RunError> {
     let queue = LogQueue::start().map_err(|error| RunError::Said(error.to_string()))?;
-    log_to(&config, move || queue.clone());
+    logging::start(&config, move || queue.clone());
     config.chain_time.into_iter().for_each(clock::follow);
     if !config.follows_clock_jumps {
         clock::trust();
@@ -65,21 +62,5 @@ fn start_again() -> RunError {
 
 /// Logs to standard error, for commands whose answer goes to standard output. Called once in a process.
 pub fn start_logs(config: &Config) {
-    log_to(config, std::io::stderr);
-}
-
-/// The network libraries log a line for each thing that a peer can cause, yamux
-/// even as an error; what matters of it is said, with limits, by the network crate.
-fn log_to(config: &Config, writer: impl for<'a> MakeWriter<'a> + Send + Sync + 'static) {
-    let level = LevelFilter::from_level(config.log_level);
-    let filter = Targets::new()
-        .with_default(level)
-        .with_target("libp2p", LevelFilter::ERROR)
-        .with_target("yamux", LevelFilter::OFF);
-    let registry = tracing_subscriber::registry().with(filter);
-    let lines = tracing_subscriber::fmt::layer().with_writer(writer);
-    match config.log_format {
-        LogFormat::Text => registry.with(lines.with_ansi(false)).init(),
-        LogFormat::Json => registry.with(lines.json()).init(),
-    }
+    logging::start(config, std::io::stderr);
 }

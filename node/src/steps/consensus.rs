@@ -455,8 +455,7 @@ impl Host {
             Err(JournalError::TooOld { .. }) => append_singly(journal, records)?,
             Err(error) => return Err(error),
         };
-        add(&self.board.tallies.journal_writes, 1);
-        add(&self.board.tallies.journal_microseconds, begun.elapsed().as_micros() as u64);
+        self.board.note_journal_write(begun.elapsed());
         Ok(journaled)
     }
 

@@ -167,6 +167,9 @@ impl Executor {
             let commit = Commit { block: &block, finalization: finalization.as_ref(), effects: &effects };
             let state_root = self.store.commit(&commit)?.state_root;
             add(&self.board.tallies.commit_microseconds, begun.elapsed().as_micros() as u64);
+            self.board.latencies.commit.observe(begun.elapsed().as_secs_f64());
+            let age = syndic_node_core::process::clock::now().since(block.timestamp);
+            self.board.latencies.finality.observe(age as f64 / 1000.0);
             self.overdue.executed(&effects.changes);
             if effects.changes.keys().any(|key| matches!(key, StateKey::Institution(_))) {
                 self.members.refresh(&self.store)?;
@@ -207,6 +210,7 @@ impl Executor {
             .with_state(|state| panic_report::execute(state, block, protocol, &borrowed))?
             .map_err(|reason| self.unreadable(block, reason))?;
         add(&self.board.tallies.execute_microseconds, begun.elapsed().as_micros() as u64);
+        self.board.latencies.execute.observe(begun.elapsed().as_secs_f64());
         Ok(effects)
     }
 

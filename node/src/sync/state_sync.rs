@@ -11,7 +11,8 @@ pub(crate) mod incoming;
 mod progress;
 
 use incoming::{Incoming, UNCOUNTED_BYTES_MAX, is_elsewhere};
-use syndic_api::Progress;
+use syndic_api::access::Access;
+use syndic_api::{Listeners, Progress};
 use syndic_node_core::process::run_error::said;
 
 use crate::sync::resync;
@@ -79,7 +80,7 @@ const ID_PARTS_MAX: u32 = 1024;
 ///
 /// # Errors
 /// The disk fails, or the addresses can't be used.
-pub(crate) async fn join(config: &Config, identity: &Identity) -> Result<(), RunError> {
+pub(crate) async fn join(config: &Config, identity: &Identity, access: &Arc<Access>) -> Result<(), RunError> {
     let terms = &identity.terms;
     // What an attempt left that was killed.
     end_aside(config)?;
@@ -100,11 +101,13 @@ pub(crate) async fn join(config: &Config, identity: &Identity) -> Result<(), Run
     }
     let allowed = members::allowed_to_join(config, terms);
     let mut own_key = OwnKey::new(config, identity, None);
-    let listener = syndic_api::bind(config).await?;
+    let listeners = Listeners::bind(access).await?;
     // What agreement says is not for a node without a chain: it waits in its queues.
     let (network, _incoming) = Network::start(own_key.network(allowed.clone())).await.map_err(said)?;
     let progress = Arc::new(Progress::new("looking for a peer with a snapshot".to_owned()));
-    let answering = tokio::spawn(syndic_api::serve_joining(listener, progress.clone()));
+    let answering = tokio::spawn(listeners.serve_joining(progress.clone()));
+    // State sync can take hours, or wait days for the institution's admission.
+    crate::systemd::ready("state sync");
     let joining = Joining {
         config,
         terms,

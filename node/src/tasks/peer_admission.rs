@@ -6,12 +6,18 @@ use syndic_network::Peer;
 use syndic_node_core::chain::members::{Addresses, NamedKeys, allowed, forget_known, noted_keys, present, replaced};
 use syndic_node_core::context::Shared;
 use syndic_node_core::keys::node_key_rotation::OwnKey;
+use tokio::sync::watch;
 
 /// How long a node that got another key just before the end of an epoch may still use the old one: it may be behind.
 const CHANGE_OVER_MAX: Duration = Duration::from_secs(10);
 
 /// Tells the network who may connect, and with which key this node does, whenever that changes, until the node ends.
-pub(crate) async fn admit(shared: Arc<Shared>, mut own: OwnKey, addresses: Addresses, mut named_keys: NamedKeys) {
+pub(crate) async fn admit(
+    shared: Arc<Shared>,
+    mut own: OwnKey,
+    mut configured: watch::Receiver<(Addresses, NamedKeys)>,
+) {
+    let (mut addresses, mut named_keys) = configured.borrow_and_update().clone();
     let (mut members, mut epochs, mut stopping) =
         (shared.members.subscribe(), shared.epochs.subscribe(), shared.stopping.clone());
     let mut known: Vec<Peer> = Vec::new();
@@ -39,6 +45,7 @@ pub(crate) async fn admit(shared: Arc<Shared>, mut own: OwnKey, addresses: Addre
         tokio::select! {
             _ = members.changed() => {}
             _ = epochs.changed() => {}
+            Ok(()) = configured.changed() => (addresses, named_keys) = configured.borrow_and_update().clone(),
             _ = stopping.changed() => return,
             () = tokio::time::sleep(late_for), if late_until.is_some() => {}
             // Nobody else is let in or cut off for the seconds that this takes.

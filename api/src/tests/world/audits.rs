@@ -32,7 +32,8 @@ async fn no_history_is_audited_against_a_genesis_file_that_was_changed() {
 #[tokio::test]
 async fn the_state_is_not_added_up_for_somebody_who_is_gone() {
     let world = World::new().await;
-    let (api, is_gone) = (Api::new(Arc::clone(&world.shared)), tokio_util::sync::CancellationToken::new());
+    let (api, is_gone) =
+        (Api::new(Arc::clone(&world.shared), Default::default()), tokio_util::sync::CancellationToken::new());
     assert!(api.audit(false, &is_gone).unwrap().is_sound);
     is_gone.cancel();
     assert!(api.audit(false, &is_gone).unwrap_err().0.detail.contains("was cancelled"));

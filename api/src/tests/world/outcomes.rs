@@ -137,13 +137,13 @@ async fn a_history_is_whole_wherever_its_pages_end() {
         world.submit_batch(&payments.each_ref()).await;
         world.step();
     }
-    let api = Api::new(Arc::clone(&world.shared));
-    let whole = api.history(account(1), None, 100, usize::MAX).unwrap();
+    let api = Api::new(Arc::clone(&world.shared), Default::default());
+    let whole = api.history(&crate::access::Scope::All, account(1), None, 100, usize::MAX).unwrap();
     assert_eq!((whole.entries.len(), &whole.next), (9, &None));
     for (limit, size_max) in [(1, 1), (4, 1), (100, 1), (1, usize::MAX), (4, usize::MAX), (100, 700)] {
         let (mut entries, mut before) = (Vec::new(), None);
         loop {
-            let page = api.history(account(1), before, limit, size_max).unwrap();
+            let page = api.history(&crate::access::Scope::All, account(1), before, limit, size_max).unwrap();
             assert!(!page.entries.is_empty() || page.next.is_none());
             entries.extend(page.entries);
             let Some(next) = page.next else { break };

@@ -134,6 +134,7 @@ mod tests {
             missing: silent.iter().map(|code| (*code).to_owned()).collect(),
         };
         let status = Status {
+            public_url: None,
             chain: String::new(),
             name: String::new(),
             institution: "AB".to_owned(),

@@ -219,7 +219,8 @@ async fn send(name: &str, script: &[Fate], orders: &[Order], paid: &[(&str, &str
     let nodes = [serve(Arc::clone(&toy)).await, serve(Arc::clone(&toy)).await];
     let client = Client::of_nodes(&nodes).unwrap();
     let (path, journal) = journal(name);
-    let signers = BTreeMap::from([(orders[0].payer, vec![SecretKey::from_seed(&[1; 32])])]);
+    let signers =
+        BTreeMap::from([(orders[0].payer, vec![syndic_types::signature::SecretKey::from_seed(&[1; 32]).into()])]);
     let sender = Sender {
         client: &client,
         chain: ChainId(Digest::ZERO),
@@ -362,7 +363,10 @@ async fn send_to(node: &str, path: &std::path::Path, orders: &[Order], patience:
         client: &Client::new(node).unwrap(),
         chain: ChainId(Digest::ZERO),
         run: &"run".parse().unwrap(),
-        signers: &BTreeMap::from([(orders[0].payer, vec![SecretKey::from_seed(&[1; 32])])]),
+        signers: &BTreeMap::from([(
+            orders[0].payer,
+            vec![syndic_types::signature::SecretKey::from_seed(&[1; 32]).into()],
+        )]),
         noted: &Noted::load(path, "chain", "run").unwrap(),
         journal: &Mutex::new(Journal::open(path, "chain", "run").unwrap()),
         progress: &Progress::start(0, "orders"),

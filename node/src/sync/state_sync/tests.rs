@@ -169,7 +169,7 @@ async fn what_there_is_of_a_snapshot_makes_room_where_the_chain_goes_on_without_
         .unwrap();
     let parts = config.data.join("joining/new");
     std::fs::create_dir_all(&parts).unwrap();
-    join(&config, &Identity::read(&config).unwrap()).await.unwrap();
+    join(&config, &Identity::read(&config).unwrap(), &Arc::default()).await.unwrap();
     assert!(!parts.exists() && ChainStore::is_there(&config.data).unwrap());
 }
 

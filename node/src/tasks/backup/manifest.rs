@@ -12,7 +12,7 @@ use syndic_node_core::process::run_error::said;
 use syndic_storage::{DATA_FORMAT, Head};
 use syndic_types::genesis::ChainId;
 
-const NAME: &str = "backup.json";
+pub(crate) const NAME: &str = "backup.json";
 
 /// The text of the file.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -1,0 +1,254 @@
+//! The one place where requests are admitted: authentication, rate limit, the route's rule, then the wait for a height.
+//!
+//! An event stream ends within [`RECHECK`] once its credential is revoked or has expired.
+
+use super::caller::{Caller, Role, Scope, forbidden, unauthenticated};
+use super::credentials::{Proof, TOKEN_PREFIX};
+use super::observe::{Identified, client_of};
+use super::policy::{Data, Right, Rule};
+use super::{Access, Listener, real_time, signed_read};
+use crate::server::connection_limit::is_endless;
+use crate::server::error::{Failure, parsed};
+use crate::server::guard;
+use axum::body::Body;
+use axum::extract::{MatchedPath, Query, Request, State};
+use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, Uri, header};
+use axum::middleware::Next;
+use axum::response::{IntoResponse, Response};
+use axum_server::tls::TlsInfo;
+use futures::StreamExt;
+use std::net::{IpAddr, Ipv6Addr};
+use std::sync::Arc;
+use std::time::Duration;
+use syndic_api_schema::access::{MIN_HEIGHT_HEADER, SIGNED_READ_SCHEME, SignedRead};
+use syndic_api_schema::instruction::{actor_text, parse_actor};
+use syndic_api_schema::number::Whole;
+use syndic_api_schema::problem::ProblemKind;
+use syndic_node_core::context::Shared;
+use syndic_types::instruction::Actor;
+use tokio::sync::Semaphore;
+
+const RECHECK: Duration = Duration::from_secs(1);
+/// How long a request waits for the height that it names.
+const HEIGHT_PATIENCE: Duration = Duration::from_secs(10);
+/// Requests that wait for a height at a time, so that they never take all connections; a further one is refused at once.
+const HEIGHT_WAITS_MAX: usize = 128;
+
+/// The rule of a method and route; none if nobody but the local operator may call it.
+pub(crate) type Rules = fn(&Method, &str) -> Option<Rule>;
+
+/// What a listener admits requests by.
+pub(crate) struct Gate {
+    access: Arc<Access>,
+    listener: Listener,
+    shared: Arc<Shared>,
+    rules: Rules,
+    height_waits: Semaphore,
+}
+
+/// What a request presents.
+enum Presented {
+    Nothing,
+    Bearer(String),
+    Certificate(Vec<Vec<u8>>),
+    Signed(Box<SignedRead>),
+}
+
+/// A credential that is valid now.
+struct Verified {
+    name: String,
+    role: Role,
+    scope: Scope,
+    rate_limit: Option<u32>,
+}
+
+pub(crate) async fn enforce(State(gate): State<Arc<Gate>>, mut request: Request, next: Next) -> Response {
+    let mut identified = Identified::default();
+    let mut response = match gate.admit(&mut request, &mut identified).await {
+        Ok(presented) => gate.clone().while_valid(presented, next.run(request).await),
+        Err(failure) => failure.into_response(),
+    };
+    if response.status() == StatusCode::UNAUTHORIZED {
+        let scheme = if gate.listener == Listener::Public { SIGNED_READ_SCHEME } else { "Bearer" };
+        response.headers_mut().insert(header::WWW_AUTHENTICATE, HeaderValue::from_static(scheme));
+    }
+    response.extensions_mut().insert(identified);
+    response
+}
+
+impl Gate {
+    pub(crate) fn new(access: Arc<Access>, listener: Listener, shared: Arc<Shared>, rules: Rules) -> Self {
+        Self { access, listener, shared, rules, height_waits: Semaphore::new(HEIGHT_WAITS_MAX) }
+    }
+
+    async fn admit(&self, request: &mut Request, identified: &mut Identified) -> Result<Presented, Failure> {
+        let route = request.extensions().get::<MatchedPath>().cloned();
+        let rule = route.as_ref().and_then(|route| (self.rules)(request.method(), route.as_str()));
+        let (presented, caller) = match self.listener {
+            Listener::Metrics if !rule.is_some_and(|Rule(right, ..)| right == Right::Monitor) => {
+                return Err(Failure::not_found(
+                    "the metrics listener serves only /metrics, /health/live and /health/ready",
+                ));
+            }
+            Listener::Local | Listener::Metrics => {
+                self.await_height(request.headers()).await?;
+                request.extensions_mut().insert(Caller { role: Some(Role::Operator), scope: Scope::All });
+                return Ok(Presented::Nothing);
+            }
+            Listener::Protected => {
+                let presented = credential_of(request)?;
+                let Verified { name, role, scope, rate_limit } = self.verify(&presented).await?;
+                identified.credential = Some(name.clone());
+                self.access.limits.check(name, rate_limit.unwrap_or(self.access.config.rate_limit))?;
+                (presented, Caller { role: Some(role), scope })
+            }
+            Listener::Public => {
+                self.limit_visitor(request)?;
+                // The wait comes first: the account or its key may be new in that block.
+                self.await_height(request.headers()).await?;
+                self.visitor(request, identified)?
+            }
+        };
+        let Some(route) = route else { return Err(guard::no_such_path(request.uri().clone()).await) };
+        let rule = rule.ok_or_else(|| forbidden("this method is not allowed on this route"))?;
+        let subjects = subjects(rule, route.as_str(), request.uri());
+        identified.subject = subjects.first().map(actor_text);
+        rule.check(&caller, matches!(presented, Presented::Signed(_)), &subjects)?;
+        self.await_height(request.headers()).await?;
+        request.extensions_mut().insert(caller);
+        Ok(presented)
+    }
+
+    async fn verify(&self, presented: &Presented) -> Result<Verified, Failure> {
+        let access = &self.access;
+        let credential = match (presented, &access.oidc) {
+            (Presented::Bearer(token), Some(provider)) if !token.starts_with(TOKEN_PREFIX) => {
+                let (subject, role, scope) = provider.verify(token).await?;
+                let name = format!("oidc:{}", subject.chars().take(255).collect::<String>());
+                return Ok(Verified { name, role, scope, rate_limit: None });
+            }
+            (Presented::Bearer(token), _) => {
+                let found = access.credentials.find(&Proof::of_token(token));
+                found.ok_or_else(|| unauthenticated("the token is unknown or was revoked"))?
+            }
+            (Presented::Certificate(chain), _) => {
+                let tls = access.tls_of(self.listener).ok_or_else(no_credential)?;
+                let invalid = |reason| unauthenticated(format!("the client certificate is not accepted: {reason}"));
+                let names = tls.verify_client(chain).map_err(invalid)?;
+                let found = names.into_iter().find_map(|name| access.credentials.find(&Proof::CertificateName(name)));
+                found.ok_or_else(|| invalid("its name has no role on this node, or was revoked".to_owned()))?
+            }
+            (Presented::Nothing | Presented::Signed(_), _) => return Err(no_credential()),
+        };
+        if real_time().get() >= credential.expires.0 {
+            return Err(
+                unauthenticated("the credential has expired").with_hint("ask the node's operator for a new one")
+            );
+        }
+        let (name, scope) = (credential.name.clone(), credential.scope.clone());
+        Ok(Verified { name, role: credential.role, scope, rate_limit: credential.rate_limit })
+    }
+
+    fn limit_visitor(&self, request: &Request) -> Result<(), Failure> {
+        // One subscriber has a whole /64.
+        let network = client_of(&self.access, self.listener, request).map(|client| match client {
+            IpAddr::V6(address) => IpAddr::V6(Ipv6Addr::from_bits(address.to_bits() >> 64 << 64)),
+            IpAddr::V4(_) => client,
+        });
+        let rate = self.access.config.public.as_ref().map_or(0, |public| public.rate_limit);
+        self.access.limits.check(format!("visitor {network:?}"), rate)
+    }
+
+    fn visitor(&self, request: &Request, identified: &mut Identified) -> Result<(Presented, Caller), Failure> {
+        let signed = authorization(request.headers(), SIGNED_READ_SCHEME).filter(|_| request.method() == Method::GET);
+        let (Some(signed), Some(public)) = (signed, &self.access.config.public) else {
+            return Ok((Presented::Nothing, Caller { role: None, scope: Scope::of_accounts([]) }));
+        };
+        let read: SignedRead = signed.parse().map_err(|error| unauthenticated(format!("{error}")))?;
+        let url = format!("{}{}", public.url, request.uri().path_and_query().map_or("", |rest| rest.as_str()));
+        self.access.signed_reads.verify(&self.shared, &read, &url, real_time())?;
+        identified.credential = Some(format!("account:{}", read.claim.account));
+        Ok((Presented::Signed(Box::new(read)), Caller { role: None, scope: Scope::of_accounts([read.claim.account]) }))
+    }
+
+    async fn await_height(&self, headers: &HeaderMap) -> Result<(), Failure> {
+        let Some(text) = headers.get(MIN_HEIGHT_HEADER) else { return Ok(()) };
+        let Whole(wanted) = parsed(MIN_HEIGHT_HEADER, text.to_str().unwrap_or_default())?;
+        let mut executed = self.shared.executed.clone();
+        if let Ok(_waiting) = self.height_waits.try_acquire() {
+            let _ = tokio::time::timeout(HEIGHT_PATIENCE, executed.wait_for(|height| *height >= wanted)).await;
+        }
+        let height = *executed.borrow();
+        if height >= wanted {
+            return Ok(());
+        }
+        Err(Failure::new(
+            ProblemKind::NotReady,
+            format!("this node has not reached block {wanted}; it is at block {height}"),
+        )
+        .with_hint("retry, or use another node"))
+    }
+
+    /// Ends an event stream when its credential no longer holds.
+    fn while_valid(self: Arc<Self>, presented: Presented, response: Response) -> Response {
+        if !is_endless(&response) || matches!(presented, Presented::Nothing) {
+            return response;
+        }
+        let ended = async move {
+            let mut first = None;
+            loop {
+                let granted = match &presented {
+                    Presented::Signed(read) => signed_read::check_key(&self.shared, read).map(|()| None),
+                    other => self.verify(other).await.map(|verified| Some(verified.scope)),
+                };
+                match granted {
+                    Ok(scope) if *first.get_or_insert_with(|| scope.clone()) == scope => {
+                        tokio::time::sleep(RECHECK).await
+                    }
+                    _ => return,
+                }
+            }
+        };
+        response.map(|body| Body::from_stream(body.into_data_stream().take_until(ended)))
+    }
+}
+
+fn no_credential() -> Failure {
+    unauthenticated("this API needs a token or a client certificate")
+        .with_hint("send `Authorization: Bearer TOKEN`, or add --token; the node's operator creates one with `syndic-node token create`")
+}
+
+/// What follows a scheme in the `Authorization` header.
+fn authorization<'a>(headers: &'a HeaderMap, scheme: &str) -> Option<&'a str> {
+    let (found, rest) = headers.get(header::AUTHORIZATION)?.to_str().ok()?.split_once(' ')?;
+    found.eq_ignore_ascii_case(scheme).then(|| rest.trim())
+}
+
+/// A token goes before the connection's certificate, which may be a gateway's.
+fn credential_of(request: &Request) -> Result<Presented, Failure> {
+    if request.headers().contains_key(header::AUTHORIZATION) {
+        let token = authorization(request.headers(), "Bearer").ok_or_else(no_credential)?;
+        return Ok(Presented::Bearer(token.to_owned()));
+    }
+    let chain = request.extensions().get::<TlsInfo>().map(|tls| tls.peer_certificates.clone());
+    chain.filter(|chain| !chain.is_empty()).map(Presented::Certificate).ok_or_else(no_credential)
+}
+
+/// Whom a request asks about. What is unreadable or given twice names nobody, so a scope refuses it.
+fn subjects(Rule(_, data, _): Rule, route: &str, uri: &Uri) -> Vec<Actor> {
+    match data {
+        Data::OfPath => {
+            let segment = route.split('/').zip(uri.path().split('/')).find(|(pattern, _)| *pattern == "{account}");
+            segment.and_then(|(_, account)| account.parse().ok()).map(Actor::Account).into_iter().collect()
+        }
+        Data::OfQuery(names) => {
+            let pairs = Query::<Vec<(String, String)>>::try_from_uri(uri).map(|query| query.0).unwrap_or_default();
+            let only = |name: &&str| match pairs.iter().filter(|(key, _)| key == name).collect::<Vec<_>>()[..] {
+                [(_, value)] => parse_actor(value).ok(),
+                _ => None,
+            };
+            names.iter().filter_map(only).collect()
+        }
+        Data::Open | Data::Scoped | Data::Everybody => Vec::new(),
+    }
+}

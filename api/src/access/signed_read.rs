@@ -1,0 +1,111 @@
+//! Signed reads: how a visitor of the public listener proves to hold a key of an account.
+//!
+//! A signature can't be replayed: it covers this node's public URL with the path and query, it is accepted only within
+//! seconds of its time, and its nonce is accepted once. Nonces are kept in memory, so a node accepts nothing that its last
+//! process could have accepted.
+
+use super::caller::unauthenticated;
+use crate::server::error::Failure;
+use std::collections::BTreeSet;
+use std::sync::{Mutex, PoisonError};
+use syndic_api_schema::access::SignedRead;
+use syndic_api_schema::problem::ProblemKind;
+use syndic_node_core::context::Shared;
+use syndic_node_core::process::clock;
+use syndic_types::families::restricted_key::{Key, Permission};
+use syndic_types::instruction::Actor;
+use syndic_types::numbers::Timestamp;
+use syndic_types::signature::verify_digest;
+use syndic_types::state::{StateKey, StateValue};
+use syndic_types::time_text::utc;
+
+/// How old a signature may be, in milliseconds.
+const AGE_MAX: u64 = 30_000;
+/// How far it may be dated ahead, in milliseconds.
+const AHEAD_MAX: u64 = 5_000;
+/// More than the public listener's one thread can verify in that time; about 20 MB.
+const NONCES_MAX: usize = 500_000;
+
+pub(super) struct SignedReads(Mutex<Seen>);
+
+struct Seen {
+    /// All that was accepted after this time is among the nonces. It never goes back, even if the clock does.
+    complete_from: Timestamp,
+    nonces: BTreeSet<(Timestamp, [u8; 16])>,
+}
+
+impl SignedReads {
+    pub(super) const fn since(started: Timestamp) -> Self {
+        Self(Mutex::new(Seen { complete_from: started.saturating_add(AHEAD_MAX), nonces: BTreeSet::new() }))
+    }
+
+    pub(super) fn verify(&self, shared: &Shared, read: &SignedRead, url: &str, now: Timestamp) -> Result<(), Failure> {
+        let time = read.claim.time;
+        if now.since(time) > AGE_MAX || time.since(now) > AHEAD_MAX {
+            let detail = format!("the signed read is too old or dated ahead: the node's time is {}", utc(now));
+            return Err(unauthenticated(detail).with_hint("correct the clock, and sign the request again"));
+        }
+        verify_digest(read.key, &read.claim.digest(url), read.signature).map_err(|_| {
+            unauthenticated("the signature does not match this request")
+                .with_hint("sign the node's public URL (`public_url` in /v1/status) with the path and query")
+        })?;
+        check_key(shared, read)?;
+        self.use_once(time, read.claim.nonce, now)
+    }
+
+    fn use_once(&self, time: Timestamp, nonce: [u8; 16], now: Timestamp) -> Result<(), Failure> {
+        let mut seen = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        seen.complete_from = seen.complete_from.max(now.saturating_sub(AGE_MAX));
+        while seen.nonces.first().is_some_and(|(oldest, _)| *oldest < seen.complete_from) {
+            seen.nonces.pop_first();
+        }
+        if time < seen.complete_from || seen.nonces.len() >= NONCES_MAX {
+            return Err(Failure::new(
+                ProblemKind::TryLater,
+                "the node has just started or is busy, and accepts no signed reads",
+            )
+            .with_hint("sign the request again in a few seconds"));
+        }
+        if seen.nonces.insert((time, nonce)) {
+            Ok(())
+        } else {
+            Err(unauthenticated("this signed read was already used"))
+        }
+    }
+}
+
+/// Refuses a key that is neither one of the account's own nor a restricted one that may read. An unknown account gets the same answer.
+pub(super) fn check_key(shared: &Shared, read: &SignedRead) -> Result<(), Failure> {
+    let (account, key) = (read.claim.account, read.key);
+    if let Some(StateValue::Account(state)) = shared.store.state(&StateKey::Account(account))? {
+        if state.keys.keys.iter().any(|own| own.key == key) {
+            return Ok(());
+        }
+        let restricted = shared.store.state(&StateKey::RestrictedKey(Key { owner: Actor::Account(account), key }))?;
+        if let Some(StateValue::RestrictedKey(granted)) = restricted
+            && granted.granted_by == state.keys.digest()
+            && clock::now() < granted.terms.until
+            && granted.terms.permissions.contains(&Permission::Read)
+        {
+            return Ok(());
+        }
+    }
+    Err(unauthenticated(format!("the key may not read account {account}")))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_nonce_serves_once_also_across_a_restart_and_a_clock_that_goes_back() {
+        let at = Timestamp::new;
+        let status = |result: Result<(), Failure>| result.map_or_else(|failure| failure.0.status, |()| 200);
+        let reads = SignedReads::since(at(100_000));
+        assert_eq!(status(reads.use_once(at(104_999), [0; 16], at(101_000))), 429);
+        assert_eq!([(); 2].map(|()| status(reads.use_once(at(105_000), [0; 16], at(105_000)))), [200, 401]);
+        assert_eq!(status(reads.use_once(at(200_000), [0; 16], at(200_000))), 200);
+        assert_eq!(reads.0.lock().unwrap().nonces.len(), 1);
+        assert_eq!(status(reads.use_once(at(105_000), [0; 16], at(105_000))), 429);
+    }
+}

@@ -1,0 +1,82 @@
+//! What else can sign for an account, now or soon: restricted keys, and a pending key recovery.
+
+use super::openapi::Problems;
+use crate::query::Api;
+use crate::server::error::{Failure, parsed};
+use crate::server::extract::{Arguments, Segment};
+use axum::Json;
+use axum::extract::State;
+use std::sync::Arc;
+use syndic_api_schema::families::key_recovery::{KEY_RECOVERY, KeyRecovery};
+use syndic_api_schema::families::restricted_key::{
+    RESTRICTED_KEYS, RestrictedKey, RestrictedKeyPage, RestrictedKeysQuery,
+};
+use syndic_api_schema::text::PublicKeyText;
+use syndic_node_core::process::clock;
+use syndic_storage::StatePrefix;
+use syndic_types::families::{key_recovery, restricted_key};
+use syndic_types::instruction::Actor;
+use syndic_types::state::{KeyPrefix, StateKey, StateValue};
+
+/// The entries that one page reads.
+const READ_MAX: usize = 1_000;
+
+/// Lists the restricted keys that can sign for an account or institution.
+#[utoipa::path(
+    get,
+    path = RESTRICTED_KEYS,
+    tag = "accounts",
+    params(RestrictedKeysQuery),
+    responses((status = 200, description = "A page of restricted keys.", body = RestrictedKeyPage), Problems)
+)]
+pub(crate) async fn list_restricted_keys(
+    State(api): State<Arc<Api>>,
+    Arguments(query): Arguments<RestrictedKeysQuery>,
+) -> Result<Json<RestrictedKeyPage>, Failure> {
+    let owner = query.owner.read("owner").map_err(|error| Failure::malformed(error.to_string()).with_field("owner"))?;
+    let after = query.after.map(|after| StateKey::RestrictedKey(restricted_key::Key { owner, key: after.0 }));
+    let read = move |api: &Api| {
+        let own_keys = match owner {
+            Actor::Account(account) => api.account_state(account)?.keys.digest(),
+            Actor::Institution(code) => match api.shared.members.present().get(&code) {
+                Some(member) => member.operator.digest(),
+                None => return Err(Failure::not_found(format!("there is no institution {code}"))),
+            },
+        };
+        let (snapshot, now, mut keys) = (api.shared.store.snapshot()?, clock::now(), Vec::new());
+        let prefix = StatePrefix::Of(KeyPrefix::RestrictedKey.then(&owner));
+        for (read, entry) in (1..).zip(snapshot.scan(prefix, after.as_ref())?) {
+            let (StateKey::RestrictedKey(key), StateValue::RestrictedKey(state)) = entry? else { continue };
+            if state.granted_by == own_keys && now < state.terms.until {
+                keys.push(RestrictedKey::of(key, &state, now));
+            }
+            if read >= READ_MAX {
+                return Ok(RestrictedKeyPage { keys, next: Some(PublicKeyText(key.key)) });
+            }
+        }
+        Ok(RestrictedKeyPage { keys, next: None })
+    };
+    api.long_read(read).await.map(Json)
+}
+
+/// Returns the pending key recovery of an account, or 404 if there is none.
+#[utoipa::path(
+    get,
+    path = KEY_RECOVERY,
+    tag = "accounts",
+    params(("account" = String, Path, description = "The account.")),
+    responses((status = 200, description = "The key recovery.", body = KeyRecovery), Problems)
+)]
+pub(crate) async fn get_key_recovery(
+    State(api): State<Arc<Api>>,
+    Segment(account): Segment,
+) -> Result<Json<KeyRecovery>, Failure> {
+    let account = parsed("account", &account)?;
+    let keys = api.account_state(account)?.keys;
+    match api.shared.store.state(&StateKey::KeyRecovery(key_recovery::Key(account)))? {
+        Some(StateValue::KeyRecovery(state)) if state.is_pending(clock::now(), &keys) => {
+            Ok(Json(KeyRecovery::from(&*state)))
+        }
+        _ => Err(Failure::not_found(format!("no key recovery is pending for account {account}"))),
+    }
+}

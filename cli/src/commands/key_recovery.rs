@@ -1,0 +1,75 @@
+//! `syndic key-recovery`: an institution replaces a customer's lost keys, unless the customer objects.
+
+use super::account::Holder;
+use crate::acting::{SigningArguments, act};
+use crate::context::{AssetBook, GlobalArguments};
+use crate::failure::Failure;
+use clap::{Args, Subcommand};
+use syndic_client::api::families::key_recovery::{KEY_RECOVERY, KeyRecovery};
+use syndic_client::api::routes::path;
+use syndic_client::time_text::{duration, utc};
+use syndic_types::account::AccountId;
+use syndic_types::families::key_recovery::{Action, Instruction};
+use syndic_types::numbers::Timestamp;
+
+/// Replace an account's lost keys, after a delay in which its holder can object
+#[derive(Debug, Subcommand)]
+pub(crate) enum KeyRecoveryCommand {
+    /// Announce new keys for an account; the institution's operator key signs
+    Start {
+        #[command(flatten)]
+        step: Step,
+        #[command(flatten)]
+        holder: Holder,
+        /// How long the holder can object, from 3d to 90d
+        #[arg(long, default_value = "7d", value_name = "TIME", value_parser = duration)]
+        delay: u64,
+    },
+    /// Stop a recovery; the account's current keys sign
+    Object(Step),
+    /// Stop a recovery; the institution's operator key signs
+    Withdraw(Step),
+    /// Replace the keys once the delay has passed; the new keys sign
+    Complete(Step),
+    /// Show an account's pending recovery
+    Show {
+        /// Account id
+        account: AccountId,
+    },
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct Step {
+    /// Account id
+    account: AccountId,
+    #[command(flatten)]
+    signing: SigningArguments,
+}
+
+pub(crate) async fn run(global: &GlobalArguments, command: &KeyRecoveryCommand) -> Result<(), Failure> {
+    let client = global.client()?;
+    let (step, action) = match command {
+        KeyRecoveryCommand::Start { step, holder, delay } => {
+            (step, Action::Start { keys: holder.keys()?, delay: *delay })
+        }
+        KeyRecoveryCommand::Object(step) => (step, Action::Object),
+        KeyRecoveryCommand::Withdraw(step) => (step, Action::Withdraw),
+        KeyRecoveryCommand::Complete(step) => (step, Action::Complete),
+        KeyRecoveryCommand::Show { account } => {
+            let pending: KeyRecovery = client.fetch(&path(KEY_RECOVERY, &account.to_string()), &()).await?;
+            global.answer(&pending, || {
+                let keys: String =
+                    pending.keys.iter().map(|key| format!("new key    {} weight {}\n", key.key, key.weight)).collect();
+                let [from, until] = [pending.effective, pending.until].map(|time| utc(Timestamp::new(time.0)));
+                format!(
+                    "{keys}threshold  {}\nthe new keys can take over from {from} until {until}\n\
+                     to object, the holder runs: syndic key-recovery object {account} --key FILE",
+                    pending.threshold
+                )
+            });
+            return Ok(());
+        }
+    };
+    let instruction = Instruction { account: step.account, action }.into();
+    act(global, &client, &step.signing, &AssetBook::default(), vec![instruction]).await
+}

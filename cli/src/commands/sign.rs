@@ -1,0 +1,101 @@
+//! `syndic sign`: show and sign a transaction file. It needs no network.
+
+use super::verify::read_genesis;
+use crate::context::{AssetBook, GlobalArguments};
+use crate::failure::Failure;
+use crate::unsigned::{self, Summary};
+use crate::{key_file, output};
+use clap::Args;
+use std::io::IsTerminal;
+use std::path::PathBuf;
+use syndic_client::transaction_file::TransactionFile;
+
+/// Show a transaction file and sign it; needs no network
+#[derive(Debug, Args)]
+pub(crate) struct Sign {
+    /// Transaction file, written by a command with --unsigned
+    file: PathBuf,
+    /// Key file to sign with; repeat for several keys. Without it, the transaction is only shown
+    #[arg(long, value_name = "FILE", value_delimiter = ',')]
+    key: Vec<PathBuf>,
+    /// Write the signed transaction to this new file, and leave the original unchanged
+    #[arg(long, value_name = "FILE", requires = "key")]
+    out: Option<PathBuf>,
+    /// Check the transaction's chain and its assets' decimals against this genesis file
+    #[arg(long, value_name = "FILE")]
+    genesis: Option<PathBuf>,
+    /// Sign without asking for confirmation
+    #[arg(long, short)]
+    yes: bool,
+}
+
+pub(crate) fn run(global: &GlobalArguments, sign: &Sign) -> Result<(), Failure> {
+    let mut file = unsigned::read(&sign.file, &[] as &[PathBuf])?;
+    let notes = sign.check(&file)?;
+    let shown = Summary::of(&sign.file, &file);
+    if sign.key.is_empty() {
+        global.answer(&shown, || format!("{}\n\n{notes}{}", shown.text(), shown.next_step()));
+        return Ok(());
+    }
+    for path in &sign.key {
+        if !file.content().signers.contains(&key_file::public_key(path)?) {
+            return Err(Failure::usage(format!(
+                "the transaction does not list the key in {} as a signer",
+                path.display()
+            ))
+            .hint("the signers are fixed when the file is written: create it again with a --key for each of them"));
+        }
+    }
+    output::note(format_args!("{}\n\n{notes}", shown.text()).to_string().trim_end());
+    if !sign.yes {
+        confirm()?;
+    }
+    for key in key_file::load_all(&sign.key)? {
+        file.sign(&key).map_err(Failure::usage)?;
+    }
+    let target = sign.out.as_ref().unwrap_or(&sign.file);
+    let written = match &sign.out {
+        Some(out) => unsigned::write_new(out, &file),
+        None => {
+            let next = target.with_extension(format!("signing-{}", std::process::id()));
+            unsigned::write_new(&next, &file).and_then(|()| std::fs::rename(&next, target))
+        }
+    };
+    written.map_err(|error| Failure::usage(format!("{}: {error}", target.display())))?;
+    let signed = Summary::of(target, &file);
+    global.answer(&signed, || format!("signed {}; {}", target.display(), signed.next_step()));
+    Ok(())
+}
+
+impl Sign {
+    /// Refuses what contradicts the genesis; gives the lines about what could not be checked.
+    fn check(&self, file: &TransactionFile) -> Result<String, Failure> {
+        let mut known = AssetBook::default();
+        if let Some(path) = &self.genesis {
+            let genesis = read_genesis(path)?;
+            if genesis.chain() != file.content().chain {
+                return Err(Failure::usage(format!("the transaction is for another chain than {}", path.display())));
+            }
+            known = AssetBook::of(&genesis);
+            unsigned::check_decimals(file, &known)?;
+        }
+        let unchecked = file.decimals.iter().filter(|(asset, _)| known.known_decimals(asset.as_str()).is_none());
+        let mut notes: String = unchecked
+            .map(|(asset, decimals)| format!("note:  that {asset} has {decimals} decimals is taken from the file\n"))
+            .collect();
+        if file.content().valid_until < crate::clock::now() {
+            notes += "warning: by this machine's clock, the transaction has expired\n";
+        }
+        Ok(notes)
+    }
+}
+
+fn confirm() -> Result<(), Failure> {
+    if !std::io::stdin().is_terminal() {
+        return Err(Failure::usage("nothing was signed: there is no terminal to confirm on").hint("add --yes"));
+    }
+    output::note("Sign this transaction? Type yes:");
+    let mut answer = String::new();
+    std::io::stdin().read_line(&mut answer).map_err(Failure::usage)?;
+    if matches!(answer.trim(), "yes" | "y") { Ok(()) } else { Err(Failure::usage("nothing was signed")) }
+}

@@ -1,0 +1,35 @@
+//! `syndic submit`: combine the signatures in transaction files, and send the transaction.
+
+use crate::acting::{self, SigningArguments};
+use crate::context::{AssetBook, GlobalArguments};
+use crate::failure::Failure;
+use crate::unsigned;
+use clap::Args;
+use std::path::PathBuf;
+
+/// Send a signed transaction file; sending it again never executes it twice
+#[derive(Debug, Args)]
+pub(crate) struct Submit {
+    /// Transaction file
+    file: PathBuf,
+    /// Copies of it that were signed separately; their signatures are combined
+    copies: Vec<PathBuf>,
+    /// Seconds to wait for the outcome
+    #[arg(long, value_name = "SECONDS", default_value_t = 30)]
+    timeout: u64,
+}
+
+pub(crate) async fn run(global: &GlobalArguments, submit: &Submit) -> Result<(), Failure> {
+    let file = unsigned::read(&submit.file, &submit.copies)?;
+    let signed = file.signed().ok_or_else(|| {
+        let missing: Vec<String> = file.missing().iter().map(ToString::to_string).collect();
+        Failure::usage(format!("not signed by {}; nothing was sent", missing.join(" and ")))
+            .hint("each signer runs `syndic sign`; name every signed copy here")
+    })?;
+    let client = global.client()?;
+    let assets = AssetBook::load(&client).await?;
+    unsigned::check_decimals(&file, &assets)?;
+    // The same file is the same transaction.
+    let signing = SigningArguments { is_idempotent: true, timeout: submit.timeout, ..SigningArguments::default() };
+    acting::submit(global, &client, (&signing, None), &assets, &signed).await.map(drop)
+}

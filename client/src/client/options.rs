@@ -1,0 +1,120 @@
+//! How a client connects: whom it trusts, and what it proves about itself.
+//!
+//! A token goes only to the node that it is for, and never over a network without TLS.
+
+use super::{ClientError, base, chain_of};
+use crate::signer::Signer;
+use crate::submission::{fresh_reference, now};
+use reqwest::{ClientBuilder, RequestBuilder};
+use std::collections::BTreeMap;
+use std::fmt;
+use std::net::IpAddr;
+use std::sync::Arc;
+use syndic_api_schema::access::{ReadClaim, SIGNED_READ_SCHEME, SignedRead};
+use syndic_types::account::AccountId;
+
+/// The options of [`super::Client::with_options`]. The default trusts the system's certificates and has no credential.
+#[derive(Clone, Default)]
+pub struct ClientOptions {
+    tokens: BTreeMap<String, String>,
+    ca: Option<Vec<u8>>,
+    identity: Option<Vec<u8>>,
+    reader: Option<(AccountId, Arc<dyn Signer>)>,
+}
+
+impl fmt::Debug for ClientOptions {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str("ClientOptions")
+    }
+}
+
+/// Why a client can't be made with some options.
+#[derive(Debug, thiserror::Error)]
+#[non_exhaustive]
+pub enum OptionsError {
+    /// An address is invalid.
+    #[error(transparent)]
+    Client(#[from] ClientError),
+    /// The token for this node has characters that no token has.
+    #[error("the token for {0} is empty or has invalid characters")]
+    Token(String),
+    /// The token would cross a network in clear.
+    #[error("a token is not sent to {0}, because the connection would not be encrypted: use https://")]
+    TokenWithoutTls(String),
+    /// The CA certificates can't be read.
+    #[error("the CA file contains no usable certificate in PEM form")]
+    Ca,
+    /// The client certificate can't be read.
+    #[error("the client certificate needs a certificate and its unencrypted private key, in PEM form: {0}")]
+    Identity(String),
+}
+
+impl ClientOptions {
+    /// Sends an API token or a JWT to the node with this URL.
+    ///
+    /// # Errors
+    /// The URL or the token is invalid, or the URL has no TLS and is not on loopback.
+    pub fn token(mut self, node: &str, token: &str) -> Result<Self, OptionsError> {
+        let (node, token) = (base(node)?, token.trim_start_matches('\u{feff}').trim());
+        if token.is_empty() || !token.bytes().all(|byte| byte.is_ascii_graphic()) {
+            return Err(OptionsError::Token(node));
+        }
+        let host =
+            reqwest::Url::parse(&node).ok().and_then(|url| Some(url.host_str()?.trim_matches(['[', ']']).to_owned()));
+        let is_local =
+            host.is_some_and(|host| host == "localhost" || host.parse().is_ok_and(|ip: IpAddr| ip.is_loopback()));
+        if !node.starts_with("https://") && !is_local {
+            return Err(OptionsError::TokenWithoutTls(node));
+        }
+        self.tokens.insert(node, token.to_owned());
+        Ok(self)
+    }
+
+    /// Trusts only these CA certificates, in PEM form.
+    #[must_use]
+    pub fn ca(self, pem: Vec<u8>) -> Self {
+        Self { ca: Some(pem), ..self }
+    }
+
+    /// Presents a client certificate: its chain and its private key, in PEM form.
+    #[must_use]
+    pub fn client_certificate(self, pem: Vec<u8>) -> Self {
+        Self { identity: Some(pem), ..self }
+    }
+
+    /// Signs read requests with a key of an account, as a public listener requires for that account's data.
+    #[must_use]
+    pub fn read_as(self, account: AccountId, key: Arc<dyn Signer>) -> Self {
+        Self { reader: Some((account, key)), ..self }
+    }
+
+    pub(super) fn http(&self, mut builder: ClientBuilder) -> Result<ClientBuilder, OptionsError> {
+        if let Some(pem) = &self.ca {
+            let certificates = reqwest::Certificate::from_pem_bundle(pem).ok().filter(|found| !found.is_empty());
+            builder = builder.tls_certs_only(certificates.ok_or(OptionsError::Ca)?);
+        }
+        if let Some(pem) = &self.identity {
+            builder = builder
+                .identity(reqwest::Identity::from_pem(pem).map_err(|error| OptionsError::Identity(chain_of(&error)))?);
+        }
+        Ok(builder)
+    }
+
+    /// Adds the credential for a node to a request; `signed` is the path and query of a `GET`.
+    pub(super) fn authorize(
+        &self,
+        request: RequestBuilder,
+        node: &str,
+        signed: Option<&str>,
+    ) -> Result<RequestBuilder, ClientError> {
+        if let Some(token) = self.tokens.get(node) {
+            return Ok(request.bearer_auth(token));
+        }
+        let (Some((account, signer)), Some(route)) = (&self.reader, signed) else { return Ok(request) };
+        let claim = ReadClaim { account: *account, time: now(), nonce: fresh_reference(now()) };
+        let unsigned = |error| ClientError::Unreachable { url: node.to_owned(), reason: format!("{error}") };
+        let signature = signer.sign(&claim.digest(&format!("{node}{route}"))).map_err(unsigned)?;
+        let read = SignedRead { claim, key: signer.public(), signature };
+        Ok(request.header("authorization", format!("{SIGNED_READ_SCHEME} {read}")))
+    }
+}

@@ -1,0 +1,120 @@
+//! One request to one node, and what its answer or its absence means.
+
+use super::{Body, Client, ClientError, TIMED_OUT, chain_of, timed_out};
+use crate::proof_file::PROOF_FILE_BYTES_MAX;
+use serde::de::DeserializeOwned;
+use std::sync::atomic::Ordering;
+use std::time::Duration;
+use syndic_api_schema::access::MIN_HEIGHT_HEADER;
+use syndic_api_schema::problem::Problem;
+use syndic_api_schema::routes;
+
+/// How long an answer may take, beyond what was asked to be waited.
+const ANSWER_TIMEOUT: Duration = Duration::from_secs(20);
+/// The largest answer that is read, in bytes: a genesis with millions of accounts.
+const ANSWER_BYTES_MAX: usize = 2 * 1024 * 1024 * 1024;
+/// What is asked of a node that is not believed: its answer gets no more memory than a proof may have.
+const CHECKED: [&str; 4] = [routes::STATUS, routes::PROOF_BALANCE, routes::PROOF_RECEIPT, routes::PROOF_STEPS];
+
+impl Client {
+    fn begin_request(&self, node: &str, method: &str, url: &str) -> Result<reqwest::RequestBuilder, ClientError> {
+        let (address, is_get) = (self.credentials.target(node, url), method == "GET");
+        let mut request = if is_get { self.http.get(&address) } else { self.http.post(&address) };
+        if let height @ 1.. = self.min_height.load(Ordering::Relaxed) {
+            request = request.header(MIN_HEIGHT_HEADER, height);
+        }
+        self.options.authorize(request, node, is_get.then_some(url))
+    }
+
+    pub(super) async fn ask<T: DeserializeOwned>(
+        &self,
+        node: &str,
+        method: &str,
+        url: &str,
+        body: Body,
+        wait: Duration,
+    ) -> Result<T, ClientError> {
+        let request = self.begin_request(node, method, url)?;
+        let request = match body {
+            Body::Nothing => request,
+            Body::Json(bytes) => request.header("content-type", "application/json").body(bytes),
+            Body::Bytes(bytes) => request.header("content-type", "application/octet-stream").body(bytes),
+        };
+        let sent = request.timeout(ANSWER_TIMEOUT.saturating_add(wait)).send().await;
+        let response = sent.map_err(|error| not_answered(node, &error))?;
+        let status = response.status();
+        let bytes = limited_body(node, response, answer_bytes_max(url)).await?;
+        if status.is_success() {
+            return serde_json::from_slice(&bytes)
+                .map_err(|error| ClientError::Answer { url: node.to_owned(), reason: error.to_string() });
+        }
+        let problem = serde_json::from_slice::<Problem>(&bytes).map_err(|_| {
+            let text: String = String::from_utf8_lossy(&bytes).chars().filter(|c| !c.is_control()).take(200).collect();
+            let (url, reason) = (node.to_owned(), format!("{status}: {text}"));
+            // A proxy says so when it lost the node's answer.
+            let is_lost = (502..=504).contains(&status.as_u16());
+            if is_lost { ClientError::Interrupted { url, reason } } else { ClientError::Answer { url, reason } }
+        })?;
+        Err(ClientError::Problem(Box::new(problem)))
+    }
+
+    /// Opens a stream of server-sent events.
+    pub(crate) async fn open_stream(
+        &self,
+        node: &str,
+        url: &str,
+        last: Option<&str>,
+    ) -> Result<reqwest::Response, ClientError> {
+        let mut request = self.begin_request(node, "GET", url)?.header("accept", "text/event-stream");
+        if let Some(last) = last {
+            request = request.header("last-event-id", last);
+        }
+        // For the head alone: the body has no end.
+        let sent = tokio::time::timeout(ANSWER_TIMEOUT, request.send()).await.map_err(|_| timed_out(node))?;
+        let response = sent.map_err(|error| not_answered(node, &error))?;
+        if response.status().is_success() {
+            return Ok(response);
+        }
+        let bytes = limited_body(node, response, answer_bytes_max(url)).await?;
+        match serde_json::from_slice::<Problem>(&bytes) {
+            Ok(problem) => Err(ClientError::Problem(Box::new(problem))),
+            Err(error) => Err(ClientError::Answer { url: node.to_owned(), reason: error.to_string() }),
+        }
+    }
+}
+
+fn answer_bytes_max(url: &str) -> usize {
+    if CHECKED.iter().any(|route| url.starts_with(route)) { PROOF_FILE_BYTES_MAX } else { ANSWER_BYTES_MAX }
+}
+
+async fn limited_body(node: &str, mut response: reqwest::Response, bytes_max: usize) -> Result<Vec<u8>, ClientError> {
+    let mut bytes = Vec::new();
+    loop {
+        match response.chunk().await {
+            Ok(Some(chunk)) if bytes.len().saturating_add(chunk.len()) <= bytes_max => {
+                bytes.extend_from_slice(&chunk);
+            }
+            Ok(Some(_)) => {
+                return Err(ClientError::Answer {
+                    url: node.to_owned(),
+                    reason: "the response is too large".to_owned(),
+                });
+            }
+            Ok(None) => return Ok(bytes),
+            Err(error) => {
+                return Err(ClientError::Interrupted { url: node.to_owned(), reason: chain_of(&error) });
+            }
+        }
+    }
+}
+
+fn not_answered(node: &str, error: &reqwest::Error) -> ClientError {
+    let (url, reason) = (node.to_owned(), chain_of(error));
+    if error.is_connect() || error.is_builder() {
+        ClientError::Unreachable { url, reason }
+    } else if error.is_timeout() {
+        ClientError::Interrupted { url, reason: TIMED_OUT.to_owned() }
+    } else {
+        ClientError::Interrupted { url, reason }
+    }
+}

@@ -1,0 +1,284 @@
+//! `syndic-node doctor`: checks what a node needs from its machine and its network, whether it runs or not.
+
+use serde::Serialize;
+use std::io::Write;
+use std::net::{SocketAddr, TcpListener, TcpStream, ToSocketAddrs};
+use std::time::{Duration, Instant};
+use syndic_api::access::{Access, credentials, inspect_certificate, real_time};
+use syndic_api_schema::status::Status;
+use syndic_client::client::Client;
+use syndic_node_core::config::Config;
+use syndic_node_core::keys::identity::Identity;
+use syndic_node_core::process::free_space::free_bytes;
+use syndic_node_core::process::run_error::{RunError, said};
+use syndic_storage::ChainStore;
+use syndic_types::numbers::Timestamp;
+use syndic_types::time_text::utc;
+
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(3);
+const DAY: u64 = 24 * 60 * 60 * 1000;
+/// Certificates and credentials that expire sooner get a warning.
+const EXPIRY_NOTICE: u64 = 21 * DAY;
+const GIGABYTE: u64 = 1_000_000_000;
+/// Every vote waits for a durable write, so a slower disk slows the chain.
+const SLOW_SYNC: Duration = Duration::from_millis(50);
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+enum Verdict {
+    Ok,
+    Warning,
+    Failed,
+}
+
+#[derive(Serialize)]
+struct Finding {
+    check: String,
+    result: Verdict,
+    detail: String,
+}
+
+struct Doctor<'a> {
+    config: &'a Config,
+    is_running: bool,
+    status: Option<Status>,
+    findings: Vec<Finding>,
+}
+
+/// Prints a line for each check, or one JSON object.
+///
+/// # Errors
+/// A check failed. Warnings are no error.
+pub fn execute(config: &Config, is_json: bool) -> Result<(), RunError> {
+    let is_running = ChainStore::is_in_use(&config.data);
+    let mut doctor = Doctor { config, is_running, status: None, findings: Vec::new() };
+    let identity = Identity::read(config);
+    doctor.note("configuration", identity.as_ref().map(|identity| format!("chain {}", identity.set.chain())));
+    doctor.node();
+    doctor.ports();
+    doctor.clock(identity.as_ref().ok());
+    doctor.disk();
+    doctor.certificates();
+    doctor.links(identity.as_ref().ok());
+    let count = |verdict| doctor.findings.iter().filter(|finding| finding.result == verdict).count();
+    let (failed, warnings) = (count(Verdict::Failed), count(Verdict::Warning));
+    if is_json {
+        println!("{}", serde_json::json!({"is_healthy": failed == 0, "checks": doctor.findings}));
+    } else {
+        for Finding { check, result, detail } in &doctor.findings {
+            let result = match result {
+                Verdict::Ok => "ok",
+                Verdict::Warning => "warning",
+                Verdict::Failed => "FAILED",
+            };
+            println!("{result:<8} {check:<20} {detail}");
+        }
+        println!("\n{} checks: {failed} failed, {warnings} with a warning", doctor.findings.len());
+    }
+    if failed == 0 { Ok(()) } else { Err(said(format!("{failed} check(s) failed"))) }
+}
+
+impl Doctor<'_> {
+    fn add(&mut self, check: impl Into<String>, result: Verdict, detail: impl Into<String>) {
+        self.findings.push(Finding { check: check.into(), result, detail: detail.into() });
+    }
+
+    fn note(&mut self, check: impl Into<String>, found: Result<String, impl ToString>) {
+        match found {
+            Ok(detail) => self.add(check, Verdict::Ok, detail),
+            Err(error) => self.add(check, Verdict::Failed, error.to_string()),
+        }
+    }
+
+    fn node(&mut self) {
+        if !self.is_running {
+            return self.add("node", Verdict::Ok, "not running, so links are only tested with a TCP connection");
+        }
+        let Some(local) = self.config.access.api.iter().find(|endpoint| !endpoint.has_tls) else {
+            let detail =
+                "running, but its status needs a credential: add a loopback address to `api` for the full checks";
+            return self.add("node", Verdict::Warning, detail);
+        };
+        let ask = async { Client::new(&local.to_string())?.status().await };
+        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().map_err(said);
+        match runtime.and_then(|runtime| runtime.block_on(ask).map_err(said)) {
+            Ok(status) => {
+                let running = format!("running, at block {}; {}", status.height, status.voting.reason);
+                self.note("node", status.problem.clone().map_or(Ok(running), Err));
+                status.warnings.iter().for_each(|warning| self.add("node", Verdict::Warning, warning));
+                self.status = Some(status);
+            }
+            Err(error) => self.add("node", Verdict::Failed, error.to_string()),
+        }
+    }
+
+    fn ports(&mut self) {
+        let access = &self.config.access;
+        let mut ports = vec![("listen", self.config.listen)];
+        ports.extend(access.api.iter().map(|endpoint| ("api", endpoint.address)));
+        ports.extend(access.public.iter().map(|public| ("public", public.endpoint.address)));
+        ports.extend(access.metrics.map(|endpoint| ("metrics", endpoint.address)));
+        for (key, address) in ports {
+            let found = if self.is_running {
+                let reached = TcpStream::connect_timeout(&address, CONNECT_TIMEOUT);
+                reached
+                    .map(|_| format!("{address} accepts connections"))
+                    .map_err(|error| format!("{address}: {error}; restart the node if `{key}` was changed"))
+            } else {
+                let bound = TcpListener::bind(address);
+                bound
+                    .map(|_| format!("{address} is free"))
+                    .map_err(|error| format!("cannot listen on {address}: {error}"))
+            };
+            self.note(format!("port `{key}`"), found);
+        }
+    }
+
+    fn clock(&mut self, identity: Option<&Identity>) {
+        let Some(genesis) = identity.map(|identity| &identity.genesis) else { return };
+        let allowed = genesis.parameters.clock_drift_max;
+        if let Some(offset) = self.status.as_ref().and_then(|status| status.clock_offset_milliseconds) {
+            let (away, side) = (u64::from(offset.unsigned_abs()), if offset < 0 { "behind" } else { "ahead of" });
+            let detail = format!("{away} ms {side} the peers' median; validators tolerate {allowed} ms");
+            return match away {
+                _ if away <= allowed / 2 => self.add("clock", Verdict::Ok, detail),
+                _ if away <= allowed => self.add("clock", Verdict::Warning, detail + ": synchronise it with NTP"),
+                _ => self.add("clock", Verdict::Failed, detail + ": synchronise it with NTP"),
+            };
+        }
+        let now = utc(real_time());
+        let asked =
+            std::process::Command::new("timedatectl").args(["show", "--value", "-p", "NTPSynchronized"]).output();
+        if genesis.created.since(real_time()) > allowed {
+            let detail = format!(
+                "it shows {now}, which is before the genesis ({}): synchronise it with NTP",
+                utc(genesis.created)
+            );
+            self.add("clock", Verdict::Failed, detail);
+        } else if asked.is_ok_and(|output| output.stdout.starts_with(b"yes")) {
+            self.add("clock", Verdict::Ok, format!("{now}, synchronised by NTP"));
+        } else {
+            self.add("clock", Verdict::Warning, format!("{now}; neither NTP nor a peer confirms it"));
+        }
+    }
+
+    fn disk(&mut self) {
+        let data = &self.config.data;
+        // An observer has no data directory before its first start.
+        let directory = data.ancestors().find(|path| path.exists()).unwrap_or(std::path::Path::new("."));
+        let probe = directory.join(format!("doctor-probe-{}", std::process::id()));
+        let measure = || {
+            let (mut file, mut times) = (std::fs::File::create_new(&probe)?, Vec::new());
+            for _ in 0..9 {
+                let begun = Instant::now();
+                file.write_all(&[0; 4096]).and_then(|()| file.sync_data())?;
+                times.push(begun.elapsed());
+            }
+            times.sort();
+            Ok::<_, std::io::Error>((free_bytes(directory)?, times.get(4).copied().unwrap_or_default()))
+        };
+        let measured = measure();
+        let _ = std::fs::remove_file(&probe);
+        let (free, sync) = match measured {
+            Ok(measured) => measured,
+            Err(error) => {
+                return self.add("disk", Verdict::Failed, format!("cannot write in {}: {error}", directory.display()));
+            }
+        };
+        let detail =
+            format!("{:.1} GB free; a durable write takes {:.1} ms", free as f64 / 1e9, sync.as_secs_f64() * 1e3);
+        match free {
+            _ if free < GIGABYTE / 4 => self.add("disk", Verdict::Failed, detail + ": free some space now"),
+            _ if free < 5 * GIGABYTE => self.add("disk", Verdict::Warning, detail + ": add space, or set `keep`"),
+            _ if sync > SLOW_SYNC => {
+                self.add("disk", Verdict::Warning, detail + ": every vote waits for one, so use an SSD")
+            }
+            _ => self.add("disk", Verdict::Ok, detail),
+        }
+    }
+
+    fn certificates(&mut self) {
+        let config = &self.config.access;
+        match Access::load(config) {
+            Ok(access) => {
+                for (listener, expires) in access.certificate_expiries() {
+                    self.expiry(format!("certificate `{listener}`"), expires, "renew it, and reload the node");
+                }
+            }
+            Err(error) => return self.add("access", Verdict::Failed, error.to_string()),
+        }
+        if !config.is_protected() {
+            return;
+        }
+        if let Some(authority) = config.client_ca.as_deref().and_then(|path| inspect_certificate(path).ok()) {
+            self.expiry("client CA".to_owned(), authority.expires, "replace it, and reload the node");
+        }
+        for credential in credentials::read(&config.credentials).unwrap_or_default() {
+            let until = Timestamp::new(credential.expires.0);
+            if until.since(real_time()) < EXPIRY_NOTICE {
+                let detail = format!("{} is valid only until {}: replace and revoke it", credential.name, utc(until));
+                self.add("credential", Verdict::Warning, detail);
+            }
+        }
+    }
+
+    fn expiry(&mut self, check: String, expires: Timestamp, cure: &str) {
+        match (expires.since(real_time()), utc(expires)) {
+            (0, at) => self.add(check, Verdict::Failed, format!("expired at {at}: {cure}")),
+            (..EXPIRY_NOTICE, at) => self.add(check, Verdict::Warning, format!("expires at {at}: {cure}")),
+            (left, at) => self.add(check, Verdict::Ok, format!("valid for {} more days, until {at}", left / DAY)),
+        }
+    }
+
+    fn links(&mut self, identity: Option<&Identity>) {
+        let config = self.config;
+        let members: std::collections::BTreeMap<String, Option<bool>> = match &self.status {
+            Some(status) => {
+                status.peers.iter().map(|peer| (peer.institution.clone(), Some(peer.is_connected))).collect()
+            }
+            None => {
+                let founders = identity.iter().flat_map(|identity| &identity.genesis.institutions);
+                let codes = founders.filter(|member| member.node_key.is_some()).map(|member| &member.code);
+                let others = codes.chain(config.peers.keys()).filter(|code| **code != config.institution);
+                others.map(|code| (code.to_string(), None)).collect()
+            }
+        };
+        let found: Vec<_> = std::thread::scope(|scope| {
+            let probes =
+                members.iter().map(|(code, is_connected)| scope.spawn(move || link(config, code, *is_connected)));
+            probes.collect::<Vec<_>>().into_iter().filter_map(|probe| probe.join().ok()).collect()
+        });
+        self.findings.extend(found);
+    }
+}
+
+/// The link to a member, of which the running node may have said whether it is up.
+fn link(config: &Config, code: &str, is_connected: Option<bool>) -> Finding {
+    let addresses = code.parse().ok().and_then(|code| config.peers.get(&code)).map_or(&[][..], Vec::as_slice);
+    let tried = addresses.iter().map(|address| reach(address)).reduce(Result::or);
+    let (result, detail) = match (is_connected, tried) {
+        (Some(true), _) => (Verdict::Ok, "connected".to_owned()),
+        (None, Some(Ok(address))) => (Verdict::Ok, format!("{address} accepts connections")),
+        (Some(false), Some(Ok(address))) => {
+            let causes = "it may be another program, or have another genesis or node key; see the node's log";
+            (Verdict::Failed, format!("not connected, although {address} accepts connections: {causes}"))
+        }
+        (_, Some(Err(reason))) => (Verdict::Failed, format!("{reason}; check that its node runs, and the firewalls")),
+        (None, None) => (Verdict::Warning, "`peers` has no address for it, so it must connect to this node".to_owned()),
+        (Some(false), None) => (Verdict::Failed, "not connected, and `peers` has no address for it".to_owned()),
+    };
+    Finding { check: format!("link to {code}"), result, detail }
+}
+
+fn reach(address: &str) -> Result<&str, String> {
+    let resolved: Vec<SocketAddr> =
+        address.to_socket_addrs().map_err(|error| format!("cannot resolve {address}: {error}"))?.collect();
+    let mut reason = "it has no IP address".to_owned();
+    for candidate in resolved {
+        match TcpStream::connect_timeout(&candidate, CONNECT_TIMEOUT) {
+            Ok(_) => return Ok(address),
+            Err(error) => reason = error.to_string(),
+        }
+    }
+    Err(format!("cannot connect to {address}: {reason}"))
+}

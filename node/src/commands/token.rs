@@ -1,0 +1,166 @@
+//! `syndic-node token`: the credentials of the API. A running node uses a change at once.
+
+use serde_json::json;
+use syndic_api::access::credentials::{self, Credential, Proof, TOKEN_PREFIX};
+use syndic_api::access::{Role, Scope, real_time};
+use syndic_api_schema::number::Whole;
+use syndic_api_schema::time_text::duration;
+use syndic_node_core::config::Config;
+use syndic_node_core::process::entropy;
+use syndic_node_core::process::run_error::{RunError, said};
+use syndic_types::numbers::Timestamp;
+use syndic_types::time_text::utc;
+
+/// The subcommands of `syndic-node token`.
+#[derive(Debug, clap::Subcommand)]
+pub enum Token {
+    /// Create an API token and print it once. The node stores only its hash.
+    Create {
+        #[command(flatten)]
+        grant: Grant,
+        /// Create no token: give the role to client certificates with this common name or DNS name, issued by
+        /// `tls_client_ca`.
+        #[arg(long, value_name = "NAME")]
+        certificate_name: Option<String>,
+    },
+    /// List the tokens and client certificate names, without secrets.
+    List {
+        /// Print one JSON object.
+        #[arg(long)]
+        json: bool,
+    },
+    /// Revoke a token or client certificate at once.
+    Revoke {
+        /// The name that it was created with.
+        name: String,
+    },
+}
+
+/// What a new credential may do.
+#[derive(Debug, clap::Args)]
+pub struct Grant {
+    /// A name for the credential, such as the application's. It appears in the access log.
+    #[arg(value_parser = credential_name)]
+    pub name: String,
+    /// reader, submitter (also submits transactions), auditor (also runs audits) or operator (everything).
+    #[arg(long)]
+    pub role: Role,
+    /// `all`, an institution code, or accounts separated by commas. Defaults to `all` for operators and auditors, and
+    /// to the node's institution otherwise.
+    #[arg(long)]
+    pub scope: Option<Scope>,
+    /// How long it is valid, such as 12h or 90d.
+    #[arg(long, default_value = "90d", value_name = "TIME", value_parser = duration)]
+    pub expires: u64,
+    /// Requests per second, instead of the node's `rate_limit`; 0 disables the limit.
+    #[arg(long, value_name = "NUMBER")]
+    pub rate_limit: Option<u32>,
+}
+
+fn credential_name(text: &str) -> Result<String, String> {
+    let is_plain = text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte));
+    if is_plain && (1..=64).contains(&text.len()) && !text.starts_with('.') {
+        return Ok(text.to_owned());
+    }
+    Err("expected 1 to 64 letters, digits, hyphens, underscores or dots".to_owned())
+}
+
+/// Runs a subcommand.
+///
+/// # Errors
+/// The name is taken or unknown, or the credentials file can't be used.
+pub fn execute(config: &Config, command: &Token) -> Result<(), RunError> {
+    match command {
+        Token::Create { grant, certificate_name: Some(name) } => {
+            register(config, grant, Proof::CertificateName(name.clone()))
+        }
+        Token::Create { grant, certificate_name: None } => {
+            let token = format!("{TOKEN_PREFIX}{}", hex::encode(entropy::bytes::<32>().map_err(said)?));
+            register(config, grant, Proof::of_token(&token))?;
+            eprintln!("store the token now: it cannot be shown again");
+            println!("{token}");
+            Ok(())
+        }
+        Token::List { json } => list(config, *json),
+        Token::Revoke { name } => {
+            let revoke = |all: &mut Vec<Credential>| {
+                let place = all.iter().position(|credential| credential.name == *name);
+                all.remove(
+                    place.ok_or_else(|| format!("no credential is named {name:?}; see `syndic-node token list`"))?,
+                );
+                Ok(())
+            };
+            credentials::update(&config.access.credentials, revoke).map_err(said)?;
+            println!("revoked {name}");
+            Ok(())
+        }
+    }
+}
+
+/// Adds a credential to the file, and says what it may do.
+pub(super) fn register(config: &Config, grant: &Grant, proof: Proof) -> Result<(), RunError> {
+    let Grant { name, role, scope, expires, rate_limit } = grant;
+    let scope = scope.clone().unwrap_or(match role {
+        Role::Operator | Role::Auditor => Scope::All,
+        Role::Reader | Role::Submitter => Scope::Institution(config.institution),
+    });
+    let (now, is_certificate) = (real_time(), matches!(proof, Proof::CertificateName(_)));
+    let until = now.saturating_add(*expires);
+    let summary = format!("created {name}: role {role}, scope {scope}, valid until {}", utc(until));
+    let (created, expires) = (Whole(now.get()), Whole(until.get()));
+    let credential =
+        Credential { name: name.clone(), proof, role: *role, scope, created, expires, rate_limit: *rate_limit };
+    let add = |all: &mut Vec<Credential>| {
+        if let Some(other) = all.iter().find(|other| other.name == *name || other.proof == credential.proof) {
+            return Err(format!(
+                "the credential {0} already exists: choose another name, or run `syndic-node token revoke {0}`",
+                other.name
+            ));
+        }
+        all.push(credential);
+        Ok(())
+    };
+    credentials::update(&config.access.credentials, add).map_err(said)?;
+    eprintln!("{summary}");
+    if !config.access.is_protected() {
+        eprintln!(
+            "note: the API listens only on loopback, where no credential is needed; add another address to `api`"
+        );
+    }
+    if is_certificate && config.access.client_ca.is_none() {
+        eprintln!(
+            "note: the node accepts client certificates only once `tls_client_ca` names their issuer's certificate"
+        );
+    }
+    Ok(())
+}
+
+fn list(config: &Config, is_json: bool) -> Result<(), RunError> {
+    let all = credentials::read(&config.access.credentials).map_err(said)?;
+    let certificate_name = |credential: &Credential| match &credential.proof {
+        Proof::CertificateName(name) => Some(name.clone()),
+        Proof::TokenSha256(_) => None,
+    };
+    if is_json {
+        let shown = all.iter().map(|each| {
+            let Credential { name, role, scope, created, expires, rate_limit, .. } = each;
+            json!({
+                "name": name, "role": role, "scope": scope, "created": created, "expires": expires,
+                "rate_limit": rate_limit, "certificate_name": certificate_name(each),
+            })
+        });
+        println!("{}", json!({"credentials": shown.collect::<Vec<_>>()}));
+    } else if all.is_empty() {
+        println!("no credentials; create one with `syndic-node token create`");
+    } else {
+        let width = all.iter().map(|each| each.name.len()).max().unwrap_or_default().max(4);
+        println!("{:<width$}  {:<11}  {:<9}  {:<30}  SCOPE", "NAME", "KIND", "ROLE", "EXPIRES");
+        for each in &all {
+            let kind = if certificate_name(each).is_some() { "certificate" } else { "token" };
+            let until = Timestamp::new(each.expires.0);
+            let expires = format!("{}{}", utc(until), if until <= real_time() { " (expired)" } else { "" });
+            println!("{:<width$}  {kind:<11}  {:<9}  {expires:<30}  {}", each.name, each.role, each.scope);
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,57 @@
+//! SIGHUP: the node reads its peers, log level, certificates and credentials again. If anything is invalid, it goes on as before.
+
+use crate::logging;
+use std::sync::Arc;
+use syndic_api::access::Access;
+use syndic_node_core::chain::members::{self, Addresses, NamedKeys};
+use syndic_node_core::config::Config;
+use syndic_node_core::context::Shared;
+use syndic_node_core::process::run_error::{RunError, said};
+use tokio::signal::unix::Signal;
+use tokio::sync::watch;
+
+/// The keys that take effect without a restart.
+const RELOADED: [&str; 7] =
+    ["peers", "log_level", "tls_certificate", "tls_key", "tls_client_ca", "public_tls_certificate", "public_tls_key"];
+
+pub(super) struct Reloader {
+    pub(super) started_with: Config,
+    pub(super) shared: Arc<Shared>,
+    pub(super) access: Arc<Access>,
+    pub(super) peers: watch::Sender<(Addresses, NamedKeys)>,
+}
+
+impl Reloader {
+    pub(super) async fn on(self, mut hangups: Signal) {
+        let (mut stopping, this) = (self.shared.stopping.clone(), Arc::new(self));
+        loop {
+            tokio::select! {
+                Some(()) = hangups.recv() => {}
+                _ = stopping.wait_for(|stops| *stops) => return,
+            }
+            let reloader = this.clone();
+            let reloaded =
+                tokio::task::spawn_blocking(move || reloader.reload()).await.unwrap_or_else(|error| Err(said(error)));
+            this.access.note_reload(reloaded.is_ok());
+            if let Err(error) = reloaded {
+                tracing::error!("the reload failed, and the node keeps its previous settings: {error}");
+            }
+        }
+    }
+
+    fn reload(&self) -> Result<(), RunError> {
+        let (config, store) = (self.started_with.reload().map_err(said)?, &self.shared.store);
+        let named_keys =
+            members::unknown_keys(store, &members::named_keys(&config, self.shared.chain, store.head().height))?;
+        self.access.reload(&config.access)?;
+        self.peers.send_replace((config.peers.clone(), named_keys));
+        logging::set_level(config.log_level);
+        tracing::info!("reloaded the peers, log level, certificates and credentials");
+        for ((key, before, _), (_, now, _)) in self.started_with.effective.iter().zip(&config.effective) {
+            if before != now && !RELOADED.contains(key) {
+                tracing::warn!("the new value of `{key}` takes effect only after a restart");
+            }
+        }
+        Ok(())
+    }
+}
