@@ -1,7 +1,17 @@
-# Prometheus alert rules for Syndic nodes. They expect the scrape job to be named "syndic".
+# Prometheus alert rules for Syndic nodes. The scrape job must be named "syndic".
+# Severity "critical" should page an operator; "warning" should open a ticket.
 groups:
-  - name: syndic
+  - name: syndic-availability
     rules:
+      - alert: SyndicNodeDown
+        expr: up{job="syndic"} == 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Prometheus cannot scrape {{ $labels.instance }}"
+          runbook: docs/operate/alerts.md#syndicnodedown
+
       - alert: SyndicQuorumLost
         expr: syndic_quorum_weight_connected{job="syndic"} < syndic_quorum_weight_required{job="syndic"}
         for: 15s
@@ -10,3 +20,257 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is not connected to a quorum of validators"
           runbook: docs/operate/alerts.md#syndicquorumlost
+
+      # An idle chain makes a block every idle_interval, 15 seconds by default.
+      - alert: SyndicChainStalled
+        expr: changes(syndic_height{job="syndic"}[2m]) == 0 and up{job="syndic"} == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} has executed no block for 3 minutes"
+          runbook: docs/operate/alerts.md#syndicchainstalled
+
+      - alert: SyndicNodeFault
+        expr: syndic_fault{job="syndic"} == 1
+        for: 15s
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} has stopped work because of a fault"
+          runbook: docs/operate/alerts.md#syndicnodefault
+
+      # A lost quorum has its own alert.
+      - alert: SyndicNodeProblem
+        expr: |
+          syndic_problem{job="syndic"} == 1
+          unless syndic_quorum_weight_connected{job="syndic"} < syndic_quorum_weight_required{job="syndic"}
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The status of {{ $labels.instance }} reports a problem"
+          runbook: docs/operate/alerts.md#syndicnodeproblem
+
+      - alert: SyndicNodeBehind
+        expr: syndic_synced{job="syndic"} == 0 unless syndic_problem{job="syndic"} == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} is more than 2 blocks behind the network"
+          runbook: docs/operate/alerts.md#syndicnodebehind
+
+      - alert: SyndicNodeRestarting
+        expr: changes(process_start_time_seconds{job="syndic"}[30m]) >= 3
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has restarted at least 3 times in 30 minutes"
+          runbook: docs/operate/alerts.md#syndicnoderestarting
+
+      - alert: SyndicNodeWarning
+        expr: syndic_warnings{job="syndic"} > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The status of {{ $labels.instance }} lists warnings"
+          runbook: docs/operate/alerts.md#syndicnodewarning
+
+      - alert: SyndicPeerDisconnected
+        expr: syndic_peer_connected{job="syndic"} == 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} is not connected to {{ $labels.peer }}"
+          runbook: docs/operate/alerts.md#syndicpeerdisconnected
+
+  - name: syndic-consensus
+    rules:
+      # The second operand selects the nodes whose own institution is in the validator set.
+      - alert: SyndicNotVoting
+        expr: |
+          (syndic_voting{job="syndic"} == 0 unless syndic_problem{job="syndic"} == 1)
+          and on (instance) (
+            syndic_validator_leader_slots{job="syndic"}
+            and on (instance, validator)
+            label_replace(syndic_build_info{job="syndic"}, "validator", "$1", "institution", "(.+)")
+          )
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} is in the validator set but does not vote"
+          runbook: docs/operate/alerts.md#syndicnotvoting
+
+      - alert: SyndicLeftValidatorSet
+        expr: |
+          (syndic_voting{job="syndic"} == 0 and max_over_time(syndic_voting{job="syndic"}[1d]) == 1)
+          unless on (instance) (
+            syndic_validator_leader_slots{job="syndic"}
+            and on (instance, validator)
+            label_replace(syndic_build_info{job="syndic"}, "validator", "$1", "institution", "(.+)")
+          )
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} voted in the last 24 hours but is no longer in the validator set"
+          runbook: docs/operate/alerts.md#syndicleftvalidatorset
+
+      # Both gauges restart from 0 in every epoch, which increase() treats as a counter reset.
+      - alert: SyndicMissedProposals
+        expr: |
+          increase(syndic_validator_missed_proposals{job="syndic"}[15m])
+            > 0.2 * increase(syndic_validator_leader_slots{job="syndic"}[15m])
+          and increase(syndic_validator_missed_proposals{job="syndic"}[15m]) >= 3
+          and on (instance, validator)
+            label_replace(syndic_build_info{job="syndic"}, "validator", "$1", "institution", "(.+)")
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Validator {{ $labels.validator }} misses more than 20% of its leader slots"
+          runbook: docs/operate/alerts.md#syndicmissedproposals
+
+      - alert: SyndicClockOffset
+        expr: abs(syndic_clock_offset_seconds{job="syndic"}) > 0.2
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The clock of {{ $labels.instance }} differs from its peers' by more than 200 ms"
+          runbook: docs/operate/alerts.md#syndicclockoffset
+
+      - alert: SyndicEquivocation
+        expr: increase(syndic_evidence_seen_total{job="syndic"}[1h]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has seen a validator sign conflicting messages"
+          runbook: docs/operate/alerts.md#syndicequivocation
+
+      - alert: SyndicProtocolUnsupported
+        expr: syndic_protocol_wanted{job="syndic"} > syndic_protocol_known{job="syndic"}
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} does not support the approved protocol version {{ $value }}"
+          runbook: docs/operate/alerts.md#syndicprotocolunsupported
+
+      # Every epoch renews the reveal chains, so this concerns networks with epoch_length = 0.
+      - alert: SyndicRevealLinksLow
+        expr: |
+          predict_linear(syndic_reveal_links_left{job="syndic"}[6h], 14 * 86400) < 0
+          and changes(syndic_epoch{job="syndic"}[2d]) == 0
+        for: 2h
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} expects a reveal chain to run out within 14 days"
+          runbook: docs/operate/alerts.md#syndicreveallinkslow
+
+  - name: syndic-resources
+    rules:
+      - alert: SyndicDiskAlmostFull
+        expr: syndic_disk_free_bytes{job="syndic"} < 2^30
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} has less than 1 GiB of free disk space"
+          runbook: docs/operate/alerts.md#syndicdiskalmostfull
+
+      - alert: SyndicDiskFilling
+        expr: predict_linear(syndic_disk_free_bytes{job="syndic"}[6h], 4 * 86400) < 0
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: "The disk of {{ $labels.instance }} will be full within 4 days"
+          runbook: docs/operate/alerts.md#syndicdiskfilling
+
+      - alert: SyndicDiskSlow
+        expr: histogram_quantile(0.99, rate(syndic_journal_write_seconds_bucket{job="syndic"}[5m])) > 0.25
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "More than 1% of vote journal writes on {{ $labels.instance }} take over 250 ms"
+          runbook: docs/operate/alerts.md#syndicdiskslow
+
+      - alert: SyndicOpenFilesHigh
+        expr: syndic_open_files{job="syndic"} > 0.8 * syndic_open_files_max{job="syndic"}
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} uses more than 80% of its open file limit"
+          runbook: docs/operate/alerts.md#syndicopenfileshigh
+
+      - alert: SyndicStateNearlyFull
+        expr: syndic_state_entries{job="syndic"} > 0.9 * syndic_state_entries_max{job="syndic"}
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The state on {{ $labels.instance }} has more than 90% of the maximum number of entries"
+          runbook: docs/operate/alerts.md#syndicstatenearlyfull
+
+      - alert: SyndicLogLinesDropped
+        expr: |
+          increase(syndic_log_lines_dropped_total{job="syndic"}[15m]) > 0
+          or increase(syndic_access_log_lines_dropped_total{job="syndic"}[15m]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has dropped lines of its log or access log"
+          runbook: docs/operate/alerts.md#syndicloglinesdropped
+
+  - name: syndic-access
+    rules:
+      - alert: SyndicCertificateExpiring
+        expr: syndic_tls_certificate_expiry_timestamp_seconds{job="syndic"} - time() < 21 * 86400
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The {{ $labels.listener }} certificate of {{ $labels.instance }} has less than 21 days left"
+          runbook: docs/operate/alerts.md#syndiccertificateexpiring
+
+      - alert: SyndicCertificateExpiryImminent
+        expr: syndic_tls_certificate_expiry_timestamp_seconds{job="syndic"} - time() < 2 * 86400
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The {{ $labels.listener }} certificate of {{ $labels.instance }} has less than 2 days left"
+          runbook: docs/operate/alerts.md#syndiccertificateexpiryimminent
+
+      - alert: SyndicReloadFailed
+        expr: syndic_config_last_reload_successful{job="syndic"} == 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} could not reload its configuration"
+          runbook: docs/operate/alerts.md#syndicreloadfailed
+
+      # A health check answers 503 by design.
+      - alert: SyndicHttpErrors
+        expr: |
+          sum without (route, status) (
+            rate(syndic_http_requests_total{job="syndic", route!~"/health/.*", status=~"5.."}[5m])
+          )
+          > 0.05 * sum without (route, status) (
+            rate(syndic_http_requests_total{job="syndic", route!~"/health/.*"}[5m])
+          )
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "More than 5% of requests to the {{ $labels.listener }} listener of {{ $labels.instance }} fail"
+          runbook: docs/operate/alerts.md#syndichttperrors

@@ -1,0 +1,627 @@
+# Unit tests of the alert rules: promtool test rules monitoring/alerts-test.yml
+#
+# Samples are one minute apart. Each alert must be silent at first, and later fire for the instance "bad" alone.
+# The other instances stay just within the threshold, recover in time, or are exempt from the rule.
+rule_files:
+  - alerts.yml
+evaluation_interval: 1m
+tests:
+  - name: SyndicNodeDown
+    interval: 1m
+    input_series:
+      - series: up{job="syndic", instance="bad"}
+        values: 1 0x10
+      - series: up{job="syndic", instance="good"}
+        values: 1 0 1x10
+    alert_rule_test:
+      - alertname: SyndicNodeDown
+        eval_time: 0m
+        exp_alerts: []
+      - alertname: SyndicNodeDown
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: syndic, instance: bad}
+            exp_annotations:
+              summary: "Prometheus cannot scrape bad"
+              runbook: docs/operate/alerts.md#syndicnodedown
+
+  - name: SyndicQuorumLost
+    interval: 1m
+    input_series:
+      - series: syndic_quorum_weight_connected{job="syndic", instance="bad"}
+        values: 4 2x10
+      - series: syndic_quorum_weight_required{job="syndic", instance="bad"}
+        values: 3x10
+      - series: syndic_quorum_weight_connected{job="syndic", instance="good"}
+        values: 4 3x10
+      - series: syndic_quorum_weight_required{job="syndic", instance="good"}
+        values: 3x10
+    alert_rule_test:
+      - alertname: SyndicQuorumLost
+        eval_time: 1m
+        exp_alerts: []
+      - alertname: SyndicQuorumLost
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: syndic, instance: bad}
+            exp_annotations:
+              summary: "bad is not connected to a quorum of validators"
+              runbook: docs/operate/alerts.md#syndicquorumlost
+
+  - name: SyndicChainStalled
+    interval: 1m
+    input_series:
+      - series: syndic_height{job="syndic", instance="bad"}
+        values: 1 2 3x10
+      - series: up{job="syndic", instance="bad"}
+        values: 1x12
+      - series: syndic_height{job="syndic", instance="good"}
+        values: 1+4x12
+      - series: up{job="syndic", instance="good"}
+        values: 1x12
+      - series: syndic_height{job="syndic", instance="down"}
+        values: 1 2 3 3 3 3 stale
+      - series: up{job="syndic", instance="down"}
+        values: 1x5 0x6
+    alert_rule_test:
+      - alertname: SyndicChainStalled
+        eval_time: 0m
+        exp_alerts: []
+      - alertname: SyndicChainStalled
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: syndic, instance: bad}
+            exp_annotations:
+              summary: "bad has executed no block for 3 minutes"
+              runbook: docs/operate/alerts.md#syndicchainstalled
+
+  - name: SyndicNodeFault
+    interval: 1m
+    input_series:
+      - series: syndic_fault{job="syndic", instance="bad"}
+        values: 0 1x10
+      - series: syndic_fault{job="syndic", instance="good"}
+        values: 0x10
+    alert_rule_test:
+      - alertname: SyndicNodeFault
+        eval_time: 1m
+        exp_alerts: []
+      - alertname: SyndicNodeFault
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: syndic, instance: bad}
+            exp_annotations:
+              summary: "bad has stopped work because of a fault"
+              runbook: docs/operate/alerts.md#syndicnodefault
+
+  - name: SyndicNodeProblem
+    interval: 1m
+    input_series:
+      - series: syndic_problem{job="syndic", instance="bad"}
+        values: 0 1x10
+      - series: syndic_quorum_weight_connected{job="syndic", instance="bad"}
+        values: 4x10
+      - series: syndic_quorum_weight_required{job="syndic", instance="bad"}
+        values: 3x10
+      - series: syndic_problem{job="syndic", instance="good"}
+        values: 0 1 0x10
+      - series: syndic_quorum_weight_connected{job="syndic", instance="good"}
+        values: 4x10
+      - series: syndic_quorum_weight_required{job="syndic", instance="good"}
+        values: 3x10
+      - series: syndic_problem{job="syndic", instance="no-quorum"}
+        values: 1x10
+      - series: syndic_quorum_weight_connected{job="syndic", instance="no-quorum"}
+        values: 2x10
+      - series: syndic_quorum_weight_required{job="syndic", instance="no-quorum"}
+        values: 3x10
+    alert_rule_test:
+      - alertname: SyndicNodeProblem
+        eval_time: 0m
+        exp_alerts: []
+      - alertname: SyndicNodeProblem
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: syndic, instance: bad}
+            exp_annotations:
+              summary: "The status of bad reports a problem"
+              runbook: docs/operate/alerts.md#syndicnodeproblem
+
+  - name: SyndicNodeBehind
+    interval: 1m
+    input_series:
+      - series: syndic_synced{job="syndic", instance="bad"}
+        values: 0x10
+      - series: syndic_problem{job="syndic", instance="bad"}
+        values: 0x10
+      - series: syndic_synced{job="syndic", instance="good"}
+        values: 0 0 0 1x10
+      - series: syndic_problem{job="syndic", instance="good"}
+        values: 0x10
+      - series: syndic_synced{job="syndic", instance="with-problem"}
+        values: 0x10
+      - series: syndic_problem{job="syndic", instance="with-problem"}
+        values: 1x10
+    alert_rule_test:
+      - alertname: SyndicNodeBehind
+        eval_time: 4m
+        exp_alerts: []
+      - alertname: SyndicNodeBehind
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: syndic, instance: bad}
+            exp_annotations:
+              summary: "bad is more than 2 blocks behind the network"
+              runbook: docs/operate/alerts.md#syndicnodebehind
+
+  - name: SyndicNodeRestarting
+    interval: 1m
+    input_series:
+      - series: process_start_time_seconds{job="syndic", instance="bad"}
+        values: 0 60 120 180x10
+      - series: process_start_time_seconds{job="syndic", instance="good"}
+        values: 0 60 120x10
+    alert_rule_test:
+      - alertname: SyndicNodeRestarting
+        eval_time: 1m
+        exp_alerts: []
+      - alertname: SyndicNodeRestarting
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: syndic, instance: bad}
+            exp_annotations:
+              summary: "bad has restarted at least 3 times in 30 minutes"
+              runbook: docs/operate/alerts.md#syndicnoderestarting
+
+  - name: SyndicNodeWarning
+    interval: 1m
+    input_series:
+      - series: syndic_warnings{job="syndic", instance="bad"}
+        values: 1x15
+      - series: syndic_warnings{job="syndic", instance="good"}
+        values: 1x5 0x10
+    alert_rule_test:
+      - alertname: SyndicNodeWarning
+        eval_time: 9m
+        exp_alerts: []
+      - alertname: SyndicNodeWarning
+        eval_time: 11m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: syndic, instance: bad}
+            exp_annotations:
+              summary: "The status of bad lists warnings"
+              runbook: docs/operate/alerts.md#syndicnodewarning
+
+  - name: SyndicPeerDisconnected
+    interval: 1m
+    input_series:
+      - series: syndic_peer_connected{job="syndic", instance="bad", peer="CD"}
+        values: 0x15
+      - series: syndic_peer_connected{job="syndic", instance="good", peer="CD"}
+        values: 0x5 1x10
+    alert_rule_test:
+      - alertname: SyndicPeerDisconnected
+        eval_time: 9m
+        exp_alerts: []
+      - alertname: SyndicPeerDisconnected
+        eval_time: 11m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: syndic, instance: bad, peer: CD}
+            exp_annotations:
+              summary: "bad is not connected to CD"
+              runbook: docs/operate/alerts.md#syndicpeerdisconnected
+
+  - name: SyndicNotVoting
+    interval: 1m
+    input_series:
+      - series: syndic_voting{job="syndic", instance="bad"}
+        values: 1 0x10
+      - series: syndic_build_info{job="syndic", instance="bad", institution="AB"}
+        values: 1x90
+      - series: syndic_validator_leader_slots{job="syndic", instance="bad", validator="AB"}
+        values: 5x10
+      - series: syndic_voting{job="syndic", instance="good"}
+        values: 1 0 1x10
+      - series: syndic_build_info{job="syndic", instance="good", institution="AB"}
+        values: 1x90
+      - series: syndic_validator_leader_slots{job="syndic", instance="good", validator="AB"}
+        values: 5x10
+      - series: syndic_voting{job="syndic", instance="observer"}
+        values: 0x10
+      - series: syndic_build_info{job="syndic", instance="observer", institution="YZ"}
+        values: 1x10
+      - series: syndic_validator_leader_slots{job="syndic", instance="observer", validator="AB"}
+        values: 5x10
+    alert_rule_test:
+      - alertname: SyndicNotVoting
+        eval_time: 1m
+        exp_alerts: []
+      - alertname: SyndicNotVoting
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: syndic, instance: bad}
+            exp_annotations:
+              summary: "bad is in the validator set but does not vote"
+              runbook: docs/operate/alerts.md#syndicnotvoting
+
+  - name: SyndicLeftValidatorSet
+    interval: 1m
+    input_series:
+      - series: syndic_voting{job="syndic", instance="bad"}
+        values: 1 0x10
+      - series: syndic_build_info{job="syndic", instance="bad", institution="AB"}
+        values: 1x90
+      - series: syndic_validator_leader_slots{job="syndic", instance="bad", validator="AB"}
+        values: 5 stale
+      - series: syndic_validator_leader_slots{job="syndic", instance="bad", validator="CD"}
+        values: 5x10
+      - series: syndic_voting{job="syndic", instance="good"}
+        values: 1 0x10
+      - series: syndic_build_info{job="syndic", instance="good", institution="AB"}
+        values: 1x90
+      - series: syndic_validator_leader_slots{job="syndic", instance="good", validator="AB"}
+        values: 5x10
+      - series: syndic_validator_leader_slots{job="syndic", instance="good", validator="CD"}
+        values: 5x10
+      - series: syndic_voting{job="syndic", instance="observer"}
+        values: 0x10
+      - series: syndic_build_info{job="syndic", instance="observer", institution="YZ"}
+        values: 1x10
+    alert_rule_test:
+      - alertname: SyndicLeftValidatorSet
+        eval_time: 4m
+        exp_alerts: []
+      - alertname: SyndicLeftValidatorSet
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: syndic, instance: bad}
+            exp_annotations:
+              summary: "bad voted in the last 24 hours but is no longer in the validator set"
+              runbook: docs/operate/alerts.md#syndicleftvalidatorset
+
+  - name: SyndicMissedProposals
+    interval: 1m
+    input_series:
+      - series: syndic_build_info{job="syndic", instance="bad", institution="AB"}
+        values: 1x90
+      - series: syndic_validator_leader_slots{job="syndic", instance="bad", validator="AB"}
+        values: 0+10x12 0+10x12
+      - series: syndic_validator_missed_proposals{job="syndic", instance="bad", validator="AB"}
+        values: 0+3x12 0+3x12
+      - series: syndic_validator_leader_slots{job="syndic", instance="bad", validator="CD"}
+        values: 0+10x25
+      - series: syndic_validator_missed_proposals{job="syndic", instance="bad", validator="CD"}
+        values: 0+10x25
+      - series: syndic_build_info{job="syndic", instance="good", institution="AB"}
+        values: 1x90
+      - series: syndic_validator_leader_slots{job="syndic", instance="good", validator="AB"}
+        values: 0+10x12 0+10x12
+      - series: syndic_validator_missed_proposals{job="syndic", instance="good", validator="AB"}
+        values: 0+1x12 0+1x12
+      - series: syndic_validator_leader_slots{job="syndic", instance="good", validator="CD"}
+        values: 0+10x25
+      - series: syndic_validator_missed_proposals{job="syndic", instance="good", validator="CD"}
+        values: 0+10x25
+    alert_rule_test:
+      - alertname: SyndicMissedProposals
+        eval_time: 4m
+        exp_alerts: []
+      - alertname: SyndicMissedProposals
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: syndic, instance: bad, validator: AB}
+            exp_annotations:
+              summary: "Validator AB misses more than 20% of its leader slots"
+              runbook: docs/operate/alerts.md#syndicmissedproposals
+
+  - name: SyndicClockOffset
+    interval: 1m
+    input_series:
+      - series: syndic_clock_offset_seconds{job="syndic", instance="bad"}
+        values: -0.3x10
+      - series: syndic_clock_offset_seconds{job="syndic", instance="good"}
+        values: 0.15x10
+    alert_rule_test:
+      - alertname: SyndicClockOffset
+        eval_time: 4m
+        exp_alerts: []
+      - alertname: SyndicClockOffset
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: syndic, instance: bad}
+            exp_annotations:
+              summary: "The clock of bad differs from its peers' by more than 200 ms"
+              runbook: docs/operate/alerts.md#syndicclockoffset
+
+  - name: SyndicEquivocation
+    interval: 1m
+    input_series:
+      - series: syndic_evidence_seen_total{job="syndic", instance="bad"}
+        values: 0 0 1x10
+      - series: syndic_evidence_seen_total{job="syndic", instance="good"}
+        values: 1 1 0x10
+    alert_rule_test:
+      - alertname: SyndicEquivocation
+        eval_time: 1m
+        exp_alerts: []
+      - alertname: SyndicEquivocation
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: syndic, instance: bad}
+            exp_annotations:
+              summary: "bad has seen a validator sign conflicting messages"
+              runbook: docs/operate/alerts.md#syndicequivocation
+
+  - name: SyndicProtocolUnsupported
+    interval: 1m
+    input_series:
+      - series: syndic_protocol_wanted{job="syndic", instance="bad"}
+        values: 4x10
+      - series: syndic_protocol_known{job="syndic", instance="bad"}
+        values: 3x10
+      - series: syndic_protocol_wanted{job="syndic", instance="good"}
+        values: 3x10
+      - series: syndic_protocol_known{job="syndic", instance="good"}
+        values: 3x10
+    alert_rule_test:
+      - alertname: SyndicProtocolUnsupported
+        eval_time: 4m
+        exp_alerts: []
+      - alertname: SyndicProtocolUnsupported
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: syndic, instance: bad}
+            exp_annotations:
+              summary: "bad does not support the approved protocol version 4"
+              runbook: docs/operate/alerts.md#syndicprotocolunsupported
+
+  - name: SyndicRevealLinksLow
+    interval: 1m
+    input_series:
+      - series: syndic_reveal_links_left{job="syndic", instance="bad"}
+        values: 2000000-150x200
+      - series: syndic_epoch{job="syndic", instance="bad"}
+        values: 0x200
+      - series: syndic_reveal_links_left{job="syndic", instance="good"}
+        values: 2000000-1x200
+      - series: syndic_epoch{job="syndic", instance="good"}
+        values: 0x200
+      - series: syndic_reveal_links_left{job="syndic", instance="with-epochs"}
+        values: 2000000-150x200
+      - series: syndic_epoch{job="syndic", instance="with-epochs"}
+        values: 1x59 2x59 3x59 4x59
+    alert_rule_test:
+      - alertname: SyndicRevealLinksLow
+        eval_time: 119m
+        exp_alerts: []
+      - alertname: SyndicRevealLinksLow
+        eval_time: 180m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: syndic, instance: bad}
+            exp_annotations:
+              summary: "bad expects a reveal chain to run out within 14 days"
+              runbook: docs/operate/alerts.md#syndicreveallinkslow
+
+  - name: SyndicDiskAlmostFull
+    interval: 1m
+    input_series:
+      - series: syndic_disk_free_bytes{job="syndic", instance="bad"}
+        values: 1000000000x10
+      - series: syndic_disk_free_bytes{job="syndic", instance="good"}
+        values: 1100000000x10
+    alert_rule_test:
+      - alertname: SyndicDiskAlmostFull
+        eval_time: 0m
+        exp_alerts: []
+      - alertname: SyndicDiskAlmostFull
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: syndic, instance: bad}
+            exp_annotations:
+              summary: "bad has less than 1 GiB of free disk space"
+              runbook: docs/operate/alerts.md#syndicdiskalmostfull
+
+  - name: SyndicDiskFilling
+    interval: 1m
+    input_series:
+      - series: syndic_disk_free_bytes{job="syndic", instance="bad"}
+        values: 50000000000-10000000x90
+      - series: syndic_disk_free_bytes{job="syndic", instance="good"}
+        values: 50000000000-5000000x90
+    alert_rule_test:
+      - alertname: SyndicDiskFilling
+        eval_time: 59m
+        exp_alerts: []
+      - alertname: SyndicDiskFilling
+        eval_time: 70m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: syndic, instance: bad}
+            exp_annotations:
+              summary: "The disk of bad will be full within 4 days"
+              runbook: docs/operate/alerts.md#syndicdiskfilling
+
+  - name: SyndicDiskSlow
+    interval: 1m
+    input_series:
+      - series: syndic_journal_write_seconds_bucket{job="syndic", instance="bad", le="0.25"}
+        values: 0+950x20
+      - series: syndic_journal_write_seconds_bucket{job="syndic", instance="bad", le="0.5"}
+        values: 0+1000x20
+      - series: syndic_journal_write_seconds_bucket{job="syndic", instance="bad", le="+Inf"}
+        values: 0+1000x20
+      - series: syndic_journal_write_seconds_bucket{job="syndic", instance="good", le="0.25"}
+        values: 0+995x20
+      - series: syndic_journal_write_seconds_bucket{job="syndic", instance="good", le="0.5"}
+        values: 0+1000x20
+      - series: syndic_journal_write_seconds_bucket{job="syndic", instance="good", le="+Inf"}
+        values: 0+1000x20
+    alert_rule_test:
+      - alertname: SyndicDiskSlow
+        eval_time: 9m
+        exp_alerts: []
+      - alertname: SyndicDiskSlow
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: syndic, instance: bad}
+            exp_annotations:
+              summary: "More than 1% of vote journal writes on bad take over 250 ms"
+              runbook: docs/operate/alerts.md#syndicdiskslow
+
+  - name: SyndicOpenFilesHigh
+    interval: 1m
+    input_series:
+      - series: syndic_open_files{job="syndic", instance="bad"}
+        values: 850x10
+      - series: syndic_open_files_max{job="syndic", instance="bad"}
+        values: 1024x10
+      - series: syndic_open_files{job="syndic", instance="good"}
+        values: 800x10
+      - series: syndic_open_files_max{job="syndic", instance="good"}
+        values: 1024x10
+    alert_rule_test:
+      - alertname: SyndicOpenFilesHigh
+        eval_time: 4m
+        exp_alerts: []
+      - alertname: SyndicOpenFilesHigh
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: syndic, instance: bad}
+            exp_annotations:
+              summary: "bad uses more than 80% of its open file limit"
+              runbook: docs/operate/alerts.md#syndicopenfileshigh
+
+  - name: SyndicStateNearlyFull
+    interval: 1m
+    input_series:
+      - series: syndic_state_entries{job="syndic", instance="bad"}
+        values: 910x20
+      - series: syndic_state_entries_max{job="syndic", instance="bad"}
+        values: 1000x20
+      - series: syndic_state_entries{job="syndic", instance="good"}
+        values: 890x20
+      - series: syndic_state_entries_max{job="syndic", instance="good"}
+        values: 1000x20
+    alert_rule_test:
+      - alertname: SyndicStateNearlyFull
+        eval_time: 14m
+        exp_alerts: []
+      - alertname: SyndicStateNearlyFull
+        eval_time: 16m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: syndic, instance: bad}
+            exp_annotations:
+              summary: "The state on bad has more than 90% of the maximum number of entries"
+              runbook: docs/operate/alerts.md#syndicstatenearlyfull
+
+  - name: SyndicLogLinesDropped
+    interval: 1m
+    input_series:
+      - series: syndic_log_lines_dropped_total{job="syndic", instance="bad"}
+        values: 0x10
+      - series: syndic_access_log_lines_dropped_total{job="syndic", instance="bad"}
+        values: 0 0 3x10
+      - series: syndic_log_lines_dropped_total{job="syndic", instance="good"}
+        values: 7x10
+      - series: syndic_access_log_lines_dropped_total{job="syndic", instance="good"}
+        values: 7x10
+    alert_rule_test:
+      - alertname: SyndicLogLinesDropped
+        eval_time: 1m
+        exp_alerts: []
+      - alertname: SyndicLogLinesDropped
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: syndic, instance: bad}
+            exp_annotations:
+              summary: "bad has dropped lines of its log or access log"
+              runbook: docs/operate/alerts.md#syndicloglinesdropped
+
+  - name: SyndicCertificateExpiring
+    interval: 1m
+    input_series:
+      - series: syndic_tls_certificate_expiry_timestamp_seconds{job="syndic", instance="bad", listener="api"}
+        values: 1728000x10
+      - series: syndic_tls_certificate_expiry_timestamp_seconds{job="syndic", instance="good", listener="api"}
+        values: 1900800x10
+    alert_rule_test:
+      - alertname: SyndicCertificateExpiring
+        eval_time: 4m
+        exp_alerts: []
+      - alertname: SyndicCertificateExpiring
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: syndic, instance: bad, listener: api}
+            exp_annotations:
+              summary: "The api certificate of bad has less than 21 days left"
+              runbook: docs/operate/alerts.md#syndiccertificateexpiring
+
+  - name: SyndicCertificateExpiryImminent
+    interval: 1m
+    input_series:
+      - series: syndic_tls_certificate_expiry_timestamp_seconds{job="syndic", instance="bad", listener="api"}
+        values: 86400x10
+      - series: syndic_tls_certificate_expiry_timestamp_seconds{job="syndic", instance="good", listener="api"}
+        values: 259200x10
+    alert_rule_test:
+      - alertname: SyndicCertificateExpiryImminent
+        eval_time: 4m
+        exp_alerts: []
+      - alertname: SyndicCertificateExpiryImminent
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: syndic, instance: bad, listener: api}
+            exp_annotations:
+              summary: "The api certificate of bad has less than 2 days left"
+              runbook: docs/operate/alerts.md#syndiccertificateexpiryimminent
+
+  - name: SyndicReloadFailed
+    interval: 1m
+    input_series:
+      - series: syndic_config_last_reload_successful{job="syndic", instance="bad"}
+        values: 0x10
+      - series: syndic_config_last_reload_successful{job="syndic", instance="good"}
+        values: 0 0 1x10
+    alert_rule_test:
+      - alertname: SyndicReloadFailed
+        eval_time: 4m
+        exp_alerts: []
+      - alertname: SyndicReloadFailed
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: syndic, instance: bad}
+            exp_annotations:
+              summary: "bad could not reload its configuration"
+              runbook: docs/operate/alerts.md#syndicreloadfailed
+
+  - name: SyndicHttpErrors
+    interval: 1m
+    input_series:
+      - series: syndic_http_requests_total{job="syndic",instance="bad",listener="api",route="/v1/status",status="200"}
+        values: 0+90x10
+      - series: syndic_http_requests_total{job="syndic",instance="bad",listener="api",route="/v1/status",status="500"}
+        values: 0+10x10
+      - series: syndic_http_requests_total{job="syndic",instance="bad",listener="api",route="/v1/status",status="401"}
+        values: 0+50x10
+      - series: >-
+          syndic_http_requests_total{job="syndic",instance="bad",listener="api",route="/health/ready",status="503"}
+        values: 0+50x10
+      - series: syndic_http_requests_total{job="syndic",instance="good",listener="api",route="/v1/status",status="200"}
+        values: 0+99x10
+      - series: syndic_http_requests_total{job="syndic",instance="good",listener="api",route="/v1/status",status="500"}
+        values: 0+1x10
+      - series: syndic_http_requests_total{job="syndic",instance="good",listener="api",route="/v1/status",status="401"}
+        values: 0+50x10
+      - series: >-
+          syndic_http_requests_total{job="syndic",instance="good",listener="api",route="/health/ready",status="503"}
+        values: 0+50x10
+    alert_rule_test:
+      - alertname: SyndicHttpErrors
+        eval_time: 4m
+        exp_alerts: []
+      - alertname: SyndicHttpErrors
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: syndic, instance: bad, listener: api}
+            exp_annotations:
+              summary: "More than 5% of requests to the api listener of bad fail"
+              runbook: docs/operate/alerts.md#syndichttperrors
