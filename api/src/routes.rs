@@ -98,7 +98,7 @@ routed! {
     get routes::BLOCK => blocks::get_block (Read, Scoped, Private);
     get routes::VALIDATORS => validators::list_validators (Read, Open, Private);
     get routes::ELECTION => elections::hold_election (Read, Open, Private);
-    get routes::PROOF_BALANCE => proofs::prove_balance (Read, OfQuery(&["account"]), Signed);
+    get routes::PROOF_BALANCE => proofs::prove_balance (Read, OfQuery(&["account"]), Private);
     get routes::PROOF_RECEIPT => proofs::prove_receipt (Read, Scoped, Signed);
     get routes::PROOF_STEPS => proofs::list_steps (Read, Open, Public);
     get routes::AUDIT => audit::get_audit (Audit, Everybody, Private);

@@ -116,6 +116,11 @@ impl AssetBook {
         }
     }
 
+    /// Adds an asset whose decimals the user stated.
+    pub(crate) fn add(&mut self, asset: AssetCode, decimals: u8) {
+        self.decimals.entry(asset.to_string()).or_insert(decimals);
+    }
+
     /// The decimals of an asset.
     pub(crate) fn decimals(&self, asset: &str) -> Result<u8, Failure> {
         self.decimals.get(asset).copied().ok_or_else(|| {

@@ -158,6 +158,9 @@ impl From<ClientError> for Failure {
             }
             ClientError::Unreachable { .. } => Self::new(Exit::Unreachable, text)
                 .hint("check that the node is running, or choose another node with --node or SYNDIC_NODE"),
+            ClientError::Interrupted { reason, .. } if reason.contains("invalid HTTP version") => {
+                Self::new(Exit::Unreachable, text).hint("if this port uses TLS, begin the URL with https://")
+            }
             // Asking changes nothing, so nothing is unknown: there is just no answer.
             ClientError::Interrupted { .. } => {
                 Self::new(Exit::Unreachable, text).hint("it is safe to run the command again")

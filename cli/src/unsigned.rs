@@ -38,6 +38,11 @@ pub(crate) struct Summary<'a> {
     chain: String,
     valid_until: Whole,
     meaning: Vec<String>,
+    /// The assets whose decimals in `meaning` are only what the file says.
+    unverified_decimals: BTreeMap<String, u8>,
+    /// The sentences with those assets in minor units.
+    #[serde(skip)]
+    certain: Vec<String>,
     instructions: Vec<InstructionFields>,
     signers: Vec<String>,
     /// The signers that have not signed yet.
@@ -47,7 +52,9 @@ pub(crate) struct Summary<'a> {
 }
 
 impl<'a> Summary<'a> {
-    pub(crate) fn of(path: &'a Path, file: &TransactionFile) -> Self {
+    /// With the decimals that this machine knows by itself.
+    pub(crate) fn of(path: &'a Path, file: &TransactionFile, known: &AssetBook) -> Self {
+        let unverified = file.decimals.iter().filter(|(asset, _)| known.known_decimals(asset.as_str()).is_none());
         let (content, decimals_of) = (file.content(), |asset| file.decimals.get(&asset).copied());
         Self {
             file: path,
@@ -55,6 +62,8 @@ impl<'a> Summary<'a> {
             chain: content.chain.to_string(),
             valid_until: Whole(content.valid_until.get()),
             meaning: content.instructions.iter().map(|each| describe(each, &Money::new(&decimals_of))).collect(),
+            unverified_decimals: unverified.map(|(asset, decimals)| (asset.to_string(), *decimals)).collect(),
+            certain: content.instructions.iter().map(|each| known.describe(each)).collect(),
             instructions: content.instructions.iter().map(InstructionFields::from).collect(),
             signers: content.signers.iter().map(ToString::to_string).collect(),
             missing: file.missing().iter().map(ToString::to_string).collect(),
@@ -75,8 +84,18 @@ impl<'a> Summary<'a> {
                 if self.missing.contains(key) { "not signed" } else { "signed" }
             ));
         }
-        for (number, (sentence, fields)) in (1..).zip(self.meaning.iter().zip(&self.instructions)) {
-            lines.push(format!("\n{number:>2}. {sentence}"));
+        let claims: Vec<String> = self
+            .unverified_decimals
+            .iter()
+            .map(|(asset, decimals)| format!("{asset} has {decimals} decimals"))
+            .collect();
+        for (number, ((certain, claimed), fields)) in
+            (1..).zip(self.certain.iter().zip(&self.meaning).zip(&self.instructions))
+        {
+            lines.push(format!("\n{number:>2}. {certain}"));
+            if certain != claimed && !claims.is_empty() {
+                lines.push(format!("    only if {}, as the file claims: {claimed}", claims.join(" and ")));
+            }
             lines.push(format!(
                 "    exact fields, amounts in minor units: {}",
                 serde_json::to_string(fields).unwrap_or_default()
@@ -89,7 +108,9 @@ impl<'a> Summary<'a> {
     pub(crate) fn next_step(&self) -> String {
         match (self.missing.len(), self.file.display()) {
             (0, file) => format!("all signatures are present; send it with: syndic submit {file}"),
-            (count, file) => format!("{count} signature(s) missing; each signer runs: syndic sign {file} --key FILE"),
+            (count, file) => format!(
+                "{count} signature(s) missing; each signer runs `syndic sign {file} --key FILE`, and `syndic submit` combines signed copies"
+            ),
         }
     }
 }
@@ -115,7 +136,7 @@ pub(crate) fn create(
     write_new(path, &file).map_err(|error| {
         Failure::usage(format!("{}: {error}", path.display())).hint("a transaction file is never overwritten")
     })?;
-    let summary = Summary { secret, ..Summary::of(path, &file) };
+    let summary = Summary { secret, ..Summary::of(path, &file, &assets.paying_in("")) };
     global.answer(&summary, || {
         let code =
             if let Some(Secret::VoucherCode(code)) = secret { format!("code:  {code}\n") } else { String::new() };

@@ -145,8 +145,13 @@ impl Client {
         let _ = rustls::crypto::ring::default_provider().install_default();
         let nodes = urls.iter().map(|url| base(url)).collect::<Result<Vec<_>, _>>()?;
         let first = nodes.first().ok_or_else(|| ClientError::Address { url: String::new() })?;
+        let mut http = reqwest::Client::builder().connect_timeout(CONNECT_TIMEOUT).no_proxy();
+        if !nodes.iter().any(|node| node.starts_with("https://")) {
+            // The system may have no CA certificates, and reading them takes time.
+            http = http.tls_certs_only([]);
+        }
         let http = options
-            .http(reqwest::Client::builder().connect_timeout(CONNECT_TIMEOUT).no_proxy())?
+            .http(http)?
             .build()
             .map_err(|error| ClientError::Answer { url: first.clone(), reason: chain_of(&error) })?;
         let (credentials, (min_height, current, chain)) = (address::Credentials::of(urls), Default::default());

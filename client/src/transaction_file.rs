@@ -45,7 +45,9 @@ pub enum TransactionFileError {
     #[error("the signature of {0} is invalid: the file was changed after it was signed")]
     Signature(PublicKey),
     /// Two files are of different transactions.
-    #[error("the files hold different transactions, so their signatures cannot be combined")]
+    #[error(
+        "the files hold different transactions or state different decimals, so their signatures cannot be combined"
+    )]
     Different,
 }
 
@@ -127,7 +129,7 @@ impl TransactionFile {
     /// # Errors
     /// It is of another transaction.
     pub fn combine(&mut self, other: Self) -> Result<(), TransactionFileError> {
-        if other.content != self.content {
+        if (&other.content, &other.decimals) != (&self.content, &self.decimals) {
             return Err(TransactionFileError::Different);
         }
         self.signatures.extend(other.signatures);

@@ -183,6 +183,16 @@ pub async fn run(config: Config, api_workers: &tokio::runtime::Handle) -> Result
     tokio::spawn(peer_admission::admit(running.shared.clone(), own_key, reloaded_peers));
     let reloader = reload::Reloader { started_with: config.clone(), shared: running.shared.clone(), access, peers };
     tokio::spawn(reloader.on(hangups));
+    for endpoint in config
+        .access
+        .api
+        .iter()
+        .skip(1)
+        .chain(&config.access.metrics)
+        .chain(config.access.public.iter().map(|public| &public.endpoint))
+    {
+        tracing::info!("also listening on {endpoint}");
+    }
     watchdog.follow(&running.shared);
     systemd::ready("running");
     tracing::info!(api = %config.api, listen = %config.listen, institution = %config.institution, chain = %running.shared.chain, "running");

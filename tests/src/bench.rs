@@ -17,4 +17,5 @@ pub mod members;
 pub mod meters;
 pub mod report;
 pub mod sustained;
+pub mod tls;
 pub mod watch;

@@ -90,7 +90,8 @@ async function main() {
     show('form', false);
     try {
       const status = await act(giftClaim(key, to), [key]);
-      receive(status.postings.find((posting) => posting.account && posting.account !== gift.from).account, fresh);
+      // The public listener leaves the postings out.
+      receive(status.content.meaning[0].match(/[A-Z]{2,8}\d\d-\d+/)[0], fresh);
       gift = await ask(path);
     } catch (error) {
       gift = await ask(path).catch(() => gift);

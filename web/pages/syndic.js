@@ -192,7 +192,7 @@ export async function sign(chain, instructions, keys) {
 
 /** Asks the node; an error has the node's own words. */
 export async function ask(path, options) {
-  const answer = await fetch(path, { ...options, referrerPolicy: 'no-referrer', cache: 'no-store' });
+  const answer = await fetch(new URL(`..${path}`, import.meta.url), { ...options, referrerPolicy: 'no-referrer', cache: 'no-store' });
   const body = await answer.json();
   // As a rule a page sends one instruction at a time.
   const detail = (body.detail ?? body.title)?.replace(/^instruction 0: /, '');

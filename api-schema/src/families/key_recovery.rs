@@ -101,9 +101,9 @@ impl FamilyJson for InstructionJson {
         let institution = account.institution;
         match action {
             Action::Start { keys, delay } => format!(
-                "{institution} starts to replace the keys of {account} with {}; the holder has {} hours to object",
+                "{institution} starts to replace the keys of {account} with {}; the holder has {} days to object",
                 keys_text(keys),
-                delay / 3_600_000
+                delay / 86_400_000
             ),
             Action::Object => format!("the holder of {account} objects to the key recovery"),
             Action::Withdraw => format!("{institution} withdraws the key recovery of {account}"),

@@ -6,6 +6,7 @@ use super::caller::{Caller, Role, Scope, forbidden, unauthenticated};
 use super::credentials::{Proof, TOKEN_PREFIX};
 use super::observe::{Identified, client_of};
 use super::policy::{Data, Right, Rule};
+use super::rate_limit::{OpenRequest, OpenRequests};
 use super::{Access, Listener, real_time, signed_read};
 use crate::server::connection_limit::is_endless;
 use crate::server::error::{Failure, parsed};
@@ -24,6 +25,7 @@ use syndic_api_schema::access::{MIN_HEIGHT_HEADER, SIGNED_READ_SCHEME, SignedRea
 use syndic_api_schema::instruction::{actor_text, parse_actor};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::problem::ProblemKind;
+use syndic_api_schema::routes;
 use syndic_node_core::context::Shared;
 use syndic_types::instruction::Actor;
 use tokio::sync::Semaphore;
@@ -32,7 +34,10 @@ const RECHECK: Duration = Duration::from_secs(1);
 /// How long a request waits for the height that it names.
 const HEIGHT_PATIENCE: Duration = Duration::from_secs(10);
 /// Requests that wait for a height at a time, so that they never take all connections; a further one is refused at once.
-const HEIGHT_WAITS_MAX: usize = 128;
+const HEIGHT_WAITS_MAX: usize = 256;
+/// The event streams and waiting reads of one credential and of one visitor: half and a sixteenth of what a listener has.
+const OPEN_PER_CREDENTIAL_MAX: usize = 128;
+const OPEN_PER_VISITOR_MAX: usize = 16;
 
 /// The rule of a method and route; none if nobody but the local operator may call it.
 pub(crate) type Rules = fn(&Method, &str) -> Option<Rule>;
@@ -44,6 +49,7 @@ pub(crate) struct Gate {
     shared: Arc<Shared>,
     rules: Rules,
     height_waits: Semaphore,
+    open: OpenRequests,
 }
 
 /// What a request presents.
@@ -53,6 +59,9 @@ enum Presented {
     Certificate(Vec<Vec<u8>>),
     Signed(Box<SignedRead>),
 }
+
+/// What an admitted request presented, and its place among its caller's long requests.
+type Admitted = (Presented, Option<OpenRequest>);
 
 /// A credential that is valid now.
 struct Verified {
@@ -65,7 +74,7 @@ struct Verified {
 pub(crate) async fn enforce(State(gate): State<Arc<Gate>>, mut request: Request, next: Next) -> Response {
     let mut identified = Identified::default();
     let mut response = match gate.admit(&mut request, &mut identified).await {
-        Ok(presented) => gate.clone().while_valid(presented, next.run(request).await),
+        Ok(admitted) => gate.clone().while_valid(admitted, next.run(request).await),
         Err(failure) => failure.into_response(),
     };
     if response.status() == StatusCode::UNAUTHORIZED {
@@ -78,13 +87,23 @@ pub(crate) async fn enforce(State(gate): State<Arc<Gate>>, mut request: Request,
 
 impl Gate {
     pub(crate) fn new(access: Arc<Access>, listener: Listener, shared: Arc<Shared>, rules: Rules) -> Self {
-        Self { access, listener, shared, rules, height_waits: Semaphore::new(HEIGHT_WAITS_MAX) }
+        Self {
+            access,
+            listener,
+            shared,
+            rules,
+            height_waits: Semaphore::new(HEIGHT_WAITS_MAX),
+            open: OpenRequests::default(),
+        }
     }
 
-    async fn admit(&self, request: &mut Request, identified: &mut Identified) -> Result<Presented, Failure> {
+    async fn admit(&self, request: &mut Request, identified: &mut Identified) -> Result<Admitted, Failure> {
         let route = request.extensions().get::<MatchedPath>().cloned();
         let rule = route.as_ref().and_then(|route| (self.rules)(request.method(), route.as_str()));
-        let (presented, caller) = match self.listener {
+        let is_long = route.as_ref().is_some_and(|route| route.as_str() == routes::EVENTS)
+            || matches!(self.awaited_height(request.headers()), Ok(Some(_)));
+        let enter = |caller: &String, limit| is_long.then(|| self.open.open(caller.clone(), limit)).transpose();
+        let ((presented, caller), open) = match self.listener {
             Listener::Metrics if !rule.is_some_and(|Rule(right, ..)| right == Right::Monitor) => {
                 return Err(Failure::not_found(
                     "the metrics listener serves only /metrics, /health/live and /health/ready",
@@ -93,20 +112,20 @@ impl Gate {
             Listener::Local | Listener::Metrics => {
                 self.await_height(request.headers()).await?;
                 request.extensions_mut().insert(Caller { role: Some(Role::Operator), scope: Scope::All });
-                return Ok(Presented::Nothing);
+                return Ok((Presented::Nothing, None));
             }
             Listener::Protected => {
                 let presented = credential_of(request)?;
                 let Verified { name, role, scope, rate_limit } = self.verify(&presented).await?;
                 identified.credential = Some(name.clone());
-                self.access.limits.check(name, rate_limit.unwrap_or(self.access.config.rate_limit))?;
-                (presented, Caller { role: Some(role), scope })
+                self.access.limits.check(name.clone(), rate_limit.unwrap_or(self.access.config.rate_limit))?;
+                ((presented, Caller { role: Some(role), scope }), enter(&name, OPEN_PER_CREDENTIAL_MAX)?)
             }
             Listener::Public => {
-                self.limit_visitor(request)?;
+                let open = enter(&self.limit_visitor(request)?, OPEN_PER_VISITOR_MAX)?;
                 // The wait comes first: the account or its key may be new in that block.
                 self.await_height(request.headers()).await?;
-                self.visitor(request, identified)?
+                (self.visitor(request, identified)?, open)
             }
         };
         let Some(route) = route else { return Err(guard::no_such_path(request.uri().clone()).await) };
@@ -116,7 +135,7 @@ impl Gate {
         rule.check(&caller, matches!(presented, Presented::Signed(_)), &subjects)?;
         self.await_height(request.headers()).await?;
         request.extensions_mut().insert(caller);
-        Ok(presented)
+        Ok((presented, open))
     }
 
     async fn verify(&self, presented: &Presented) -> Result<Verified, Failure> {
@@ -149,14 +168,16 @@ impl Gate {
         Ok(Verified { name, role: credential.role, scope, rate_limit: credential.rate_limit })
     }
 
-    fn limit_visitor(&self, request: &Request) -> Result<(), Failure> {
+    /// Counts a visitor's request, and returns the name by which the visitor is limited.
+    fn limit_visitor(&self, request: &Request) -> Result<String, Failure> {
         // One subscriber has a whole /64.
         let network = client_of(&self.access, self.listener, request).map(|client| match client {
             IpAddr::V6(address) => IpAddr::V6(Ipv6Addr::from_bits(address.to_bits() >> 64 << 64)),
             IpAddr::V4(_) => client,
         });
         let rate = self.access.config.public.as_ref().map_or(0, |public| public.rate_limit);
-        self.access.limits.check(format!("visitor {network:?}"), rate)
+        let name = format!("visitor {network:?}");
+        self.access.limits.check(name.clone(), rate).map(|()| name)
     }
 
     fn visitor(&self, request: &Request, identified: &mut Identified) -> Result<(Presented, Caller), Failure> {
@@ -171,9 +192,15 @@ impl Gate {
         Ok((Presented::Signed(Box::new(read)), Caller { role: None, scope: Scope::of_accounts([read.claim.account]) }))
     }
 
-    async fn await_height(&self, headers: &HeaderMap) -> Result<(), Failure> {
-        let Some(text) = headers.get(MIN_HEIGHT_HEADER) else { return Ok(()) };
+    /// The height that a request names, unless the node has reached it.
+    fn awaited_height(&self, headers: &HeaderMap) -> Result<Option<u64>, Failure> {
+        let Some(text) = headers.get(MIN_HEIGHT_HEADER) else { return Ok(None) };
         let Whole(wanted) = parsed(MIN_HEIGHT_HEADER, text.to_str().unwrap_or_default())?;
+        Ok(Some(wanted).filter(|wanted| *wanted > *self.shared.executed.borrow()))
+    }
+
+    async fn await_height(&self, headers: &HeaderMap) -> Result<(), Failure> {
+        let Some(wanted) = self.awaited_height(headers)? else { return Ok(()) };
         let mut executed = self.shared.executed.clone();
         if let Ok(_waiting) = self.height_waits.try_acquire() {
             let _ = tokio::time::timeout(HEIGHT_PATIENCE, executed.wait_for(|height| *height >= wanted)).await;
@@ -190,12 +217,12 @@ impl Gate {
     }
 
     /// Ends an event stream when its credential no longer holds.
-    fn while_valid(self: Arc<Self>, presented: Presented, response: Response) -> Response {
+    fn while_valid(self: Arc<Self>, (presented, open): Admitted, response: Response) -> Response {
         if !is_endless(&response) || matches!(presented, Presented::Nothing) {
             return response;
         }
         let ended = async move {
-            let mut first = None;
+            let (mut first, _open) = (None, open);
             loop {
                 let granted = match &presented {
                     Presented::Signed(read) => signed_read::check_key(&self.shared, read).map(|()| None),
@@ -230,7 +257,7 @@ fn credential_of(request: &Request) -> Result<Presented, Failure> {
         let token = authorization(request.headers(), "Bearer").ok_or_else(no_credential)?;
         return Ok(Presented::Bearer(token.to_owned()));
     }
-    let chain = request.extensions().get::<TlsInfo>().map(|tls| tls.peer_certificates.clone());
+    let chain = request.extensions().get::<Arc<TlsInfo>>().map(|tls| tls.peer_certificates.clone());
     chain.filter(|chain| !chain.is_empty()).map(Presented::Certificate).ok_or_else(no_credential)
 }
 

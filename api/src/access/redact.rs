@@ -23,7 +23,8 @@ use syndic_types::transaction::Transaction;
 /// Stands in place of an instruction that the caller may not see.
 const HIDDEN: &str = "an instruction that concerns other accounts";
 /// The refusals whose messages tell of an account's balances, and what is said instead.
-const TELLING: [(&str, &str); 3] = [
+const TELLING: [(&str, &str); 4] = [
+    ("account_has_incoming_holds", "the account cannot be closed: holds in its favour are open"),
     ("short", "insufficient funds"),
     ("required_balance", "balance condition not met"),
     ("account_not_empty", "the account cannot be closed: it still holds assets"),
@@ -143,21 +144,27 @@ impl Scope {
 }
 
 impl Caller {
-    /// Refuses a transaction that acts for somebody outside the scope, or asks about their balance. A visitor has no scope to
-    /// submit in: the signatures alone decide, and a condition may name only an account that signs.
+    /// Refuses a transaction that acts for somebody outside the scope, or asks about their balance. For a visitor the signatures
+    /// alone decide who acts, but a condition would tell of an account, and needs no signature of it.
     pub(crate) fn check_transaction(&self, content: &Transaction, actors: &[Actor]) -> Result<(), Failure> {
-        let probed = content.instructions.iter().filter_map(|instruction| match instruction {
-            Instruction::Require(
-                Requirement::BalanceAtLeast { account, .. } | Requirement::BalanceAtMost { account, .. },
-            ) => Some(Actor::Account(*account)),
-            _ => None,
-        });
-        if self.role.is_some() {
-            return actors.iter().copied().chain(probed).try_for_each(|actor| self.scope.check(actor));
+        let mut conditions = 0;
+        for instruction in &content.instructions {
+            let Instruction::Require(requirement) = instruction else { continue };
+            conditions += 1;
+            match (requirement, self.role) {
+                (Requirement::SupplyIs { .. } | Requirement::Time { .. }, _)
+                | (Requirement::AccountActive { .. }, Some(_)) => {}
+                (Requirement::BalanceAtLeast { account, .. } | Requirement::BalanceAtMost { account, .. }, Some(_)) => {
+                    self.scope.check(Actor::Account(*account))?;
+                }
+                (_, None) => return Err(forbidden("the public listener accepts no condition on an account")),
+            }
         }
-        match probed.into_iter().find(|actor| !actors.contains(actor)) {
-            Some(actor) => {
-                Err(forbidden(format!("a balance condition on {actor} needs its signature at the public listener")))
+        match self.role {
+            Some(_) => actors.iter().try_for_each(|actor| self.scope.check(*actor)),
+            // Any key could sign it, and every node would store it.
+            None if conditions == content.instructions.len() => {
+                Err(forbidden("the public listener accepts no transaction that consists only of conditions"))
             }
             None => Ok(()),
         }

@@ -72,11 +72,9 @@ pub(crate) async fn get_key_recovery(
     Segment(account): Segment,
 ) -> Result<Json<KeyRecovery>, Failure> {
     let account = parsed("account", &account)?;
-    let keys = api.account_state(account)?.keys;
+    api.account_state(account)?;
     match api.shared.store.state(&StateKey::KeyRecovery(key_recovery::Key(account)))? {
-        Some(StateValue::KeyRecovery(state)) if state.is_pending(clock::now(), &keys) => {
-            Ok(Json(KeyRecovery::from(&*state)))
-        }
+        Some(StateValue::KeyRecovery(state)) if clock::now() < state.until() => Ok(Json(KeyRecovery::from(&*state))),
         _ => Err(Failure::not_found(format!("no key recovery is pending for account {account}"))),
     }
 }

@@ -49,11 +49,19 @@ const HEIGHTS_PASSED: u64 = 2;
 )]
 pub(crate) async fn prove_balance(
     State(api): State<Arc<Api>>,
+    caller: Caller,
     Arguments(query): Arguments<BalanceProofQuery>,
 ) -> Result<Json<ProofDocument>, Failure> {
     let account: AccountId = parsed("account", &query.account)?;
     let asset: AssetCode = parsed("asset", &query.asset)?;
     let since = epoch(query.since.as_deref())?;
+    // A proof holds the hashes of its neighbours in the tree, from which their balances can be guessed. With a free choice of
+    // the asset code, a caller could pick those neighbours.
+    if !caller.scope.is_all() && api.shared.store.state(&StateKey::Holding(account, asset))?.is_none() {
+        return Err(forbidden(format!(
+            "{account} holds no {asset}, and proving that needs a credential with the scope `all`"
+        )));
+    }
     api.prove_state(StateKey::Holding(account, asset), since).await.map(Json)
 }
 

@@ -75,7 +75,13 @@ pub(crate) async fn submit_transaction(
     let asked = (id, Some(content.valid_until));
     api.validities.note(id, content.valid_until);
     let place = Arc::clone(&api.singles).acquire_owned().await.ok();
-    let answer = match api.shared.submitter.submit_all(vec![Ok(signed)], place).await.pop() {
+    let visitors = api.access.config.public.as_ref().filter(|_| caller.role.is_none());
+    visitors.map_or(Ok(()), |public| api.access.public_transactions.check(public.transaction_limit))?;
+    let verdict = api.shared.submitter.submit_all(vec![Ok(signed)], place).await.pop();
+    if visitors.is_some() && matches!(verdict, Some(Ok(_))) {
+        api.access.public_transactions.count();
+    }
+    let answer = match verdict {
         Some(Ok(_)) => api.await_outcome(asked, wait_of(query.wait)).await,
         Some(Err(error)) => api.known_already(asked, caller.scope.refusal(error), wait_of(query.wait)).await,
         None => return Err(Failure::failed("the submission produced no result: send the same transaction again")),
@@ -102,7 +108,7 @@ impl Api {
         contents.into_iter().try_for_each(|content| {
             let actors = self.shared.store.with_state(|state| syndic_ledger::actors(state, now, content));
             let checked = caller.check_transaction(content, &actors.map_err(SubmitError::from)?);
-            checked.map_err(|failure| failure.with_instance(content.id()).with_hint("nothing was queued"))
+            checked.map_err(|failure| failure.with_instance(content.id()))
         })
     }
 

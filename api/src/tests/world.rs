@@ -395,6 +395,7 @@ async fn events_come_once_in_order_from_any_cursor_and_end_when_the_node_stops()
     assert_eq!(world.problem("/v1/events?after=x").await.code, ProblemKind::Malformed);
 }
 
+mod access;
 mod audits;
 mod itself;
 mod lists;

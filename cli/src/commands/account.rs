@@ -6,6 +6,8 @@ use crate::failure::Failure;
 use crate::showing::{table, text};
 use clap::{Args, Subcommand, ValueEnum};
 use syndic_client::api::account::{self, AccountStatus, AccountsQuery};
+use syndic_client::api::families::key_recovery::{KEY_RECOVERY, KeyRecovery};
+use syndic_client::api::routes;
 use syndic_client::time_text::utc;
 use syndic_types::account::{AccountId, AccountNumber, FreezeGrade, KeySet, WeightedKey};
 use syndic_types::codec::List;
@@ -188,7 +190,13 @@ pub(crate) fn new_account(text: &str) -> Result<AccountId, Failure> {
 
 async fn show(global: &GlobalArguments, account: &str) -> Result<(), Failure> {
     parse::<AccountId>("account", account)?;
-    let found = global.client()?.account(account).await?;
+    let client = global.client()?;
+    let found = client.account(account).await?;
+    if client.fetch::<KeyRecovery>(&routes::path(KEY_RECOVERY, account), &()).await.is_ok() {
+        crate::output::note(format_args!(
+            "warning: its institution is replacing its keys: see `syndic key-recovery show {account}`"
+        ));
+    }
     global.answer(&found, || {
         let keys = found.keys.iter().map(|key| format!("\nkey       {} weight {}", key.key, key.weight));
         format!(

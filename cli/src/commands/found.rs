@@ -223,7 +223,12 @@ impl Own {
         }
         let path = self.dir.join("node.toml");
         let text = std::fs::read_to_string(&path).map_err(at(&path))?;
-        save(&path, &text.replace("\npeers = \"\"\n", &format!("\npeers = \"{}\"\n", peers.join(","))), 0o644)?;
+        let others: String = text
+            .lines()
+            .filter(|line| line.split([' ', '=']).next() != Some("peers"))
+            .flat_map(|line| [line, "\n"])
+            .collect();
+        save(&path, &format!("{others}peers = \"{}\"\n", peers.join(",")), 0o644)?;
         save(&self.dir.join("genesis.json"), &genesis_file::to_text(genesis), 0o644)
     }
 }
@@ -237,7 +242,11 @@ async fn join(own: &Own, invitation: &Invitation) -> Result<Genesis, Failure> {
             Ok(Answer::Refused(reason)) => return Err(Failure::usage(format!("the coordinator refused: {reason}"))),
             Ok(Answer::WaitingFor(codes)) => format!("joined; waiting for {}", codes.join(", ")),
             Ok(Answer::Goodbye) => "waiting for the coordinator".to_owned(),
-            Err(reason) => format!("waiting for the coordinator at {}: {reason}", invitation.address),
+            Err(reason) => match own.stored_genesis()? {
+                // An earlier run got it, and the coordinator has finished since.
+                Some(genesis) => return Ok(genesis),
+                None => format!("waiting for the coordinator at {}: {reason}", invitation.address),
+            },
         };
         if said != state {
             output::note(&state);

@@ -28,7 +28,7 @@ pub(crate) enum ProposalCommand {
     /// Propose changes, which take effect atomically once enough stake approves them
     New(Box<New>),
     /// Vote on a proposal; a new vote replaces the institution's earlier one
-    Vote(Vote),
+    Vote(Box<Vote>),
     /// List all proposals, newest first
     List,
     /// Show a proposal's changes, votes and warnings

@@ -9,6 +9,7 @@ use clap::Args;
 use std::io::IsTerminal;
 use std::path::PathBuf;
 use syndic_client::transaction_file::TransactionFile;
+use syndic_types::asset::{AssetCode, DECIMALS_MAX};
 
 /// Show a transaction file and sign it; needs no network
 #[derive(Debug, Args)]
@@ -24,15 +25,25 @@ pub(crate) struct Sign {
     /// Check the transaction's chain and its assets' decimals against this genesis file
     #[arg(long, value_name = "FILE")]
     genesis: Option<PathBuf>,
+    /// The decimals of an asset that is not in the genesis, such as EUR=2. Amounts of other assets are shown in minor units
+    #[arg(long, value_name = "ASSET=NUMBER", value_delimiter = ',', value_parser = asset_decimals)]
+    decimals: Vec<(AssetCode, u8)>,
     /// Sign without asking for confirmation
     #[arg(long, short)]
     yes: bool,
 }
 
+fn asset_decimals(text: &str) -> Result<(AssetCode, u8), &'static str> {
+    let read = text.split_once('=').and_then(|(asset, decimals)| Some((asset.parse().ok()?, decimals.parse().ok()?)));
+    read.filter(|(_, decimals)| *decimals <= DECIMALS_MAX).ok_or("expected an asset and its decimals, such as EUR=2")
+}
+
 pub(crate) fn run(global: &GlobalArguments, sign: &Sign) -> Result<(), Failure> {
     let mut file = unsigned::read(&sign.file, &[] as &[PathBuf])?;
-    let notes = sign.check(&file)?;
-    let shown = Summary::of(&sign.file, &file);
+    let known = sign.check(&file)?;
+    let has_expired = file.content().valid_until < crate::clock::now();
+    let notes = if has_expired { "warning: by this machine's clock, the transaction has expired\n" } else { "" };
+    let shown = Summary::of(&sign.file, &file, &known);
     if sign.key.is_empty() {
         global.answer(&shown, || format!("{}\n\n{notes}{}", shown.text(), shown.next_step()));
         return Ok(());
@@ -62,14 +73,14 @@ pub(crate) fn run(global: &GlobalArguments, sign: &Sign) -> Result<(), Failure> 
         }
     };
     written.map_err(|error| Failure::usage(format!("{}: {error}", target.display())))?;
-    let signed = Summary::of(target, &file);
+    let signed = Summary::of(target, &file, &known);
     global.answer(&signed, || format!("signed {}; {}", target.display(), signed.next_step()));
     Ok(())
 }
 
 impl Sign {
-    /// Refuses what contradicts the genesis; gives the lines about what could not be checked.
-    fn check(&self, file: &TransactionFile) -> Result<String, Failure> {
+    /// Refuses what contradicts the genesis; returns the decimals that the signer knows.
+    fn check(&self, file: &TransactionFile) -> Result<AssetBook, Failure> {
         let mut known = AssetBook::default();
         if let Some(path) = &self.genesis {
             let genesis = read_genesis(path)?;
@@ -77,16 +88,9 @@ impl Sign {
                 return Err(Failure::usage(format!("the transaction is for another chain than {}", path.display())));
             }
             known = AssetBook::of(&genesis);
-            unsigned::check_decimals(file, &known)?;
         }
-        let unchecked = file.decimals.iter().filter(|(asset, _)| known.known_decimals(asset.as_str()).is_none());
-        let mut notes: String = unchecked
-            .map(|(asset, decimals)| format!("note:  that {asset} has {decimals} decimals is taken from the file\n"))
-            .collect();
-        if file.content().valid_until < crate::clock::now() {
-            notes += "warning: by this machine's clock, the transaction has expired\n";
-        }
-        Ok(notes)
+        self.decimals.iter().for_each(|(asset, decimals)| known.add(*asset, *decimals));
+        unsigned::check_decimals(file, &known).map(|()| known)
     }
 }
 

@@ -2,7 +2,7 @@
 
 use crate::acting::{self, SigningArguments};
 use crate::context::{AssetBook, GlobalArguments};
-use crate::failure::Failure;
+use crate::failure::{Exit, Failure};
 use crate::unsigned;
 use clap::Args;
 use std::path::PathBuf;
@@ -31,5 +31,14 @@ pub(crate) async fn run(global: &GlobalArguments, submit: &Submit) -> Result<(),
     unsigned::check_decimals(&file, &assets)?;
     // The same file is the same transaction.
     let signing = SigningArguments { is_idempotent: true, timeout: submit.timeout, ..SigningArguments::default() };
-    acting::submit(global, &client, (&signing, None), &assets, &signed).await.map(drop)
+    let submitted = acting::submit(global, &client, (&signing, None), &assets, &signed).await;
+    submitted.map(drop).map_err(|failure| match failure.exit {
+        // Whoever has the file can have sent it before, or send it later.
+        Exit::Usage | Exit::Unreachable => failure.hint(format!(
+            "the signed file stays valid until {}, and an earlier attempt may still succeed: submit it again, and write \
+             a new one only once `syndic submit` reports it as expired or finally refused",
+            syndic_client::time_text::utc(signed.content.valid_until)
+        )),
+        _ => failure,
+    })
 }

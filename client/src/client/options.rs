@@ -4,14 +4,15 @@
 
 use super::{ClientError, base, chain_of};
 use crate::signer::Signer;
-use crate::submission::{fresh_reference, now};
 use reqwest::{ClientBuilder, RequestBuilder};
 use std::collections::BTreeMap;
 use std::fmt;
 use std::net::IpAddr;
 use std::sync::Arc;
+use std::time::SystemTime;
 use syndic_api_schema::access::{ReadClaim, SIGNED_READ_SCHEME, SignedRead};
 use syndic_types::account::AccountId;
+use syndic_types::numbers::Timestamp;
 
 /// The options of [`super::Client::with_options`]. The default trusts the system's certificates and has no credential.
 #[derive(Clone, Default)]
@@ -111,9 +112,13 @@ impl ClientOptions {
             return Ok(request.bearer_auth(token));
         }
         let (Some((account, signer)), Some(route)) = (&self.reader, signed) else { return Ok(request) };
-        let claim = ReadClaim { account: *account, time: now(), nonce: fresh_reference(now()) };
-        let unsigned = |error| ClientError::Unreachable { url: node.to_owned(), reason: format!("{error}") };
-        let signature = signer.sign(&claim.digest(&format!("{node}{route}"))).map_err(unsigned)?;
+        let unsigned = |reason: String| ClientError::Unreachable { url: node.to_owned(), reason };
+        let since = SystemTime::now().duration_since(SystemTime::UNIX_EPOCH).unwrap_or_default();
+        let time = Timestamp::new(u64::try_from(since.as_millis()).unwrap_or(u64::MAX));
+        let mut claim = ReadClaim { account: *account, time, nonce: [0; 16] };
+        getrandom::fill(&mut claim.nonce).map_err(|error| unsigned(error.to_string()))?;
+        let signature =
+            signer.sign(&claim.digest(&format!("{node}{route}"))).map_err(|error| unsigned(error.to_string()))?;
         let read = SignedRead { claim, key: signer.public(), signature };
         Ok(request.header("authorization", format!("{SIGNED_READ_SCHEME} {read}")))
     }

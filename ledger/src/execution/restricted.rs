@@ -26,8 +26,8 @@ pub(crate) enum Need {
     Permission(Permission),
     /// [`Permission::Campaign`], for an asset with the key's prefix that is no currency.
     Campaign(AssetCode),
-    /// Any permission of an account's key to sign something.
-    Any,
+    /// A permission to spend. Other keys could only use up idempotency keys that the owner will need.
+    Spending,
 }
 
 impl Need {
@@ -58,7 +58,7 @@ impl Need {
             | FamilyInstruction::Asset(
                 AssetInstruction::AssetCreate { asset, .. } | AssetInstruction::AssetMint { asset, .. },
             ) => return Self::Campaign(*asset),
-            FamilyInstruction::Idempotency(_) => return Self::Any,
+            FamilyInstruction::Idempotency(_) => return Self::Spending,
             FamilyInstruction::Payment(PaymentInstruction::Require(_))
             | FamilyInstruction::Gift(GiftInstruction::GiftClaim { .. } | GiftInstruction::Sponsor { .. })
             | FamilyInstruction::Auction(
@@ -78,15 +78,16 @@ impl Need {
     /// Whether terms meet it. An asset that is not stored is judged by every instruction of the transaction that creates it.
     pub(crate) fn is_met_by<S: StateRead>(
         self,
-        (owner, terms): (Actor, &Terms),
+        terms: &Terms,
         overlay: &mut Overlay<'_, S>,
         instructions: &[Instruction],
     ) -> Result<bool, Unreadable> {
         Ok(match self {
             Self::OwnKeys => false,
             Self::Permission(permission) => terms.permissions.contains(&permission),
-            Self::Any => {
-                matches!(owner, Actor::Account(_)) && terms.permissions.iter().any(|each| *each != Permission::Read)
+            Self::Spending => {
+                use Permission::{Auction, Gift, Hold, Offer, Refund, Transfer};
+                [Transfer, Refund, Hold, Gift, Offer, Auction].iter().any(|each| terms.permissions.contains(each))
             }
             Self::Campaign(wanted) => {
                 let creates_currency = |instruction: &Instruction| matches!(instruction, Instruction::AssetCreate { asset, kind: AssetKind::Currency, .. } if *asset == wanted);
@@ -143,7 +144,7 @@ impl<S: StateRead> Execution<'_, '_, S> {
     }
 
     fn charge(&mut self, key: Key, asset: AssetCode, wanted: Amount) -> Result<(), Stop> {
-        let mut state = stored(self.overlay, key)?.ok_or(RefusalReason::RestrictedKey(Refusal::Unknown(key.owner)))?;
+        let mut state = stored(self.overlay, key)?.ok_or(RefusalReason::RestrictedKey(Refusal::Unknown))?;
         let limit = state.terms.daily_limits.iter().find(|limit| limit.asset == asset);
         let spent = state.spent_on(self.now, asset);
         let left = Amount::new(limit.map_or(0, |limit| limit.amount.get()).saturating_sub(spent.get()));

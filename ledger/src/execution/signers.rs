@@ -156,11 +156,11 @@ impl<'c, 'a, S: StateRead> Signers<'c, 'a, S> {
             }
             fault = RefusalReason::RestrictedKey(if is_over(state.terms.until, self.now) {
                 restricted_key::Refusal::Expired(state.terms.until)
-            } else if Need::of(instruction).is_met_by((owner, &state.terms), self.overlay, self.instructions)? {
+            } else if Need::of(instruction).is_met_by(&state.terms, self.overlay, self.instructions)? {
                 self.restricted.push((self.place, key));
                 return Ok(());
             } else {
-                restricted_key::Refusal::NotPermitted(owner)
+                restricted_key::Refusal::NotPermitted
             });
         }
         self.refuse(fault)

@@ -91,6 +91,7 @@ impl<S: StateRead> Execution<'_, '_, S> {
         let standing = self.standing(account)?.not_closed()?;
         check_keys(keys)?;
         standing.may_act()?;
+        super::key_recovery::end(self.overlay, account)?;
         self.change_account(account, |state| state.keys = keys.clone())
     }
 

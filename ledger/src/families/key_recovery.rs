@@ -77,9 +77,7 @@ fn start<S: StateRead>(
     if !(DELAY_MIN..=DELAY_MAX).contains(&delay) {
         return Err(RefusalReason::KeyRecovery(Refusal::Delay).into());
     }
-    let replaces = execution.overlay.account(account)?.ok_or(RefusalReason::NoAccount(account))?.keys.digest();
-    let state =
-        State { version: Version, replaces, keys: keys.clone(), effective: execution.now.saturating_add(delay) };
+    let state = State { version: Version, keys: keys.clone(), effective: execution.now.saturating_add(delay) };
     let (key, until) = (StateKey::KeyRecovery(Key(account)), state.until());
     execution.overlay.set(key, Some(StateValue::KeyRecovery(Box::new(state))))?;
     Ok(expiry::note(execution.overlay, until, EndingKey::Entry(key))?)
@@ -98,8 +96,13 @@ fn pending<S: StateRead>(
     account: AccountId,
     now: Timestamp,
 ) -> Result<Option<State>, Unreadable> {
-    let Some(state) = stored(overlay, account)? else { return Ok(None) };
-    Ok(overlay.account(account)?.is_some_and(|account| state.is_pending(now, &account.keys)).then_some(state))
+    Ok(stored(overlay, account)?.filter(|state| !is_over(state.until(), now)))
+}
+
+/// Ends the recovery of an account whose holder has shown that the keys are not lost.
+pub(super) fn end<S: StateRead>(overlay: &mut Overlay<'_, S>, account: AccountId) -> Result<(), Unreadable> {
+    // Without one nothing is written, as in the protocols that have no recoveries.
+    stored(overlay, account)?.map_or(Ok(()), |_| overlay.set(StateKey::KeyRecovery(Key(account)), None))
 }
 
 impl Expiry for Rules {
@@ -170,7 +173,7 @@ mod tests {
 
     #[test]
     fn the_holder_stops_it_by_objecting_even_when_frozen_or_by_changing_the_keys() {
-        for stop in ["by A object A", "freeze A all; object A", "by A keys A A2", "by YZ abandon A"] {
+        for stop in ["by A object A", "freeze A all; object A", "by A keys A A2; keys A A", "by YZ abandon A"] {
             SCRIPT.check(&format!("{START} | {stop} | {COMPLETE}"), "applied | applied | refused 0 no_key_recovery");
         }
     }

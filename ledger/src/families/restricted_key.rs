@@ -44,7 +44,7 @@ impl Family for Rules {
         match instruction {
             Instruction::Grant(key, terms) => grant(execution, *key, terms),
             Instruction::Revoke(key) => {
-                stored(execution.overlay, *key)?.ok_or(RefusalReason::RestrictedKey(Refusal::Unknown(key.owner)))?;
+                stored(execution.overlay, *key)?.ok_or(RefusalReason::RestrictedKey(Refusal::Unknown))?;
                 Ok(execution.overlay.set(StateKey::RestrictedKey(*key), None)?)
             }
         }

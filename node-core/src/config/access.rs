@@ -42,6 +42,8 @@ pub struct PublicConfig {
     pub proxies: Vec<IpAddr>,
     /// Requests per second and visitor; 0 for no limit.
     pub rate_limit: u32,
+    /// Transactions per second of all visitors together; 0 for no limit.
+    pub transaction_limit: u32,
     /// What it presents if it uses TLS.
     pub certificate: CertificateFiles,
 }
@@ -117,6 +119,7 @@ impl Values {
                     items(text).map(address).collect()
                 })?,
                 rate_limit: rate("public_rate_limit")?,
+                transaction_limit: rate("public_transaction_limit")?,
                 certificate: match optional_path("public_tls_certificate")? {
                     None => certificate.clone(),
                     Some(chain) => {

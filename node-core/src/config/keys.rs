@@ -48,6 +48,12 @@ pub const KEYS: &[Key] = &[
         meaning: "requests per second for each visitor of the public listener; 0 disables the limit",
     },
     Key {
+        name: "public_transaction_limit",
+        default: Some("200"),
+        meaning: "transactions per second that all visitors together can submit, which keeps the rest of the institution's \
+                  quota for the API; 0 disables the limit",
+    },
+    Key {
         name: "public_tls_certificate",
         default: Some(""),
         meaning: "certificate chain of the public listener, if it differs from `tls_certificate`",

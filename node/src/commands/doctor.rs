@@ -119,16 +119,19 @@ impl Doctor<'_> {
         ports.extend(access.public.iter().map(|public| ("public", public.endpoint.address)));
         ports.extend(access.metrics.map(|endpoint| ("metrics", endpoint.address)));
         for (key, address) in ports {
-            let found = if self.is_running {
-                let reached = TcpStream::connect_timeout(&address, CONNECT_TIMEOUT);
-                reached
-                    .map(|_| format!("{address} accepts connections"))
-                    .map_err(|error| format!("{address}: {error}; restart the node if `{key}` was changed"))
-            } else {
-                let bound = TcpListener::bind(address);
-                bound
-                    .map(|_| format!("{address} is free"))
-                    .map_err(|error| format!("cannot listen on {address}: {error}"))
+            // No connection is made: the node would log it as a stranger's.
+            let found = match (TcpListener::bind(address), self.is_running) {
+                (Ok(_), false) => Ok(format!("{address} is free")),
+                (Ok(_), true) => Err(format!("nothing listens on {address}: restart the node if `{key}` was changed")),
+                (Err(error), true) if error.kind() == std::io::ErrorKind::AddrInUse => {
+                    Ok(format!("{address} is listening"))
+                }
+                (Err(error), true) if error.kind() == std::io::ErrorKind::PermissionDenied => {
+                    TcpStream::connect(address)
+                        .map(|_| format!("{address} is listening"))
+                        .map_err(|error| format!("{address}: {error}"))
+                }
+                (Err(error), _) => Err(format!("cannot listen on {address}: {error}")),
             };
             self.note(format!("port `{key}`"), found);
         }
@@ -255,7 +258,8 @@ impl Doctor<'_> {
 /// The link to a member, of which the running node may have said whether it is up.
 fn link(config: &Config, code: &str, is_connected: Option<bool>) -> Finding {
     let addresses = code.parse().ok().and_then(|code| config.peers.get(&code)).map_or(&[][..], Vec::as_slice);
-    let tried = addresses.iter().map(|address| reach(address)).reduce(Result::or);
+    let tried =
+        addresses.iter().filter(|_| is_connected != Some(true)).map(|address| reach(address)).reduce(Result::or);
     let (result, detail) = match (is_connected, tried) {
         (Some(true), _) => (Verdict::Ok, "connected".to_owned()),
         (None, Some(Ok(address))) => (Verdict::Ok, format!("{address} accepts connections")),

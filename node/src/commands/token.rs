@@ -129,7 +129,7 @@ pub(super) fn register(config: &Config, grant: &Grant, proof: Proof) -> Result<(
     }
     if is_certificate && config.access.client_ca.is_none() {
         eprintln!(
-            "note: the node accepts client certificates only once `tls_client_ca` names their issuer's certificate"
+            "note: the node accepts client certificates only once `tls_client_ca` names their issuer, such as \"tls/ca.pem\""
         );
     }
     Ok(())

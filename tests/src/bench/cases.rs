@@ -90,6 +90,8 @@ pub struct Running {
     links: Option<Links>,
     /// The client asks only the first so many nodes, and heeds only when those have executed something.
     asked: usize,
+    /// The client to use instead of a plain one.
+    pub(super) other_client: Option<Arc<Client>>,
 }
 
 impl Running {
@@ -123,7 +125,7 @@ impl Running {
         let ceiling = ceiling::measure(&transfers, nodes);
         start(&mut founded);
         let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build().unwrap();
-        let mut running = Self { founded, ceiling, runtime, series: 1, links, asked: nodes };
+        let mut running = Self { founded, ceiling, runtime, series: 1, links, asked: nodes, other_client: None };
         running.pay(WARM_UP, payees);
         running
     }
@@ -147,6 +149,9 @@ impl Running {
 
     /// A client of the nodes that run.
     fn client(&self) -> Arc<Client> {
+        if let Some(client) = &self.other_client {
+            return client.clone();
+        }
         let running = self.nodes().iter().take(self.asked).filter(|node| node.process_id().is_some());
         Arc::new(Client::of_nodes(&running.map(Node::url).collect::<Vec<_>>()).unwrap())
     }

@@ -18,7 +18,8 @@ enum Bound {
 const LEADER_TIMEOUT: Bound = Bound::AtMost(Parameters::DEFAULT.leader_timeout as f64);
 
 /// The figures by their places in the report (RFC 6901).
-const GOALS: [(&str, Bound); 14] = [
+const GOALS: [(&str, Bound); 15] = [
+    ("/tls/ratio", Bound::AtLeast(0.9)),
     ("/ceiling_ratio", Bound::AtLeast(0.15)),
     ("/final_p99_ms", Bound::AtMost(250.0)),
     ("/lone_p50_ms", Bound::AtMost(25.0)),

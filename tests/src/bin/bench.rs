@@ -14,6 +14,8 @@ use syndic_tests::bench::{file, join, links, members, sustained};
 enum Case {
     /// Rate, latency at half of it, lone payments
     Plain,
+    /// Over TLS with tokens, beside the plain rate
+    Tls,
     /// Many who pay one by one
     Singles,
     /// One node killed
@@ -114,6 +116,7 @@ fn main() -> ExitCode {
         rustix::fs::sync();
         match case {
             Case::Plain => cases::plain(&extent, &mut report),
+            Case::Tls => syndic_tests::bench::tls::tls(&extent, &mut report),
             Case::Singles => cases::singles(&extent, &mut report),
             Case::Dead => cases::one_dead(&extent, &mut report),
             Case::Merchant => cases::merchant(&extent, &mut report),

@@ -10,6 +10,7 @@ use syndic_client::checkpoint::Checkpoint;
 use syndic_client::genesis_file::{self, GenesisFile, GenesisFileError, InstitutionEntry};
 use syndic_client::proof_file::{self, ProofFileError};
 use syndic_client::recovery_file::RecoveryFile;
+use syndic_client::transaction_file::TransactionFile;
 use syndic_node::config::Config;
 use syndic_node::node_key;
 use syndic_types::codec::List;
@@ -100,6 +101,9 @@ pub(super) fn targets() -> Vec<Target> {
         Target::of_text("file_recovery", &[&recovery], JSON_WORDS, read_recovery),
         Target::of_text("file_checkpoint", &[&checkpoint], JSON_WORDS, |text| Checkpoint::read(text).is_ok()),
         Target::of_text("file_proof", &[&proof], JSON_WORDS, move |text| read_proof(text, &trusted)),
+        Target::of_text("file_transaction", &[&transaction_file()], JSON_WORDS, |text| {
+            TransactionFile::parse(text.as_bytes()).is_ok()
+        }),
         Target::of_text("file_node_config", &[CONFIG], TOML_WORDS, |text| {
             Config::parse(std::path::Path::new("/etc/syndic/node.toml"), text).is_ok()
         }),
@@ -226,4 +230,16 @@ fn text_of_a_file(bytes: &[u8]) -> bool {
         assert!(is_marked || decoders::text(bytes, "utf-8") == Some(expected), "UTF-8 is not read as itself");
     }
     count > 0
+}
+
+#[expect(clippy::unwrap_used, reason = "the sample is made of constants")]
+fn transaction_file() -> String {
+    let key = syndic_types::signature::SecretKey::from_seed(&[1; 32]);
+    let instruction = syndic_types::instruction::Instruction::Unjail { by: "AB".parse().unwrap() };
+    let chain = syndic_types::genesis::ChainId(syndic_types::hash::Digest::ZERO);
+    let content =
+        syndic_client::submission::build(chain, vec![instruction], &[key.public()], [0; 16], Default::default());
+    let mut file = TransactionFile::new(content.unwrap(), [("EUR".parse().unwrap(), 2)].into());
+    file.sign(&key).unwrap();
+    file.to_text()
 }

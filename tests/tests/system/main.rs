@@ -1,5 +1,12 @@
 //! The system tests, in one program so that the workspace is linked once. `docs/internals/testing.md` says how to run them.
 
+mod access {
+    mod oidc;
+    mod public;
+    mod signing;
+    mod tls;
+}
+
 mod byzantine {
     mod api;
     mod catching_up;
@@ -30,6 +37,7 @@ mod membership {
     mod bootstrap;
     mod epochs;
     mod evidence;
+    mod founding;
     mod governance;
     mod members;
     mod recovery;
@@ -66,6 +74,7 @@ mod sync {
 mod usage {
     mod bench;
     mod demos;
+    mod operations;
     mod readme;
     mod setup;
     mod testnet;

@@ -4,7 +4,6 @@ use super::Described;
 use crate::account::{AccountId, KeySet};
 use crate::codec::{Decode, Encode, Version};
 use crate::families::refusal::refusals;
-use crate::hash::Digest;
 use crate::numbers::Timestamp;
 use crate::time_text::utc;
 
@@ -63,8 +62,6 @@ pub struct Key(pub AccountId);
 pub struct State {
     /// The format.
     pub version: Version<1>,
-    /// The digest of the keys that it replaces.
-    pub replaces: Digest,
     /// The new keys.
     pub keys: KeySet,
     /// From when it can be completed.
@@ -75,11 +72,6 @@ impl State {
     /// When it lapses (exclusive).
     pub fn until(&self) -> Timestamp {
         self.effective.saturating_add(COMPLETION_PERIOD)
-    }
-
-    /// Whether it can still be completed. A holder who changes the keys has not lost them.
-    pub fn is_pending(&self, now: Timestamp, present: &KeySet) -> bool {
-        now < self.until() && self.replaces == present.digest()
     }
 }
 

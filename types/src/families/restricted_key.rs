@@ -136,8 +136,8 @@ impl State {
 /// Why a restricted key can't be used, granted or revoked.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
 pub enum Refusal {
-    /// The key of this owner lacks the permission.
-    NotPermitted(Actor),
+    /// The key lacks the permission.
+    NotPermitted,
     /// The key expired at this time.
     Expired(Timestamp),
     /// The instruction spends more than is left for today.
@@ -152,12 +152,12 @@ pub enum Refusal {
     /// The terms contradict themselves or the owner.
     Malformed,
     /// The owner has no such key.
-    Unknown(Actor),
+    Unknown,
 }
 
 refusals! { Refusal, money;
-    NotPermitted(owner) => "key_not_permitted", Transient,
-        "not authorised: the restricted key of {owner} is not permitted to sign this instruction";
+    NotPermitted => "key_not_permitted", Transient,
+        "not authorised: the restricted key is not permitted to sign this instruction";
     Expired(until) => "key_expired", Transient,
         "not authorised: the restricted key expired at {until}", until = utc(*until);
     DailyLimit { asset, left, wanted } => "key_daily_limit", Transient,
@@ -166,7 +166,7 @@ refusals! { Refusal, money;
     Malformed => "key_terms_malformed", Permanent,
         "invalid terms: a restricted key needs sorted permissions and limits without repeats; `campaign` is for \
          institutions and needs an asset prefix; an institution's key can otherwise have only `record`";
-    Unknown(owner) => "no_restricted_key", Transient, "{owner} has no such restricted key";
+    Unknown => "no_restricted_key", Transient, "the owner has no such restricted key";
 }
 
 /// There are none.

@@ -112,9 +112,9 @@ fn a_merchant_runs_campaigns_under_its_prefix_and_never_issues_a_currency() {
 }
 
 #[test]
-fn a_key_that_signs_something_can_use_idempotency_keys() {
+fn only_a_key_that_spends_can_use_idempotency_keys() {
     SCRIPT.check(
-        "grant A app transfer 30CZK until 60000; grant A viewer read - until 60000 | by viewer once A k \
+        "grant A app transfer 30CZK until 60000; grant A viewer read,redeem - until 60000 | by viewer once A k \
          | by app pay A B 30 CZK; once A k | by app pay A B 30 CZK; once A k",
         "applied | refused 0 key_not_permitted | applied | refused 1 idempotency_key_repeated",
     );

@@ -22,10 +22,8 @@ pub(super) fn with_open_items(mut error: SubmitError, transaction: &Transaction,
     if let SubmitError::DryRun { refusal, message, .. } = &mut error
         && let Some(Instruction::AccountClose { account }) =
             transaction.instructions.get(usize::from(refusal.instruction))
-        && !matches!(
-            refusal.reason,
-            RefusalReason::Unauthorised(_) | RefusalReason::InstitutionInactive(_) | RefusalReason::NoInstitution(_)
-        )
+        // Only these come after the signers were checked.
+        && matches!(refusal.reason, RefusalReason::AccountNotEmpty { .. } | RefusalReason::Hold(_))
         && let Ok(mut items) = open_items(store, *account)
         && !items.is_empty()
     {

@@ -56,7 +56,8 @@ impl Node {
         let path = self.directory.join("node.toml");
         let name = line.split(' ').next().unwrap();
         let text = std::fs::read_to_string(&path).unwrap();
-        let lines: Vec<&str> = text.lines().filter(|other| !other.starts_with(name)).chain([line]).collect();
+        let lines: Vec<&str> =
+            text.lines().filter(|other| other.split(' ').next() != Some(name)).chain([line]).collect();
         std::fs::write(&path, lines.join("\n") + "\n").unwrap();
     }
 
@@ -66,6 +67,41 @@ impl Node {
         command.args(&self.launcher).arg(programs().join("syndic-node"));
         command.arg("run").arg("--config").arg(self.directory.join("node.toml"));
         command
+    }
+
+    /// Runs a maintenance command of `syndic-node` on it.
+    pub fn maintain(&self, arguments: &[&str]) -> super::Said {
+        super::Said::of(Command::new(programs().join("syndic-node")).args(arguments).current_dir(&self.directory))
+    }
+
+    /// Gives it a certificate and, from its next start, an API with TLS beside the plain one. Returns the URL of that.
+    ///
+    /// # Panics
+    /// The certificate can't be made.
+    pub fn add_tls(&self) -> String {
+        let url = format!("https://127.0.0.1:{}", crate::network::ports::lease());
+        self.configure(&format!("api = \"127.0.0.1:{},{url}\"", self.api));
+        self.maintain(&["certificate", "new", "--host", "127.0.0.1,localhost"]).done();
+        url
+    }
+
+    /// Creates a token with these options.
+    ///
+    /// # Panics
+    /// The command refuses.
+    pub fn token(&self, name: &str, options: &[&str]) -> String {
+        self.maintain(&[&["token", "create", name], options].concat()).done().out.trim().to_owned()
+    }
+
+    /// Tells it to reload (SIGHUP), and waits until its log says how that went.
+    ///
+    /// # Panics
+    /// It does not run, or says nothing.
+    pub fn reload(&self) {
+        let reloads = || self.log().matches("reloaded the").count() + self.log().matches("reload failed").count();
+        let (before, id) = (reloads(), rustix::process::Pid::from_child(self.process.as_ref().unwrap()));
+        rustix::process::kill_process(id, rustix::process::Signal::HUP).unwrap();
+        until(PATIENCE, || (reloads() > before).then_some(())).unwrap();
     }
 
     /// Starts it; does not wait until it is ready.

@@ -58,6 +58,16 @@ fn the_examples_of_the_guide_to_two_phase_payments_work() {
 }
 
 #[test]
+fn the_examples_of_the_guide_to_remote_access_work() {
+    assert!(follow("docs/operate/remote-access.md").contains("submitter"));
+}
+
+#[test]
+fn the_examples_of_the_guide_to_signing_work() {
+    assert!(follow("docs/integrate/signing.md").contains("done: "));
+}
+
+#[test]
 fn the_files_that_the_readme_names_exist() {
     let text = std::fs::read_to_string(checkout().join("README.md")).unwrap();
     let named = text
