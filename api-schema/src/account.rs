@@ -7,6 +7,7 @@ use crate::families::ReceiptEvent;
 use crate::number::Whole;
 use crate::payment::Movement;
 use crate::refusal::Posting;
+use crate::text::AccountText;
 use crate::transaction::TransactionState;
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
@@ -155,4 +156,36 @@ pub struct HistoryEntry {
     /// What its instructions did beyond postings, such as reserving a hold.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub events: Vec<ReceiptEvent>,
+}
+
+/// Accounts whose status is wanted.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct AccountsRequest {
+    /// Up to 1000 accounts.
+    pub accounts: Vec<AccountText>,
+}
+
+/// An account that is frozen or closed.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct RestrictedAccount {
+    /// The account.
+    pub account: AccountText,
+    /// Its status.
+    pub status: AccountStatus,
+    /// How far it is frozen.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub freeze_grade: Option<FreezeGrade>,
+}
+
+/// Those of some accounts that are not known to be active.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct AccountsAnswer {
+    /// Those that do not exist.
+    pub missing: Vec<AccountText>,
+    /// Those that are frozen or closed.
+    pub restricted: Vec<RestrictedAccount>,
+    /// Those outside the credential's scope.
+    pub hidden: Vec<AccountText>,
 }

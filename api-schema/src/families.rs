@@ -1,9 +1,14 @@
 //! The JSON of the added instruction families, and the dispatch to them from the list in `syndic_types::with_families!`.
 
+pub mod alias;
 pub mod hold;
 pub mod idempotency;
 pub mod key_recovery;
+pub mod mandate;
+pub mod payment_return;
+pub mod payout;
 pub mod restricted_key;
+pub mod standing_order;
 
 use crate::field_error::FieldError;
 use crate::lookup::{Details, Lookup};

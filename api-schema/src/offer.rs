@@ -69,7 +69,7 @@ pub struct OfferList {
 
 /// The id of an offer or auction as people copy it: the transaction, a colon, and the place of the instruction.
 pub fn id_text(id: &PaymentId) -> String {
-    format!("{}:{}", id.transaction, id.instruction)
+    id.to_string()
 }
 
 /// Reads the id of an offer or auction; without a place it is the first instruction.
@@ -77,10 +77,5 @@ pub fn id_text(id: &PaymentId) -> String {
 /// # Errors
 /// It is none.
 pub fn parse_id(text: &str) -> Result<PaymentId, String> {
-    let (transaction, place) = text.split_once(':').unwrap_or((text, "0"));
-    let fault = || "expected a transaction id, a colon and an instruction index".to_owned();
-    Ok(PaymentId {
-        transaction: transaction.parse().map_err(|_| fault())?,
-        instruction: place.parse().map_err(|_| fault())?,
-    })
+    text.parse().map_err(str::to_owned)
 }

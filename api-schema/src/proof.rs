@@ -4,6 +4,7 @@
 //! bytes and demands the same text: nothing in it can be changed unnoticed.
 
 use crate::families::ReceiptEvent;
+use crate::families::payout::ProvenLine;
 use crate::freeze::FreezeGrade;
 use crate::number::Whole;
 use crate::refusal::{Posting, Refusal};
@@ -77,13 +78,15 @@ pub enum ProofSubject {
     Receipt,
     /// Any other state entry.
     State,
+    /// One line of a payout.
+    PayoutLine,
 }
 
 /// A Merkle proof with the attestations and epoch changes needed to verify it offline.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ProofDocument {
-    /// `syndic proof 1`; `syndic proof 2` for a receipt with events or with a refusal that protocol 3 added.
+    /// `syndic proof 1`; `syndic proof 2` for a payout line, and for a receipt with events or a refusal of protocol 3.
     pub format: String,
     /// The subject of the proof.
     pub subject: ProofSubject,
@@ -144,6 +147,10 @@ pub struct ProofDocument {
     /// For a receipt: its events. Only in format 2.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub events: Vec<ReceiptEvent>,
+    /// Payout line proofs: the line. Only in format 2.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub line: Option<Box<ProvenLine>>,
     /// State proofs: the hex-encoded key, followed by the hex-encoded value if the entry exists.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -162,6 +169,7 @@ impl ProofDocument {
         let is_format_1 = match &proof.statement {
             Statement::Receipt { receipt, .. } => receipt.is_of_first_release(),
             Statement::State(state) => state.key.is_of_first_release(),
+            Statement::Line(_) => false,
         };
         let document = Self {
             format: if is_format_1 { PROOF_FORMAT } else { PROOF_FORMAT_2 }.to_owned(),
@@ -184,11 +192,16 @@ impl ProofDocument {
             refusal: None,
             postings: None,
             events: Vec::new(),
+            line: None,
             entry: None,
             proof: hex::encode(codec::encode(proof)),
         };
         match &proof.statement {
             Statement::Receipt { receipt, path, .. } => Ok(document.with_receipt(receipt, path.position)),
+            Statement::Line(proven) => {
+                let line = ProvenLine::of(&proven.line, proven.path.position, &proven.done()?);
+                Ok(Self { subject: ProofSubject::PayoutLine, line: Some(Box::new(line)), ..document })
+            }
             Statement::State(StateProof { key: StateKey::Holding(..), .. }) => document.with_holding(proof),
             Statement::State(state) => {
                 state.decoded_value()?;

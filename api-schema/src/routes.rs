@@ -14,6 +14,8 @@ pub const TRANSACTIONS_PREPARE: &str = "/v1/transactions/prepare";
 pub const TRANSACTION: &str = "/v1/transactions/{transaction}";
 /// Accounts, in ascending order ([`crate::account::AccountPage`]).
 pub const ACCOUNTS: &str = "/v1/accounts";
+/// Which of up to 1000 accounts are missing, frozen or closed.
+pub const ACCOUNTS_QUERY: &str = "/v1/accounts/query";
 /// One account ([`crate::account::Account`]).
 pub const ACCOUNT: &str = "/v1/accounts/{account}";
 /// What an account holds ([`crate::account::Balances`]).

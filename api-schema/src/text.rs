@@ -1,9 +1,12 @@
 //! Ids and texts as JSON strings, each with its format and bounds in the OpenAPI description.
 
+use crate::field_error::FieldError;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
-use syndic_types::codec::{TEXT_CHARACTERS_MAX, Text};
-use syndic_types::instruction::REMITTANCE_BYTES_MAX;
+use syndic_types::codec::{List, TEXT_CHARACTERS_MAX, Text};
+use syndic_types::instruction::{
+    ORDER_ID_BYTES_MAX, PaymentId, REASON_BYTES_MAX, REMITTANCE_BYTES_MAX, RUN_LABEL_BYTES_MAX,
+};
 use utoipa::openapi::schema::{ObjectBuilder, SchemaFormat, Type};
 use utoipa::openapi::{RefOr, Schema};
 
@@ -80,6 +83,31 @@ texts! {
     AssetText(AssetCode) as Format::ASSET;
     /// A public key: `ed25519:` and 64 hexadecimal digits.
     PublicKeyText(syndic_types::signature::PublicKey) as Format::PUBLIC_KEY;
+    /// A transaction id or another hash: 64 hexadecimal digits.
+    DigestText(syndic_types::hash::Digest) as Format::Named("digest", "^[0-9a-f]{64}$");
+    /// An instruction: its transaction id, a colon, and its index.
+    PaymentText(PaymentId) as Format::Named("payment", "^[0-9a-f]{64}:[0-9]{1,2}$");
+    /// The run label of an order key.
+    RunText(Text<RUN_LABEL_BYTES_MAX>) as Format::Text(RUN_LABEL_BYTES_MAX);
+    /// An order id, an end-to-end id or a reference.
+    IdText(Text<ORDER_ID_BYTES_MAX>) as Format::Text(ORDER_ID_BYTES_MAX);
+    /// A reason or a purpose.
+    ReasonText(Text<REASON_BYTES_MAX>) as Format::Text(REASON_BYTES_MAX);
+    /// `day`, `week`, `fortnight`, `month`, `quarter`, `half-year` or `year`.
+    PeriodText(syndic_types::calendar::Period) as Format::Named("period", "^(day|week|fortnight|month|quarter|half-year|year)$");
     /// Remittance information for the payee.
     RemittanceText(Text<REMITTANCE_BYTES_MAX>) as Format::Text(REMITTANCE_BYTES_MAX);
+}
+
+/// A text, unless it is empty.
+pub(crate) fn given<const MAX: usize>(text: &Text<MAX>) -> Option<Text<MAX>> {
+    (!text.as_str().is_empty()).then(|| text.clone())
+}
+
+/// A JSON array as a bounded list.
+pub(crate) fn listed<T, const MAX: usize>(
+    field: &'static str,
+    items: impl IntoIterator<Item = T>,
+) -> Result<List<T, MAX>, FieldError> {
+    List::try_from(Vec::from_iter(items)).map_err(|reason| FieldError::Invalid { field, reason: reason.to_string() })
 }

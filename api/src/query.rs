@@ -2,11 +2,13 @@
 
 pub(crate) mod account_index;
 pub(crate) mod block_cache;
+pub(crate) mod bookings;
 pub(crate) mod content;
 pub(crate) mod leaders;
 pub(crate) mod outcome;
 pub(crate) mod pagination;
 pub(crate) mod readiness;
+pub(crate) mod search;
 pub(crate) mod top_k;
 
 use crate::access::Access;
@@ -52,6 +54,7 @@ pub(crate) struct Api {
     pub(crate) executed: block_cache::ExecutedBlocks,
     pub(crate) leaders: leaders::Leaders,
     pub(crate) accounts: account_index::AccountIndex,
+    pub(crate) search: search::Search,
     pub(crate) last_way: LastWay,
     pub(crate) disk: DiskCache,
     pub(crate) readiness: readiness::Readiness,
@@ -83,6 +86,7 @@ impl Api {
             executed: block_cache::ExecutedBlocks::default(),
             leaders: leaders::Leaders::default(),
             accounts: account_index::AccountIndex::default(),
+            search: search::Search::default(),
             last_way: LastWay::default(),
             disk: DiskCache::default(),
             readiness: readiness::Readiness::new(shared.ready),

@@ -433,6 +433,14 @@ impl Client {
         self.get(&with_query(route, &pairs)).await
     }
 
+    /// The answer of any route that takes its question as a JSON body and changes nothing.
+    ///
+    /// # Errors
+    /// No answer, or the node's problem.
+    pub async fn query<T: DeserializeOwned>(&self, route: &str, request: &impl Serialize) -> Result<T, ClientError> {
+        self.read(route, json(request), Duration::ZERO).await
+    }
+
     async fn get<T: DeserializeOwned>(&self, url: &str) -> Result<T, ClientError> {
         self.read(url, Body::Nothing, Duration::ZERO).await
     }

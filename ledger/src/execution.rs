@@ -7,7 +7,9 @@
 
 pub(crate) mod expiry;
 pub(crate) mod holding;
+pub(crate) mod orders;
 pub(crate) mod restricted;
+pub(crate) mod returns;
 pub(crate) mod signers;
 
 use crate::context::Moment;
@@ -15,6 +17,8 @@ use crate::state::{Overlay, StateRead, Unreadable};
 use expiry::is_over;
 use syndic_types::account::{AccountId, FreezeGrade};
 use syndic_types::asset::AssetCode;
+use syndic_types::families::payment::Failure;
+use syndic_types::families::payout;
 use syndic_types::genesis::Parameters;
 use syndic_types::instruction::{Instruction, PaymentId};
 use syndic_types::numbers::Amount;
@@ -173,6 +177,27 @@ impl<'o, 'a, S: StateRead> Execution<'o, 'a, S> {
         change(&mut state);
         Ok(self.overlay.set(StateKey::Account(account), Some(StateValue::Account(state)))?)
     }
+}
+
+/// The outcome of a payment whose refusal does not stop its transaction.
+pub(crate) fn attempted(outcome: Result<(), Stop>) -> Result<Result<(), Failure>, Unreadable> {
+    let reason = match outcome {
+        Ok(()) => return Ok(Ok(())),
+        Err(Stop::Unreadable) => return Err(Unreadable),
+        Err(Stop::Refused(reason)) => reason,
+    };
+    #[expect(clippy::wildcard_enum_match_arm, reason = "a payment has only a few of all refusals")]
+    Ok(Err(match reason {
+        RefusalReason::NoAccount(account) => Failure::NoAccount(account),
+        RefusalReason::AccountClosed(account) => Failure::Closed(account),
+        RefusalReason::AccountFrozen { account, .. } | RefusalReason::HoldingFrozen { account, .. } => {
+            Failure::Frozen(account)
+        }
+        RefusalReason::Short { .. } => Failure::InsufficientFunds,
+        RefusalReason::OrderRepeated(payment) => Failure::OrderRepeated(payment.transaction),
+        RefusalReason::Payout(payout::Refusal::OrderPending(by)) => Failure::OrderPending(by),
+        _ => Failure::NotAllowed,
+    }))
 }
 
 /// Refuses to move nothing.

@@ -5,6 +5,7 @@
 #![allow(clippy::wildcard_enum_match_arm, reason = "a family looks only at its own kinds of entries")]
 
 mod account;
+mod alias;
 mod asset;
 mod auction;
 mod gift;
@@ -12,11 +13,15 @@ mod governance;
 mod hold;
 mod idempotency;
 mod key_recovery;
+mod mandate;
 mod offer;
 mod payment;
+mod payment_return;
+mod payout;
 mod record;
 mod request;
 mod restricted_key;
+mod standing_order;
 mod validator;
 pub(crate) mod voucher;
 
@@ -89,7 +94,8 @@ pub(crate) trait Expiry {
     /// What an entry reserves, and how that is released.
     fn reservation(key: &StateKey, value: &StateValue) -> Option<Reservation>;
 
-    /// Whether an entry that it queued for deletion can be deleted now.
+    /// Whether an entry that it queued for deletion can be deleted now. If so, it deletes any entries that were queued
+    /// only through that one.
     fn can_forget<S: StateRead>(
         overlay: &mut Overlay<'_, S>,
         key: StateKey,

@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, btree_map};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::auction::AuctionState;
+use syndic_types::families::{alias, mandate, payment_return, payout, standing_order};
 use syndic_types::gift::GiftState;
 use syndic_types::governance::{AssetCodeState, LastChangeState, ProposalNumber, Setting};
 use syndic_types::hash::Digest;
@@ -319,6 +320,11 @@ impl<'a, S: StateRead> Overlay<'a, S> {
         former_vote_keys(code: InstitutionCode) = StateKey::FormerVoteKeys(code) => FormerVoteKeys(FormerVoteKeysState);
         last_change(setting: Setting) = StateKey::LastChange(setting) => LastChange(LastChangeState);
         asset_code(asset: AssetCode) = StateKey::AssetCode(asset) => AssetCode(AssetCodeState);
+        alias(key: alias::Key) = StateKey::Alias(key) => Alias(alias::State);
+        payout(key: payout::Key) = StateKey::Payout(key) => Payout(payout::State);
+        payment_return(key: payment_return::Key) = StateKey::PaymentReturn(key) => PaymentReturn(payment_return::State);
+        mandate(key: mandate::Key) = StateKey::Mandate(key) => Mandate(mandate::State);
+        standing_order(key: standing_order::Key) = StateKey::StandingOrder(key) => StandingOrder(standing_order::State);
         sponsorship(code: InstitutionCode) = StateKey::Sponsorship(code) => Sponsorship(SponsorshipState);
     }
 }

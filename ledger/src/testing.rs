@@ -3,7 +3,8 @@
 //! Steps are separated by `|`; each is a transaction in a block of its own, a second after the one before.
 //! `at +N` before it places it N milliseconds after the start, `by a,b` signs with the keys of these instead of
 //! those that suffice, `again` sends the transaction before it again. Instructions are separated by `;`.
-//! `show A CZK` (what A holds), `show CZK` (the supply) and `show history A` print instead; `epoch 2` begins one.
+//! `show A CZK` (what A holds), `show CZK` (the supply) and `show history A` print instead; `epoch 2` begins one, and
+//! `unlimited` lifts the state quota.
 //!
 //! `show proposal 1` prints what became of a proposal, `show YZ` an institution's stake, status and validator.
 //!
@@ -13,8 +14,10 @@
 mod governance;
 mod reservations;
 mod running;
+mod steps;
 
 pub(crate) use running::{Script, check, check_in, check_recorded, history_of, transactions_of};
+pub(crate) use steps::{at, payment_of_step, time};
 
 use crate::execute;
 use crate::{Effects, StateRead, Unreadable, audit, genesis_state};
@@ -33,7 +36,7 @@ use syndic_types::instruction::{
     Actor, DocumentHash, Instruction, Order, PaymentId, Requirement, Share, SplitPart, Transfer, TransferAmount,
 };
 use syndic_types::numbers::{Amount, Epoch, Timestamp, Weight};
-use syndic_types::receipt::{Outcome, Receipt};
+use syndic_types::receipt::Receipt;
 use syndic_types::reveal::RevealAnchor;
 use syndic_types::signature::{PublicKey, SecretKey, Signature};
 use syndic_types::state::{ProposalOutcome, StateKey, StateValue};
@@ -162,6 +165,11 @@ impl World {
                 self.protocol = version.parse().unwrap();
                 return String::new();
             }
+            ["unlimited"] => {
+                let Some(StateValue::Parameters(state)) = self.values.get_mut(&StateKey::Parameters) else { panic!() };
+                state.parameters.ids_per_institution_max = u64::from(u32::MAX);
+                return String::new();
+            }
             ["epoch", number] => {
                 self.block.epoch = Epoch::new(number.parse().unwrap());
                 return "begun".to_owned();
@@ -203,9 +211,10 @@ impl World {
         let last = self.sent.last().filter(|_| rest == "again").cloned();
         let transaction = last.unwrap_or_else(|| self.transaction(rest, signers));
         self.sent.push(transaction.clone());
+        steps::SENT.set(self.sent.iter().map(Transaction::id).collect());
         let effects = self.execute(transaction);
         self.commit(&effects);
-        describe(&effects)
+        steps::describe(&effects)
     }
 
     fn outcome_of(&self, number: u64) -> String {
@@ -458,17 +467,6 @@ impl World {
             .keys()
             .filter_map(|key| if let StateKey::Payment(payment) = key { Some(*payment) } else { None })
             .collect()
-    }
-}
-
-fn describe(effects: &Effects) -> String {
-    match (&effects.receipts[..], &effects.skipped[..]) {
-        ([receipt], []) => match &receipt.outcome {
-            Outcome::Applied { .. } => "applied".into(),
-            Outcome::Refused(refusal) => format!("refused {} {}", refusal.instruction, refusal.reason.code()),
-        },
-        ([], [skipped]) => format!("skipped {:?}", skipped.reason),
-        (receipts, skipped) => panic!("{receipts:?} {skipped:?}"),
     }
 }
 

@@ -111,7 +111,8 @@ fn run_instructions<S: StateRead>(
         };
         match applied {
             Ok(()) => {}
-            Err(Stop::Refused(reason)) => return Ok(Err(Refusal { instruction: place, reason })),
+            // A payout chunk runs the lines after it, and leaves the place of the one that is at fault.
+            Err(Stop::Refused(reason)) => return Ok(Err(Refusal { instruction: execution.instruction, reason })),
             Err(Stop::Unreadable) => return Err(Unreadable),
         }
     }

@@ -10,6 +10,7 @@ mod inspection;
 mod pruning;
 
 mod batches;
+mod search;
 mod snapshot;
 mod vote_journal;
 
@@ -33,6 +34,7 @@ pub use engine::options::{LOGS_BYTES_MAX, OPEN_FILES_MAX};
 pub use engine::table::{DiskUsage, TableUsage};
 pub use inspection::InspectedBlock;
 pub use pruning::Pruned;
+pub use search::{SearchIndex, Term};
 pub use snapshot::export::{BLOCK_PARTS_MAX, Origin, SnapshotFiles, part_path};
 pub use snapshot::import::{IdDigests, is_subtree};
 pub use state::tree::{Entry, StateTree, TreeUpdate};

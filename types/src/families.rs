@@ -3,17 +3,22 @@
 //! The module of an added family declares five types: `Instruction`, `Key`, `State`, `Refusal` and `Event`. Each becomes
 //! one variant, named after the family, of the enum of that kind that all families share.
 
+pub mod alias;
 pub mod auction;
 pub mod gift;
 pub mod governance;
 pub mod hold;
 pub mod idempotency;
 pub mod key_recovery;
+pub mod mandate;
 pub mod offer;
 pub mod payment;
+pub mod payment_return;
+pub mod payout;
 pub mod record;
 pub mod request;
 pub mod restricted_key;
+pub mod standing_order;
 pub mod voucher;
 
 pub mod refusal;
@@ -32,7 +37,12 @@ macro_rules! with_families {
                 Idempotency idempotency,
                 Hold hold,
                 RestrictedKey restricted_key,
-                KeyRecovery key_recovery
+                KeyRecovery key_recovery,
+                Alias alias,
+                Payout payout,
+                PaymentReturn payment_return,
+                Mandate mandate,
+                StandingOrder standing_order
             ]
             $($arguments)*
         }

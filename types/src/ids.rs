@@ -62,3 +62,15 @@ impl fmt::Display for Actor {
         }
     }
 }
+
+/// Without an index it is the first instruction.
+impl std::str::FromStr for PaymentId {
+    type Err = &'static str;
+
+    fn from_str(text: &str) -> Result<Self, Self::Err> {
+        let (transaction, place) = text.split_once(':').unwrap_or((text, "0"));
+        let parts = transaction.parse().ok().zip(place.parse().ok());
+        let (transaction, instruction) = parts.ok_or("expected a transaction id, a colon and an instruction index")?;
+        Ok(Self { transaction, instruction })
+    }
+}

@@ -36,6 +36,7 @@ pub mod transaction;
 pub mod batch;
 
 pub mod block;
+pub mod calendar;
 pub mod certificate;
 pub mod epoch;
 pub mod evidence;

@@ -12,6 +12,7 @@ use crate::asset::AssetCode;
 use crate::certificate::{AttestationCertificate, CertificateError};
 use crate::codec::{self, Bytes, Decode, DecodeError, Encode, List, Version};
 use crate::epoch::{EpochStep, EpochStepError};
+use crate::families::payout;
 use crate::genesis::ChainId;
 use crate::hash::{self, Context, Digest};
 use crate::ids::TransactionId;
@@ -202,6 +203,33 @@ pub enum Statement {
         /// The way to the receipts' root.
         path: ReceiptPath,
     },
+    /// One line of a payout, without the other lines of its chunk.
+    Line(Box<LineProof>),
+}
+
+/// One line of a payout, and the way to the state entry of the chunk that ran it.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct LineProof {
+    /// The line.
+    pub line: payout::Line,
+    /// Its salt.
+    pub salt: Digest,
+    /// The way to the root of its chunk's lines.
+    pub path: ReceiptPath,
+    /// The chunk's entry.
+    pub chunk: StateProof,
+}
+
+impl LineProof {
+    /// The chunk's entry.
+    ///
+    /// # Errors
+    /// The entry is no chunk that was run, or does not have the line.
+    pub fn done(&self) -> Result<payout::Done, ProofError> {
+        let Some(StateValue::Payout(state)) = self.chunk.decoded_value()? else { return Err(ProofError::Kind) };
+        let payout::State::Done(done) = *state else { return Err(ProofError::Kind) };
+        if self.path.root(self.line.leaf(&self.salt)) == Some(done.root) { Ok(done) } else { Err(ProofError::Root) }
+    }
 }
 
 /// A statement about the ledger at one height, and the quorum that attests it. It has one canonical form.
@@ -244,6 +272,8 @@ impl Proof {
         match &self.statement {
             Statement::State(proof) if proof.root()? != attestation.state_root => Err(ProofError::Root),
             Statement::State(_) => Ok(set),
+            Statement::Line(proof) if proof.chunk.root()? != attestation.state_root => Err(ProofError::Root),
+            Statement::Line(proof) => proof.done().map(|_| set),
             Statement::Receipt { transaction, receipt, .. } if receipt.transaction != *transaction => {
                 Err(ProofError::Receipt)
             }

@@ -42,6 +42,8 @@ pub struct ProtocolConfig {
     pub distinct_validity_refusals: bool,
     /// How long a removed institution counts against the limit on institutions; for ever if none.
     pub removed_institution_retention: Option<u64>,
+    /// Whether a refund is recorded with the payment's returns, so that both together never exceed the payment.
+    pub refunds_count_as_returns: bool,
 }
 
 const V1: ProtocolConfig = ProtocolConfig {
@@ -59,6 +61,7 @@ const V1: ProtocolConfig = ProtocolConfig {
     vote_keys_need_proof: false,
     distinct_validity_refusals: false,
     removed_institution_retention: None,
+    refunds_count_as_returns: false,
 };
 
 const V2: ProtocolConfig = ProtocolConfig { version: 2, proposal_retention: Some(30 * DAY), ..V1 };
@@ -74,6 +77,7 @@ const V3: ProtocolConfig = ProtocolConfig {
     distinct_validity_refusals: true,
     // By then none of its batches or transaction ids is left in the tables that have one row for each institution.
     removed_institution_retention: Some(DAY),
+    refunds_count_as_returns: true,
     ..V2
 };
 

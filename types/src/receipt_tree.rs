@@ -1,4 +1,5 @@
-//! The tree over a block's receipts: one receipt proves itself against the attested root.
+//! The tree over a block's receipts: one receipt proves itself against the attested root. Payouts use the same tree
+//! for their lines.
 
 use crate::codec::{Decode, Encode, List};
 use crate::hash::{self, Context, Digest};
@@ -29,7 +30,7 @@ fn tree_root(leaves: &[Digest]) -> Digest {
 }
 
 /// The way from one receipt to the root of its block's receipts.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
 pub struct ReceiptPath {
     /// The receipt's place in the block, from 0.
     pub position: u32,
@@ -48,12 +49,35 @@ impl ReceiptPath {
         Some(Self { position, count, siblings: List::try_from(siblings).ok()? })
     }
 
+    /// The way from every leaf, in far less time than one by one.
+    pub fn all(leaves: &[Digest]) -> Vec<Self> {
+        let count = u32::try_from(leaves.len()).unwrap_or(u32::MAX);
+        let mut paths: Vec<Self> = (0..count).map(|position| Self { position, count, siblings: List::new() }).collect();
+        extend_paths(leaves, &mut paths);
+        paths
+    }
+
     /// The root to which this path leads from a leaf; `None` if its shape does not fit position and count.
     pub fn root(&self, leaf: Digest) -> Option<Digest> {
         let mut siblings = self.siblings.iter().rev();
         let root = root_along(self.position, self.count, leaf, &mut siblings)?;
         siblings.next().is_none().then(|| hash::hash_of(Context::ReceiptRoot, &(u64::from(self.count), root)))
     }
+}
+
+/// Adds the siblings within a subtree to the paths of its leaves; gives its root.
+fn extend_paths(leaves: &[Digest], paths: &mut [ReceiptPath]) -> Digest {
+    if leaves.len() < 2 {
+        return tree_root(leaves);
+    }
+    let (left, right) = leaves.split_at(split_point(leaves.len()));
+    let (left_paths, right_paths) = paths.split_at_mut(left.len().min(paths.len()));
+    let (left, right) = (extend_paths(left, left_paths), extend_paths(right, right_paths));
+    for (paths, sibling) in [(left_paths, right), (right_paths, left)] {
+        // A tree of fewer than 2^32 leaves is at most 32 deep.
+        paths.iter_mut().for_each(|path| path.siblings.push(sibling).unwrap_or_default());
+    }
+    node(&left, &right)
 }
 
 fn collect_siblings(leaves: &[Digest], position: usize, siblings: &mut Vec<Digest>) -> Option<()> {
@@ -103,6 +127,7 @@ mod tests {
             let root = receipts_root(&leaves);
             for position in 0..u32::from(count) {
                 let path = ReceiptPath::new(&leaves, position).unwrap();
+                assert_eq!(ReceiptPath::all(&leaves)[position as usize], path);
                 let leaf = leaves[position as usize];
                 assert_eq!(path.root(leaf), Some(root), "{position} of {count}");
                 assert_ne!(path.root(Digest::from_bytes([99; 32])), Some(root));

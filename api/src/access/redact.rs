@@ -16,6 +16,7 @@ use syndic_api_schema::status::Status;
 use syndic_api_schema::transaction::TransactionStatus;
 use syndic_node_core::mempool::submit::SubmitError;
 use syndic_types::account::AccountId;
+use syndic_types::families::mandate;
 use syndic_types::instruction::{Actor, Instruction, Requirement};
 use syndic_types::receipt::{Change, Outcome, Place, Posting, Receipt};
 use syndic_types::transaction::Transaction;
@@ -23,7 +24,8 @@ use syndic_types::transaction::Transaction;
 /// Stands in place of an instruction that the caller may not see.
 const HIDDEN: &str = "an instruction that concerns other accounts";
 /// The refusals whose messages tell of an account's balances, and what is said instead.
-const TELLING: [(&str, &str); 4] = [
+const TELLING: [(&str, &str); 5] = [
+    ("account_has_incoming_payouts", "the account cannot be closed: payout lines in its favour are staged"),
     ("account_has_incoming_holds", "the account cannot be closed: holds in its favour are open"),
     ("short", "insufficient funds"),
     ("required_balance", "balance condition not met"),
@@ -31,9 +33,25 @@ const TELLING: [(&str, &str); 4] = [
 ];
 /// The JSON fields in which an institution acts. Elsewhere its code could be an asset's, or somebody's text.
 const INSTITUTION_FIELDS: [&str; 5] = ["by", "issuer", "owner", "author", "institution"];
-/// The JSON fields that hold users' text.
-const TEXT_FIELDS: [&str; 11] =
-    ["remittance", "note", "label", "name", "reason", "topic", "reference", "key", "sale", "order", "end_to_end_id"];
+/// The JSON fields that hold users' text, or an account that is no party.
+const TEXT_FIELDS: [&str; 16] = [
+    "remittance",
+    "note",
+    "label",
+    "name",
+    "reason",
+    "topic",
+    "reference",
+    "key",
+    "sale",
+    "order",
+    "end_to_end_id",
+    "run",
+    "purpose",
+    "alias",
+    "code",
+    "cause",
+];
 
 impl Scope {
     /// Whether it has the account with this id.
@@ -57,7 +75,10 @@ impl Scope {
             let named = named(&InstructionFields::from(instruction));
             let accounts = named.iter().filter(|actor| matches!(actor, Actor::Account(_))).count();
             let is_party = own().next().is_some() || named.iter().any(|actor| self.covers(*actor));
+            let is_mandate_party = matches!(instruction, Instruction::Mandate(own)
+                if matches!(&**own, mandate::Instruction::Mandate(id, _) if self.has(id.payer) || self.has(id.creditor)));
             named.iter().all(|actor| self.covers(*actor))
+                || is_mandate_party
                 || (is_party && accounts <= 2)
                 || own().any(|posting| matches!(posting.change, Change::Debit(_)))
         };

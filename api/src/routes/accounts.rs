@@ -1,6 +1,7 @@
 //! Accounts: who controls them, what they hold, what touched them.
 
 use super::openapi::Problems;
+use super::payouts;
 use crate::access::caller::{Caller, Scope};
 use crate::query::Api;
 use crate::query::account_index::page_of;
@@ -9,22 +10,24 @@ use crate::query::content::BatchReader;
 use crate::query::outcome::{postings_of, state_of};
 use crate::query::pagination;
 use crate::server::error::{Failure, parsed};
-use crate::server::extract::{Arguments, Segment, page_limit};
+use crate::server::extract::{Arguments, JsonBody, Segment, page_limit};
 use axum::Json;
 use axum::extract::State;
 use std::sync::Arc;
 use syndic_api_schema::account::{
-    Account, AccountPage, AccountStatus, AccountsQuery, Balance, Balances, FreezeGrade, HistoryEntry, HistoryPage,
+    Account, AccountPage, AccountStatus, AccountsAnswer, AccountsQuery, AccountsRequest, Balance, Balances,
+    FreezeGrade, HistoryEntry, HistoryPage, RestrictedAccount,
 };
 use syndic_api_schema::families::ReceiptEvent;
 use syndic_api_schema::instruction::weighted_keys;
 use syndic_api_schema::number::Whole;
-use syndic_api_schema::page::{AfterQuery, BeforeQuery};
+use syndic_api_schema::page::{AfterQuery, BeforeQuery, PAGE_LIMIT_MAX};
 use syndic_api_schema::routes;
-use syndic_api_schema::transaction::Posting;
+use syndic_api_schema::transaction::{Posting, TransactionState};
 use syndic_storage::StatePrefix;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
+use syndic_types::families::payout;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::Actor;
 use syndic_types::numbers::Height;
@@ -73,6 +76,43 @@ pub(crate) async fn list_accounts(
     })
     .await
     .map(Json)
+}
+
+/// Tells which of many accounts are missing, frozen or closed.
+#[utoipa::path(
+    post,
+    path = routes::ACCOUNTS_QUERY,
+    tag = "accounts",
+    request_body = AccountsRequest,
+    responses((status = 200, description = "The accounts that are not known to be active.", body = AccountsAnswer), Problems)
+)]
+pub(crate) async fn query_accounts(
+    State(api): State<Arc<Api>>,
+    caller: Caller,
+    JsonBody(request): JsonBody<AccountsRequest>,
+) -> Result<Json<AccountsAnswer>, Failure> {
+    if request.accounts.len() > PAGE_LIMIT_MAX as usize {
+        let detail = format!("accounts: at most {PAGE_LIMIT_MAX} are allowed per request");
+        return Err(Failure::malformed(detail).with_field("accounts"));
+    }
+    let read = move |api: &Api| {
+        let (seen, hidden): (Vec<_>, _) = request.accounts.into_iter().partition(|account| caller.scope.has(account.0));
+        let mut answer = AccountsAnswer { hidden, ..AccountsAnswer::default() };
+        for account in seen {
+            let Some(StateValue::Account(found)) = api.shared.store.state(&StateKey::Account(account.0))? else {
+                answer.missing.push(account);
+                continue;
+            };
+            let (status, freeze_grade) = match found.status {
+                state::AccountStatus::Active => continue,
+                state::AccountStatus::Frozen { grade, .. } => (AccountStatus::Frozen, Some(grade.into())),
+                state::AccountStatus::Closed => (AccountStatus::Closed, None),
+            };
+            answer.restricted.push(RestrictedAccount { account, status, freeze_grade });
+        }
+        Ok(answer)
+    };
+    api.long_read(read).await.map(Json)
 }
 
 /// Returns an account.
@@ -127,7 +167,7 @@ pub(crate) async fn get_balances(
 /// Lists the transactions that affected an account, newest first.
 ///
 /// A page ends at a block boundary where possible, so it may have more entries than `limit`. It may have fewer if the
-/// transactions have many postings. Use `next` to fetch the following page.
+/// transactions have many postings. Each line of a payout is an entry of its own. Use `next` to fetch the following page.
 #[utoipa::path(
     get,
     path = routes::ACCOUNT_HISTORY,
@@ -219,10 +259,15 @@ impl Api {
         let mut size = 0;
         let mut following = places.iter().skip(1);
         for (height, position) in &places {
-            let entry =
-                self.history_entry(scope, account, self.executed_after(&mut last, *height)?, *position, &mut batches)?;
-            size += size_of(&entry);
-            entries.push(entry);
+            let entry = self.history_entries(
+                scope,
+                account,
+                self.executed_after(&mut last, *height)?,
+                *position,
+                &mut batches,
+            )?;
+            size += entry.iter().map(size_of).sum::<usize>();
+            entries.extend(entry);
             let next = following.next();
             if size >= size_max && (next.is_some() || has_more) {
                 let next = Some(place_text((*height, *position), next));
@@ -234,20 +279,21 @@ impl Api {
         Ok(HistoryPage { account: name, entries, next, missing_through })
     }
 
-    fn history_entry(
+    /// The entry of a transaction, or one for each line of a payout that concerns the account, the last first.
+    fn history_entries(
         &self,
         scope: &Scope,
         account: AccountId,
         executed: &ExecutedBlock,
         position: u32,
         batches: &mut BatchReader<'_>,
-    ) -> Result<HistoryEntry, Failure> {
+    ) -> Result<Vec<HistoryEntry>, Failure> {
         let receipt = executed.receipt(position)?;
         let id = receipt.transaction;
         let location = self.shared.store.transaction_location(&id)?;
         let own = postings_of(receipt).iter().filter(|posting| posting.place == Place::Account(account));
         let content = location.and_then(|at| batches.transaction(&id, &at)).map(|signed| &signed.content);
-        Ok(HistoryEntry {
+        let entry = HistoryEntry {
             height: Whole(executed.block.height.get()),
             position,
             time: Whole(executed.block.timestamp.get()),
@@ -259,8 +305,43 @@ impl Api {
                 .unwrap_or_default(),
             payments: self.payments_of(receipt, content, Some(account)),
             events: scope.events(ReceiptEvent::all_of(receipt)),
-        })
+        };
+        match content.and_then(|content| payouts::own(content.instructions.first()?)) {
+            Some(payout::Instruction::Chunk(chunk)) => Ok(by_line(entry, chunk.payout.payer == account)),
+            _ => Ok(vec![entry]),
+        }
     }
+}
+
+/// Splits the entry of a payout's chunk. A payee gets its own lines; the payer also the refused ones, and the chunk itself if it
+/// has an event or paid nothing.
+fn by_line(chunk: HistoryEntry, is_payer: bool) -> Vec<HistoryEntry> {
+    let HistoryEntry { mut postings, meaning, mut payments, mut events, .. } = chunk;
+    events.retain(|_| is_payer);
+    let mut entries = Vec::new();
+    for (place, sentence) in meaning
+        .into_iter()
+        .enumerate()
+        .rev()
+        .filter_map(|(place, sentence)| Some((u8::try_from(place).ok()?, sentence)))
+    {
+        let entry = HistoryEntry {
+            transaction: chunk.transaction.clone(),
+            postings: postings.extract_if(.., |posting| posting.instruction == place).collect(),
+            meaning: vec![sentence],
+            payments: payments.extract_if(.., |payment| payment.instruction == place).collect(),
+            events: events.extract_if(.., |event| event.instruction == place).collect(),
+            ..chunk
+        };
+        let is_refused = place > 0 && !entry.events.is_empty();
+        if !entry.postings.is_empty() || !entry.events.is_empty() || (place == 0 && entries.is_empty()) {
+            entries.push(HistoryEntry {
+                state: if is_refused { TransactionState::Refused } else { entry.state },
+                ..entry
+            });
+        }
+    }
+    entries
 }
 
 /// About how many bytes an entry takes.

@@ -8,11 +8,14 @@ use crate::server::extract::{Arguments, JsonBody};
 use axum::Json;
 use axum::extract::State;
 use std::sync::Arc;
+use syndic_api_schema::families::mandate::COLLECTIONS_QUERY;
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::order::{ORDERS_QUERY_MAX, OrderQuery, OrderState, OrdersAnswer, OrdersRequest};
 use syndic_api_schema::routes;
 use syndic_storage::StateSnapshot;
 use syndic_types::account::AccountId;
+use syndic_types::families::mandate;
+use syndic_types::hash::Digest;
 use syndic_types::instruction::Order;
 use syndic_types::state::{self, StateKey, StateValue};
 
@@ -28,7 +31,7 @@ pub(crate) async fn get_order(
     State(api): State<Arc<Api>>,
     Arguments(query): Arguments<OrderQuery>,
 ) -> Result<Json<OrderState>, Failure> {
-    api.order(query, &api.shared.store.snapshot()?).map(Json)
+    api.order(query, Order::digest, &api.shared.store.snapshot()?).map(Json)
 }
 
 /// Looks up many orders by their idempotency keys.
@@ -44,6 +47,33 @@ pub(crate) async fn query_orders(
     caller: Caller,
     JsonBody(request): JsonBody<OrdersRequest>,
 ) -> Result<Json<OrdersAnswer>, Failure> {
+    look_up(&api, &caller, request, Order::digest).await
+}
+
+/// Looks up many collections by their idempotency keys.
+///
+/// The key of a collection belongs to its creditor, so `payer` is the creditor's account here.
+#[utoipa::path(
+    post,
+    path = COLLECTIONS_QUERY,
+    tag = "mandates",
+    request_body = OrdersRequest,
+    responses((status = 200, description = "The status of each collection, in request order.", body = OrdersAnswer), Problems)
+)]
+pub(crate) async fn query_collections(
+    State(api): State<Arc<Api>>,
+    caller: Caller,
+    JsonBody(request): JsonBody<OrdersRequest>,
+) -> Result<Json<OrdersAnswer>, Failure> {
+    look_up(&api, &caller, request, mandate::order_digest).await
+}
+
+async fn look_up(
+    api: &Arc<Api>,
+    caller: &Caller,
+    request: OrdersRequest,
+    digest: fn(&Order) -> Digest,
+) -> Result<Json<OrdersAnswer>, Failure> {
     if request.orders.len() > ORDERS_QUERY_MAX {
         let detail = format!("orders: at most {ORDERS_QUERY_MAX} are allowed per request");
         return Err(Failure::malformed(detail).with_field("orders"));
@@ -54,17 +84,22 @@ pub(crate) async fn query_orders(
     let read = move |api: &Api| {
         let snapshot = api.shared.store.snapshot()?;
         let orders: Result<Vec<OrderState>, Failure> =
-            request.orders.into_iter().map(|key| api.order(key, &snapshot)).collect();
+            request.orders.into_iter().map(|key| api.order(key, digest, &snapshot)).collect();
         Ok(OrdersAnswer { height: Whole(snapshot.head().height.get()), orders: orders? })
     };
     api.long_read(read).await.map(Json)
 }
 
 impl Api {
-    fn order(&self, query: OrderQuery, snapshot: &StateSnapshot<'_>) -> Result<OrderState, Failure> {
+    fn order(
+        &self,
+        query: OrderQuery,
+        digest: fn(&Order) -> Digest,
+        snapshot: &StateSnapshot<'_>,
+    ) -> Result<OrderState, Failure> {
         let payer: AccountId = parsed("payer", &query.payer)?;
         let order = Order { run: parsed("run", &query.run)?, id: parsed("id", &query.id)? };
-        let found = match snapshot.get(&StateKey::Order(payer, order.digest()))? {
+        let found = match snapshot.get(&StateKey::Order(payer, digest(&order)))? {
             Some(StateValue::Order(found)) => Some(found),
             _ => None,
         };

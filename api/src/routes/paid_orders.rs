@@ -3,6 +3,7 @@
 //! The state keeps only a digest of each order key, so runs and ids come from the account's history.
 
 use super::openapi::Problems;
+use super::payouts;
 use super::proposals::parameters;
 use crate::query::Api;
 use crate::query::block_cache::ExecutedBlock;
@@ -21,11 +22,15 @@ use syndic_api_schema::routes;
 use syndic_api_schema::transaction::{Refusal, TransactionStatus};
 use syndic_node_core::mempool::submit::SubmitError;
 use syndic_types::account::AccountId;
+use syndic_types::families::payout;
 use syndic_types::instruction::{Instruction, Transfer, TransferAmount};
 use syndic_types::numbers::Height;
 use syndic_types::receipt::{Change, Place};
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::transaction::Transaction;
+
+/// A page ends with the block in which it reaches so many orders: a transaction of a payout has up to 63.
+const ORDERS_PER_PAGE: usize = 10_000;
 
 /// Lists the orders that an account has paid, newest first.
 ///
@@ -65,7 +70,11 @@ impl Api {
         let places = store.history(&payer, before, limit)?;
         let mut page = PaidOrderPage { orders: Vec::new(), next: None, missing_through: None };
         let mut reader = OrderReader::new(self);
+        let mut last = None;
         for (height, position) in &places {
+            if last.replace(*height).is_some_and(|last| last != *height) && page.orders.len() >= ORDERS_PER_PAGE {
+                return Ok(PaidOrderPage { next: Some(height.saturating_add(1).to_string()), ..page });
+            }
             if self.executed_after(&mut reader.block, *height)?.block.timestamp < since {
                 return Ok(page);
             }
@@ -141,18 +150,24 @@ impl<'a> OrderReader<'a> {
         let location = self.api.shared.store.transaction_location(&id)?;
         let Some(signed) = location.and_then(|at| self.batches.transaction(&id, &at)) else { return Ok(None) };
         let orders = debits.into_iter().filter_map(|(place, amount)| {
-            let Instruction::Transfer(transfer) = signed.content.instructions.get(usize::from(place))? else {
-                return None;
-            };
-            let order = transfer.order.as_ref()?;
+            let (order, payee, asset, end_to_end_id, remittance) =
+                match signed.content.instructions.get(usize::from(place))? {
+                    Instruction::Transfer(paid) => {
+                        (paid.order.as_ref()?, paid.to, paid.asset, &paid.end_to_end_id, &paid.remittance)
+                    }
+                    other => {
+                        let payout::Instruction::Line(paid) = payouts::own(other)? else { return None };
+                        (&paid.order, paid.payee, paid.asset, &paid.end_to_end_id, &paid.remittance)
+                    }
+                };
             Some(PaidOrder {
                 run: order.run.to_string(),
                 id: order.id.to_string(),
-                payee: transfer.to.to_string(),
-                asset: transfer.asset.to_string(),
+                payee: payee.to_string(),
+                asset: asset.to_string(),
                 amount: Whole(amount.get()),
-                end_to_end_id: transfer.end_to_end_id.as_ref().map(ToString::to_string),
-                remittance: transfer.remittance.as_ref().map(ToString::to_string),
+                end_to_end_id: end_to_end_id.as_ref().map(ToString::to_string),
+                remittance: remittance.as_ref().map(ToString::to_string),
                 transaction: id.to_string(),
                 height: Whole(height.get()),
                 time: Whole(executed.block.timestamp.get()),

@@ -7,12 +7,14 @@
 use super::openapi::Problems;
 use crate::access::caller::{Caller, forbidden};
 use crate::query::Api;
+use crate::query::content::BatchReader;
 use crate::server::error::{Failure, parsed};
-use crate::server::extract::Arguments;
+use crate::server::extract::{Arguments, JsonBody};
 use axum::Json;
 use axum::extract::State;
 use std::sync::Arc;
 use std::time::Duration;
+use syndic_api_schema::booking::{EVIDENCE_MAX, Evidence, EvidenceRequest, PROOF_TRANSACTIONS, TransactionEvidence};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::proof::{BalanceProofQuery, ProofDocument, ReceiptProofQuery, StepList, StepsQuery};
@@ -24,7 +26,7 @@ use syndic_types::certificate::AttestationCertificate;
 use syndic_types::codec::{self, List, Version};
 use syndic_types::epoch::EpochStep;
 use syndic_types::numbers::{Epoch, Height};
-use syndic_types::proof::{PROOF_BYTES_MAX, Proof, Statement};
+use syndic_types::proof::{PROOF_BYTES_MAX, Proof, StateProof, Statement};
 use syndic_types::state::StateKey;
 use syndic_types::transaction::TransactionId;
 use tokio::time::Instant;
@@ -62,7 +64,7 @@ pub(crate) async fn prove_balance(
             "{account} holds no {asset}, and proving that needs a credential with the scope `all`"
         )));
     }
-    api.prove_state(StateKey::Holding(account, asset), since).await.map(Json)
+    api.prove_state(StateKey::Holding(account, asset), since, Statement::State).await.map(Json)
 }
 
 /// Returns a Merkle proof of a transaction's receipt.
@@ -80,6 +82,67 @@ pub(crate) async fn prove_receipt(
 ) -> Result<Json<ProofDocument>, Failure> {
     let id: TransactionId = parsed("transaction", &query.transaction)?;
     let since = epoch(query.since.as_deref())?;
+    receipt_proof(&api, &caller, id, since).await.map(Json)
+}
+
+/// Returns the evidence for the bookings of some transactions.
+///
+/// For each transaction it has the proof of the receipt, the block and the content. A statement with this evidence can be
+/// verified offline.
+#[utoipa::path(
+    post,
+    path = PROOF_TRANSACTIONS,
+    tag = "proofs",
+    request_body = EvidenceRequest,
+    responses((status = 200, description = "The evidence.", body = Evidence), Problems)
+)]
+pub(crate) async fn prove_transactions(
+    State(api): State<Arc<Api>>,
+    caller: Caller,
+    JsonBody(request): JsonBody<EvidenceRequest>,
+) -> Result<Json<Evidence>, Failure> {
+    if request.transactions.len().max(request.heights.len()) > EVIDENCE_MAX {
+        return Err(Failure::malformed(format!(
+            "at most {EVIDENCE_MAX} transactions and heights are allowed per request"
+        )));
+    }
+    let (mut epoch, mut proofs) = (request.since.unwrap_or_default(), Vec::new());
+    for id in request.transactions.iter().map(|id| TransactionId(id.0)) {
+        let document = receipt_proof(&api, &caller, id, Epoch::new(epoch.0)).await?;
+        epoch = document.epoch;
+        proofs.push((id, document));
+    }
+    let read = move |api: &Api| {
+        let block = |height: &Whole| match api.shared.store.block(Height::new(height.0))? {
+            Some(block) => Ok(hex::encode(codec::encode(&block))),
+            None => Err(Failure::not_found(format!("this node does not have block {height}"))),
+        };
+        let (mut batches, mut last, mut transactions) = (BatchReader::new(api), None, Vec::new());
+        for (id, document) in proofs {
+            let mut content = None;
+            if let Some(at) = api.shared.store.transaction_location(&id)?
+                && let Some(signed) = batches.transaction(&id, &at)
+                && (caller.scope.is_all()
+                    || caller
+                        .scope
+                        .sees_content(&signed.content, api.executed_after(&mut last, at.height)?.receipt(at.position)?))
+            {
+                content = Some(hex::encode(codec::encode(&signed.content)));
+            }
+            transactions.push(TransactionEvidence { block: block(&document.height)?, proof: document.proof, content });
+        }
+        Ok(Evidence { transactions, blocks: request.heights.iter().map(block).collect::<Result<_, Failure>>()?, epoch })
+    };
+    api.long_read(read).await.map(Json)
+}
+
+async fn receipt_proof(
+    api: &Arc<Api>,
+    caller: &Caller,
+    id: TransactionId,
+    since: Epoch,
+) -> Result<ProofDocument, Failure> {
+    let scope = caller.scope.clone();
     // Receipts are stored by the block: thousands may have to be read for the one.
     let read = move |api: &Api| {
         let store = &api.shared.store;
@@ -90,7 +153,7 @@ pub(crate) async fn prove_receipt(
         };
         let location = store.transaction_location(&id)?.ok_or_else(missing)?;
         let receipt = store.receipt(location.height, location.position)?.ok_or_else(missing)?;
-        if !caller.scope.sees_receipt(&receipt) {
+        if !scope.sees_receipt(&receipt) {
             return Err(forbidden("the receipt shows the balances of accounts outside the scope of this credential")
                 .with_hint("a proof cannot be abridged: ask the node's operator for it"));
         }
@@ -101,7 +164,7 @@ pub(crate) async fn prove_receipt(
     let attested = api.await_attested(location.height, Instant::now() + ATTESTATION_WAIT).await?;
     let attested = attested.ok_or_else(|| not_attested(location.height))?;
     let statement = Statement::Receipt { transaction: id, receipt, path };
-    api.long_read(move |api| api.document(since, attested, statement)).await.map(Json)
+    api.long_read(move |api| api.document(since, attested, statement)).await
 }
 
 /// Returns an epoch-change proof from a given epoch to the current validator set.
@@ -133,7 +196,7 @@ pub(crate) async fn list_steps(
 }
 
 /// The epoch whose validators somebody trusts.
-fn epoch(since: Option<&str>) -> Result<Epoch, Failure> {
+pub(crate) fn epoch(since: Option<&str>) -> Result<Epoch, Failure> {
     let since = since.map(|text| parsed::<Whole>("since", text)).transpose()?;
     Ok(since.map_or(Epoch::ZERO, |number| Epoch::new(number.0)))
 }
@@ -185,7 +248,12 @@ impl Api {
         })
     }
 
-    async fn prove_state(self: &Arc<Self>, key: StateKey, since: Epoch) -> Result<ProofDocument, Failure> {
+    pub(crate) async fn prove_state(
+        self: &Arc<Self>,
+        key: StateKey,
+        since: Epoch,
+        statement: impl FnOnce(StateProof) -> Statement,
+    ) -> Result<ProofDocument, Failure> {
         let deadline = Instant::now() + ATTESTATION_WAIT;
         loop {
             let (head, proof) = self.shared.store.prove(&key)?;
@@ -193,7 +261,8 @@ impl Api {
             match attested {
                 Some(attested) if attested.attestation.state_root == head.state_root => {
                     // The way from an epoch that nobody asked for before takes many reads.
-                    return self.long_read(move |api| api.document(since, attested, Statement::State(proof))).await;
+                    let statement = statement(proof);
+                    return self.long_read(move |api| api.document(since, attested, statement)).await;
                 }
                 Some(_) => {
                     return Err(Failure::failed("this node's state root differs from the one that a quorum attested"));

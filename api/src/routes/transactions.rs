@@ -2,6 +2,7 @@
 
 use super::openapi::{EncodedTransaction, EncodedTransactions, Problems};
 use super::paid_orders::{OrderReader, repeated_order};
+use super::returns::returns_of;
 use crate::access::caller::Caller;
 use crate::query::Api;
 use crate::query::content::BatchReader;
@@ -71,6 +72,10 @@ pub(crate) async fn submit_transaction(
     };
     drop(body);
     api.check_scope(&caller, [&signed.content])?;
+    if returns_of(&signed).next().is_some() {
+        let (caller, signed) = (caller.clone(), signed.clone());
+        api.long_read(move |api| api.check_returns(&caller, &signed)).await?;
+    }
     let (id, content) = (signed.content.id(), signed.content.clone());
     let asked = (id, Some(content.valid_until));
     api.validities.note(id, content.valid_until);
@@ -198,7 +203,7 @@ fn read_hex(field: &str, text: &str) -> Result<Vec<u8>, Failure> {
 /// that was already executed is reported as `duplicate`: query its outcome. `expired` is reported only if the
 /// transaction was not executed and never will be. In a binary body, each encoded transaction is prefixed with its
 /// length as a 4-byte little-endian integer. If any transaction is outside the credential's scope, the whole request is
-/// refused with 403.
+/// refused with 403; if any returns a payment that this node does not find, with 400.
 #[utoipa::path(
     post,
     path = routes::TRANSACTIONS_BATCH,
@@ -220,7 +225,9 @@ pub(crate) async fn submit_batch(
     let decode = tokio::task::spawn_blocking(move || {
         let decoded = read_batch(media_type, &body.bytes).and_then(|decoded| {
             let contents = decoded.iter().filter_map(|(_, signed)| Some(&signed.as_ref().ok()?.content));
-            checker.check_scope(&caller, contents).map(|()| decoded)
+            checker.check_scope(&caller, contents)?;
+            let mut all = decoded.iter().filter_map(|(_, signed)| signed.as_ref().ok());
+            all.try_for_each(|signed| checker.check_returns(&caller, signed)).map(|()| decoded)
         });
         drop(body);
         (decoded, place)

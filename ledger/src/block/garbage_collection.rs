@@ -48,7 +48,9 @@ fn clear_hour<S: StateRead>(
         overlay.set(StateKey::EndingItem(hour, ending.cleared), None)?;
         ending.cleared = ending.cleared.saturating_add(1);
         let key = item.key.entry();
+        let entries = overlay.count();
         let can_forget = families::can_forget(overlay, key, now)?;
+        *budget = budget.saturating_sub(u32::try_from(entries.saturating_sub(overlay.count())).unwrap_or(u32::MAX));
         *budget = budget.saturating_sub(overlay.get(key)?.map_or(0, read_budget::kibibytes));
         if can_forget {
             overlay.set(key, None)?;

@@ -47,7 +47,7 @@ pub(crate) trait Expires: Clone {
     }
 }
 
-/// Value that an entry reserves until a time, and how it is released afterwards.
+/// Value that an entry reserves until a time, and how it is released afterwards; or a payment that is due at a time.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Reservation {
     /// What it is called, such as `offer ID`.
@@ -60,6 +60,8 @@ pub struct Reservation {
     pub others: Vec<AccountId>,
     /// The instruction that releases it once it has expired. No party has to sign it.
     pub release: Instruction,
+    /// The instructions that must follow it.
+    pub followed_by: Vec<Instruction>,
     /// Whether that instruction needs a transaction of its own.
     pub is_alone: bool,
 }
@@ -67,8 +69,12 @@ pub struct Reservation {
 impl Reservation {
     /// That of an entry, if it is open.
     pub(crate) fn of(entry: &impl Expires, name: impl FnOnce() -> String, release: Instruction) -> Option<Self> {
-        let (until, owner) = (entry.expires(), entry.owner());
-        entry.is_open().then(|| Self { name: name(), until, owner, others: Vec::new(), release, is_alone: false })
+        entry.is_open().then(|| Self::at(entry.expires(), entry.owner(), name(), release))
+    }
+
+    /// One instruction that is due at a time.
+    pub fn at(until: Timestamp, owner: AccountId, name: String, release: Instruction) -> Self {
+        Self { name, until, owner, others: Vec::new(), release, followed_by: Vec::new(), is_alone: false }
     }
 }
 

@@ -4,7 +4,7 @@
 //! - an account counts its holdings that are not zero;
 //! - every change of a holding or a supply leaves a posting.
 
-use crate::execution::{Execution, Stop};
+use crate::execution::{Execution, Stop, not_zero};
 use crate::state::StateRead;
 use syndic_types::account::{AccountId, FreezeGrade};
 use syndic_types::asset::AssetCode;
@@ -68,6 +68,37 @@ impl<S: StateRead> Execution<'_, '_, S> {
         let nothing = HoldingState { version: Version, available: Amount::ZERO, held: Amount::ZERO, frozen: None };
         let state = self.overlay.holding(account, asset)?.copied().unwrap_or(nothing);
         Ok(Holding { account, asset, state })
+    }
+
+    /// The holdings of a payer and a payee, if the one may pay the other now. Funds are not checked, and nothing is written.
+    pub(crate) fn parties(
+        &mut self,
+        (from, to): (AccountId, AccountId),
+        asset: AssetCode,
+        amount: Amount,
+    ) -> Result<(Holding, Holding), Stop> {
+        self.existing_asset(asset)?;
+        let (payer, payee) = (self.standing(from)?, self.standing(to)?);
+        payer.not_closed()?;
+        payee.not_closed()?;
+        if from == to {
+            return Err(RefusalReason::SelfTransfer(from).into());
+        }
+        not_zero(amount)?;
+        payer.may_act()?;
+        payee.may_receive()?;
+        Ok((self.holding(from, asset)?.may_pay()?, self.holding(to, asset)?.may_receive()?))
+    }
+
+    /// Pays an exact amount by the rules of a transfer. A refusal comes before the first write, so the caller may go on after it.
+    pub(crate) fn pay(
+        &mut self,
+        parties: (AccountId, AccountId),
+        asset: AssetCode,
+        amount: Amount,
+    ) -> Result<(), Stop> {
+        let (source, target) = self.parties(parties, asset, amount)?;
+        self.hand_over(source, target, amount)
     }
 
     /// Takes an amount from a holding, as it was read just now.

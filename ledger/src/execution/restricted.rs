@@ -37,6 +37,7 @@ impl Need {
             FamilyInstruction::Payment(PaymentInstruction::Transfer(_) | PaymentInstruction::Split { .. })
             | FamilyInstruction::Request(RequestInstruction::RequestPay { .. }) => P::Transfer,
             FamilyInstruction::Payment(PaymentInstruction::Refund { .. }) => P::Refund,
+            FamilyInstruction::PaymentReturn(_) => P::Refund,
             FamilyInstruction::Hold(_) => P::Hold,
             FamilyInstruction::Gift(GiftInstruction::GiftCreate(_) | GiftInstruction::GiftReturn { .. }) => P::Gift,
             FamilyInstruction::Offer(_) => P::Offer,
@@ -71,6 +72,10 @@ impl Need {
             | FamilyInstruction::Governance(_)
             | FamilyInstruction::Validator(_)
             | FamilyInstruction::RestrictedKey(_)
+            | FamilyInstruction::Alias(_)
+            | FamilyInstruction::Payout(_)
+            | FamilyInstruction::Mandate(_)
+            | FamilyInstruction::StandingOrder(_)
             | FamilyInstruction::KeyRecovery(_) => return Self::OwnKeys,
         })
     }

@@ -44,8 +44,8 @@ struct Open {
     new_alone: New,
     /// What was sent, by when it is sent again.
     again: BTreeSet<(Timestamp, Held)>,
-    /// The instruction that releases each, and whether it needs a transaction of its own.
-    releases: BTreeMap<Held, (Instruction, bool)>,
+    /// The instructions that release each, and whether they need a transaction of their own.
+    releases: BTreeMap<Held, (Vec<Instruction>, bool)>,
     /// Where each stands.
     places: BTreeMap<Held, (End, Option<Sent>)>,
 }
@@ -67,8 +67,8 @@ impl Open {
     fn put(&mut self, held: Held, reservation: Option<Reservation>) {
         self.set(held, None);
         self.releases.remove(&held);
-        if let Some(Reservation { until, owner, release, is_alone, .. }) = reservation {
-            self.releases.insert(held, (release, is_alone));
+        if let Some(Reservation { until, owner, release, followed_by, is_alone, .. }) = reservation {
+            self.releases.insert(held, (std::iter::once(release).chain(followed_by).collect(), is_alone));
             self.set(held, Some((until, owner.institution)));
         }
     }
@@ -160,7 +160,7 @@ impl Overdue {
     /// The instructions that release some, as far as they are still open.
     pub fn releases(&self, some: &[Held]) -> Vec<Instruction> {
         let open = self.lock();
-        some.iter().filter_map(|held| open.releases.get(held)).map(|(release, _)| release.clone()).collect()
+        some.iter().filter_map(|held| open.releases.get(held)).flat_map(|(release, _)| release.clone()).collect()
     }
 
     /// What this node should return now, in transactions. Notes that they are sent.
@@ -239,7 +239,7 @@ mod tests {
         for number in 1..=4 {
             let (until, owner) = (Timestamp::new(1_000), AccountId { institution: own, number: 1.into() });
             let (release, is_alone) = (Instruction::AccountClose { account: owner }, number % 2 == 0);
-            let reservation = Reservation { name: String::new(), until, owner, others: Vec::new(), release, is_alone };
+            let reservation = Reservation { is_alone, ..Reservation::at(until, owner, String::new(), release) };
             overdue.lock().put(auction(number), Some(reservation));
         }
         let due = |now: u64| overdue.due(own, Timestamp::new(now));

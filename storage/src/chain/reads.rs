@@ -253,6 +253,32 @@ impl ChainStore {
         Ok(found)
     }
 
+    /// The same oldest first, from a height on.
+    ///
+    /// # Errors
+    /// The disk fails.
+    pub fn history_from(
+        &self,
+        account: &AccountId,
+        from: Height,
+        limit: usize,
+    ) -> Result<Vec<(Height, u32)>, StorageError> {
+        let mut range = KeyRange::prefix(&codec::encode(account));
+        range.from = Some(Histories::encode_key(&(*account, from)));
+        let runs = self.read_published().runs.clone();
+        let mut found = Vec::new();
+        for entry in runs.over::<Histories, _>(&range, self.database.scan_raw::<Histories>(&range, Direction::Forward)?)
+        {
+            let (key, value) = entry?;
+            let (_, height) = self.database.decode_key::<Histories>(&key)?;
+            found.extend(self.database.decode::<Histories>(&value)?.into_iter().map(|position| (height, position)));
+            if found.len() >= limit {
+                break;
+            }
+        }
+        Ok(found)
+    }
+
     /// The positions of the receipts of one block that concern an account.
     ///
     /// # Errors

@@ -1,4 +1,4 @@
-//! How the three RocksDB instances are set up. Every constant stands beside its reason; the recovery modes are
+//! How the RocksDB instances are set up. Every constant stands beside its reason; the recovery modes are
 //! argued in `docs/decisions/0001-rocksdb-recovery-modes.md`.
 //!
 //! - nothing is repaired and nothing is created unless the caller says that the instance is new;
@@ -8,7 +8,7 @@ use crate::engine::error::StorageError;
 use rocksdb::{BlockBasedIndexType, BlockBasedOptions, Cache, DBCompressionType, DBRecoveryMode, LogLevel, Options};
 use std::path::Path;
 
-/// Which of the three instances.
+/// Which instance.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Instance {
     /// Blocks, receipts, state, indexes.
@@ -17,6 +17,8 @@ pub(crate) enum Instance {
     Batches,
     /// The vote journal.
     Journal,
+    /// The search index, which can be rebuilt from the chain.
+    Search,
 }
 
 /// What a column family is read like.
@@ -98,6 +100,7 @@ impl Instance {
             Self::Chain => "chain",
             Self::Batches => "batches",
             Self::Journal => "journal",
+            Self::Search => "search",
         }
     }
 
@@ -105,14 +108,14 @@ impl Instance {
         match self {
             Self::Chain => CHAIN_CACHE_BYTES,
             Self::Batches => BATCHES_CACHE_BYTES,
-            Self::Journal => JOURNAL_CACHE_BYTES,
+            Self::Journal | Self::Search => JOURNAL_CACHE_BYTES,
         }
     }
 
     const fn memtables_bytes(self) -> usize {
         match self {
             Self::Chain => CHAIN_MEMTABLES_BYTES,
-            Self::Batches => BATCHES_MEMTABLES_BYTES,
+            Self::Batches | Self::Search => BATCHES_MEMTABLES_BYTES,
             Self::Journal => JOURNAL_MEMTABLES_BYTES,
         }
     }
@@ -121,7 +124,7 @@ impl Instance {
         match self {
             Self::Chain => CHAIN_LOGS_BYTES,
             Self::Batches => BATCHES_LOGS_BYTES,
-            Self::Journal => JOURNAL_LOGS_BYTES,
+            Self::Journal | Self::Search => JOURNAL_LOGS_BYTES,
         }
     }
 
@@ -129,7 +132,7 @@ impl Instance {
         match self {
             Self::Chain => CHAIN_FILES_MAX,
             Self::Batches => BATCHES_FILES_MAX,
-            Self::Journal => JOURNAL_FILES_MAX,
+            Self::Journal | Self::Search => JOURNAL_FILES_MAX,
         }
     }
 

@@ -4,6 +4,7 @@ use crate::account::AccountId;
 use crate::asset::AssetCode;
 use crate::codec::{Decode, Encode, TEXT_CHARACTERS_MAX, Text};
 use crate::hash::{self, Context, Digest};
+use crate::ids::TransactionId;
 use crate::numbers::{Amount, Timestamp};
 
 /// The longest remittance text, in bytes of UTF-8: 140 characters of any script (ISO 20022: Max140Text). Protocols 1 and 2
@@ -136,4 +137,38 @@ pub struct Transfer {
     pub remittance: Option<Text<REMITTANCE_BYTES_MAX>>,
     /// Until when the payee may refund it by `Refund`; no record is kept without it.
     pub refundable_until: Option<Timestamp>,
+}
+
+/// Why a payment failed in a transaction that was applied all the same: a line of a payout, or a date of a standing order.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+pub enum Failure {
+    /// This account does not exist.
+    NoAccount(AccountId),
+    /// This account is closed.
+    Closed(AccountId),
+    /// This account, or its holding of the asset, is frozen.
+    Frozen(AccountId),
+    /// The payer has insufficient funds.
+    InsufficientFunds,
+    /// This transaction paid the order.
+    OrderRepeated(TransactionId),
+    /// The all-or-nothing payout of this transaction may still pay the order.
+    OrderPending(TransactionId),
+    /// The payment is to the payer itself, of nothing, or beyond a voucher's transfer limit.
+    NotAllowed,
+}
+
+impl Failure {
+    /// The stable code, which is that of the like refusal of a transfer where there is one.
+    pub const fn code(&self) -> &'static str {
+        match self {
+            Self::NoAccount(_) => "no_account",
+            Self::Closed(_) => "account_closed",
+            Self::Frozen(_) => "account_frozen",
+            Self::InsufficientFunds => "short",
+            Self::OrderRepeated(_) => "order_repeated",
+            Self::OrderPending(_) => "order_pending",
+            Self::NotAllowed => "payment_not_allowed",
+        }
+    }
 }

@@ -6,6 +6,7 @@
 use crate::execution::not_zero;
 use crate::execution::{Execution, Stop};
 use crate::state::StateRead;
+use syndic_types::families::payment_return::Key;
 use syndic_types::instruction::PaymentId;
 use syndic_types::numbers::Amount;
 use syndic_types::receipt::RefusalReason;
@@ -35,6 +36,9 @@ impl<S: StateRead> Execution<'_, '_, S> {
         self.debit(source, amount)?;
         self.credit(target, amount)?;
         let refunded = state.refunded.saturating_add(amount.get());
+        if self.config.refunds_count_as_returns {
+            self.put_returned(Key::of(payment, state.from, state.to, state.asset), state.amount, refunded, sequence)?;
+        }
         let state = PaymentState { refunded, sequence, ..state };
         Ok(self.overlay.set(StateKey::Payment(payment), Some(StateValue::Payment(state)))?)
     }

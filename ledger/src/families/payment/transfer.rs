@@ -4,18 +4,16 @@
 //!   payment learns that it was made, even if the payee has closed the account meanwhile;
 //! - what moves is at least 1 and at most what is free.
 
-use crate::execution::expiry::{self, is_over};
+use crate::execution::expiry;
 use crate::execution::holding::Holding;
 use crate::execution::not_zero;
 use crate::execution::{Execution, Stop};
 use crate::state::StateRead;
-use syndic_types::account::AccountId;
 use syndic_types::codec::Version;
-use syndic_types::hash::Digest;
 use syndic_types::instruction::{Transfer, TransferAmount};
 use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::receipt::RefusalReason;
-use syndic_types::state::{EndingKey, OrderState, PaymentState, StateKey, StateValue};
+use syndic_types::state::{EndingKey, PaymentState, StateKey, StateValue};
 
 impl<S: StateRead> Execution<'_, '_, S> {
     pub(crate) fn transfer(&mut self, transfer: &Transfer) -> Result<(), Stop> {
@@ -48,22 +46,6 @@ impl<S: StateRead> Execution<'_, '_, S> {
             Some(until) => self.remember_payment(transfer, amount, until),
             None => Ok(()),
         }
-    }
-
-    fn check_order(&mut self, payer: AccountId, order: Digest) -> Result<(), Stop> {
-        let now = self.now;
-        match self.overlay.order(payer, order)? {
-            Some(state) if !is_over(state.until, now) => Err(RefusalReason::OrderRepeated(state.payment).into()),
-            Some(_) | None => Ok(()),
-        }
-    }
-
-    fn remember_order(&mut self, payer: AccountId, order: Digest) -> Result<(), Stop> {
-        // Saturation: remembered until the end of time.
-        let until = self.now.saturating_add(self.parameters.order_retention);
-        let state = OrderState { version: Version, payment: self.payment_id(), until };
-        self.overlay.set(StateKey::Order(payer, order), Some(StateValue::Order(state)))?;
-        Ok(expiry::note(self.overlay, until, EndingKey::Order(payer, order))?)
     }
 
     fn remember_payment(&mut self, transfer: &Transfer, amount: Amount, until: Timestamp) -> Result<(), Stop> {

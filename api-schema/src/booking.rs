@@ -1,0 +1,361 @@
+//! Bookings: each debit and credit of an account with its counterparty, references and running balance. Statements, searches,
+//! journals and reconciliation are all made of them.
+
+use crate::instruction::details;
+use crate::lookup::Lookup;
+use crate::number::Whole;
+use crate::refusal::Direction;
+use crate::text::{AccountText, AssetText, DigestText, PaymentText};
+use serde::{Deserialize, Serialize};
+use syndic_types::account::AccountId;
+use syndic_types::block::Block;
+use syndic_types::families::{mandate, payment_return};
+use syndic_types::instruction::{Instruction, PaymentId};
+use syndic_types::numbers::{Amount, Timestamp};
+use syndic_types::receipt::{Change, Outcome, Place, Posting, Receipt};
+use utoipa::{IntoParams, ToSchema};
+
+/// Lists and searches bookings ([`BookingsQuery`], [`BookingPage`]).
+pub const BOOKINGS: &str = "/v1/bookings";
+/// The evidence for bookings ([`EvidenceRequest`], [`Evidence`]).
+pub const PROOF_TRANSACTIONS: &str = "/v1/proofs/transactions";
+/// The largest `limit` of a page of bookings.
+pub const BOOKINGS_LIMIT_MAX: u32 = 10_000;
+/// The most transactions, and the most heights, of one request for evidence.
+pub const EVIDENCE_MAX: usize = 100;
+
+/// What made a booking.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "kebab-case")]
+pub enum BookingKind {
+    /// A transfer, a split or the payment of a request.
+    Transfer,
+    /// A line of a payout.
+    Payout,
+    /// A payment of a standing order.
+    StandingOrder,
+    /// A collection under a mandate.
+    DirectDebit,
+    /// A return or refund by the payee.
+    Return,
+    /// A collection that the payer took back.
+    DirectDebitRefund,
+    /// A mint or a burn.
+    Issuance,
+    /// Any other instruction.
+    Other,
+    /// The node no longer has the transaction's content, so the references are missing.
+    Unknown,
+}
+
+/// One debit or credit of an account.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Booking {
+    /// The instruction that made it.
+    pub payment: PaymentText,
+    /// The height of its block.
+    pub height: Whole,
+    /// The time of that block, in milliseconds since 1970.
+    pub time: Whole,
+    /// The account.
+    pub account: AccountText,
+    /// Whether the account was credited or debited.
+    pub direction: Direction,
+    /// The asset.
+    pub asset: AssetText,
+    /// The amount, in minor units.
+    pub amount: Whole,
+    /// The account's balance afterwards, including what is reserved, in minor units.
+    pub balance: Whole,
+    /// What made it.
+    pub kind: BookingKind,
+    /// The other account.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub counterparty: Option<AccountText>,
+    /// The run of the order key.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub run: Option<String>,
+    /// The order id.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub order: Option<String>,
+    /// The end-to-end id, or the reference of a hold, payment request or standing order.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub end_to_end_id: Option<String>,
+    /// The remittance information, or the reason for a return.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub remittance: Option<String>,
+    /// The reference of the mandate.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub mandate: Option<String>,
+    /// The payment that it gives back.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub returns: Option<PaymentText>,
+    /// The ISO 20022 reason code of a return.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub reason_code: Option<String>,
+}
+
+/// One side of a movement: account, direction, amount, balance afterwards, and counterparty.
+type Side = (AccountId, Direction, Amount, Amount, Option<AccountId>);
+
+const fn account_of(posting: &Posting) -> Option<AccountId> {
+    if let Place::Account(account) = posting.place { Some(account) } else { None }
+}
+
+/// The sides of one posting among those of its instruction. The ledger posts a debit before the credits that it pays for; a debit
+/// that pays for several has a side for each.
+fn sides(postings: &[Posting], place: usize) -> Vec<Side> {
+    let Some((posting, account)) = postings.get(place).and_then(|posting| Some((posting, account_of(posting)?))) else {
+        return Vec::new();
+    };
+    let in_asset = |other: &&Posting| other.asset == posting.asset;
+    let total = match posting.change {
+        Change::Debit(total) => total,
+        Change::Credit(amount) => {
+            let mut earlier = postings.iter().take(place).rev().filter(in_asset);
+            let source = earlier.find(|other| matches!(other.change, Change::Debit(_)));
+            return vec![(account, Direction::Credit, amount, posting.after, source.and_then(account_of))];
+        }
+    };
+    let credits = postings.iter().skip(place + 1).filter(in_asset).map_while(|credit| match credit.change {
+        Change::Credit(amount) => Some((amount, account_of(credit))),
+        Change::Debit(_) => None,
+    });
+    let mut credits: Vec<_> = credits.collect();
+    if credits.iter().map(|(amount, _)| u128::from(amount.get())).sum::<u128>() != u128::from(total.get()) {
+        credits = vec![(total, None)];
+    }
+    let mut balance = posting.after.saturating_add(total.get());
+    let side = |(amount, payee): (Amount, _)| {
+        balance = balance.saturating_sub(amount.get());
+        (account, Direction::Debit, amount, balance, payee)
+    };
+    credits.into_iter().map(side).collect()
+}
+
+impl Booking {
+    /// The bookings of a receipt for the accounts that are wanted, in order.
+    pub fn all_of(
+        block: &Block,
+        receipt: &Receipt,
+        instructions: Option<&[Instruction]>,
+        is_wanted: impl Fn(AccountId) -> bool,
+        state: Lookup<'_>,
+    ) -> Vec<Self> {
+        let Outcome::Applied { postings } = &receipt.outcome else { return Vec::new() };
+        let mut bookings = Vec::new();
+        for own in postings.chunk_by(|one, next| one.instruction == next.instruction) {
+            for (place, posting) in own.iter().enumerate().filter(|(_, each)| account_of(each).is_some_and(&is_wanted))
+            {
+                let instruction = instructions.and_then(|all| all.get(usize::from(posting.instruction)));
+                for (account, direction, amount, balance, counterparty) in sides(own, place) {
+                    let known = instruction.map(|instruction| details(instruction, state)).unwrap_or_default();
+                    let (run, order) = known.order.unzip();
+                    let booking = Self {
+                        payment: PaymentText(PaymentId {
+                            transaction: receipt.transaction,
+                            instruction: posting.instruction,
+                        }),
+                        height: Whole(block.height.get()),
+                        time: Whole(block.timestamp.get()),
+                        account: AccountText(account),
+                        direction,
+                        asset: AssetText(posting.asset),
+                        amount: Whole(amount.get()),
+                        balance: Whole(balance.get()),
+                        kind: BookingKind::Unknown,
+                        counterparty: counterparty.map(AccountText),
+                        run,
+                        order,
+                        end_to_end_id: known.end_to_end_id,
+                        remittance: known.remittance,
+                        mandate: None,
+                        returns: None,
+                        reason_code: None,
+                    };
+                    bookings.push(instruction.into_iter().fold(booking, Self::made_by));
+                }
+            }
+        }
+        bookings
+    }
+
+    fn made_by(mut self, instruction: &Instruction) -> Self {
+        let mut returns = None;
+        self.kind = match instruction {
+            Instruction::Transfer(_) | Instruction::Split { .. } | Instruction::RequestPay { .. } => {
+                BookingKind::Transfer
+            }
+            Instruction::Payout(_) => BookingKind::Payout,
+            Instruction::StandingOrder(_) => BookingKind::StandingOrder,
+            Instruction::AssetMint { .. } | Instruction::AssetBurn { .. } => BookingKind::Issuance,
+            Instruction::Refund { payment, .. } => {
+                returns = Some(*payment);
+                BookingKind::Return
+            }
+            Instruction::PaymentReturn(back) => {
+                returns = Some(back.original.id);
+                self.reason_code = Some(back.code.to_string()).filter(|code| !code.is_empty());
+                BookingKind::Return
+            }
+            Instruction::Mandate(own) => match &**own {
+                mandate::Instruction::Mandate(id, action) => {
+                    self.mandate = Some(id.reference.to_string());
+                    returns = if let mandate::Action::Refund(payment) = action { Some(*payment) } else { None };
+                    if returns.is_some() { BookingKind::DirectDebitRefund } else { BookingKind::DirectDebit }
+                }
+                _ => BookingKind::Other,
+            },
+            _ => BookingKind::Other,
+        };
+        Self { returns: returns.map(PaymentText), ..self }
+    }
+
+    /// The amount with its sign: negative for a debit.
+    pub fn signed(&self) -> i128 {
+        i128::from(self.amount.0) * if self.direction == Direction::Debit { -1 } else { 1 }
+    }
+
+    /// The payment as a return or recall restates it; none for a mint or a burn.
+    pub fn original(&self) -> Option<payment_return::Original> {
+        let (own, other) = (self.account.0, self.counterparty.as_ref()?.0);
+        let (payer, payee) = if self.direction == Direction::Debit { (own, other) } else { (other, own) };
+        Some(payment_return::Original {
+            id: self.payment.0,
+            payer,
+            payee,
+            asset: self.asset.0,
+            amount: Amount::new(self.amount.0),
+            time: Timestamp::new(self.time.0),
+            end_to_end_id: self.end_to_end_id.as_ref().and_then(|id| id.parse().ok()),
+        })
+    }
+}
+
+/// Which bookings to list. Without `account` and `institution`, each payment is listed once: as its debit if the credential
+/// may see that, and otherwise as its credit.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
+pub struct BookingsQuery {
+    /// Only those of this account.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(nullable = false)]
+    pub account: Option<AccountText>,
+    /// Only those of this institution's accounts.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(nullable = false)]
+    pub institution: Option<String>,
+    /// Only those of this transaction.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(nullable = false)]
+    pub transaction: Option<DigestText>,
+    /// Only those with exactly this end-to-end id.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(nullable = false)]
+    pub end_to_end_id: Option<String>,
+    /// Only those with exactly this order id.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(nullable = false)]
+    pub order: Option<String>,
+    /// Only those of this run.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(nullable = false)]
+    pub run: Option<String>,
+    /// Only those from or to this account.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(nullable = false)]
+    pub counterparty: Option<AccountText>,
+    /// Only those in this asset.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(nullable = false)]
+    pub asset: Option<AssetText>,
+    /// Only those of exactly this amount, in minor units.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(nullable = false)]
+    pub amount: Option<Whole>,
+    /// Only those from this time on, in milliseconds since 1970.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(nullable = false)]
+    pub from: Option<Whole>,
+    /// Only those before this time.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(nullable = false)]
+    pub until: Option<Whole>,
+    /// Whether the newest come first.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(nullable = false)]
+    pub newest_first: Option<bool>,
+    /// The `next` of the page before.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(nullable = false)]
+    pub after: Option<String>,
+    /// About how many a page has, at most 10000; the default is 100. A page never ends within a transaction.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(nullable = false)]
+    pub limit: Option<u32>,
+}
+
+/// A page of bookings. It can be empty even if more pages follow.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct BookingPage {
+    /// The bookings.
+    pub bookings: Vec<Booking>,
+    /// Pass it as `after` for the next page. Absent on the last page.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub next: Option<String>,
+    /// Set if this node lacks history in the range: bookings in blocks up to this height are missing.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub missing_through: Option<Whole>,
+}
+
+/// The transactions and blocks to prove.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct EvidenceRequest {
+    /// Up to 100 transactions, oldest first.
+    pub transactions: Vec<DigestText>,
+    /// Up to 100 heights whose blocks are wanted besides.
+    #[serde(default)]
+    pub heights: Vec<Whole>,
+    /// The epoch of the validator set that the verifier trusts. Defaults to the genesis epoch.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub since: Option<Whole>,
+}
+
+/// What proves the bookings of one transaction, hex-encoded.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct TransactionEvidence {
+    /// The proof of its receipt, from the validator set of the proof before it.
+    pub proof: String,
+    /// Its block, which has the time.
+    pub block: String,
+    /// Its unsigned content, which has the references, if the node still has it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub content: Option<String>,
+}
+
+/// Evidence, in request order.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct Evidence {
+    /// That of each transaction.
+    pub transactions: Vec<TransactionEvidence>,
+    /// The blocks at the heights, hex-encoded.
+    pub blocks: Vec<String>,
+    /// The epoch of the last proof: the `since` of a request that continues this one.
+    pub epoch: Whole,
+}

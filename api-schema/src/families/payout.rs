@@ -1,0 +1,473 @@
+//! Payouts as JSON: their instructions, their events, and the answers of their routes.
+
+use super::FamilyJson;
+use crate::field_error::FieldError;
+use crate::lookup::{Details, Lookup};
+use crate::number::Whole;
+use crate::payment_failure::PaymentFailure;
+use crate::text::{AccountText, AssetText, DigestText, IdText, PaymentText, RemittanceText, RunText, listed};
+use serde::{Deserialize, Serialize};
+use syndic_types::families::payout::{
+    self, Change, Chunk, Event, Header, Instruction, Line, Mode, PayoutId, Refusal, Status, Step, Totals,
+};
+use syndic_types::families::refusal::Money;
+use syndic_types::hash::parse_hex;
+use syndic_types::instruction::Order;
+use syndic_types::numbers::{Amount, Timestamp};
+use syndic_types::receipt_tree::ReceiptPath;
+use syndic_types::time_text::utc;
+use syndic_types::transaction::TransactionId;
+use utoipa::{IntoParams, ToSchema};
+
+/// Lists an account's payouts ([`PayoutsQuery`], [`PayoutPage`]).
+pub const PAYOUTS: &str = "/v1/payouts";
+/// Proves one line ([`LineProofQuery`]).
+pub const PROOF_LINE: &str = "/v1/proofs/line";
+
+/// An amount of one asset.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct PayoutTotal {
+    /// The asset.
+    pub asset: AssetText,
+    /// The amount, in minor units.
+    pub amount: Whole,
+}
+
+/// What a chunk does with its lines.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "kebab-case")]
+pub enum PayoutStep {
+    /// Line by line: pays them.
+    Pay,
+    /// All or nothing: checks them, and claims their order keys.
+    Stage,
+    /// All or nothing: pays them if the payout is committed, and discards them if it was cancelled or has expired.
+    Settle,
+}
+
+/// The status of a payout.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "kebab-case")]
+pub enum PayoutStatus {
+    /// It accepts chunks within its window.
+    Open,
+    /// All or nothing: every line will be paid.
+    Committed,
+    /// Every chunk was run.
+    Completed,
+    /// It was cancelled, or released after it had expired.
+    Cancelled,
+}
+
+impl From<Status> for PayoutStatus {
+    fn from(status: Status) -> Self {
+        match status {
+            Status::Open => Self::Open,
+            Status::Committed => Self::Committed,
+            Status::Completed => Self::Completed,
+            Status::Cancelled => Self::Cancelled,
+        }
+    }
+}
+
+/// The instructions.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(tag = "kind", deny_unknown_fields)]
+pub enum InstructionJson {
+    /// Authorises many payments by their Merkle root. The payer signs. Needs protocol 3.
+    #[serde(rename = "payout-open")]
+    #[schema(examples(json!({
+        "kind": "payout-open", "payer": "AB11-1001", "run": "2026-11", "count": 2, "salt": "0f".repeat(16), "root": "5e".repeat(32),
+        "totals": [{"asset": "EUR", "amount": "500000"}], "from": "1798758000000", "until": "1798761600000"
+    })))]
+    Open {
+        /// The account that pays.
+        payer: AccountText,
+        /// The run of every line's order key.
+        run: RunText,
+        /// The Merkle root over the roots of the chunks.
+        root: DigestText,
+        /// 32 random hexadecimal digits, from which each line's salt is derived.
+        salt: String,
+        /// The number of lines.
+        count: u32,
+        /// What the lines add up to: up to 8 assets, in ascending order.
+        totals: Vec<PayoutTotal>,
+        /// From when chunks are accepted, in milliseconds since 1970.
+        from: Whole,
+        /// Until when.
+        until: Whole,
+        /// Whether no line is paid unless all are.
+        #[serde(default)]
+        all_or_nothing: bool,
+    },
+    /// Runs the lines after it. It must be the first instruction. Any key may sign.
+    #[serde(rename = "payout-chunk")]
+    #[schema(examples(json!({
+        "kind": "payout-chunk", "payer": "AB11-1001", "payout": format!("{}:0", "7a".repeat(32)), "index": 0, "chunks": 1,
+        "path": [], "step": "pay"
+    })))]
+    Chunk {
+        /// The account that pays.
+        payer: AccountText,
+        /// The instruction that opened the payout.
+        payout: PaymentText,
+        /// The chunk's number, from 0.
+        index: u32,
+        /// The number of chunks.
+        chunks: u32,
+        /// The siblings from the chunk's root upwards.
+        path: Vec<DigestText>,
+        /// What to do with the lines.
+        step: PayoutStep,
+    },
+    /// One payment of the chunk with which its transaction begins.
+    #[serde(rename = "payout-line")]
+    #[schema(examples(json!({
+        "kind": "payout-line", "payer": "AB11-1001", "payee": "CD23-2002", "asset": "EUR", "amount": "250000",
+        "run": "2026-11", "order": "17"
+    })))]
+    Line {
+        /// The account that pays.
+        payer: AccountText,
+        /// The account that is paid.
+        payee: AccountText,
+        /// The asset.
+        asset: AssetText,
+        /// The amount, in minor units.
+        amount: Whole,
+        /// The run of the order key.
+        run: RunText,
+        /// The order id.
+        order: IdText,
+        /// The payer's reference.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        #[schema(nullable = false)]
+        end_to_end_id: Option<IdText>,
+        /// A text for the payee.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        #[schema(nullable = false)]
+        remittance: Option<RemittanceText>,
+    },
+    /// Ends a payout that is not committed. The payer signs; after its window any key may.
+    #[serde(rename = "payout-cancel")]
+    #[schema(examples(json!({"kind": "payout-cancel", "payer": "AB11-1001", "payout": format!("{}:0", "7a".repeat(32))})))]
+    Cancel {
+        /// The account that pays.
+        payer: AccountText,
+        /// The instruction that opened the payout.
+        payout: PaymentText,
+    },
+}
+
+/// The events.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(tag = "kind", rename_all = "kebab-case", deny_unknown_fields)]
+pub enum EventJson {
+    /// A payout has a new status.
+    Payout {
+        /// The account that pays.
+        payer: AccountText,
+        /// The instruction that opened the payout.
+        payout: PaymentText,
+        /// The status of the payout.
+        status: PayoutStatus,
+    },
+    /// The line with the event's instruction index was not paid.
+    PayoutLineRefused {
+        /// The account that pays.
+        payer: AccountText,
+        /// The instruction that opened the payout.
+        payout: PaymentText,
+        /// Why a payment was not made.
+        failure: PaymentFailure,
+    },
+    /// A staged chunk was discarded.
+    PayoutChunkDiscarded {
+        /// The account that pays.
+        payer: AccountText,
+        /// The instruction that opened the payout.
+        payout: PaymentText,
+    },
+}
+
+fn totals_of(totals: &Totals) -> Vec<PayoutTotal> {
+    totals.iter().map(|(asset, amount)| PayoutTotal { asset: AssetText(*asset), amount: Whole(amount.get()) }).collect()
+}
+
+const fn parts(id: PayoutId) -> (AccountText, PaymentText) {
+    (AccountText(id.payer), PaymentText(id.opened))
+}
+
+impl FamilyJson for InstructionJson {
+    type Instruction = Instruction;
+    type Refusal = Refusal;
+    type Event = Event;
+    type EventJson = EventJson;
+
+    fn read(&self) -> Result<Instruction, FieldError> {
+        Ok(match self.clone() {
+            Self::Open { payer, run, root, salt, count, totals, from, until, all_or_nothing } => {
+                let reason = "expected 32 hexadecimal digits".to_owned();
+                Instruction::Open(Header {
+                    payer: payer.0,
+                    run: run.0,
+                    root: root.0,
+                    salt: parse_hex(&salt).ok_or(FieldError::Invalid { field: "salt", reason })?,
+                    count,
+                    totals: listed("totals", totals.iter().map(|total| (total.asset.0, Amount::new(total.amount.0))))?,
+                    from: Timestamp::new(from.0),
+                    until: Timestamp::new(until.0),
+                    mode: if all_or_nothing { Mode::AllOrNothing } else { Mode::LineByLine },
+                })
+            }
+            Self::Chunk { payer, payout, index, chunks, path, step } => Instruction::Chunk(Chunk {
+                payout: PayoutId { payer: payer.0, opened: payout.0 },
+                path: ReceiptPath {
+                    position: index,
+                    count: chunks,
+                    siblings: listed("path", path.iter().map(|each| each.0))?,
+                },
+                step: match step {
+                    PayoutStep::Pay => Step::Pay,
+                    PayoutStep::Stage => Step::Stage,
+                    PayoutStep::Settle => Step::Settle,
+                },
+            }),
+            Self::Line { payer, payee, asset, amount, run, order, end_to_end_id, remittance } => {
+                Instruction::Line(Line {
+                    payer: payer.0,
+                    payee: payee.0,
+                    asset: asset.0,
+                    amount: Amount::new(amount.0),
+                    order: Order { run: run.0, id: order.0 },
+                    end_to_end_id: end_to_end_id.map(|id| id.0),
+                    remittance: remittance.map(|text| text.0),
+                })
+            }
+            Self::Cancel { payer, payout } => Instruction::Cancel(PayoutId { payer: payer.0, opened: payout.0 }),
+        })
+    }
+
+    fn write(instruction: &Instruction) -> Self {
+        match instruction.clone() {
+            Instruction::Open(header) => Self::Open {
+                payer: AccountText(header.payer),
+                run: RunText(header.run),
+                root: DigestText(header.root),
+                salt: hex::encode(header.salt),
+                count: header.count,
+                totals: totals_of(&header.totals),
+                from: Whole(header.from.get()),
+                until: Whole(header.until.get()),
+                all_or_nothing: header.mode == Mode::AllOrNothing,
+            },
+            Instruction::Chunk(Chunk { payout, path, step }) => {
+                let step = match step {
+                    Step::Pay => PayoutStep::Pay,
+                    Step::Stage => PayoutStep::Stage,
+                    Step::Settle => PayoutStep::Settle,
+                };
+                let ((payer, payout), siblings) = (parts(payout), path.siblings.iter().copied().map(DigestText));
+                Self::Chunk { payer, payout, index: path.position, chunks: path.count, path: siblings.collect(), step }
+            }
+            Instruction::Line(line) => Self::Line {
+                payer: AccountText(line.payer),
+                payee: AccountText(line.payee),
+                asset: AssetText(line.asset),
+                amount: Whole(line.amount.get()),
+                run: RunText(line.order.run),
+                order: IdText(line.order.id),
+                end_to_end_id: line.end_to_end_id.map(IdText),
+                remittance: line.remittance.map(RemittanceText),
+            },
+            Instruction::Cancel(id) => Self::Cancel { payer: AccountText(id.payer), payout: PaymentText(id.opened) },
+        }
+    }
+
+    fn event(event: &Event) -> Option<EventJson> {
+        let (payer, payout) = parts(event.payout);
+        Some(match event.change {
+            Change::Status(status) => EventJson::Payout { payer, payout, status: status.into() },
+            Change::LineRefused(failure) => EventJson::PayoutLineRefused { payer, payout, failure: failure.into() },
+            Change::Discarded => EventJson::PayoutChunkDiscarded { payer, payout },
+        })
+    }
+
+    fn describe(instruction: &Instruction, money: &Money<'_>) -> String {
+        match instruction {
+            Instruction::Open(Header { payer, run, count, totals, until, mode, .. }) => {
+                let totals: Vec<String> = totals.iter().map(|(asset, amount)| money.of(*amount, *asset)).collect();
+                let mode = if *mode == Mode::AllOrNothing { "all or nothing" } else { "line by line" };
+                format!(
+                    "{payer} authorises {count} payments of run {run}, {} in total, {mode}, until {}",
+                    totals.join(" and "),
+                    utc(*until)
+                )
+            }
+            Instruction::Chunk(Chunk { payout, path, step }) => {
+                let verb = match step {
+                    Step::Pay => "pay",
+                    Step::Stage => "stage",
+                    Step::Settle => "settle",
+                };
+                format!(
+                    "{verb} chunk {} of {} of payout {}",
+                    path.position.saturating_add(1),
+                    path.count,
+                    payout.opened
+                )
+            }
+            Instruction::Line(Line { payer, payee, asset, amount, order, remittance, .. }) => {
+                let text = remittance.as_ref().map(|text| format!(": {text}")).unwrap_or_default();
+                format!(
+                    "{payer} pays {} to {payee} (order {} of run {}){text}",
+                    money.of(*amount, *asset),
+                    order.id,
+                    order.run
+                )
+            }
+            Instruction::Cancel(id) => format!("cancel payout {} of {}", id.opened, id.payer),
+        }
+    }
+
+    fn details(instruction: &Instruction, _: Lookup<'_>) -> Details {
+        let Instruction::Line(line) = instruction else { return Details::default() };
+        Details::of_order(line.asset, &line.order, line.end_to_end_id.as_ref(), line.remittance.as_ref())
+    }
+
+    fn first_transaction(refusal: &Refusal) -> Option<TransactionId> {
+        if let Refusal::ChunkRepeated(first) | Refusal::OrderPending(first) = refusal { Some(*first) } else { None }
+    }
+}
+
+/// Which payouts to list.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
+pub struct PayoutsQuery {
+    /// The account that pays.
+    pub payer: AccountText,
+    /// Only those of this run.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(nullable = false)]
+    pub run: Option<RunText>,
+    /// The `next` of the page before.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(nullable = false)]
+    pub after: Option<PaymentText>,
+}
+
+/// A payout.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct Payout {
+    /// The instruction that opened it.
+    pub payout: PaymentText,
+    /// The run of its order keys.
+    pub run: RunText,
+    /// Its status. An open payout accepts no chunk after `until`.
+    pub status: PayoutStatus,
+    /// Whether no line is paid unless all are.
+    pub all_or_nothing: bool,
+    /// The number of lines.
+    pub count: u32,
+    /// How many of them were paid.
+    pub paid: u32,
+    /// What the lines add up to.
+    pub totals: Vec<PayoutTotal>,
+    /// The end of its window, in milliseconds since 1970.
+    pub until: Whole,
+}
+
+impl Payout {
+    /// The JSON form of a state entry.
+    pub fn of(id: PayoutId, state: &payout::Payout) -> Self {
+        Self {
+            payout: PaymentText(id.opened),
+            run: RunText(state.header.run.clone()),
+            status: state.status.into(),
+            all_or_nothing: state.header.mode == Mode::AllOrNothing,
+            count: state.header.count,
+            paid: state.paid,
+            totals: totals_of(&state.header.totals),
+            until: Whole(state.header.until.get()),
+        }
+    }
+}
+
+/// A page of payouts, in no particular order.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct PayoutPage {
+    /// The payouts.
+    pub payouts: Vec<Payout>,
+    /// Pass it as `after` for the next page. Absent on the last page.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub next: Option<PaymentText>,
+}
+
+/// The line to prove.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
+pub struct LineProofQuery {
+    /// The transaction that paid or refused the line, a colon, and the line's instruction index.
+    pub payment: PaymentText,
+    /// The epoch of the validator set that the verifier trusts. Defaults to the genesis epoch.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(nullable = false)]
+    pub since: Option<String>,
+}
+
+/// A line of a payout, as a proof has it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ProvenLine {
+    /// The transaction that ran it, and its instruction index.
+    pub payment: PaymentText,
+    /// When, in milliseconds since 1970.
+    pub time: Whole,
+    /// Whether it was paid.
+    pub is_paid: bool,
+    /// The account that pays.
+    pub payer: AccountText,
+    /// The account that is paid.
+    pub payee: AccountText,
+    /// The asset.
+    pub asset: AssetText,
+    /// The amount, in minor units.
+    pub amount: Whole,
+    /// The run of the order key.
+    pub run: RunText,
+    /// The order id.
+    pub order: IdText,
+    /// The payer's reference.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub end_to_end_id: Option<IdText>,
+    /// The text for the payee.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub remittance: Option<RemittanceText>,
+}
+
+impl ProvenLine {
+    /// A line, counted from 0, of a chunk that was run.
+    pub(crate) fn of(line: &Line, place: u32, done: &payout::Done) -> Self {
+        let instruction = u8::try_from(place.saturating_add(1)).unwrap_or(u8::MAX);
+        Self {
+            payment: PaymentText(syndic_types::instruction::PaymentId { transaction: done.transaction, instruction }),
+            time: Whole(done.time.get()),
+            is_paid: done.is_paid(place),
+            payer: AccountText(line.payer),
+            payee: AccountText(line.payee),
+            asset: AssetText(line.asset),
+            amount: Whole(line.amount.get()),
+            run: RunText(line.order.run.clone()),
+            order: IdText(line.order.id.clone()),
+            end_to_end_id: line.end_to_end_id.clone().map(IdText),
+            remittance: line.remittance.clone().map(RemittanceText),
+        }
+    }
+}

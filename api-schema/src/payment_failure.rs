@@ -1,0 +1,59 @@
+//! Why a payout line or a standing order's payment was not made. Proofs hold this JSON, so it has codes and no message.
+
+use crate::text::DigestText;
+use serde::{Deserialize, Serialize};
+use syndic_types::families::payment::Failure;
+use utoipa::ToSchema;
+
+/// Why a payment was not made.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct PaymentFailure {
+    /// `no_account`, `account_closed`, `account_frozen`, `short`, `order_repeated`, `order_pending` or `payment_not_allowed`.
+    pub code: String,
+    /// The account that is missing, closed or frozen.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub cause: Option<String>,
+    /// The transaction that paid the order, or that opened the payout which may still pay it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub payment_transaction: Option<DigestText>,
+}
+
+impl From<Failure> for PaymentFailure {
+    fn from(failure: Failure) -> Self {
+        let (cause, transaction) = match failure {
+            Failure::NoAccount(account) | Failure::Closed(account) | Failure::Frozen(account) => (Some(account), None),
+            Failure::OrderRepeated(first) | Failure::OrderPending(first) => (None, Some(DigestText(first.0))),
+            Failure::InsufficientFunds | Failure::NotAllowed => (None, None),
+        };
+        Self {
+            code: failure.code().to_owned(),
+            cause: cause.map(|account| account.to_string()),
+            payment_transaction: transaction,
+        }
+    }
+}
+
+impl PaymentFailure {
+    /// The reason in words.
+    pub fn message(&self) -> String {
+        let account = self.cause.as_deref().unwrap_or_default();
+        let transaction = self.payment_transaction.as_ref().map(|id| id.0.to_string()).unwrap_or_default();
+        match self.code.as_str() {
+            "no_account" => format!("there is no account {account}"),
+            "account_closed" => format!("account {account} is closed"),
+            "account_frozen" => format!("account {account}, or its balance of the asset, is frozen"),
+            "short" => "insufficient funds".to_owned(),
+            "order_repeated" => format!("the order was already paid, in transaction {transaction}"),
+            "order_pending" => {
+                format!("the order is part of the unfinished all-or-nothing payout of transaction {transaction}")
+            }
+            "payment_not_allowed" => {
+                "the payment is to the payer itself, of nothing, or beyond a voucher's transfer limit".to_owned()
+            }
+            code => code.to_owned(),
+        }
+    }
+}

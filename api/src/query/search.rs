@@ -1,0 +1,84 @@
+//! Keeping the search index up to date. A search indexes the blocks since the last one, so payments pay nothing for the index, and
+//! a node that nobody searches has none.
+
+use super::Api;
+use super::bookings::BookingReader;
+use crate::server::error::Failure;
+use std::sync::{Arc, Mutex, PoisonError};
+use std::time::{Duration, Instant};
+use syndic_api_schema::booking::Booking;
+use syndic_api_schema::problem::ProblemKind;
+use syndic_storage::{SearchIndex, Term};
+use syndic_types::account::AccountId;
+use syndic_types::codec::Encode;
+use syndic_types::hash::{self, Context};
+use syndic_types::numbers::Height;
+
+/// For how long one request indexes before it asks to be repeated.
+const INDEXING_MAX: Duration = Duration::from_secs(3);
+
+/// The index, once it is open.
+#[derive(Default)]
+pub(crate) struct Search(Mutex<Option<Arc<SearchIndex>>>);
+
+fn term(of: impl Encode) -> Term {
+    hash::hash_of(Context::Name, &of).as_bytes().first_chunk().copied().unwrap_or_default()
+}
+
+/// End-to-end ids and order ids are often the same text, so they share their terms.
+pub(crate) fn id_term(id: &str) -> Term {
+    term((0u8, id))
+}
+
+pub(crate) fn pair_term(one: AccountId, other: AccountId) -> Term {
+    term((1u8, one.min(other), one.max(other)))
+}
+
+pub(crate) fn amount_term(units: u64) -> Term {
+    term((2u8, units))
+}
+
+fn terms_of(booking: &Booking) -> impl Iterator<Item = Term> {
+    let ids = booking.end_to_end_id.iter().chain(&booking.order).map(|id| id_term(id));
+    let pair = booking.counterparty.as_ref().map(|other| pair_term(booking.account.0, other.0));
+    ids.chain(pair).chain([amount_term(booking.amount.0)])
+}
+
+impl Api {
+    /// The index with all blocks below a height.
+    pub(crate) fn indexed_below(&self, end: Height) -> Result<Arc<SearchIndex>, Failure> {
+        let (mut open, started) = (self.search.0.lock().unwrap_or_else(PoisonError::into_inner), Instant::now());
+        // Put back only after success, so that an index whose disk has failed is opened again.
+        let index = match open.take() {
+            Some(index) => index,
+            None => Arc::new(SearchIndex::open(&self.shared.data, self.shared.chain)?),
+        };
+        let mut next = self.heights_kept()?.start;
+        // After a restore or a disaster recovery the chain may be another than the one that was indexed.
+        if let Some((height, digest)) = index.indexed()?
+            && self.shared.store.block(height)?.is_some_and(|block| block.digest() == digest)
+        {
+            next = next.max(height.saturating_add(1));
+        }
+        let mut reader = BookingReader::new(self);
+        while next < end && started.elapsed() < INDEXING_MAX {
+            let (count, digest) = reader.block(next).map(|executed| (executed.receipts.len(), executed.digest))?;
+            let mut terms = Vec::new();
+            for position in (0..u32::MAX).take(count) {
+                terms.extend(
+                    reader.at((next, position), |_| true)?.iter().flat_map(terms_of).map(|term| (term, position)),
+                );
+            }
+            index.add(next, digest, terms)?;
+            next = next.saturating_add(1);
+        }
+        *open = Some(Arc::clone(&index));
+        if next < end {
+            let detail = format!("the search index is being built: block {next} of {}", end.saturating_sub(1));
+            return Err(
+                Failure::new(ProblemKind::NotReady, detail).with_hint("repeat the request, which continues the work")
+            );
+        }
+        Ok(index)
+    }
+}

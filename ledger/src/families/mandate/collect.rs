@@ -1,0 +1,148 @@
+//! Collections and their refunds.
+//!
+//! - a collection is paid in full or refused, and only a paid one counts against the limits;
+//! - unused room is not carried over, and a refund gives none back;
+//! - the creditor pays a refund without signing, or else its guarantee does. A sub-merchant never does: it signed nothing.
+
+use super::refused;
+use crate::execution::expiry::{self, is_over};
+use crate::execution::holding::Holding;
+use crate::execution::{Execution, Stop};
+use crate::state::StateRead;
+use syndic_types::account::AccountId;
+use syndic_types::asset::AssetCode;
+use syndic_types::calendar::Series;
+use syndic_types::codec::List;
+use syndic_types::families::mandate::{
+    Change, Collect, Collection, Key, Mandate, MandateId, Meter, REFUND_WINDOW, Refusal, Scheme, State, order_digest,
+};
+use syndic_types::families::payment_return;
+use syndic_types::instruction::PaymentId;
+use syndic_types::numbers::{Amount, Timestamp};
+use syndic_types::state::{EndingKey, StateKey};
+
+/// A meter with one more collection on it.
+fn metered(meter: Meter, series: Series, now: Timestamp, collect: &Collect) -> Result<Meter, (Refusal, Timestamp)> {
+    let meter = meter.in_period(series.index_at(now));
+    let (period, ends) = (meter.limit.period, series.start(meter.index.saturating_add(1)));
+    if meter.limit.count.is_some_and(|most| meter.count >= most) {
+        return Err((Refusal::OverCount(period, ends), ends));
+    }
+    let left = meter.limit.amount.map(|most| most.saturating_sub(meter.amount.get()));
+    if let Some(left) = left.filter(|left| collect.amount > *left) {
+        return Err((Refusal::OverAmount(collect.asset, left, period, ends), ends));
+    }
+    Ok(Meter {
+        amount: meter.amount.saturating_add(collect.amount.get()),
+        count: meter.count.saturating_add(1),
+        ..meter
+    })
+}
+
+/// A mandate with one more collection, if its terms allow that.
+fn with_collection(mandate: Mandate, collect: &Collect, now: Timestamp) -> Result<Mandate, Refusal> {
+    let Mandate { id, terms, .. } = &mandate;
+    if now < terms.from {
+        return Err(Refusal::NotYet(terms.from));
+    }
+    if collect.asset != terms.asset {
+        return Err(Refusal::OtherAsset(terms.asset));
+    }
+    if !(terms.payees.contains(&collect.payee) || terms.payees.is_empty() && collect.payee == id.creditor) {
+        return Err(Refusal::OtherPayee(collect.payee));
+    }
+    let (own, others): (Vec<_>, Vec<_>) =
+        mandate.announcements.iter().cloned().partition(|announced| announced.order == collect.order);
+    match own.first() {
+        Some(announced) if announced.is_refused => return Err(Refusal::CollectionRefused),
+        Some(announced) if announced.amount != collect.amount => return Err(Refusal::NotAnnounced),
+        Some(announced) if now < announced.due => return Err(Refusal::NotDue(announced.due)),
+        None if terms.notice > 0 => return Err(Refusal::NotAnnounced),
+        Some(_) | None => {}
+    }
+    if collect.amount > mandate.each {
+        return Err(Refusal::OverEach(terms.asset, mandate.each));
+    }
+    if let Some(next) = mandate.collected.map(|last| last.saturating_add(terms.interval)).filter(|next| now < *next) {
+        return Err(Refusal::TooSoon(next));
+    }
+    let count = |meter: &Meter| metered(*meter, meter.series(terms.from, terms.utc_offset), now, collect);
+    let meters = mandate.meters.iter().map(count).collect::<Result<Vec<_>, _>>().map_err(|(refusal, _)| refusal)?;
+    // Neither list has grown.
+    let (meters, announcements) =
+        (List::try_from(meters).unwrap_or_default(), List::try_from(others).unwrap_or_default());
+    Ok(Mandate { meters, announcements, collected: Some(now), ..mandate })
+}
+
+impl<S: StateRead> Execution<'_, '_, S> {
+    /// Collects, and gives the mandate as it is afterwards.
+    pub(super) fn collect(&mut self, id: &MandateId, collect: &Collect) -> Result<Mandate, Stop> {
+        let (&Collect { payee, asset, amount, .. }, order) = (collect, order_digest(&collect.order));
+        // First, so that a repeat learns that it was made, whatever became of the mandate since.
+        self.check_order(id.creditor, order)?;
+        let mandate = with_collection(self.usable_mandate(id)?, collect, self.now).map_err(refused)?;
+        let ceiling = Key::Ceiling(id.payer, asset);
+        if let Some(&State::Ceiling(meter, offset)) = self.overlay.mandate(ceiling)? {
+            let meter = metered(meter, Series::of_calendar(meter.limit.period, offset), self.now, collect);
+            // The creditor does not learn what other creditors have collected.
+            let meter = meter.map_err(|(_, ends)| refused(Refusal::OverCeiling(ends)))?;
+            self.put_mandate_entry(ceiling, Some(State::Ceiling(meter, offset)))?;
+        }
+        self.pay((id.payer, payee), asset, amount)?;
+        self.remember_order(id.creditor, order)?;
+        if mandate.terms.scheme != Scheme::Business {
+            let (key, until) = (Key::Collection(self.payment_id()), self.now.saturating_add(REFUND_WINDOW));
+            let collection = Collection { mandate: id.digest(), payee, asset, amount, until };
+            self.put_mandate_entry(key, Some(State::Collection(collection)))?;
+            expiry::note(self.overlay, until, EndingKey::Entry(StateKey::Mandate(key)))?;
+        }
+        Ok(mandate)
+    }
+
+    pub(super) fn refund_collection(&mut self, id: &MandateId, payment: PaymentId) -> Result<Change, Stop> {
+        let Collection { payee, asset, amount, .. } = match self.overlay.mandate(Key::Collection(payment))? {
+            Some(State::Collection(found)) if found.mandate == id.digest() && !is_over(found.until, self.now) => *found,
+            _ => return Err(refused(Refusal::NoRefund)),
+        };
+        let key = payment_return::Key::of(payment, id.payer, payee, asset);
+        let (returned, sequence) =
+            self.returned(key)?.map_or((Amount::ZERO, 0), |state| (state.returned, state.sequence));
+        let left = amount.minus(returned).filter(|left| !left.is_zero()).ok_or(refused(Refusal::NoRefund))?;
+        self.standing(id.payer)?.not_closed()?;
+        let (source, change) = match self.refunding(id.creditor, asset, left)? {
+            Some(source) => (source, Change::Refunded(asset, left, payment)),
+            None => {
+                let (account, source) = self.draw_guarantee(id, asset, left)?;
+                (source, Change::Guaranteed(asset, left, payment, account))
+            }
+        };
+        let target = self.holding(id.payer, asset)?;
+        self.pass_back(source, id.payer, left)?;
+        self.debit(source, left)?;
+        self.credit(target, left)?;
+        self.put_returned(key, amount, amount, sequence.saturating_add(1))?;
+        self.put_mandate_entry(Key::Collection(payment), None)?;
+        Ok(change)
+    }
+
+    /// Counts a refund against the creditor's guarantee, and gives the account and the holding that pay it.
+    fn draw_guarantee(
+        &mut self,
+        id: &MandateId,
+        asset: AssetCode,
+        amount: Amount,
+    ) -> Result<(AccountId, Holding), Stop> {
+        let (key, unfunded) = (Key::Guarantee(id.creditor, asset), || refused(Refusal::RefundUnfunded(id.creditor)));
+        let Some(&State::Guarantee(account, left)) = self.overlay.mandate(key)? else { return Err(unfunded()) };
+        let left = left.minus(amount).filter(|_| account != id.payer).ok_or_else(unfunded)?;
+        let source = self.refunding(account, asset, amount)?.ok_or_else(unfunded)?;
+        self.put_mandate_entry(key, (!left.is_zero()).then_some(State::Guarantee(account, left)))?;
+        Ok((account, source))
+    }
+
+    /// An account's holding, if it is not frozen and covers a refund.
+    fn refunding(&mut self, account: AccountId, asset: AssetCode, amount: Amount) -> Result<Option<Holding>, Stop> {
+        let may_act = self.standing(account)?.may_act().is_ok();
+        Ok(self.holding(account, asset)?.may_pay().ok().filter(|holding| may_act && holding.state.available >= amount))
+    }
+}

@@ -1,0 +1,224 @@
+//! Payouts: open, run chunk by chunk, cancel.
+//!
+//! - only lines under the signed root are paid, within the signed totals and window, and each chunk runs at most once;
+//! - line by line, a refused line leaves an event and nothing else;
+//! - all or nothing, the payout commits when its last chunk is staged. From then on only a `hold-all` freeze of the payer delays
+//!   a line: the funds are reserved, the order keys claimed, and the payees can't be closed;
+//! - nodes finish staged chunks by themselves, whichever way the payout ended.
+
+mod checks;
+mod chunk;
+
+use super::{Class, Expiry, Family, Nothing, Profile};
+use crate::checks::Rule;
+use crate::execution::expiry::{self, Expires, Reservation, is_over};
+use crate::execution::signers::{Signers, keys_digest};
+use crate::execution::{Execution, Stop, not_zero};
+use crate::state::{Overlay, StateRead, Unreadable};
+use syndic_types::account::AccountId;
+use syndic_types::calendar::DAY;
+use syndic_types::codec::{List, Version};
+use syndic_types::families::payout::{
+    Change, Chunk, Event, Header, Instruction, Key, Mode, Payout, PayoutId, Refusal, State, Status, Step,
+};
+use syndic_types::instruction::{Actor, Instruction as AnyInstruction};
+use syndic_types::numbers::Timestamp;
+use syndic_types::receipt::{EventKind, Invariant, RefusalReason};
+use syndic_types::state::{EndingKey, KeyPrefix, StateKey, StateValue};
+
+/// Nodes leave a staged chunk to its client for so many milliseconds.
+const LEFT_TO_CLIENT: u64 = 20_000;
+
+pub(crate) struct Rules;
+
+impl Family for Rules {
+    type Instruction<'a> = &'a Instruction;
+    type Expiry = Self;
+    type Audit = checks::Auditor;
+    type History = Nothing;
+    const INVARIANTS: &'static [(Invariant, Rule)] = &[(Invariant::FamilyRulesHold, checks::payouts_keep_their_totals)];
+
+    fn profile(instruction: &Instruction) -> Profile {
+        let class = match instruction {
+            // The chunk instruction decides for its lines.
+            Instruction::Cancel(_) | Instruction::Line(_) | Instruction::Chunk(Chunk { step: Step::Settle, .. }) => {
+                Class::Releases
+            }
+            Instruction::Open(_) | Instruction::Chunk(_) => Class::Ordinary,
+        };
+        Profile { class, long_entry: None }
+    }
+
+    fn authorise<S: StateRead>(instruction: &Instruction, signers: &mut Signers<'_, '_, S>) -> Result<(), Unreadable> {
+        match instruction {
+            Instruction::Open(header) => signers.account(header.payer),
+            Instruction::Cancel(id) => {
+                let payout = stored(signers.overlay, *id)?;
+                signers.owner_until_expiry(payout, RefusalReason::Payout(Refusal::Unknown))
+            }
+            Instruction::Chunk(_) | Instruction::Line(_) => Ok(()),
+        }
+    }
+
+    fn apply<S: StateRead>(instruction: &Instruction, execution: &mut Execution<'_, '_, S>) -> Result<(), Stop> {
+        match (instruction, execution.instructions.first()) {
+            (Instruction::Open(header), _) => execution.payout_open(header),
+            (Instruction::Cancel(id), _) => execution.payout_cancel(*id),
+            (Instruction::Chunk(chunk), _) => execution.payout_chunk(chunk),
+            // That chunk has run every instruction after it.
+            (Instruction::Line(_), Some(AnyInstruction::Payout(first))) if matches!(**first, Instruction::Chunk(_)) => {
+                Ok(())
+            }
+            (Instruction::Line(_), _) => Err(refused(Refusal::ChunkMalformed)),
+        }
+    }
+}
+
+impl Expiry for Rules {
+    const RESERVATIONS: &'static [KeyPrefix] = &[KeyPrefix::Payout];
+
+    fn reservation(key: &StateKey, value: &StateValue) -> Option<Reservation> {
+        let StateValue::Payout(state) = value else { return None };
+        match (key, &**state) {
+            (StateKey::Payout(Key::Payout(id)), State::Payout(payout)) if payout.status == Status::Open => {
+                Reservation::of(payout, || format!("payout {}", id.opened.transaction), Instruction::Cancel(*id).into())
+            }
+            (_, State::Staged(staged)) => {
+                let (id, due) = (staged.chunk.payout, staged.time.saturating_add(LEFT_TO_CLIENT));
+                let name = format!("chunk {} of payout {}", staged.chunk.path.position, id.opened.transaction);
+                let settle = Instruction::Chunk(Chunk { step: Step::Settle, ..staged.chunk.clone() });
+                Some(Reservation {
+                    others: staged.lines.iter().map(|line| line.payee).collect(),
+                    followed_by: staged.lines.iter().map(|line| Instruction::Line(line.clone()).into()).collect(),
+                    is_alone: true,
+                    ..Reservation::at(due, id.payer, name, settle.into())
+                })
+            }
+            _ => None,
+        }
+    }
+
+    fn can_forget<S: StateRead>(
+        overlay: &mut Overlay<'_, S>,
+        key: StateKey,
+        now: Timestamp,
+    ) -> Result<bool, Unreadable> {
+        let StateKey::Payout(key) = key else { return Ok(false) };
+        match overlay.payout(key)?.cloned() {
+            Some(State::Payout(payout)) => expiry::is_forgotten(overlay, Some(payout), now),
+            Some(State::Done(done)) if is_over(done.until, now) => {
+                for order in &done.orders {
+                    if overlay.order(done.payer, *order)?.is_some_and(|state| is_over(state.until, now)) {
+                        overlay.set(StateKey::Order(done.payer, *order), None)?;
+                    }
+                }
+                Ok(true)
+            }
+            _ => Ok(false),
+        }
+    }
+
+    fn check_closing<S: StateRead>(overlay: &mut Overlay<'_, S>, account: AccountId) -> Result<(), Stop> {
+        match overlay.payout(Key::Incoming(account))? {
+            Some(State::Incoming(count)) => Err(refused(Refusal::Incoming(*count))),
+            _ => Ok(()),
+        }
+    }
+}
+
+impl Expires for Payout {
+    const RETENTION_MIN: u64 = 2 * expiry::HOUR_MILLISECONDS;
+
+    fn expires(&self) -> Timestamp {
+        self.header.until
+    }
+
+    fn is_open(&self) -> bool {
+        !self.reserved.is_empty()
+    }
+
+    fn owner(&self) -> AccountId {
+        self.header.payer
+    }
+}
+
+const fn refused(refusal: Refusal) -> Stop {
+    Stop::Refused(RefusalReason::Payout(refusal))
+}
+
+fn stored<S: StateRead>(overlay: &mut Overlay<'_, S>, id: PayoutId) -> Result<Option<Payout>, Unreadable> {
+    Ok(if let Some(State::Payout(payout)) = overlay.payout(Key::Payout(id))? { Some(payout.clone()) } else { None })
+}
+
+impl<S: StateRead> Execution<'_, '_, S> {
+    fn payout_open(&mut self, header: &Header) -> Result<(), Stop> {
+        let Header { payer, totals, .. } = header;
+        let standing = self.standing(*payer)?.not_closed()?;
+        let is_ascending = totals.is_sorted_by(|left, right| left.0 < right.0);
+        let reserves = header.mode == Mode::AllOrNothing;
+        // Staged lines keep their payees from closing, and nodes keep trying to finish them.
+        let is_too_long = reserves && header.until.since(header.from.max(self.now)) > DAY;
+        if header.count == 0 || totals.is_empty() || !is_ascending || header.from >= header.until || is_too_long {
+            return Err(refused(Refusal::HeaderMalformed));
+        }
+        self.check_deadline(header.until)?;
+        standing.may_act()?;
+        for (asset, amount) in totals {
+            self.existing_asset(*asset)?;
+            not_zero(*amount)?;
+            if reserves {
+                let holding = self.holding(*payer, *asset)?.may_pay()?;
+                self.set_aside(holding, *amount)?;
+            }
+        }
+        let payout = Payout {
+            version: Version,
+            header: header.clone(),
+            keys: keys_digest(self.overlay, Actor::Account(*payer))?.ok_or(Unreadable)?,
+            left: totals.clone(),
+            reserved: if reserves { totals.clone() } else { List::new() },
+            chunks: 0,
+            paid: 0,
+            status: Status::Open,
+        };
+        let id = PayoutId { payer: *payer, opened: self.payment_id() };
+        expiry::forget(self.overlay, &payout, self.now, EndingKey::Entry(StateKey::Payout(Key::Payout(id))))?;
+        self.put_status(id, payout, Status::Open)
+    }
+
+    fn payout_cancel(&mut self, id: PayoutId) -> Result<(), Stop> {
+        let payout = stored(self.overlay, id)?.ok_or(refused(Refusal::Unknown))?;
+        match payout.status {
+            Status::Open => {}
+            Status::Cancelled => return Err(refused(Refusal::Cancelled)),
+            Status::Committed | Status::Completed => return Err(refused(Refusal::Final)),
+        }
+        for (asset, amount) in &payout.reserved {
+            let holding = self.holding(id.payer, *asset)?;
+            self.release(holding, *amount)?;
+        }
+        self.concerned.push(id.payer);
+        self.put_status(id, Payout { reserved: List::new(), ..payout }, Status::Cancelled)
+    }
+
+    /// Stores a payout with a new status, and reports that.
+    fn put_status(&mut self, id: PayoutId, payout: Payout, status: Status) -> Result<(), Stop> {
+        // Garbage collection has passed it by while it reserved funds.
+        if !payout.is_open() && is_over(payout.forgotten_at(self.overlay)?, self.now) {
+            expiry::forget(self.overlay, &payout, self.now, EndingKey::Entry(StateKey::Payout(Key::Payout(id))))?;
+        }
+        self.report_payout(id, Change::Status(status));
+        self.put_payout(Key::Payout(id), Some(State::Payout(Payout { status, ..payout })))
+    }
+
+    fn put_payout(&mut self, key: Key, state: Option<State>) -> Result<(), Stop> {
+        Ok(self.overlay.set(StateKey::Payout(key), state.map(|state| StateValue::Payout(Box::new(state))))?)
+    }
+
+    fn report_payout(&mut self, payout: PayoutId, change: Change) {
+        self.emit(EventKind::Payout(Event { payout, change }));
+    }
+}
+
+#[cfg(test)]
+mod tests;

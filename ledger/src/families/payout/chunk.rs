@@ -1,0 +1,228 @@
+//! One chunk of a payout: its proof, and the three steps that its lines can take.
+
+use super::{refused, stored};
+use crate::execution::expiry::{self, is_over};
+use crate::execution::signers::keys_digest;
+use crate::execution::{Execution, Stop, attempted};
+use crate::state::StateRead;
+use syndic_types::account::AccountId;
+use syndic_types::codec::List;
+use syndic_types::families::payout::{
+    CHUNK_LINES, Change, Chunk, Done, Instruction, Key, Line, Mode, Payout, Refusal, Staged, State, Status, Step,
+    Totals, leaves,
+};
+use syndic_types::hash::Digest;
+use syndic_types::instruction::{Actor, Instruction as AnyInstruction};
+use syndic_types::receipt_tree::receipts_root;
+use syndic_types::state::{EndingKey, StateKey};
+
+/// The lines of a chunk's transaction, which has nothing else.
+fn lines_of(instructions: &[AnyInstruction]) -> Option<Vec<&Line>> {
+    fn line(instruction: &AnyInstruction) -> Option<&Line> {
+        let AnyInstruction::Payout(own) = instruction else { return None };
+        if let Instruction::Line(line) = &**own { Some(line) } else { None }
+    }
+    instructions.iter().skip(1).map(line).collect()
+}
+
+/// Totals less some lines; an asset that is used up is left out.
+fn subtract(totals: &Totals, lines: &[&Line]) -> Option<Totals> {
+    let mut left = totals.to_vec();
+    for line in lines {
+        let (_, total) = left.iter_mut().find(|(asset, _)| *asset == line.asset)?;
+        *total = total.minus(line.amount)?;
+    }
+    left.retain(|(_, total)| !total.is_zero());
+    List::try_from(left).ok()
+}
+
+/// Gives the root of the lines, if they are exactly those of the chunk that the payer signed.
+fn proven_root(payout: &Payout, chunk: &Chunk, lines: &[&Line]) -> Result<Digest, Stop> {
+    let (header, index) = (&payout.header, chunk.path.position);
+    let before = (index as usize).saturating_mul(CHUNK_LINES);
+    let is_whole = !lines.is_empty() && lines.len() == (header.count as usize).saturating_sub(before).min(CHUNK_LINES);
+    if !is_whole || (chunk.step == Step::Pay) != (header.mode == Mode::LineByLine) {
+        return Err(refused(Refusal::ChunkMalformed));
+    }
+    let root = receipts_root(&leaves(&header.salt, index, lines.iter().copied()));
+    let is_signed = chunk.path.count == header.chunks()
+        && chunk.path.root(root) == Some(header.root)
+        && lines.iter().all(|line| line.payer == header.payer && line.order.run == header.run);
+    if is_signed { Ok(root) } else { Err(refused(Refusal::NotSigned)) }
+}
+
+const fn key_of(chunk: &Chunk) -> Key {
+    Key::Chunk(chunk.payout.opened, chunk.path.position)
+}
+
+impl<S: StateRead> Execution<'_, '_, S> {
+    pub(super) fn payout_chunk(&mut self, chunk: &Chunk) -> Result<(), Stop> {
+        let lines = lines_of(self.instructions).filter(|_| self.instruction == 0);
+        let lines = lines.ok_or(refused(Refusal::ChunkMalformed))?;
+        let Some(payout) = stored(self.overlay, chunk.payout)? else {
+            // A cancelled payout can be deleted before its staged chunks are discarded.
+            return match self.overlay.payout(key_of(chunk))? {
+                Some(State::Staged(staged))
+                    if chunk.step == Step::Settle
+                        && staged.chunk.payout == chunk.payout
+                        && staged.lines.iter().eq(lines.iter().copied()) =>
+                {
+                    self.discard(chunk, &lines)
+                }
+                _ => Err(refused(Refusal::Unknown)),
+            };
+        };
+        let root = proven_root(&payout, chunk, &lines)?;
+        let is_staged = match self.overlay.payout(key_of(chunk))? {
+            Some(State::Staged(_)) if chunk.step == Step::Settle => true,
+            Some(State::Staged(Staged { transaction, .. }) | State::Done(Done { transaction, .. })) => {
+                return Err(refused(Refusal::ChunkRepeated(*transaction)));
+            }
+            _ => false,
+        };
+        let is_expired = is_over(payout.header.until, self.now);
+        match (payout.status, chunk.step) {
+            (Status::Committed, Step::Settle) if is_staged => self.settle(payout, chunk, &lines, root),
+            (Status::Cancelled, _) if is_staged => self.discard(chunk, &lines),
+            (Status::Open, _) if is_staged && is_expired => self.discard(chunk, &lines),
+            (Status::Cancelled, _) => Err(refused(Refusal::Cancelled)),
+            _ if is_expired => Err(refused(Refusal::Expired(payout.header.until))),
+            (Status::Open, Step::Pay) => self.pay_lines(payout, chunk, &lines, root),
+            (Status::Open, Step::Stage) => self.stage(payout, chunk, &lines),
+            _ => Err(refused(Refusal::NotCommitted)),
+        }
+    }
+
+    /// Counts a new chunk against the header; says whether it is the last.
+    fn accept_chunk(&mut self, payout: &mut Payout, lines: &[&Line]) -> Result<bool, Stop> {
+        if self.now < payout.header.from {
+            return Err(refused(Refusal::NotYet(payout.header.from)));
+        }
+        if keys_digest(self.overlay, Actor::Account(payout.header.payer))? != Some(payout.keys) {
+            return Err(refused(Refusal::KeysChanged));
+        }
+        payout.chunks = payout.chunks.saturating_add(1);
+        let is_last = payout.chunks == payout.header.chunks();
+        let left = subtract(&payout.left, lines).filter(|left| !is_last || left.is_empty());
+        payout.left = left.ok_or(refused(Refusal::TotalsDiffer))?;
+        self.concerned.push(payout.header.payer);
+        Ok(is_last)
+    }
+
+    /// Runs each line as the instruction that it is. A refusal leaves the place of its line.
+    fn each_line(
+        &mut self,
+        lines: &[&Line],
+        mut run: impl FnMut(&mut Self, &Line, Digest) -> Result<(), Stop>,
+    ) -> Result<(), Stop> {
+        for (place, line) in (1..u8::MAX).zip(lines) {
+            self.instruction = place;
+            run(self, line, line.order.digest())?;
+        }
+        self.instruction = 0;
+        Ok(())
+    }
+
+    fn pay_lines(&mut self, mut payout: Payout, chunk: &Chunk, lines: &[&Line], root: Digest) -> Result<(), Stop> {
+        let is_last = self.accept_chunk(&mut payout, lines)?;
+        let mut paid = Vec::new();
+        self.each_line(lines, |execution, line, order| {
+            let checked = execution.check_order(line.payer, order);
+            match attempted(checked.and_then(|()| execution.pay((line.payer, line.payee), line.asset, line.amount)))? {
+                Ok(()) => {
+                    execution.put_order(line.payer, order)?;
+                    paid.push((execution.instruction, order));
+                }
+                Err(failure) => execution.report_payout(chunk.payout, Change::LineRefused(failure)),
+            }
+            Ok(())
+        })?;
+        self.finish_chunk(payout, chunk, root, &paid, is_last)
+    }
+
+    fn stage(&mut self, mut payout: Payout, chunk: &Chunk, lines: &[&Line]) -> Result<(), Stop> {
+        let is_last = self.accept_chunk(&mut payout, lines)?;
+        self.each_line(lines, |execution, line, order| {
+            execution.check_order(line.payer, order)?;
+            execution.parties((line.payer, line.payee), line.asset, line.amount)?;
+            execution.put_payout(Key::Claim(line.payer, order), Some(State::Claim(chunk.payout.opened)))?;
+            execution.count_staged(line.payee, 1)
+        })?;
+        // A transaction has no more lines than the list holds.
+        let lines = List::try_from(lines.iter().copied().cloned().collect::<Vec<_>>()).unwrap_or_default();
+        let staged = Staged { chunk: chunk.clone(), lines, transaction: self.transaction, time: self.now };
+        self.put_payout(key_of(chunk), Some(State::Staged(staged)))?;
+        if is_last {
+            return self.put_status(chunk.payout, payout, Status::Committed);
+        }
+        self.put_payout(Key::Payout(chunk.payout), Some(State::Payout(payout)))
+    }
+
+    /// A payee that was frozen since it was checked is paid all the same, and the funds arrive frozen.
+    fn settle(&mut self, mut payout: Payout, chunk: &Chunk, lines: &[&Line], root: Digest) -> Result<(), Stop> {
+        self.standing(chunk.payout.payer)?.may_receive()?;
+        payout.reserved = subtract(&payout.reserved, lines).ok_or(refused(Refusal::TotalsDiffer))?;
+        let mut paid = Vec::new();
+        self.each_line(lines, |execution, line, order| {
+            let source = execution.holding(line.payer, line.asset)?.may_receive()?;
+            let target = execution.holding(line.payee, line.asset)?;
+            execution.hand_over_reserved(source, target, line.amount)?;
+            execution.put_order(line.payer, order)?;
+            paid.push((execution.instruction, order));
+            execution.unstage(chunk, line, order)
+        })?;
+        let is_last = payout.reserved.is_empty();
+        self.finish_chunk(payout, chunk, root, &paid, is_last)
+    }
+
+    fn discard(&mut self, chunk: &Chunk, lines: &[&Line]) -> Result<(), Stop> {
+        self.each_line(lines, |execution, line, order| execution.unstage(chunk, line, order))?;
+        self.report_payout(chunk.payout, Change::Discarded);
+        self.put_payout(key_of(chunk), None)
+    }
+
+    fn unstage(&mut self, chunk: &Chunk, line: &Line, order: Digest) -> Result<(), Stop> {
+        let claim = Key::Claim(line.payer, order);
+        // A later payout may have taken over a void claim.
+        if self.overlay.payout(claim)? == Some(&State::Claim(chunk.payout.opened)) {
+            self.put_payout(claim, None)?;
+        }
+        self.count_staged(line.payee, -1)
+    }
+
+    fn count_staged(&mut self, payee: AccountId, change: i64) -> Result<(), Stop> {
+        let key = Key::Incoming(payee);
+        let count = if let Some(State::Incoming(count)) = self.overlay.payout(key)? { *count } else { 0 };
+        let count = count.saturating_add_signed(change);
+        self.put_payout(key, (count > 0).then_some(State::Incoming(count)))
+    }
+
+    /// Records a chunk that was run, with the instruction and the order key of each paid line.
+    fn finish_chunk(
+        &mut self,
+        mut payout: Payout,
+        chunk: &Chunk,
+        root: Digest,
+        paid: &[(u8, Digest)],
+        is_last: bool,
+    ) -> Result<(), Stop> {
+        let bit = |(place, _): &(u8, Digest)| 1u64.checked_shl(u32::from(place.saturating_sub(1))).unwrap_or(0);
+        let until = self.now.saturating_add(self.parameters.order_retention).max(payout.header.until);
+        let done = Done {
+            transaction: self.transaction,
+            time: self.now,
+            root,
+            paid: paid.iter().map(bit).fold(0, |bits, bit| bits | bit),
+            payer: chunk.payout.payer,
+            orders: List::try_from(paid.iter().map(|(_, order)| *order).collect::<Vec<_>>()).unwrap_or_default(),
+            until,
+        };
+        payout.paid = payout.paid.saturating_add(done.paid.count_ones());
+        self.put_payout(key_of(chunk), Some(State::Done(done)))?;
+        expiry::note(self.overlay, until, EndingKey::Entry(StateKey::Payout(key_of(chunk))))?;
+        if is_last {
+            return self.put_status(chunk.payout, payout, Status::Completed);
+        }
+        self.put_payout(Key::Payout(chunk.payout), Some(State::Payout(payout)))
+    }
+}

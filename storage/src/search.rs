@@ -1,0 +1,178 @@
+//! The search index: for each term, the transactions that have it.
+//!
+//! It is derived from the chain and is no part of the data directory's format: backups leave it out, and one that is missing or
+//! damaged is built again. Its entries are hints, which the reader checks against the transactions.
+
+use crate::engine::database::{Database, Durability, Family, KeyRange, Writes, disk_error};
+use crate::engine::error::StorageError;
+use crate::engine::options::{Instance, Reads};
+use crate::engine::table::{Table, decode};
+use rocksdb::Direction;
+use std::ops::Range;
+use std::path::Path;
+use syndic_types::codec;
+use syndic_types::genesis::ChainId;
+use syndic_types::hash::Digest;
+use syndic_types::numbers::Height;
+
+/// The start of the hash of something to search for.
+pub type Term = [u8; 12];
+
+/// The positions of the transactions of one block that have a term.
+struct Terms;
+
+impl Table for Terms {
+    const NAME: &'static str = "terms";
+    const READS: Reads = Reads::Ranges;
+    type Key = (Term, Height);
+    type Value = Vec<u32>;
+
+    fn encode_key((term, height): &Self::Key) -> Vec<u8> {
+        [&term[..], &height.get().to_be_bytes()].concat()
+    }
+
+    fn decode_key(bytes: &[u8]) -> Option<Self::Key> {
+        let (term, height) = bytes.split_first_chunk()?;
+        Some((*term, crate::tables::decode_height(height)?))
+    }
+
+    fn encode_value(value: &Vec<u32>) -> Vec<u8> {
+        codec::encode(value)
+    }
+
+    fn decode_value(bytes: &[u8]) -> Result<Vec<u32>, String> {
+        decode::<codec::List<u32, { usize::MAX }>>(bytes).map(codec::List::into_vec)
+    }
+}
+
+/// The last block that was indexed.
+struct Indexed;
+
+impl Table for Indexed {
+    const NAME: &'static str = "indexed";
+    const READS: Reads = Reads::Ranges;
+    type Key = ();
+    type Value = (Height, Digest);
+
+    fn encode_key((): &()) -> Vec<u8> {
+        vec![0]
+    }
+
+    fn decode_key(_: &[u8]) -> Option<()> {
+        Some(())
+    }
+
+    fn encode_value(value: &Self::Value) -> Vec<u8> {
+        codec::encode(value)
+    }
+
+    fn decode_value(bytes: &[u8]) -> Result<Self::Value, String> {
+        decode(bytes)
+    }
+}
+
+/// The search index of one node.
+pub struct SearchIndex {
+    database: Database,
+}
+
+impl SearchIndex {
+    /// Opens the index of a data directory, and begins a new one in place of one that can't be read.
+    ///
+    /// # Errors
+    /// It is locked, or the disk fails.
+    pub fn open(data_directory: &Path, chain: ChainId) -> Result<Self, StorageError> {
+        let path = data_directory.join(Instance::Search.directory_name());
+        let open = || Database::open(&path, Instance::Search, &[Family::of::<Terms>(), Family::of::<Indexed>()], chain);
+        let (database, is_new) = match open() {
+            Err(error) if !matches!(error, StorageError::Locked { .. }) && path.is_dir() => {
+                tracing::warn!("rebuilding the search index, which cannot be opened: {error}");
+                std::fs::remove_dir_all(&path).map_err(|error| disk_error(&path, &error))?;
+                open()?
+            }
+            opened => opened?,
+        };
+        if is_new {
+            database.finish_creation(Writes::default(), chain)?;
+        }
+        Ok(Self { database })
+    }
+
+    /// The height and digest of the last block that was indexed.
+    ///
+    /// # Errors
+    /// The disk fails.
+    pub fn indexed(&self) -> Result<Option<(Height, Digest)>, StorageError> {
+        self.database.get::<Indexed>(&())
+    }
+
+    /// Adds a block: each term with the position of a transaction that has it, in any order.
+    ///
+    /// # Errors
+    /// The disk fails.
+    pub fn add(&self, height: Height, block: Digest, mut terms: Vec<(Term, u32)>) -> Result<(), StorageError> {
+        terms.sort_unstable();
+        terms.dedup();
+        let mut writes = Writes::default();
+        for same in terms.chunk_by(|one, next| one.0 == next.0) {
+            let Some((term, _)) = same.first() else { continue };
+            writes.put::<Terms>(
+                &self.database,
+                &(*term, height),
+                &same.iter().map(|(_, position)| *position).collect(),
+            )?;
+        }
+        writes.put::<Indexed>(&self.database, &(), &(height, block))?;
+        self.database.write(writes, Durability::Process)
+    }
+
+    /// The transactions with a term in some blocks: whole blocks, until there are at least `limit`.
+    ///
+    /// # Errors
+    /// The disk fails.
+    pub fn find(
+        &self,
+        term: Term,
+        heights: Range<Height>,
+        is_newest_first: bool,
+        limit: usize,
+    ) -> Result<Vec<(Height, u32)>, StorageError> {
+        let [from, to] = [heights.start, heights.end].map(|height| Some(Terms::encode_key(&(term, height))));
+        let direction = if is_newest_first { Direction::Reverse } else { Direction::Forward };
+        let mut found = Vec::new();
+        for entry in self.database.scan::<Terms>(&KeyRange { from, to, is_read_once: false }, direction)? {
+            let ((_, height), mut positions) = entry?;
+            if is_newest_first {
+                positions.reverse();
+            }
+            found.extend(positions.into_iter().map(|position| (height, position)));
+            if found.len() >= limit {
+                break;
+            }
+        }
+        Ok(found)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn terms_are_found_in_both_orders_after_a_restart_and_a_damaged_index_begins_again() {
+        let (directory, height) = (tempfile::tempdir().unwrap(), Height::new);
+        let open = || SearchIndex::open(directory.path(), ChainId(Digest::from_bytes([1; 32]))).unwrap();
+        for at in [1, 2, 300] {
+            open().add(height(at), Digest::ZERO, vec![([1; 12], 7), ([2; 12], 1), ([1; 12], 3), ([1; 12], 7)]).unwrap();
+        }
+        let find = |range: Range<u64>, is_newest_first, limit| {
+            let found = open().find([1; 12], height(range.start)..height(range.end), is_newest_first, limit).unwrap();
+            found.into_iter().map(|(at, position)| (at.get(), position)).collect::<Vec<_>>()
+        };
+        assert_eq!(find(2..301, false, 9), [(2, 3), (2, 7), (300, 3), (300, 7)]);
+        assert_eq!(find(1..300, true, 1), [(2, 7), (2, 3)]);
+        assert_eq!(open().indexed().unwrap(), Some((height(300), Digest::ZERO)));
+        std::fs::write(directory.path().join("search/CURRENT"), "garbage").unwrap();
+        assert_eq!(open().indexed().unwrap(), None);
+    }
+}

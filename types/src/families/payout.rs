@@ -1,0 +1,332 @@
+//! Payouts: the payer signs one header with the Merkle root of many payments, and any key can submit them in chunks.
+//!
+//! A chunk is one transaction: a [`Chunk`] instruction, followed by its lines. Each line is an instruction of its own, so it has
+//! its own postings and its own [`PaymentId`].
+
+use super::Described;
+use super::payment::{Failure, ORDER_ID_BYTES_MAX, Order, REMITTANCE_BYTES_MAX, RUN_LABEL_BYTES_MAX};
+use crate::account::AccountId;
+use crate::asset::AssetCode;
+use crate::codec::{Decode, Encode, List, Text, Version};
+use crate::families::refusal::refusals;
+use crate::hash::{self, Context, Digest};
+use crate::ids::{PaymentId, TransactionId};
+use crate::numbers::{Amount, Timestamp};
+use crate::receipt_tree::ReceiptPath;
+use crate::time_text::utc;
+
+/// The lines of every chunk but the last.
+pub const CHUNK_LINES: usize = 63;
+/// The most assets of one payout.
+pub const TOTALS_MAX: usize = 8;
+
+/// An amount of each asset, in ascending order of the assets.
+pub type Totals = List<(AssetCode, Amount), TOTALS_MAX>;
+
+/// The name of a payout.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+pub struct PayoutId {
+    /// The account that pays.
+    pub payer: AccountId,
+    /// The instruction that opened it.
+    pub opened: PaymentId,
+}
+
+/// What happens if a line can't be paid.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+pub enum Mode {
+    /// That line is refused, and the others are paid.
+    LineByLine,
+    /// No line is paid. The totals are reserved at once, and every chunk is staged before any is paid.
+    AllOrNothing,
+}
+
+/// What the payer signs.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+pub struct Header {
+    /// The account that pays.
+    pub payer: AccountId,
+    /// The run of every line's order key.
+    pub run: Text<RUN_LABEL_BYTES_MAX>,
+    /// The Merkle root over the roots of the chunks.
+    pub root: Digest,
+    /// Random bytes from which each line's salt is derived.
+    pub salt: [u8; 16],
+    /// The number of lines.
+    pub count: u32,
+    /// What the lines add up to.
+    pub totals: Totals,
+    /// From when chunks are accepted.
+    pub from: Timestamp,
+    /// Until when (exclusive).
+    pub until: Timestamp,
+    /// What happens if a line can't be paid.
+    pub mode: Mode,
+}
+
+impl Header {
+    /// The number of chunks.
+    pub const fn chunks(&self) -> u32 {
+        self.count.div_ceil(CHUNK_LINES as u32)
+    }
+}
+
+/// One payment of a payout.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+pub struct Line {
+    /// The payer of the header.
+    pub payer: AccountId,
+    /// The payee.
+    pub payee: AccountId,
+    /// What is paid.
+    pub asset: AssetCode,
+    /// How much.
+    pub amount: Amount,
+    /// The same order key as a transfer's: an order is paid once, by either.
+    pub order: Order,
+    /// The payer's reference, carried to the payee unchanged.
+    pub end_to_end_id: Option<Text<ORDER_ID_BYTES_MAX>>,
+    /// A text for the payee.
+    pub remittance: Option<Text<REMITTANCE_BYTES_MAX>>,
+}
+
+impl Line {
+    /// The line as a leaf of its chunk's Merkle tree.
+    pub fn leaf(&self, salt: &Digest) -> Digest {
+        hash::hash_of(Context::Name, &("payout line", salt, self))
+    }
+}
+
+/// The salt of a line, which keeps the holder of a neighbour's proof from guessing it.
+pub fn line_salt(salt: &[u8; 16], chunk: u32, place: u8) -> Digest {
+    hash::hash_of(Context::Name, &("payout salt", salt, chunk, place))
+}
+
+/// The leaves of a chunk's lines.
+pub fn leaves<'a>(salt: &[u8; 16], chunk: u32, lines: impl Iterator<Item = &'a Line>) -> Vec<Digest> {
+    (0..u8::MAX).zip(lines).map(|(place, line)| line.leaf(&line_salt(salt, chunk, place))).collect()
+}
+
+/// What to do with the lines of a chunk.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+pub enum Step {
+    /// Line by line: pay those that can be paid.
+    Pay,
+    /// All or nothing: check them, and claim their order keys.
+    Stage,
+    /// All or nothing: pay a staged chunk of a committed payout, or discard one of a cancelled or expired payout.
+    Settle,
+}
+
+/// The first instruction of a chunk's transaction.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+pub struct Chunk {
+    /// The payout.
+    pub payout: PayoutId,
+    /// The chunk's number, from 0, and the way from its root to the header's.
+    pub path: ReceiptPath,
+    /// What to do.
+    pub step: Step,
+}
+
+/// The instructions.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+pub enum Instruction {
+    /// Authorises the lines. The payer signs.
+    Open(Header),
+    /// Proves that the lines after it belong to a payout, and runs them. No party signs.
+    Chunk(Chunk),
+    /// A payment of the chunk with which its transaction begins.
+    Line(Line),
+    /// Ends a payout that is not committed, and releases its funds. The payer signs, until it has expired.
+    Cancel(PayoutId),
+}
+
+impl Described for Instruction {
+    fn since(&self) -> u32 {
+        3
+    }
+
+    fn steps(&self) -> usize {
+        match self {
+            Self::Open(_) | Self::Cancel(_) => TOTALS_MAX,
+            Self::Chunk(_) => 2,
+            Self::Line(_) => 1,
+        }
+    }
+}
+
+/// The state keys.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+pub enum Key {
+    /// A payout.
+    Payout(PayoutId),
+    /// A chunk that was staged or run, by the instruction that opened its payout.
+    Chunk(PaymentId, u32),
+    /// An order key of a payer that a staged line claims.
+    Claim(AccountId, Digest),
+    /// The number of staged lines in favour of an account.
+    Incoming(AccountId),
+}
+
+/// The state values. A later format is a further variant.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub enum State {
+    /// A payout.
+    Payout(Payout),
+    /// A chunk that waits for its payout's outcome.
+    Staged(Staged),
+    /// A chunk that was run.
+    Done(Done),
+    /// The payout that claims an order key. The claim is void once that is cancelled or has expired.
+    Claim(PaymentId),
+    /// The number of staged lines in favour of an account; zero is not stored.
+    Incoming(u64),
+}
+
+/// A payout.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct Payout {
+    /// The format.
+    pub version: Version<1>,
+    /// What the payer signed.
+    pub header: Header,
+    /// The digest of the payer's keys at that time. No further chunk is accepted once they change.
+    pub keys: Digest,
+    /// The totals, less the lines that were accepted.
+    pub left: Totals,
+    /// What it still reserves.
+    pub reserved: Totals,
+    /// The chunks that were accepted: run line by line, or staged.
+    pub chunks: u32,
+    /// The lines that were paid.
+    pub paid: u32,
+    /// Whether it is open, or how it ended.
+    pub status: Status,
+}
+
+/// Whether a payout is open, or how it ended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+pub enum Status {
+    /// It accepts chunks within its window.
+    Open,
+    /// All or nothing: every chunk is staged, so every line will be paid.
+    Committed,
+    /// Every chunk was run.
+    Completed,
+    /// It was cancelled, or released after it had expired.
+    Cancelled,
+}
+
+/// A chunk that waits for its payout's outcome, with all that a node needs to finish it.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct Staged {
+    /// Its instruction.
+    pub chunk: Chunk,
+    /// Its lines.
+    pub lines: List<Line, CHUNK_LINES>,
+    /// The transaction that staged it.
+    pub transaction: TransactionId,
+    /// When.
+    pub time: Timestamp,
+}
+
+/// A chunk that was run.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct Done {
+    /// The transaction that ran it.
+    pub transaction: TransactionId,
+    /// When.
+    pub time: Timestamp,
+    /// The Merkle root of its lines.
+    pub root: Digest,
+    /// Bit `n` is set if line `n`, from 0, was paid.
+    pub paid: u64,
+    /// The payer.
+    pub payer: AccountId,
+    /// The order keys of the paid lines. They are deleted with this entry, so they need no place in the deletion queue.
+    pub orders: List<Digest, CHUNK_LINES>,
+    /// Until when it is kept (exclusive).
+    pub until: Timestamp,
+}
+
+impl Done {
+    /// Whether a line, counted from 0, was paid.
+    pub fn is_paid(&self, place: u32) -> bool {
+        self.paid.checked_shr(place).is_some_and(|bits| bits & 1 == 1)
+    }
+}
+
+/// Why an instruction about a payout is refused.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+pub enum Refusal {
+    /// The header has no line, no total, totals out of order, or an empty window.
+    HeaderMalformed,
+    /// There is no such payout.
+    Unknown,
+    /// The transaction is not one chunk followed by its lines, or the step does not fit the mode.
+    ChunkMalformed,
+    /// The lines are not those that the payer signed.
+    NotSigned,
+    /// This transaction ran or staged the chunk.
+    ChunkRepeated(TransactionId),
+    /// The window opens at this time.
+    NotYet(Timestamp),
+    /// The window closed at this time.
+    Expired(Timestamp),
+    /// It was cancelled.
+    Cancelled,
+    /// The payer's keys have changed.
+    KeysChanged,
+    /// The lines do not add up to the totals.
+    TotalsDiffer,
+    /// Not every chunk is staged.
+    NotCommitted,
+    /// It is committed or completed.
+    Final,
+    /// The payout that this transaction opened has staged the order.
+    OrderPending(TransactionId),
+    /// An account can't be closed with this many staged lines in its favour.
+    Incoming(u64),
+}
+
+refusals! { Refusal, _money;
+    HeaderMalformed => "payout_malformed", Permanent,
+        "a payout needs at least one line, one total per asset in ascending order, and a window that is not empty and, if it is all or nothing, at most a day";
+    Unknown => "no_payout", Transient, "there is no such payout";
+    ChunkMalformed => "payout_chunk_malformed", Permanent,
+        "the transaction must be one chunk followed by all of its lines, with a step that fits the payout's mode";
+    NotSigned => "payout_lines_not_signed", Permanent, "the lines are not those that the payer signed";
+    ChunkRepeated(first) => "payout_chunk_repeated", Permanent, "the chunk was already accepted, in transaction {first}";
+    NotYet(from) => "payout_not_yet_valid", Transient, "the payout cannot run before {from}", from = utc(*from);
+    Expired(at) => "payout_expired", Permanent, "the payout expired at {at}", at = utc(*at);
+    Cancelled => "payout_cancelled", Permanent, "the payout was cancelled";
+    KeysChanged => "payout_keys_changed", Transient, "the payer's keys have changed since the payout was signed";
+    TotalsDiffer => "payout_totals_differ", Permanent, "the lines do not add up to the totals that the payer signed";
+    NotCommitted => "payout_not_committed", Transient, "the payout is all or nothing, and not every chunk is staged yet";
+    Final => "payout_final", Permanent, "the payout is committed or completed, so it cannot be cancelled";
+    OrderPending(by) => "order_pending", Transient,
+        "the order is part of the all-or-nothing payout of transaction {by}, which is not finished";
+    Incoming(count) => "account_has_incoming_payouts", Transient,
+        "the account cannot be closed: it is the payee of {count} staged payout line(s)";
+}
+
+/// What happened to a payout, or to one of its lines.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct Event {
+    /// The payout.
+    pub payout: PayoutId,
+    /// What happened.
+    pub change: Change,
+}
+
+/// What happened. A line that is paid has postings, and no event.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub enum Change {
+    /// The payout has this status now.
+    Status(Status),
+    /// The line was refused.
+    LineRefused(Failure),
+    /// The staged chunk was discarded.
+    Discarded,
+}
