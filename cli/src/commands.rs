@@ -1,6 +1,7 @@
 //! The commands, one a file.
 
 pub(crate) mod account;
+pub(crate) mod alias;
 pub(crate) mod asset;
 pub(crate) mod auction;
 pub(crate) mod audit;
@@ -12,26 +13,34 @@ pub(crate) mod checkpoint;
 pub(crate) mod completions;
 pub(crate) mod delegate;
 pub(crate) mod evidence;
+pub(crate) mod file;
 pub(crate) mod found;
 pub(crate) mod genesis;
 pub(crate) mod gift;
 pub(crate) mod history;
 pub(crate) mod hold;
 pub(crate) mod institution;
+pub(crate) mod journal;
 pub(crate) mod key_recovery;
 pub(crate) mod keys;
+pub(crate) mod mandate;
 pub(crate) mod notarise;
 pub(crate) mod offer;
 pub(crate) mod pay_file;
+pub(crate) mod payment_return;
+pub(crate) mod payments;
 pub(crate) mod profile;
 pub(crate) mod proof;
 pub(crate) mod proposal;
+pub(crate) mod reconcile;
 pub(crate) mod recovery;
 pub(crate) mod refund;
 pub(crate) mod request;
 pub(crate) mod restricted_key;
 pub(crate) mod sign;
 pub(crate) mod split;
+pub(crate) mod standing_order;
+pub(crate) mod statement;
 pub(crate) mod status;
 pub(crate) mod submit;
 pub(crate) mod testnet;
@@ -104,6 +113,16 @@ pub(crate) enum Command {
     Split(split::Split),
     /// Refund a payment in full or in part
     Refund(refund::Refund),
+    /// Return any payment to its payer, in full or in part; the payee signs
+    Return(payment_return::Return),
+    /// Ask the payee to return a payment; the payer signs
+    Recall(payment_return::Reasoned),
+    /// Direct debits: grant a mandate, collect under it, and take a collection back
+    #[command(subcommand)]
+    Mandate(mandate::MandateCommand),
+    /// Payments that are made by themselves on their dates
+    #[command(subcommand)]
+    StandingOrder(standing_order::StandingOrderCommand),
     /// Two-phase payments: reserve an amount, then capture or release it
     #[command(subcommand)]
     Hold(hold::HoldCommand),
@@ -124,6 +143,12 @@ pub(crate) enum Command {
     Request(request::RequestCommand),
     /// Pay the orders in a payment file, each exactly once
     PayFile(pay_file::PayFile),
+    /// Inspect payment files
+    #[command(subcommand)]
+    File(file::FileCommand),
+    /// Register the BICs, IBANs and domestic numbers by which files name institutions and accounts
+    #[command(subcommand)]
+    Alias(alias::AliasCommand),
     /// Show a transaction file and sign it; needs no network
     Sign(sign::Sign),
     /// Send a signed transaction file; sending it again never executes it twice
@@ -132,6 +157,15 @@ pub(crate) enum Command {
     Balance(balance::Balance),
     /// List an account's transactions, newest first
     History(history::History),
+    /// Search for payments by end-to-end id, order id, counterparty, amount and date
+    #[command(visible_alias = "search")]
+    Payments(payments::Payments),
+    /// Write an account's statement for a period, by default the current month
+    Statement(statement::StatementCommand),
+    /// Export the debits and credits of all of an institution's accounts for a period, by default the current month
+    Journal(journal::Journal),
+    /// Match your own records against the ledger; exit status 1 means that there are breaks
+    Reconcile(reconcile::Reconcile),
     /// Show the outcome of a transaction
     Tx(tx::Tx),
     /// Show a block and its transactions
@@ -157,7 +191,7 @@ pub(crate) enum Command {
     /// Fetch a Merkle proof that can be verified offline
     #[command(subcommand)]
     Proof(proof::Proof),
-    /// Verify a proof file offline against a genesis file or a checkpoint
+    /// Verify a proof file or a JSON statement offline against a genesis file or a checkpoint
     Verify(verify::Verify),
     /// Verify the validator set changes since a trusted epoch and save the current set as a checkpoint
     Checkpoint(checkpoint::CheckpointCommand),
@@ -206,7 +240,17 @@ async fn run_command(global: &GlobalArguments, command: Command) -> Result<(), F
         Command::Auction(command) => auction::run(global, &command).await,
         Command::Voucher(command) => voucher::run(global, &command).await,
         Command::Request(command) => request::run(global, &command).await,
-        Command::PayFile(pay_file) => pay_file::run(global, &pay_file).await,
+        Command::PayFile(pay_file) => pay_file::run(global, &pay_file, pay_file::Purpose::Pay).await,
+        Command::File(command) => file::run(global, &command),
+        Command::Alias(command) => alias::run(global, &command).await,
+        Command::Return(command) => payment_return::send(global, &command).await,
+        Command::Recall(command) => payment_return::recall(global, &command).await,
+        Command::Mandate(command) => mandate::run(global, &command).await,
+        Command::StandingOrder(command) => standing_order::run(global, &command).await,
+        Command::Payments(command) => payments::run(global, &command).await,
+        Command::Statement(command) => statement::run(global, &command).await,
+        Command::Journal(command) => journal::run(global, &command).await,
+        Command::Reconcile(command) => reconcile::run(global, &command).await,
         Command::Balance(balance) => balance::run(global, &balance).await,
         Command::History(history) => history::run(global, &history).await,
         Command::Tx(tx) => tx::run(global, &tx).await,

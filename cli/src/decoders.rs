@@ -3,11 +3,14 @@
 
 use crate::commands::{genesis, gift};
 use crate::key_file::{KeyFile, Protection, identity_of};
-use crate::pay_file::decoding::decode;
+use crate::pay_file::input::Reading;
 use crate::pay_file::journal::Noted;
 use crate::pay_file::layout::Layout;
+use crate::pay_file::naming::Directory;
 use crate::pay_file::orders::{self, Known};
-use crate::pay_file::rows;
+use crate::tables::decoding::decode;
+use crate::tables::rows;
+use crate::tables::source::readings;
 use age::secrecy::SecretString;
 use syndic_types::signature::SecretKey;
 
@@ -44,13 +47,20 @@ impl OrderFiles {
     /// How many orders and how many bad rows a file has.
     pub fn read(&self, bytes: &[u8]) -> Option<(usize, usize)> {
         let layout = &self.layout;
-        let text = decode(bytes, &layout.encoding).ok()?;
-        let rows = rows::split(&text, layout.delimiter(), layout.quote()).ok()?;
-        let known =
-            Known { decimals_of: &|asset| (asset != "NONE").then_some(2), has_institution: &|code| code != "NONE" };
-        let file = orders::read(&rows, layout, &known).ok()?;
+        let text = decode(bytes, layout.encoding.as_deref().unwrap_or("utf-8")).ok()?;
+        let reading = Reading::by(layout.clone(), readings(&text, layout.delimiter(), layout.quote()).ok()?).ok()?;
+        let directory =
+            &Directory::of(["AB", "CB", "CD", "KA", "ST", "YZ"].into_iter().filter_map(|code| code.parse().ok()));
+        let known = Known { decimals_of: &|asset| (asset != "NONE").then_some(2), directory, creditor: None };
+        let file = orders::read(&reading, &known, || ()).ok()?;
         Some((file.orders.len(), file.faults.len()))
     }
+}
+
+/// Whether bytes are a payment initiation or a statement.
+pub fn iso_20022(bytes: &[u8]) -> bool {
+    syndic_iso20022::initiation::read(bytes, |_| true).is_ok()
+        | syndic_iso20022::statement::read(bytes, |_| true).is_ok()
 }
 
 /// How many orders a journal of this chain and run has noted.

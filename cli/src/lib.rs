@@ -19,9 +19,13 @@ mod progress;
 mod showing;
 mod signing_key;
 mod similar;
+mod tables;
 mod unsigned;
 
+mod bookings;
 mod pay_file;
+mod reconcile;
+mod statement;
 
 pub mod decoders;
 #[doc(hidden)]

@@ -28,9 +28,13 @@ pub(crate) struct Payment {
 impl Payment {
     /// What a transfer moved, by its place in an applied transaction.
     pub(crate) fn of(status: &TransactionStatus, instruction: u8) -> Option<Self> {
-        let is_credit =
-            |posting: &&Posting| posting.instruction == instruction && posting.direction == Direction::Credit;
-        let credit = status.postings.iter().find(is_credit)?;
+        Self::of_side(status, instruction, Direction::Credit)
+    }
+
+    /// The same with the account on one side of it in place of the payee.
+    pub(crate) fn of_side(status: &TransactionStatus, instruction: u8, side: Direction) -> Option<Self> {
+        let is_wanted = |posting: &&Posting| posting.instruction == instruction && posting.direction == side;
+        let credit = status.postings.iter().find(is_wanted)?;
         Some(Self {
             payee: credit.account.as_ref()?.parse().ok()?,
             asset: credit.asset.parse().ok()?,

@@ -25,7 +25,7 @@ pub(crate) fn note(line: impl Display) {
 }
 
 /// Writes control characters and those that reorder text as escapes such as `\u202e`, which JSON reads back unchanged.
-fn escaped(text: &str) -> String {
+pub(crate) fn escaped(text: &str) -> String {
     let mut shown = String::with_capacity(text.len());
     for character in text.chars() {
         let reorders = matches!(character, '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}');

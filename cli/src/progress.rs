@@ -20,12 +20,12 @@ pub(crate) struct Progress {
 }
 
 impl Progress {
-    /// Starts; `what` is a plural noun.
+    /// Starts; `what` is a plural noun, and `total` is 0 if it is not known.
     pub(crate) fn start(total: u64, what: &'static str) -> Self {
         let is_terminal = std::io::stderr().is_terminal();
         let target = if is_terminal { ProgressDrawTarget::stderr() } else { ProgressDrawTarget::hidden() };
         let bar = ProgressBar::with_draw_target(Some(total), target);
-        let template = "{msg} {wide_bar} {pos}/{len} {rate} {eta} left";
+        let template = if total == 0 { "{pos} {msg} {rate}" } else { "{msg} {wide_bar} {pos}/{len} {rate} {eta} left" };
         if let Ok(style) = ProgressStyle::with_template(template) {
             // The crate's own rate has four decimals.
             let rate = |state: &ProgressState, writer: &mut dyn std::fmt::Write| {
@@ -51,6 +51,9 @@ impl Progress {
             let (done, total) = (self.bar.position(), self.bar.length().unwrap_or_default());
             let milliseconds = u64::try_from(self.started.elapsed().as_millis()).unwrap_or(u64::MAX).max(1);
             let rate = done.saturating_mul(1000) / milliseconds;
+            if total == 0 {
+                return output::note(format_args!("{done} {}, {rate}/s", self.what));
+            }
             let left = total.saturating_sub(done).checked_div(rate.max(1)).unwrap_or_default();
             output::note(format_args!("{done} of {total} {}, {rate}/s, about {left} s left", self.what));
         }

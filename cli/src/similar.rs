@@ -7,19 +7,26 @@ mod spelling;
 
 pub(crate) use spelling::is_rounded;
 
+use crate::bookings;
 use crate::context::AssetBook;
 use crate::failure::Failure;
 use crate::pay_file::orders::Order;
 use crate::progress::Progress;
 use futures::{StreamExt, TryStreamExt};
 use spelling::{date_parts, fold, is_mangled, may_be_converted};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
+use std::hash::{BuildHasher, Hash, RandomState};
+use syndic_client::api::booking::{Booking, BookingKind, BookingsQuery};
 use syndic_client::api::order::PaidOrder;
 use syndic_client::api::page::{BeforeQuery, PAGE_LIMIT_MAX};
 use syndic_client::api::problem::ProblemKind;
+use syndic_client::api::text::AccountText;
+use syndic_client::api::transaction::Direction;
 use syndic_client::client::{Client, ClientError};
 use syndic_client::time_text;
 use syndic_types::account::AccountId;
+use syndic_types::asset::AssetCode;
+use syndic_types::codec::Text;
 use syndic_types::numbers::Timestamp;
 
 /// How many payers' orders are read at once.
@@ -57,16 +64,16 @@ impl Findings {
         all: &[Order],
         to_pay: &[&Order],
     ) -> Result<Self, Failure> {
-        let mut payers: BTreeMap<AccountId, Comparison<'_>> = BTreeMap::new();
+        let mut payers: BTreeMap<AccountId, (Vec<&Order>, Vec<&Order>)> = BTreeMap::new();
         for order in to_pay {
-            payers.entry(order.payer).or_insert_with(|| Comparison::new(run, assets)).add_new(order);
+            payers.entry(order.payer).or_default().0.push(order);
         }
         for order in all {
-            payers.entry(order.payer).and_modify(|comparison| comparison.add_listed(order));
+            payers.entry(order.payer).and_modify(|(_, listed)| listed.push(order));
         }
         let progress = Progress::start(u64::try_from(payers.len()).unwrap_or(u64::MAX), "payers checked");
-        let read = async |(payer, comparison): (AccountId, Comparison<'_>)| {
-            comparison.with_ledger(client, payer).await.inspect(|_| progress.advance(1))
+        let read = async |(payer, (new, listed))| {
+            Comparison::new(run, assets, new, listed).with_ledger(client, payer).await.inspect(|_| progress.advance(1))
         };
         let each: Vec<Self> =
             futures::stream::iter(payers).map(read).buffer_unordered(PAYERS_AT_ONCE).try_collect().await?;
@@ -102,20 +109,64 @@ impl Findings {
     }
 }
 
-/// Payee, asset, amount, end-to-end id and remittance.
-type Content = (String, String, u64, Option<String>, Option<String>);
+/// Payee, asset and amount: what a spreadsheet leaves alone.
+type Money = (AccountId, AssetCode, u64);
+/// That with the end-to-end id and the remittance.
+type Content<'a> = (Money, Option<&'a str>, Option<&'a str>);
 
-fn content_of(order: &Order) -> Content {
-    let end_to_end_id = order.end_to_end_id.as_ref().map(ToString::to_string);
-    let remittance = order.remittance.as_ref().map(ToString::to_string);
-    (order.payee.to_string(), order.asset.to_string(), order.amount.get(), end_to_end_id, remittance)
+const fn money_of(order: &Order) -> Money {
+    (order.payee, order.asset, order.amount.get())
 }
 
-/// Payee, asset and amount: what a spreadsheet leaves alone.
-type Money = (String, String, u64);
+fn content_of(order: &Order) -> Content<'_> {
+    (money_of(order), order.end_to_end_id.as_ref().map(Text::as_str), order.remittance.as_ref().map(Text::as_str))
+}
 
-fn money_of((payee, asset, amount, ..): &Content) -> Money {
-    (payee.clone(), asset.clone(), *amount)
+/// Orders by the 64-bit hash of something about them, which takes a million of them in 16 MB.
+struct Index<'a> {
+    hasher: RandomState,
+    sorted: Vec<(u64, &'a Order)>,
+    taken: HashSet<u64>,
+}
+
+impl<'a> Index<'a> {
+    fn of<K: Hash>(orders: &[&'a Order], key: impl Fn(&'a Order) -> Option<K>) -> Self {
+        let hasher = RandomState::new();
+        let mut sorted: Vec<_> =
+            orders.iter().filter_map(|order| Some((hasher.hash_one(key(order)?), *order))).collect();
+        sorted.sort_unstable_by_key(|(hash, order)| (*hash, order.line));
+        Self { hasher, sorted, taken: HashSet::new() }
+    }
+
+    fn get(&self, key: impl Hash) -> impl Iterator<Item = &'a Order> {
+        let wanted = self.hasher.hash_one(key);
+        let rest = self.sorted.iter().skip(self.sorted.partition_point(|(hash, _)| *hash < wanted));
+        rest.take_while(move |(hash, _)| *hash == wanted).map(|(_, order)| *order)
+    }
+
+    /// The same only the first time: a run of equal rows would otherwise cost quadratic time.
+    fn take(&mut self, key: impl Hash) -> Vec<&'a Order> {
+        let is_first = self.get(&key).next().is_some() && self.taken.insert(self.hasher.hash_one(&key));
+        if is_first { self.get(key).collect() } else { Vec::new() }
+    }
+
+    /// Each order but the first with some key, and that first one.
+    fn repeats(&self) -> impl Iterator<Item = (&'a Order, &'a Order)> {
+        let groups = self.sorted.chunk_by(|one, next| one.0 == next.0).filter_map(<[_]>::split_first);
+        groups.flat_map(|((_, first), others)| others.iter().map(|(_, order)| (*order, *first)))
+    }
+}
+
+/// What a payer's earlier orders are compared with.
+struct Indexes<'a> {
+    /// The new orders by their folded id, by their content, and by whether the id may be converted and their money.
+    by_id: Index<'a>,
+    by_content: Index<'a>,
+    by_money: Index<'a>,
+    /// Those whose id is a date, by its parts and their money.
+    by_date: Index<'a>,
+    /// All of the payer's orders in the file, by their id.
+    listed: Index<'a>,
 }
 
 /// The comparison for one payer.
@@ -123,79 +174,85 @@ struct Comparison<'a> {
     run: &'a str,
     folded_run: String,
     assets: &'a AssetBook,
-    /// The new orders by their folded id, by their content, and by whether the id may be converted and their money.
-    by_id: BTreeMap<String, Vec<&'a Order>>,
-    by_content: BTreeMap<Content, Vec<&'a Order>>,
-    by_money: BTreeMap<(bool, Money), Vec<&'a Order>>,
-    /// Those whose id is a date, by its parts and their money.
-    by_date: BTreeMap<(Vec<usize>, Money), Vec<&'a Order>>,
-    /// The ids of all of the payer's orders in the file.
-    listed: BTreeSet<&'a str>,
-    /// The first order of the file with a folded id and some money, and with some content.
-    first_spelled: BTreeMap<(String, Money), &'a Order>,
-    first_equal: BTreeMap<Content, &'a Order>,
-    new_lines: BTreeSet<usize>,
+    /// The orders to pay, and all of the payer's orders in the file, each in the order of their lines.
+    new: Vec<&'a Order>,
+    listed: Vec<&'a Order>,
+    /// Made once there is an earlier order.
+    indexes: Option<Indexes<'a>>,
     found: Findings,
 }
 
 impl<'a> Comparison<'a> {
-    fn new(run: &'a str, assets: &'a AssetBook) -> Self {
-        let (by_id, by_content, by_money, by_date, listed, first_spelled, first_equal, new_lines, found) =
-            Default::default();
-        Self {
-            run,
-            folded_run: fold(run),
-            assets,
-            by_id,
-            by_content,
-            by_money,
-            by_date,
-            listed,
-            first_spelled,
-            first_equal,
-            new_lines,
-            found,
+    /// Compares the orders of the file with each other. A finding goes to the one of two that is not paid yet.
+    fn new(run: &'a str, assets: &'a AssetBook, new: Vec<&'a Order>, listed: Vec<&'a Order>) -> Self {
+        let mut found = Findings::default();
+        for order in new.iter().filter(|order| is_mangled(order.id.as_str())) {
+            found
+                .stops
+                .push((order.line, format!("the order id {:?} looks mangled by a spreadsheet", order.id.as_str())));
         }
-    }
-
-    fn add_new(&mut self, order: &'a Order) {
-        let content = content_of(order);
-        self.by_id.entry(fold(order.id.as_str())).or_default().push(order);
-        self.by_money.entry((may_be_converted(order.id.as_str()), money_of(&content))).or_default().push(order);
-        if let Some(date) = date_parts(order.id.as_str()) {
-            self.by_date.entry((date, money_of(&content))).or_default().push(order);
-        }
-        self.by_content.entry(content).or_default().push(order);
-        self.new_lines.insert(order.line);
-        if is_mangled(order.id.as_str()) {
-            let text = format!("the order id {:?} looks mangled by a spreadsheet", order.id.as_str());
-            self.found.stops.push((order.line, text));
-        }
-    }
-
-    /// Compares an order of the file with those before it. A finding goes to the one of the two that is not paid yet.
-    fn add_listed(&mut self, order: &'a Order) {
-        let content = content_of(order);
-        self.listed.insert(order.id.as_str());
-        let spelled = *self.first_spelled.entry((fold(order.id.as_str()), money_of(&content))).or_insert(order);
-        let equal = *self.first_equal.entry(content).or_insert(order);
-        let pair = |first: &'a Order| {
-            let mut pairs = [(order, first), (first, order)].into_iter();
-            pairs.find(|(new, other)| new.line != other.line && self.new_lines.contains(&new.line))
+        let is_new = |order: &Order| new.binary_search_by_key(&order.line, |new| new.line).is_ok();
+        let pair = |(order, first): (&'a Order, &'a Order)| {
+            [(order, first), (first, order)].into_iter().find(|(new, _)| is_new(new))
         };
-        if let Some((new, other)) = pair(spelled) {
-            let (id, other_id) = (new.id.as_str(), other.id.as_str());
-            let text = format!(
-                "order {id:?} looks like order {other_id:?} on line {}, with the same payee and amount",
-                other.line
-            );
-            self.found.stops.push((new.line, text));
-        } else if let Some((new, other)) = pair(equal) {
-            self.found.warnings.push((new.line, format!("the same payee, amount and texts as on line {}", other.line)));
+        let mut stopped = BTreeSet::new();
+        for (new, other) in
+            Index::of(&listed, |order| Some((fold(order.id.as_str()), money_of(order)))).repeats().filter_map(pair)
+        {
+            let (id, other_id, line) = (new.id.as_str(), other.id.as_str(), other.line);
+            let text =
+                format!("order {id:?} looks like order {other_id:?} on line {line}, with the same payee and amount");
+            found.stops.push((new.line, text));
+            stopped.insert(new.line);
         }
+        for (new, other) in
+            Index::of(&listed, |order| Some((content_of(order), order.debit.as_ref().map(|debit| &debit.mandate))))
+                .repeats()
+                .filter_map(pair)
+        {
+            if !stopped.contains(&new.line) {
+                found.warnings.push((new.line, format!("the same payee, amount and texts as on line {}", other.line)));
+            }
+        }
+        Self { run, folded_run: fold(run), assets, new, listed, indexes: None, found }
+    }
+
+    /// Compares direct debits with the collections in the bookings of the accounts that they pay.
+    async fn with_collections(mut self, client: &Client, payees: BTreeSet<AccountId>) -> Result<Findings, Failure> {
+        for payee in payees {
+            let query = BookingsQuery { account: Some(AccountText(payee)), ..BookingsQuery::default() };
+            let add = |booking: Booking| {
+                if let (BookingKind::DirectDebit, Direction::Credit, Some(debtor)) =
+                    (booking.kind, booking.direction, &booking.counterparty)
+                {
+                    self.add_paid(&PaidOrder {
+                        run: booking.run.unwrap_or_default(),
+                        id: booking.order.unwrap_or_default(),
+                        payee: debtor.0.to_string(),
+                        asset: booking.asset.0.to_string(),
+                        amount: booking.amount,
+                        end_to_end_id: booking.end_to_end_id,
+                        remittance: booking.remittance,
+                        transaction: booking.payment.0.transaction.to_string(),
+                        height: booking.height,
+                        time: booking.time,
+                    });
+                }
+                true
+            };
+            if let Err(failure) = bookings::each(client, query, add).await {
+                self.found.gap = Some(format!("the check for similar collections is incomplete: {}", failure.error));
+            }
+        }
+        Ok(self.found)
     }
 
     async fn with_ledger(mut self, client: &Client, payer: AccountId) -> Result<Findings, Failure> {
+        let mut collected_for = BTreeSet::new();
+        collected_for.extend(self.new.iter().filter_map(|order| Some(order.debit.as_ref()?.to)));
+        if !collected_for.is_empty() {
+            return self.with_collections(client, collected_for).await;
+        }
         let (payer, mut query) = (payer.to_string(), BeforeQuery { before: None, limit: Some(PAGE_LIMIT_MAX) });
         loop {
             let page = match client.paid_orders(&payer, &query).await {
@@ -226,29 +283,31 @@ impl<'a> Comparison<'a> {
     }
 
     fn add_paid(&mut self, paid: &PaidOrder) {
+        let (Ok(payee), Ok(asset), new) = (paid.payee.parse(), paid.asset.parse(), &self.new) else { return };
+        let indexes = self.indexes.get_or_insert_with(|| Indexes {
+            by_id: Index::of(new, |order| Some(fold(order.id.as_str()))),
+            by_content: Index::of(new, |order| Some(content_of(order))),
+            by_money: Index::of(new, |order| Some((may_be_converted(order.id.as_str()), money_of(order)))),
+            by_date: Index::of(new, |order| Some((date_parts(order.id.as_str())?, money_of(order)))),
+            listed: Index::of(&self.listed, |order| Some(order.id.as_str())),
+        });
         // It is a row of this very file, and was compared as one.
-        if paid.run == self.run && self.listed.contains(paid.id.as_str()) {
+        if paid.run == self.run && indexes.listed.get(paid.id.as_str()).next().is_some() {
             return;
         }
-        let content = (
-            paid.payee.clone(),
-            paid.asset.clone(),
-            paid.amount.0,
-            paid.end_to_end_id.clone(),
-            paid.remittance.clone(),
-        );
-        let same_id = self.by_id.get(&fold(&paid.id)).cloned().unwrap_or_default();
+        let money: Money = (payee, asset, paid.amount.0);
+        let content = (money, paid.end_to_end_id.as_deref(), paid.remittance.as_deref());
+        let same_id: Vec<&Order> = indexes.by_id.get(fold(&paid.id)).collect();
         if fold(&paid.run) != self.folded_run {
             if same_id.iter().any(|order| content_of(order) == content) {
                 *self.found.other_runs.entry(paid.run.clone()).or_default() += 1;
             }
             return;
         }
-        // Each new order is reported once, so its entry goes: a run of equal rows would otherwise cost quadratic time.
         // Two different dates are two orders; a date beside another kind of id may be a conversion.
         let was_converted = is_mangled(&paid.id) || may_be_converted(&paid.id);
-        let mut converted = self.by_money.remove(&(!was_converted, money_of(&content))).unwrap_or_default();
-        let same_date = date_parts(&paid.id).and_then(|date| self.by_date.remove(&(date, money_of(&content))));
+        let mut converted = indexes.by_money.take((!was_converted, money));
+        let same_date = date_parts(&paid.id).map(|date| indexes.by_date.take((date, money)));
         converted.extend(same_date.unwrap_or_default());
         let earlier = format!(
             "order {:?} of run {:?}, which paid {} to {} at {} (transaction {})",
@@ -262,7 +321,7 @@ impl<'a> Comparison<'a> {
         for order in same_id.into_iter().chain(converted) {
             self.found.stops.push((order.line, format!("order {:?} looks like {earlier}", order.id.as_str())));
         }
-        for order in self.by_content.remove(&content).unwrap_or_default() {
+        for order in indexes.by_content.take(content) {
             self.found.warnings.push((order.line, format!("the same payee, amount and texts as {earlier}")));
         }
     }

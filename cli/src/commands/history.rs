@@ -5,6 +5,8 @@ use crate::context::{AssetBook, GlobalArguments};
 use crate::failure::Failure;
 use crate::showing::{table, text};
 use clap::Args;
+use syndic_client::api::account::HistoryEntry;
+use syndic_client::api::families::{EventDetail, standing_order};
 use syndic_client::api::page::BeforeQuery;
 use syndic_client::api::transaction::{Direction, Posting, TransactionState};
 use syndic_client::time_text::utc;
@@ -41,7 +43,7 @@ pub(crate) async fn run(global: &GlobalArguments, history: &History) -> Result<(
                 format!("{}:{}", entry.height, entry.position),
                 moved.join(" "),
                 then.unwrap_or_default(),
-                format!("{refused}{} ({})", entry.meaning.join("; "), entry.transaction),
+                format!("{refused}{} ({})", describe(entry, &history.account), entry.transaction),
             ]);
         }
         let more = page.next.as_ref().map(|next| format!("\nnext page: --before {next}"));
@@ -54,6 +56,28 @@ pub(crate) async fn run(global: &GlobalArguments, history: &History) -> Result<(
         format!("{}{}", text(&rows), more.or(missing).unwrap_or_default())
     });
     Ok(())
+}
+
+/// Of a longer transaction, only the instructions that name the account are shown.
+const INSTRUCTIONS_SHOWN: usize = 8;
+
+fn describe(entry: &HistoryEntry, account: &str) -> String {
+    let is_own = |sentence: &str| {
+        sentence.split(|letter: char| !letter.is_alphanumeric() && letter != '-').any(|word| word == account)
+    };
+    let shows_all = entry.meaning.len() <= INSTRUCTIONS_SHOWN || !entry.meaning.iter().any(|sentence| is_own(sentence));
+    let with_outcome = |(place, sentence): (u8, &String)| {
+        let failure =
+            entry.events.iter().filter(|event| event.instruction == place).find_map(|event| match &event.detail {
+                EventDetail::StandingOrder(standing_order::EventJson::StandingOrder { failure, .. }) => {
+                    failure.as_ref()
+                }
+                _ => None,
+            });
+        failure.map_or_else(|| sentence.clone(), |failure| format!("FAILED {sentence}: {}", failure.message()))
+    };
+    let shown = (0..u8::MAX).zip(&entry.meaning).filter(|(_, sentence)| shows_all || is_own(sentence));
+    shown.map(with_outcome).collect::<Vec<_>>().join("; ")
 }
 
 /// A posting with its sign, such as `-12.50 CZK`.

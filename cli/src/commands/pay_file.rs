@@ -1,25 +1,27 @@
 //! `syndic pay-file`: pay a file of orders, each exactly once. `docs/integrate/payment-files.md` says all about it.
 
+mod checking;
+
 use crate::context::{AssetBook, GlobalArguments};
-use crate::failure::NEW_ID_HINT;
-use crate::failure::{Exit, Failure, Report};
+use crate::failure::{Exit, Failure, NEW_ID_HINT, Report};
 use crate::key_file;
 use crate::output;
-use crate::pay_file::accounts::{Accounts, no_operator};
-use crate::pay_file::decoding::{decode, may_be_utf_8};
+use crate::pay_file::accounts::{Accounts, no_operator, payers_of};
+use crate::pay_file::columns::Fault;
 use crate::pay_file::forecast::Forecast;
+use crate::pay_file::input::{FileArguments, Input};
 use crate::pay_file::journal::{Journal, Noted};
-use crate::pay_file::layout::Layout;
-use crate::pay_file::left_out;
-use crate::pay_file::orders::{self, Fault, Known, Order, OrderFile};
-use crate::pay_file::outputs;
+use crate::pay_file::orders::Order;
+use crate::pay_file::outcome::Outcome;
 use crate::pay_file::paid::Payments;
 use crate::pay_file::report::{self, Summary, beside};
-use crate::pay_file::rows::{self, Row};
-use crate::pay_file::sending::{Outcome, Sender};
+use crate::pay_file::sending::{Placed, Sender};
+use crate::pay_file::status_report::Results;
+use crate::pay_file::{outputs, payouts};
 use crate::progress::Progress;
 use crate::signing_key::SigningKey;
 use crate::similar::{self, Findings};
+use checking::Checked;
 use clap::Args;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
@@ -30,9 +32,9 @@ use syndic_client::client::Client;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::codec::Text;
+use syndic_types::families::payout::Mode;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::RUN_LABEL_BYTES_MAX;
-use syndic_types::protocol::ProtocolConfig;
 
 /// How many faults are shown; the rest are counted.
 const FAULTS_SHOWN: usize = 20;
@@ -40,15 +42,12 @@ const FAULTS_SHOWN: usize = 20;
 /// Pay the orders in a payment file, each exactly once
 #[derive(Debug, Args)]
 pub(crate) struct PayFile {
-    /// Payment file with one order per row; see docs/integrate/payment-files.md
-    file: PathBuf,
-    /// TOML file that describes the layout of the payment file
-    #[arg(long, value_name = "FILE")]
-    layout: PathBuf,
+    #[command(flatten)]
+    input: FileArguments,
     /// Label of the payment run, such as 2026-11. The label and each order id form an idempotency key, so repeating a
-    /// run never pays an order twice
+    /// run never pays an order twice [default for ISO 20022: the message id]
     #[arg(long, value_name = "LABEL")]
-    run: String,
+    run: Option<String>,
     /// Key file that signs for payers; repeat for several keys
     #[arg(long, visible_alias = "key", env = "SYNDIC_KEY", value_name = "FILE", value_delimiter = ',')]
     payer_key: Vec<PathBuf>,
@@ -76,24 +75,21 @@ pub(crate) struct PayFile {
     /// Pay orders even if their run and id resemble those of paid orders, or look mangled by a spreadsheet
     #[arg(long)]
     allow_similar: bool,
-    /// Override the layout's delimiter
-    #[arg(long, value_name = "CHARACTER")]
-    delimiter: Option<String>,
-    /// Maximum number of orders in flight
-    #[arg(long, value_name = "COUNT", default_value_t = 2000, value_parser = clap::value_parser!(u32).range(1..=100_000))]
-    in_flight: u32,
+    /// Pay every order or none. The file must have one payer; needs protocol 3
+    #[arg(long, conflicts_with = "skip_bad")]
+    all_or_nothing: bool,
+    /// Execute an ISO 20022 file although it requests a later date
+    #[arg(long)]
+    early: bool,
+    /// Write the outcomes as a pain.002 status report [default for ISO 20022: FILE.RUN.pain.002.xml]
+    #[arg(long, visible_alias = "pain002", value_name = "FILE")]
+    status_report: Option<PathBuf>,
+    /// Maximum number of orders in flight [default: 2000, and 20000 for the lines of payouts]
+    #[arg(long, value_name = "COUNT", value_parser = clap::value_parser!(u32).range(1..=100_000))]
+    in_flight: Option<u32>,
     /// Give up after this many seconds without progress; the command can safely be run again
     #[arg(long, value_name = "SECONDS", default_value_t = 120)]
     timeout: u64,
-}
-
-/// A file that was read, checked, and compared with the ledger.
-struct Checked {
-    orders: Vec<Order>,
-    faults: Vec<Fault>,
-    accounts: Accounts,
-    keys: Vec<SigningKey>,
-    warnings: Vec<String>,
 }
 
 /// What is decided before anything is sent.
@@ -104,47 +100,60 @@ struct Judged {
     edited: usize,
 }
 
-/// Refuses a file with ids or texts that are longer than the chain's protocol takes, before any of it is paid.
-async fn check_protocol(client: &Client, run: &Text<RUN_LABEL_BYTES_MAX>, orders: &[Order]) -> Result<(), Failure> {
-    let newer: Vec<_> = orders
-        .iter()
-        .map(|order| (order.instruction(run).since(), order.line))
-        .filter(|(since, _)| *since > 1)
-        .collect();
-    if newer.is_empty() {
-        return Ok(());
-    }
-    let in_force = ProtocolConfig::for_version(client.status().await?.protocol.in_force);
-    let Some((needed, line)) = newer.into_iter().find(|(since, _)| *since > in_force.version) else { return Ok(()) };
-    let ProtocolConfig { version, order_id_bytes_max, remittance_bytes_max, .. } = in_force;
-    let failure = Failure::usage(format!(
-        "line {line}: protocol {version} takes ids of at most {order_id_bytes_max} bytes and remittance texts of at most \
-         {remittance_bytes_max} bytes; nothing was sent"
-    ));
-    Err(failure.hint(format!("shorten them, or have the consortium activate protocol {needed}")))
+/// Which way the money of a file goes.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Purpose {
+    Pay,
+    /// Direct debits, which each payee collects unless a platform does.
+    Collect(Option<AccountId>),
 }
 
-pub(crate) async fn run(global: &GlobalArguments, command: &PayFile) -> Result<(), Failure> {
+/// The files that a run writes.
+struct Written {
+    result: PathBuf,
+    journal: PathBuf,
+    status_report: Option<PathBuf>,
+}
+
+pub(crate) async fn run(global: &GlobalArguments, command: &PayFile, purpose: Purpose) -> Result<(), Failure> {
     let started = Instant::now();
-    let run = run_label(&command.run)?;
-    let result = command.result.clone().unwrap_or_else(|| beside(&command.file, &format!(".{run}.result.csv")));
-    let journal = beside(&result, ".journal");
-    command.check_outputs(&result, &journal)?;
-    let client = global.client()?;
+    command.run.as_deref().map(run_label).transpose()?;
+    let (client, mut input) = (global.client()?, command.input.open()?);
     let book = AssetBook::load(&client).await?;
     let decimals_of = |asset: AssetCode| book.known_decimals(asset.as_str()).unwrap_or_default();
-    let Checked { orders, faults, mut accounts, keys, mut warnings } = command.check(&client, &book).await?;
-    check_protocol(&client, &run, &orders).await?;
+    let Checked { run, written, orders, faults, mut accounts, keys, mut warnings, protocol } =
+        command.check(&client, &book, &input, purpose).await?;
+    input.forget_rows();
     let chain = client.chain().await?;
-    let noted = Noted::load(&journal, &chain.to_string(), run.as_str())?;
+    let noted = Noted::load(&written.journal, &chain.to_string(), run.as_str())?;
+    let open_journal = || Journal::open(&written.journal, &chain.to_string(), run.as_str()).map(Mutex::new);
+    let sender = |signers, journal, progress| Sender {
+        client: &client,
+        chain,
+        run: &run,
+        signers,
+        journal,
+        noted: &noted,
+        progress,
+        patience: Duration::from_secs(command.timeout),
+        in_flight: command.in_flight.map_or(2_000, |count| count as usize),
+    };
+    let earlier;
+    if command.all_or_nothing && !command.dry_run {
+        earlier = (accounts.signers(&orders, &keys), open_journal()?, Progress::start(0, "orders"));
+        for payer in earlier.0.keys() {
+            sender(&earlier.0, &earlier.1, &earlier.2).end_interrupted(*payer).await?;
+        }
+    }
     let payments = Payments { client: &client, run: &run, noted: &noted, assets: &book };
-    let Judged { mut outcomes, edited } = command.judge(&payments, &orders).await?;
-    let to_send: Vec<(usize, &Order)> =
+    let Judged { mut outcomes, edited } = command.judge(&payments, &orders, &input).await?;
+    let mut to_send: Vec<Placed<'_>> =
         orders.iter().enumerate().filter(|(place, _)| !outcomes.contains_key(place)).collect();
     accounts.keep_missing_of(to_send.iter().map(|(_, order)| *order));
     let to_pay: Vec<&Order> = to_send.iter().map(|(_, order)| *order).collect();
     let findings = Findings::of(&client, &book, run.as_str(), &orders, &to_pay).await?;
-    warnings.extend(command.show_findings(&findings));
+    drop(to_pay);
+    warnings.extend(command.show_findings(&findings, &input));
     let opened: Vec<String> = accounts.missing.iter().map(ToString::to_string).collect();
     let sum_up = |outcomes: &BTreeMap<usize, Outcome>| Summary {
         run: run.to_string(),
@@ -160,13 +169,19 @@ pub(crate) async fn run(global: &GlobalArguments, command: &PayFile) -> Result<(
     if command.dry_run {
         let Forecast { refused, shortfalls } = Forecast::of(&client, &book, &accounts, &to_send).await?;
         let line = |place: &usize| orders.get(*place).map_or(0, |order| order.line);
-        command.show(refused.iter().map(|(place, reason)| format!("line {}: would be refused: {reason}", line(place))));
+        command.show(
+            &input,
+            refused.iter().map(|(place, reason)| format!("line {}: would be refused: {reason}", line(place))),
+        );
         let predicted = match refused.len() {
             0 => Ok(()),
+            count if command.all_or_nothing => Err(Failure::new(
+                Exit::Refused,
+                format!("{count} of the orders would be refused, so none would be paid"),
+            )),
             count => Err(Failure::new(Exit::Refused, format!("{count} of the orders would be refused"))),
         };
-        outcomes
-            .extend(refused.into_iter().map(|(place, detail)| (place, Outcome::Refused { transaction: None, detail })));
+        outcomes.extend(refused.into_iter().map(|(place, detail)| (place, Outcome::not_sent(detail))));
         note_opened(&opened, "would be opened first");
         let summary = Summary { is_dry_run: true, shortfalls, ..sum_up(&outcomes) };
         return answer(global, &summary, stopped.and(predicted));
@@ -174,29 +189,22 @@ pub(crate) async fn run(global: &GlobalArguments, command: &PayFile) -> Result<(
     stopped?;
     note_opened(&opened, "will be opened first");
     command.open_accounts(&client, &to_send, &mut accounts, &keys).await?;
+    let (signers, journal) = (accounts.signers(&orders, &keys), open_journal()?);
     let progress = Progress::start(u64::try_from(to_send.len()).unwrap_or(u64::MAX), "orders");
-    let sender = Sender {
-        client: &client,
-        chain,
-        run: &run,
-        signers: &accounts.signers(&orders, &keys),
-        journal: &Mutex::new(Journal::open(&journal, &chain.to_string(), run.as_str())?),
-        noted: &noted,
-        progress: &progress,
-        patience: Duration::from_secs(command.timeout),
-        in_flight: usize::try_from(command.in_flight).unwrap_or(usize::MAX),
-    };
-    let mut sent = sender.send(&to_send).await?;
+    let mut sent = command.send(sender(&signers, &journal, &progress), &mut to_send, protocol).await?;
     progress.finish();
     payments.settle(&orders, &mut sent).await;
-    outcomes.extend(sent);
-    let written = report::write_result(&result, &orders, &outcomes, &decimals_of);
+    outcomes.append(&mut sent);
+    let result = report::write_result(&written.result, &orders, &outcomes, &decimals_of);
+    let results = Results { run: run.as_str(), orders: &orders, outcomes: &outcomes, faults: &faults };
+    let reported = written.status_report.as_deref().map_or(Ok(()), |path| results.write(path, input.message()));
     let summary = Summary {
-        result: written.is_ok().then(|| result.display().to_string()),
+        result: result.is_ok().then(|| written.result.display().to_string()),
+        status_report: written.status_report.filter(|_| reported.is_ok()).map(|path| path.display().to_string()),
         milliseconds: u64::try_from(started.elapsed().as_millis()).ok(),
         ..sum_up(&outcomes)
     };
-    answer(global, &summary, written.and_then(|()| verdict(&summary, &result)))
+    answer(global, &summary, result.and(reported).and_then(|()| verdict(&summary, &written.result)))
 }
 
 /// Blanks around a label, which nobody sees, would make it that of another run, and pay everything again.
@@ -242,135 +250,67 @@ fn verdict(summary: &Summary, result: &Path) -> Result<(), Failure> {
 }
 
 impl PayFile {
-    fn check_outputs(&self, result: &Path, journal: &Path) -> Result<(), Failure> {
-        let keys = self.payer_key.iter().map(PathBuf::as_path);
-        let operators = self.operator_key.iter().filter_map(|text| Some(Path::new(text.split_once('=')?.1)));
-        let inputs: Vec<outputs::Named<'_>> =
-            [("the payment file", self.file.as_path()), ("the layout", self.layout.as_path())]
-                .into_iter()
-                .chain(keys.chain(operators).map(|path| ("a key file", path)))
-                .collect();
-        let partial = report::partial(result);
-        let written = [("--result", result), ("the journal", journal), ("--result", &partial)];
-        let skipped = self.skip_bad.as_deref().map(|path| ("--skip-bad", path));
-        outputs::check(&inputs, &written.into_iter().chain(skipped).collect::<Vec<_>>())
-    }
-
-    /// Reads and checks the whole file, and every account in it. Shows faults, and writes them down if they may be left
-    /// out.
-    async fn check(&self, client: &Client, book: &AssetBook) -> Result<Checked, Failure> {
-        let institutions: BTreeSet<String> =
-            client.institutions().await?.institutions.into_iter().map(|institution| institution.code).collect();
-        let known = Known {
-            decimals_of: &|asset| book.known_decimals(asset),
-            has_institution: &|code| institutions.contains(code),
-        };
-        let mut warnings = Vec::new();
-        let (layout, rows) = self.read(&mut warnings)?;
-        let OrderFile { mut orders, mut faults, unused_columns } = orders::read(&rows, &layout, &known)
-            .map_err(|error| Failure::usage(format!("{}: {error}", self.file.display())))?;
-        if !unused_columns.is_empty() {
-            output::note(format_args!("note:  columns that the layout does not use: {}", unused_columns.join(", ")));
-        }
-        if orders.is_empty() && faults.is_empty() {
-            warnings.push(format!("{} has a header row but no orders", self.file.display()));
-        }
-        warnings.iter().for_each(|warning| output::note(format_args!("warning: {warning}")));
-        let keys = self.keys()?;
-        let accounts = Accounts::look_up(client, &orders).await?;
-        let able: BTreeSet<AccountId> = accounts.signers(&orders, &keys).into_keys().collect();
-        orders.retain(|order| match self.fault_of(order, &accounts, &keys, &able) {
-            None => true,
-            Some(reason) => {
-                faults.push(Fault { line: order.line, column: String::new(), reason });
-                false
-            }
-        });
-        faults.sort_by_key(|fault| fault.line);
-        self.show(faults.iter().map(ToString::to_string));
-        if let Some(path) = &self.skip_bad {
-            left_out::write(path, &rows, &layout, &faults)?;
-        }
-        Ok(Checked { orders, faults, accounts, keys, warnings })
-    }
-
-    fn fault_of(
+    /// Sends orders as payouts where the protocol has them and that is worth it, and otherwise one by one.
+    async fn send(
         &self,
-        order: &Order,
-        accounts: &Accounts,
-        keys: &[SigningKey],
-        able: &BTreeSet<AccountId>,
-    ) -> Option<String> {
-        for account in [order.payer, order.payee].into_iter().filter(|account| accounts.missing.contains(account)) {
-            if similar::is_rounded(&account.number.to_string()) {
-                return Some(format!(
-                    "there is no account {account}, and a spreadsheet may have rounded its number: compare it with \
-                     the original and, if it is correct, open it with `syndic account open`"
-                ));
-            }
-            if !self.open_accounts {
-                return Some(format!("there is no account {account}: check the number with the account holder"));
-            }
+        sender: Sender<'_>,
+        orders: &mut [Placed<'_>],
+        protocol: u32,
+    ) -> Result<BTreeMap<usize, Outcome>, Failure> {
+        if protocol < checking::PAYOUTS_SINCE {
+            return sender.send(orders).await;
         }
-        if accounts.missing.contains(&order.payer) || able.contains(&order.payer) {
-            return None;
+        let mode = if self.all_or_nothing { Mode::AllOrNothing } else { Mode::LineByLine };
+        // A row may pass on what an earlier one received, and then the file's order matters.
+        let payers = payers_of(orders.iter().map(|(_, order)| *order));
+        if orders.iter().any(|(_, order)| payers.contains(&order.payee)) {
+            return sender.send(orders).await;
         }
-        // Whoever only looks needs no key.
-        if self.dry_run && keys.is_empty() {
-            return None;
-        }
-        Some(format!("the given keys cannot sign for {}", order.payer))
-    }
-
-    fn read(&self, warnings: &mut Vec<String>) -> Result<(Layout, Vec<Row>), Failure> {
-        let named =
-            |path: &Path, reason: &dyn std::fmt::Display| Failure::usage(format!("{}: {reason}", path.display()));
-        let text = std::fs::read_to_string(&self.layout).map_err(|error| named(&self.layout, &error))?;
-        let mut layout = Layout::parse(&text).map_err(|error| named(&self.layout, &error))?;
-        if let Some(delimiter) = &self.delimiter {
-            layout = layout.with_delimiter(delimiter).map_err(|error| named(&self.layout, &error))?;
-        }
-        let bytes = std::fs::read(&self.file).map_err(|error| named(&self.file, &error))?;
-        let text = decode(&bytes, &layout.encoding).map_err(|error| named(&self.file, &error))?;
-        if may_be_utf_8(&bytes, &layout.encoding) {
-            warnings.push(format!(
-                "the layout specifies {:?}, but the file is also valid UTF-8: check that its text is decoded \
-                 correctly",
-                layout.encoding
+        orders.sort_unstable_by_key(|(place, order)| (order.payer, *place));
+        let (groups, mut singles) = payouts::divide(orders, mode);
+        if self.all_or_nothing && !singles.is_empty() {
+            return Err(Failure::usage(
+                "--all-or-nothing: a payout can have at most 8 assets, each with a total below 2^64 minor units",
             ));
         }
-        let mut rows =
-            rows::split(&text, layout.delimiter(), layout.quote()).map_err(|error| named(&self.file, &error))?;
-        left_out::restore(&mut rows);
-        Ok((layout, rows))
-    }
-
-    fn keys(&self) -> Result<Vec<SigningKey>, Failure> {
-        let mut paths = self.payer_key.clone();
-        if let Some(directory) = &self.key_directory {
-            let fault = |error: std::io::Error| Failure::usage(format!("{}: {error}", directory.display()));
-            for entry in std::fs::read_dir(directory).map_err(fault)? {
-                let path = entry.map_err(fault)?.path();
-                if path.extension().is_some_and(|extension| extension == "key") {
-                    paths.push(path);
-                }
+        singles.sort_unstable_by_key(|(place, _)| *place);
+        let for_lines = Sender { in_flight: self.in_flight.map_or(20_000, |count| count as usize), ..sender };
+        let (mut lines, mut outcomes) = futures::try_join!(for_lines.pay_out(&groups, mode), sender.send(&singles))?;
+        lines.sort_unstable_by_key(|(place, _)| *place);
+        // From the end, so that the list shrinks as the map grows.
+        while let Some((place, outcome)) = lines.pop() {
+            outcomes.insert(place, outcome);
+            if lines.len().is_multiple_of(50_000) {
+                lines.shrink_to_fit();
             }
         }
-        paths.sort();
-        let keys = key_file::load_all(&paths)?;
-        if keys.is_empty() && !self.dry_run {
-            return Err(
-                Failure::usage("no signing key was given").hint("add --payer-key FILE or --key-directory DIRECTORY")
-            );
-        }
-        Ok(keys)
+        Ok(outcomes)
+    }
+
+    /// Where the results of a run go, unless that would overwrite an input.
+    fn written(&self, run: &str, is_message: bool) -> Result<Written, Failure> {
+        let result = self.result.clone().unwrap_or_else(|| beside(&self.input.file, &format!(".{run}.result.csv")));
+        let by_default = || is_message.then(|| beside(&self.input.file, &format!(".{run}.pain.002.xml")));
+        let (journal, status_report) = (beside(&result, ".journal"), self.status_report.clone().or_else(by_default));
+        let keys = self.payer_key.iter().map(PathBuf::as_path);
+        let operators = self.operator_key.iter().filter_map(|text| Some(Path::new(text.split_once('=')?.1)));
+        let inputs: Vec<outputs::Named<'_>> = std::iter::once(("the payment file", self.input.file.as_path()))
+            .chain(self.input.layout.as_deref().map(|path| ("the layout", path)))
+            .chain(keys.chain(operators).map(|path| ("a key file", path)))
+            .collect();
+        let partial = report::partial(&result);
+        let always = [("--result", result.as_path()), ("the journal", &journal), ("--result", &partial)];
+        let optional = [("--skip-bad", &self.skip_bad), ("--status-report", &status_report)];
+        let optional = optional.into_iter().filter_map(|(name, path)| Some((name, path.as_deref()?)));
+        outputs::check(&inputs, &always.into_iter().chain(optional).collect::<Vec<_>>())?;
+        Ok(Written { result, journal, status_report })
     }
 
     /// Shows what is wrong with rows; beyond some, only how many there are.
-    fn show(&self, faults: impl ExactSizeIterator<Item = String>) {
+    fn show(&self, input: &Input<'_>, faults: impl ExactSizeIterator<Item = String>) {
         let more = faults.len().saturating_sub(FAULTS_SHOWN);
         for fault in faults.take(FAULTS_SHOWN) {
-            output::note(format_args!("{} {fault}", self.file.display()));
+            output::note(format_args!("{} {}", self.input.file.display(), input.placed(&fault)));
         }
         if more > 0 {
             output::note(format_args!("and {more} more"));
@@ -378,12 +318,13 @@ impl PayFile {
     }
 
     /// Shows similar orders, and returns the warnings among them.
-    fn show_findings(&self, findings: &Findings) -> Vec<String> {
+    fn show_findings(&self, findings: &Findings, input: &Input<'_>) -> Vec<String> {
         let text = |(line, reason): &(usize, String)| format!("line {line}: {reason}");
-        self.show(findings.stops.iter().map(text));
+        self.show(input, findings.stops.iter().map(text));
         let is_stopped: BTreeSet<usize> = findings.stops.iter().map(|(line, _)| *line).collect();
         let rows = findings.warnings.iter().filter(|(line, _)| !is_stopped.contains(line));
-        let warnings: Vec<String> = findings.general_warnings().into_iter().chain(rows.map(text)).collect();
+        let warnings: Vec<String> =
+            findings.general_warnings().into_iter().chain(rows.map(|row| input.placed(&text(row)))).collect();
         warnings.iter().take(FAULTS_SHOWN).for_each(|warning| output::note(format_args!("warning: {warning}")));
         if warnings.len() > FAULTS_SHOWN {
             output::note(format_args!("and {} more warnings (--json lists all)", warnings.len() - FAULTS_SHOWN));
@@ -393,7 +334,7 @@ impl PayFile {
 
     /// Whether bad, edited or similar rows keep the command from paying anything.
     fn stop(&self, faults: &[Fault], edited: usize, similar: usize) -> Result<(), Failure> {
-        let file = self.file.display();
+        let file = self.input.file.display();
         if !faults.is_empty() && self.skip_bad.is_none() {
             return Err(Failure::usage(format!("{file}: {} invalid rows; nothing was paid", faults.len()))
                 .hint("correct the rows, or add --skip-bad FILE to skip them and write them to FILE"));
@@ -416,7 +357,7 @@ impl PayFile {
     }
 
     /// Finds the orders that were paid, and the rows that were edited since they were sent or paid. Only looks.
-    async fn judge(&self, payments: &Payments<'_>, orders: &[Order]) -> Result<Judged, Failure> {
+    async fn judge(&self, payments: &Payments<'_>, orders: &[Order], input: &Input<'_>) -> Result<Judged, Failure> {
         let all: Vec<(usize, &Order)> = orders.iter().enumerate().collect();
         let mut outcomes = payments.find(&all).await?;
         // Rows may have moved to other ids since: then those that look new are the ones that were paid.
@@ -456,10 +397,10 @@ impl PayFile {
             // The ledger knows an order by payer and id: under another of them it would pay the same row again.
             let detail = format!("not paid again: it was sent earlier as {sent}");
             edited.insert(place, detail.clone());
-            outcomes.insert(place, Outcome::Refused { transaction: None, detail });
+            outcomes.insert(place, Outcome::not_sent(detail));
         }
         let line = |place: &usize| orders.get(*place).map_or(0, |order| order.line);
-        self.show(edited.iter().map(|(place, reason)| format!("line {}: {reason}", line(place))));
+        self.show(input, edited.iter().map(|(place, reason)| format!("line {}: {reason}", line(place))));
         Ok(Judged { outcomes, edited: edited.len() })
     }
 
@@ -495,7 +436,7 @@ impl PayFile {
             operators.insert(crate::acting::parse("--operator-key", code)?, key);
         }
         key_file::note_unprotected(unprotected);
-        let payers = to_send.iter().map(|(_, order)| order.payer).collect();
+        let payers = payers_of(to_send.iter().map(|(_, order)| *order));
         accounts.open_missing(client, &payers, keys.first(), &operators).await
     }
 }

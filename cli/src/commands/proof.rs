@@ -8,11 +8,14 @@ use crate::output;
 use clap::Subcommand;
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
+use syndic_client::api::families::payout::{LineProofQuery, PROOF_LINE};
 use syndic_client::api::problem::ProblemKind;
 use syndic_client::api::proof::ProofDocument;
+use syndic_client::api::text::PaymentText;
 use syndic_client::client::{Client, ClientError};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
+use syndic_types::instruction::PaymentId;
 use syndic_types::numbers::Epoch;
 use syndic_types::transaction::TransactionId;
 
@@ -41,6 +44,14 @@ pub(crate) enum Proof {
         #[arg(long, value_name = "FILE")]
         checkpoint: Option<PathBuf>,
     },
+    /// Prove one line of a payout, without showing the other lines
+    Line {
+        /// The line's transaction id, a colon and its instruction index, as `syndic payments` shows them
+        payment: PaymentId,
+        /// Checkpoint that the proof will be verified against; defaults to the genesis
+        #[arg(long, value_name = "FILE")]
+        checkpoint: Option<PathBuf>,
+    },
 }
 
 pub(crate) async fn run(global: &GlobalArguments, proof: &Proof) -> Result<(), Failure> {
@@ -50,6 +61,7 @@ pub(crate) async fn run(global: &GlobalArguments, proof: &Proof) -> Result<(), F
             parse::<AssetCode>("asset", asset)?;
             checkpoint
         }
+        Proof::Line { checkpoint, .. } => checkpoint,
         Proof::Receipt { transaction, checkpoint } => {
             parse::<TransactionId>("transaction", transaction)?;
             checkpoint
@@ -77,5 +89,13 @@ async fn ask(client: &Client, proof: &Proof, since: Option<Epoch>) -> Result<Pro
     match proof {
         Proof::Balance { account, asset, .. } => client.prove_balance(account, asset, since).await,
         Proof::Receipt { transaction, .. } => client.prove_receipt(transaction, since).await,
+        Proof::Line { payment, .. } => {
+            client
+                .fetch(
+                    PROOF_LINE,
+                    &LineProofQuery { payment: PaymentText(*payment), since: since.map(|epoch| epoch.to_string()) },
+                )
+                .await
+        }
     }
 }

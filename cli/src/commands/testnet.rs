@@ -192,7 +192,8 @@ fn up(global: &GlobalArguments, command: &TestnetCommand, testnet: &Testnet) -> 
     members.nodes.iter().try_for_each(|node| process::start(testnet, &programs, node))?;
     status::wait_ready(testnet, &members.nodes)?;
     let payment = (!command.no_payment).then(|| first_payment::make(testnet, &programs, &members)).transpose()?;
-    status::wait_in_sync(testnet, &members.nodes)?;
+    let wait = if is_new { status::wait_connected } else { status::wait_in_sync };
+    wait(testnet, &members.nodes)?;
     if is_new {
         output::note("the network is up: every node votes");
     }

@@ -87,6 +87,7 @@ async fn check_similar(client: &Client, book: &AssetBook, payment: &instruction:
         return Ok(());
     }
     let orders = [pay_file::orders::Order {
+        debit: None,
         line: 0,
         id: key.id.clone(),
         payer: payment.from,

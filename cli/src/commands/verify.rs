@@ -3,6 +3,7 @@
 use super::history::moved;
 use crate::context::{AssetBook, GlobalArguments};
 use crate::failure::{Exit, Failure};
+use crate::statement::verifying;
 use clap::Args;
 use serde::Serialize;
 use std::fs;
@@ -11,14 +12,16 @@ use syndic_client::api::account::FreezeGrade;
 use syndic_client::api::number::Whole;
 use syndic_client::api::proof::{ProofDocument, ProofSubject};
 use syndic_client::checkpoint::Checkpoint;
+use syndic_client::time_text::utc;
 use syndic_client::{genesis_file, proof_file};
 use syndic_types::genesis::Genesis;
+use syndic_types::numbers::Timestamp;
 use syndic_types::validator_set::ValidatorSet;
 
 /// Verify a proof file offline against a genesis file or a checkpoint
 #[derive(Debug, Args)]
 pub(crate) struct Verify {
-    /// Proof file
+    /// Proof file, or a statement in JSON
     proof: PathBuf,
     /// Trusted genesis file
     #[arg(long, value_name = "FILE", required_unless_present = "checkpoint")]
@@ -48,6 +51,7 @@ pub(crate) fn run(global: &GlobalArguments, verify: &Verify) -> Result<(), Failu
         (None, None) => return Err(Failure::usage("specify a trust anchor with --genesis or --checkpoint")),
     };
     let result = match read_text(&verify.proof)? {
+        Some(text) if is_statement(&text) => return verify_statement(global, &text, &trusted, genesis.as_ref()),
         Some(text) => proof_file::verify_from(&text, &trusted).map_err(|error| error.to_string()),
         None => Err("the file is not valid UTF-8".to_owned()),
     };
@@ -69,6 +73,38 @@ pub(crate) fn run(global: &GlobalArguments, verify: &Verify) -> Result<(), Failu
                     )
                 });
                 format!("true: {}{}", sentence(&proven, &book), saved.unwrap_or_default())
+            });
+            Ok(())
+        }
+        Err(reason) => {
+            global.answer(&Report { is_true: false, proven: None, reason: Some(reason.clone()) }, || {
+                format!("false: {reason}")
+            });
+            Err(Failure::reported(Exit::Refused))
+        }
+    }
+}
+
+fn is_statement(text: &str) -> bool {
+    #[derive(serde::Deserialize)]
+    struct Format {
+        format: String,
+    }
+    serde_json::from_str::<Format>(text).is_ok_and(|found| found.format.starts_with("syndic statement"))
+}
+
+fn verify_statement(
+    global: &GlobalArguments,
+    text: &str,
+    trusted: &ValidatorSet,
+    genesis: Option<&Genesis>,
+) -> Result<(), Failure> {
+    let statement = serde_json::from_str(text)
+        .map_err(|error| format!("not a valid statement: {}", error.to_string().escape_debug()));
+    match statement.and_then(|statement| verifying::verify(&statement, trusted, genesis)) {
+        Ok(lines) => {
+            global.answer(&serde_json::json!({"is_true": true, "statement": lines}), || {
+                format!("true: {}", lines.join("\n"))
             });
             Ok(())
         }
@@ -137,6 +173,22 @@ fn sentence(proven: &ProofDocument, book: &AssetBook) -> String {
             }));
             lines.join("\n")
         }
+        ProofSubject::PayoutLine => proven.line.as_ref().map_or_else(String::new, |line| {
+            let (amount, time) = (book.text(line.amount.0, line.asset.0.as_str()), utc(Timestamp::new(line.time.0)));
+            let (verb, text) = (
+                if line.is_paid { "paid" } else { "did NOT pay" },
+                line.remittance.as_ref().map(|text| format!(", text {:?}", text.0)),
+            );
+            format!(
+                "payout line {} {verb} {amount} from {} to {} at {time} (order {} of run {}{}); proven {place}",
+                line.payment.0,
+                line.payer.0,
+                line.payee.0,
+                line.order.0,
+                line.run.0,
+                text.unwrap_or_default()
+            )
+        }),
         ProofSubject::State => format!("the state entry in the file is proven {place}"),
     }
 }

@@ -9,8 +9,11 @@ use crate::signing_key::SigningKey;
 use futures::StreamExt;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
-use syndic_client::api::account::{Account, AccountStatus, FreezeGrade};
+use syndic_client::api::account::{Account, AccountStatus, AccountsAnswer, AccountsRequest, FreezeGrade};
+use syndic_client::api::page::PAGE_LIMIT_MAX;
 use syndic_client::api::problem::ProblemKind;
+use syndic_client::api::routes::ACCOUNTS_QUERY;
+use syndic_client::api::text::AccountText;
 use syndic_client::client::{Client, ClientError};
 use syndic_client::signer::Signer;
 use syndic_client::submission::{VALIDITY_DEFAULT, fresh_reference};
@@ -31,21 +34,36 @@ const OPENING_PATIENCE: Duration = Duration::from_secs(120);
 /// What the ledger says about the accounts of a file.
 #[derive(Debug, Default)]
 pub(crate) struct Accounts {
-    /// The keys of those that exist.
+    /// The keys of the payers that exist.
     pub(crate) known: BTreeMap<AccountId, KeySet>,
-    /// Those of them that are frozen or closed.
+    /// Those that are frozen or closed.
     pub(crate) restricted: BTreeMap<AccountId, (AccountStatus, Option<FreezeGrade>)>,
     /// Those that do not exist.
     pub(crate) missing: BTreeSet<AccountId>,
+    /// Those outside the credential's scope.
+    pub(crate) hidden: BTreeSet<AccountId>,
 }
 
 impl Accounts {
     /// Asks for every account of the orders.
     pub(crate) async fn look_up(client: &Client, orders: &[Order]) -> Result<Self, Failure> {
-        let all: BTreeSet<AccountId> = orders.iter().flat_map(|order| [order.payer, order.payee]).collect();
+        let mut all = BTreeSet::new();
+        all.extend(orders.iter().flat_map(|order| [order.payer, order.payee]));
         let progress = Progress::start(u64::try_from(all.len()).unwrap_or(u64::MAX), "accounts looked up");
-        let payers: BTreeSet<AccountId> = orders.iter().map(|order| order.payer).collect();
-        let mut accounts = Self::default();
+        let (payers, mut accounts) = (payers_of(orders), Self::default());
+        let payees: Vec<AccountId> = all.difference(&payers).copied().collect();
+        for some in payees.chunks(PAGE_LIMIT_MAX as usize) {
+            let request = AccountsRequest { accounts: some.iter().copied().map(AccountText).collect() };
+            // A node of release 0.1.0 is asked for each account by itself.
+            let Ok(answer) = client.query::<AccountsAnswer>(ACCOUNTS_QUERY, &request).await else { break };
+            accounts.missing.extend(answer.missing.iter().map(|account| account.0));
+            accounts.hidden.extend(answer.hidden.iter().map(|account| account.0));
+            accounts
+                .restricted
+                .extend(answer.restricted.iter().map(|found| (found.account.0, (found.status, found.freeze_grade))));
+            some.iter().for_each(|account| _ = all.remove(account));
+            progress.advance(some.len() as u64);
+        }
         let ask = async |account: AccountId| (account, client.account(&account.to_string()).await);
         let mut answers = futures::stream::iter(all).map(ask).buffer_unordered(QUESTIONS_AT_ONCE);
         while let Some((account, answer)) = answers.next().await {
@@ -61,7 +79,9 @@ impl Accounts {
                     accounts.missing.insert(account);
                 }
                 // A payee outside the credential's scope: the ledger will say whether it can be paid.
-                Err(ClientError::Problem(problem)) if problem.status == 403 && !payers.contains(&account) => {}
+                Err(ClientError::Problem(problem)) if problem.status == 403 && !payers.contains(&account) => {
+                    accounts.hidden.insert(account);
+                }
                 Err(error) => return Err(error.into()),
             }
         }
@@ -71,13 +91,14 @@ impl Accounts {
 
     /// Leaves out missing accounts that no order names: nobody asked for them.
     pub(crate) fn keep_missing_of<'a>(&mut self, orders: impl Iterator<Item = &'a Order>) {
-        let named: BTreeSet<AccountId> = orders.flat_map(|order| [order.payer, order.payee]).collect();
-        self.missing.retain(|account| named.contains(account));
+        self.missing = orders
+            .flat_map(|order| [order.payer, order.payee])
+            .filter(|account| self.missing.contains(account))
+            .collect();
     }
 
     /// For each payer the given keys that act for it; payers for whom none suffice are left out.
     pub(crate) fn signers(&self, orders: &[Order], keys: &[SigningKey]) -> BTreeMap<AccountId, Vec<SigningKey>> {
-        let payers: BTreeSet<AccountId> = orders.iter().map(|order| order.payer).collect();
         let signers_of = |payer: AccountId| {
             let set = self.known.get(&payer)?;
             let fitting: Vec<SigningKey> =
@@ -85,7 +106,7 @@ impl Accounts {
             let public: Vec<_> = fitting.iter().map(SigningKey::public).collect();
             set.is_met_by(&public).then_some((payer, fitting))
         };
-        payers.into_iter().filter_map(signers_of).collect()
+        payers_of(orders).into_iter().filter_map(signers_of).collect()
     }
 
     /// Opens all missing accounts: payers for `payer_key`, others for the operator key of their institution.
@@ -125,6 +146,13 @@ impl Accounts {
         progress.finish();
         Ok(())
     }
+}
+
+/// The payers of some orders. Collecting would first copy one for each order.
+pub(crate) fn payers_of<'a>(orders: impl IntoIterator<Item = &'a Order>) -> BTreeSet<AccountId> {
+    let mut payers = BTreeSet::new();
+    payers.extend(orders.into_iter().map(|order| order.payer));
+    payers
 }
 
 /// The failure for a missing account whose institution's operator key was not given.
@@ -179,6 +207,7 @@ mod tests {
             amount: Amount::new(1),
             remittance: None,
             end_to_end_id: None,
+            debit: None,
         };
         let missing = BTreeSet::from([account(2), account(3)]);
         let mut accounts = Accounts { missing, ..Accounts::default() };

@@ -259,6 +259,7 @@ mod tests {
             amount: Amount::new(amount),
             remittance: None,
             end_to_end_id: None,
+            debit: None,
         }
     }
 

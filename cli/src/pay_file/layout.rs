@@ -1,23 +1,24 @@
 //! The layout of a file of orders, in TOML: where in it is what. `docs/integrate/payment-files.md` has the whole description.
 
-use serde::Deserialize;
+use crate::tables::numbers::NumberFormat;
+use serde::{Deserialize, Serialize};
 
 /// The layout of a file of orders.
-#[derive(Debug, Clone, Deserialize)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Layout {
-    /// What stands between two cells: one character.
-    #[serde(default = "comma")]
-    pub(crate) delimiter: String,
+    /// What stands between two cells: one character. Without it, the one with which the columns are found.
+    pub(crate) delimiter: Option<String>,
     /// What encloses a cell that holds delimiters or line ends; empty for none.
-    #[serde(default = "quotation_mark")]
-    pub(crate) quote: String,
-    /// The encoding of the file.
-    #[serde(default = "utf_8")]
-    pub(crate) encoding: String,
+    pub(crate) quote: Option<String>,
+    /// The encoding of the file. Without it, UTF-8 or what a byte order mark says.
+    pub(crate) encoding: Option<String>,
+    /// The sheet of a workbook.
+    pub(crate) sheet: Option<String>,
     /// The decimal sign of amounts.
-    #[serde(default = "point")]
-    pub(crate) decimal: String,
+    pub(crate) decimal: Option<String>,
+    /// Their thousands separator.
+    pub(crate) thousands: Option<String>,
     /// Who pays.
     pub(crate) payer: Party,
     /// Who is paid.
@@ -25,15 +26,17 @@ pub(crate) struct Layout {
     /// How much of what.
     pub(crate) amount: AmountLayout,
     /// The order's id.
-    pub(crate) order: ColumnLayout,
+    pub(crate) order: Option<ColumnLayout>,
     /// A text for the payee.
     pub(crate) remittance: Option<ColumnLayout>,
     /// The payer's own id of the payment.
     pub(crate) end_to_end_id: Option<ColumnLayout>,
+    /// For direct debits: the reference of the mandate.
+    pub(crate) mandate: Option<ColumnLayout>,
 }
 
 /// Where an account stands.
-#[derive(Debug, Clone, Deserialize)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Party {
     /// The same account in every row.
@@ -47,7 +50,7 @@ pub(crate) struct Party {
 }
 
 /// Where the amount and the asset stand.
-#[derive(Debug, Clone, Deserialize)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct AmountLayout {
     /// The column of the amount.
@@ -59,27 +62,11 @@ pub(crate) struct AmountLayout {
 }
 
 /// One column.
-#[derive(Debug, Clone, Deserialize)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct ColumnLayout {
     /// Its heading.
     pub(crate) column: String,
-}
-
-fn comma() -> String {
-    ",".to_owned()
-}
-
-fn quotation_mark() -> String {
-    "\"".to_owned()
-}
-
-fn utf_8() -> String {
-    "utf-8".to_owned()
-}
-
-fn point() -> String {
-    ".".to_owned()
 }
 
 /// What is wrong with a layout.
@@ -95,6 +82,11 @@ pub(crate) enum LayoutError {
     Party { party: &'static str },
     #[error("[amount] needs either asset or asset_column")]
     Asset,
+    #[error(
+        "each row needs an id, so that it is never paid twice: name the column with a unique id, such as an invoice or staff \
+         number, as `column` under [order], and add such a column if the file has none"
+    )]
+    NoId,
 }
 
 impl Layout {
@@ -108,26 +100,39 @@ impl Layout {
 
     /// The same with another delimiter.
     pub(crate) fn with_delimiter(mut self, delimiter: &str) -> Result<Self, LayoutError> {
-        self.delimiter = if delimiter == "\\t" { "\t".to_owned() } else { delimiter.to_owned() };
-        self.check()?;
+        self.delimiter = Some(if delimiter == "\\t" { "\t".to_owned() } else { delimiter.to_owned() });
+        self.check_signs()?;
         Ok(self)
     }
 
-    fn check(&self) -> Result<(), LayoutError> {
-        single("delimiter", &self.delimiter)?;
-        if !self.quote.is_empty() {
-            single("quote", &self.quote)?;
+    fn check_signs(&self) -> Result<(), LayoutError> {
+        let quote = self.quote.as_ref().filter(|quote| !quote.is_empty());
+        for (field, sign) in
+            [("delimiter", self.delimiter.as_ref()), ("quote", quote), ("thousands", self.thousands.as_ref())]
+        {
+            sign.map_or(Ok(()), |sign| single(field, sign))?;
         }
-        if self.decimal != "." && self.decimal != "," {
+        if let Some(found) = self.decimal.clone().filter(|sign| sign != "." && sign != ",") {
+            return Err(LayoutError::Sign { field: "decimal", found, expected: "\".\" or \",\"" });
+        }
+        if let Some(found) = self.thousands.clone().filter(|sign| self.decimal.as_ref() == Some(sign)) {
             return Err(LayoutError::Sign {
-                field: "decimal",
-                found: self.decimal.clone(),
-                expected: "\".\" or \",\"",
+                field: "thousands",
+                found,
+                expected: "another character than the decimal sign",
             });
         }
-        if self.delimiter == self.quote {
-            return Err(LayoutError::SameSign { field: "quote" });
+        if self.delimiter().is_some() && self.delimiter() == self.quote() {
+            Err(LayoutError::SameSign { field: "quote" })
+        } else {
+            Ok(())
         }
+    }
+
+    /// Refuses a layout that does not say all that paying needs.
+    pub(crate) fn check(&self) -> Result<(), LayoutError> {
+        self.check_signs()?;
+        self.order.as_ref().ok_or(LayoutError::NoId)?;
         self.payer.check("payer")?;
         self.payee.check("payee")?;
         match (&self.amount.asset, &self.amount.asset_column) {
@@ -136,19 +141,39 @@ impl Layout {
         }
     }
 
-    /// The delimiter.
-    pub(crate) fn delimiter(&self) -> char {
-        self.delimiter.chars().next().unwrap_or(',')
+    pub(crate) fn delimiter(&self) -> Option<char> {
+        self.delimiter.as_ref()?.chars().next()
     }
 
     /// The quotation mark, if there is one.
     pub(crate) fn quote(&self) -> Option<char> {
-        self.quote.chars().next()
+        self.quote.as_deref().unwrap_or("\"").chars().next()
     }
 
-    /// The decimal sign.
-    pub(crate) fn decimal(&self) -> char {
-        self.decimal.chars().next().unwrap_or('.')
+    /// How amounts are written.
+    pub(crate) fn numbers(&self) -> NumberFormat {
+        let [decimal, thousands] = [&self.decimal, &self.thousands].map(|sign| sign.as_ref()?.chars().next());
+        NumberFormat { decimal: decimal.or(Some(if thousands == Some('.') { ',' } else { '.' })), thousands }
+    }
+
+    /// Each column that it uses: what is in it, and its heading.
+    pub(crate) fn columns(&self) -> Vec<(&'static str, &str)> {
+        let single = [
+            ("order id", &self.order),
+            ("remittance", &self.remittance),
+            ("end-to-end id", &self.end_to_end_id),
+            ("mandate", &self.mandate),
+        ];
+        let parties = [
+            ("payer's bank", &self.payer.institution_column),
+            ("payer", &self.payer.account_column),
+            ("payee's bank", &self.payee.institution_column),
+            ("payee", &self.payee.account_column),
+            ("asset", &self.amount.asset_column),
+        ];
+        let parties = parties.into_iter().filter_map(|(name, column)| Some((name, column.as_deref()?)));
+        let single = single.into_iter().filter_map(|(name, column)| Some((name, column.as_ref()?.column.as_str())));
+        parties.chain([("amount", self.amount.column.as_str())]).chain(single).collect()
     }
 }
 
@@ -195,8 +220,8 @@ column = "k_symbol"
     #[test]
     fn a_layout_says_only_what_differs() {
         let layout = Layout::parse(BERKA).unwrap();
-        assert_eq!((layout.delimiter(), layout.quote(), layout.decimal()), (';', Some('"'), '.'));
-        assert_eq!(layout.with_delimiter("\\t").unwrap().delimiter(), '\t');
+        assert_eq!((layout.delimiter(), layout.quote(), layout.numbers()), (Some(';'), Some('"'), NumberFormat::PLAIN));
+        assert_eq!(layout.with_delimiter("\\t").unwrap().delimiter(), Some('\t'));
     }
 
     #[test]
@@ -212,6 +237,6 @@ column = "k_symbol"
         check("delimiter = \";\"", "decimal = \"x\"", "decimal");
         check("institution = \"KA\"", "account = \"KA12-1\"", "[payer]");
         check("asset = \"CZK\"", "", "[amount]");
-        check("[order]\ncolumn = \"order_id\"", "", "order");
+        check("[order]\ncolumn = \"order_id\"", "", "each row needs an id");
     }
 }

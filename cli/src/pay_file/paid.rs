@@ -6,14 +6,17 @@
 
 use super::journal::Noted;
 use super::orders::Order;
-use super::sending::Outcome;
+use super::outcome::{Id, Outcome};
 use crate::context::AssetBook;
 use crate::failure::{Exit, Failure};
 use crate::ordering::Payment;
 use futures::StreamExt;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
-use syndic_client::api::order::{ORDERS_QUERY_MAX, OrderQuery, OrderState, OrdersRequest};
+use syndic_client::api::families::mandate::COLLECTIONS_QUERY;
+use syndic_client::api::order::{ORDERS_QUERY_MAX, OrderQuery, OrderState, OrdersAnswer, OrdersRequest};
+use syndic_client::api::routes::ORDERS_QUERY;
+use syndic_client::api::transaction::{Direction, TransactionStatus};
 use syndic_client::client::Client;
 use syndic_types::codec::Text;
 use syndic_types::instruction::RUN_LABEL_BYTES_MAX;
@@ -42,29 +45,47 @@ impl Payments<'_> {
                 run: self.run.to_string(),
                 id: order.id.to_string(),
             });
-            let answer = self.client.orders(&OrdersRequest { orders: queries.collect() }).await?;
+            let route =
+                if chunk.iter().any(|(_, order)| order.debit.is_some()) { COLLECTIONS_QUERY } else { ORDERS_QUERY };
+            let answer: OrdersAnswer = self.client.query(route, &OrdersRequest { orders: queries.collect() }).await?;
             if answer.orders.len() != chunk.len() {
                 return Err(Failure::new(Exit::Unreachable, "the node's response does not match the orders requested"));
             }
-            let paid = chunk.iter().zip(answer.orders).filter(|(_, state)| state.is_paid);
-            let judge = async |((place, order), state): (&(usize, &Order), OrderState)| {
-                (*place, self.judge(order, state).await)
-            };
-            let mut judged = futures::stream::iter(paid).map(judge).buffer_unordered(QUESTIONS_AT_ONCE);
-            while let Some(outcome) = judged.next().await {
-                found.extend([outcome]);
+            let mut by_transaction: BTreeMap<Id, Vec<_>> = BTreeMap::new();
+            for (order, state) in chunk.iter().zip(answer.orders).filter(|(_, state)| state.is_paid) {
+                by_transaction
+                    .entry(state.transaction.as_deref().unwrap_or_default().into())
+                    .or_default()
+                    .push((*order, state));
+            }
+            let judged =
+                futures::stream::iter(by_transaction).map(|(transaction, paid)| self.judge_all(transaction, paid));
+            let mut judged = judged.buffer_unordered(QUESTIONS_AT_ONCE);
+            while let Some(outcomes) = judged.next().await {
+                found.extend(outcomes);
             }
         }
         Ok(found)
     }
 
-    async fn judge(&self, order: &Order, state: OrderState) -> Outcome {
-        let (transaction, height) = (state.transaction.unwrap_or_default(), state.height.map(|height| height.0));
+    /// Compares the orders that one transaction paid. The ledger is asked only if the journal does not vouch for them all.
+    async fn judge_all(&self, transaction: Id, paid: Vec<((usize, &Order), OrderState)>) -> Vec<(usize, Outcome)> {
+        let is_noted = paid.iter().all(|((_, order), _)| self.noted.is_unchanged(order, &transaction) == Some(true));
+        let status = if is_noted { None } else { self.status(&transaction).await };
+        let judge = |((place, order), state): ((usize, &Order), OrderState)| {
+            (place, self.judge(order, transaction.clone(), &state, status.as_ref()))
+        };
+        paid.into_iter().map(judge).collect()
+    }
+
+    fn judge(&self, order: &Order, transaction: Id, state: &OrderState, status: Option<&TransactionStatus>) -> Outcome {
+        let (height, instruction) = (state.height.map(|height| height.0), state.instruction.unwrap_or_default());
         let is_unchanged = self.noted.is_unchanged(order, &transaction);
         if is_unchanged == Some(true) {
             return Outcome::PaidBefore { transaction, height };
         }
-        let Some(payment) = self.payment(&transaction, state.instruction.unwrap_or_default()).await else {
+        let other_side = if order.debit.is_some() { Direction::Debit } else { Direction::Credit };
+        let Some(payment) = status.and_then(|status| Payment::of_side(status, instruction, other_side)) else {
             let detail = format!(
                 "already paid in transaction {transaction}, but no node can confirm that the payment matches the file"
             );
@@ -72,26 +93,29 @@ impl Payments<'_> {
         };
         let wanted = Payment { payee: order.payee, asset: order.asset, amount: order.amount };
         let detail = if payment != wanted {
-            format!("the file specifies {}, but {} was paid", wanted.text(self.assets), payment.text(self.assets))
+            let [wanted, paid] = [&wanted, &payment].map(|each| match order.debit {
+                Some(_) => each.text(self.assets).replace(" to ", " from "),
+                None => each.text(self.assets),
+            });
+            format!("the file specifies {wanted}, but {paid} was paid")
         } else if is_unchanged == Some(false) {
             "the payment's remittance text or end-to-end id differs from the file".to_owned()
         } else {
             return Outcome::PaidBefore { transaction, height };
         };
-        Outcome::PaidOtherwise { transaction, height, payment, detail }
+        Outcome::PaidOtherwise { transaction, height, payment: Box::new(payment), detail }
     }
 
-    /// What an instruction of a transaction paid, by the first node that says it: one that keeps less has only the order.
-    async fn payment(&self, transaction: &str, instruction: u8) -> Option<Payment> {
+    /// A transaction's postings, by the first node that has them: one that keeps less has only the order.
+    async fn status(&self, transaction: &str) -> Option<TransactionStatus> {
         let present = self.client.node();
         let others = self.client.nodes().iter().map(String::as_str).filter(|node| *node != present);
         for node in std::iter::once(present).chain(others) {
-            let Ok(answer) = self.client.transactions_of(node, vec![transaction.to_owned()], Duration::ZERO).await
-            else {
-                continue;
-            };
-            if let Some(payment) = answer.transactions.first().and_then(|status| Payment::of(status, instruction)) {
-                return Some(payment);
+            let answer = self.client.transactions_of(node, vec![transaction.to_owned()], Duration::ZERO).await;
+            if let Some(status) =
+                answer.into_iter().flat_map(|answer| answer.transactions).find(|status| !status.postings.is_empty())
+            {
+                return Some(status);
             }
         }
         None

@@ -1,10 +1,10 @@
 //! What became of a file: the result file, one line an order, and what it sums to, exactly.
 
-use super::formulas::guard;
 use super::orders::Order;
-use super::sending::Outcome;
+use super::outcome::Outcome;
 use crate::failure::{Exit, Failure};
 use crate::ordering::Payment;
+use crate::tables::formulas::guard;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -59,6 +59,8 @@ pub(crate) struct Summary {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) result: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) status_report: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) milliseconds: Option<u64>,
 }
 
@@ -77,7 +79,7 @@ impl Outcome {
 /// What an order came to: as the file says, unless it was paid otherwise.
 fn payment_of(order: &Order, outcome: Option<&Outcome>) -> Payment {
     match outcome {
-        Some(Outcome::PaidOtherwise { payment, .. }) => payment.clone(),
+        Some(Outcome::PaidOtherwise { payment, .. }) => (**payment).clone(),
         _ => Payment { payee: order.payee, asset: order.asset, amount: order.amount },
     }
 }
@@ -110,7 +112,7 @@ pub(crate) fn sum_up(
         count.into_iter().for_each(|count| *count = count.saturating_add(1));
         add(&mut amounts, outcome.map_or("to pay", Outcome::name));
         if stands {
-            add(&mut totals, payee.institution.as_str());
+            add(&mut totals, order.debit.as_ref().map_or(payee, |debit| debit.to).institution.as_str());
         }
     }
     let written = |sums: BTreeMap<String, Sum>| sums.into_iter().map(|(name, sum)| (name, sum.text())).collect();
@@ -147,10 +149,11 @@ impl Summary {
             lines.push(format!("{} invalid rows skipped", self.skipped));
         }
         lines.extend(self.amounts.iter().map(|(name, amount)| format!("  {name:<14} {amount:>20}")));
-        lines.push("by payee's institution:".to_owned());
+        lines.extend((!self.totals.is_empty()).then(|| "by payee's institution:".to_owned()));
         lines.extend(self.totals.iter().map(|(name, amount)| format!("  {name:<14} {amount:>20}")));
         lines.extend(self.shortfalls.iter().cloned());
         lines.extend(self.result.iter().map(|path| format!("result file {path}")));
+        lines.extend(self.status_report.iter().map(|path| format!("status report {path}")));
         lines.join("\n")
     }
 }
@@ -179,12 +182,16 @@ pub(crate) fn write_result(
         Failure::new(Exit::Unknown, format!("result file {}: {error}", path.display()))
             .hint("fix the problem and run the same command again, which writes the file and pays no order twice")
     };
-    let mut writer = csv::Writer::from_writer(Vec::new());
+    // A device or a pipe takes the lines itself: a file renamed over /dev/null would take its place for everyone.
+    let target =
+        if std::fs::metadata(path).is_ok_and(|found| !found.is_file()) { path.to_owned() } else { partial(path) };
+    let mut writer = csv::Writer::from_path(&target).map_err(|error| fault(&error))?;
     let headings = ["order", "line", "payer", "payee", "amount", "asset", "outcome", "transaction", "block", "detail"];
     writer.write_record(headings).map_err(|error| fault(&error))?;
     for (place, order) in orders.iter().enumerate() {
         let Some(outcome) = outcomes.get(&place) else { continue };
         let payment = payment_of(order, Some(outcome));
+        let (from, to) = order.debit.as_ref().map_or((order.payer, payment.payee), |debit| (payment.payee, debit.to));
         let (transaction, height, detail) = match outcome {
             Outcome::PaidOtherwise { transaction, height, detail, .. } => {
                 (transaction.clone(), *height, detail.clone())
@@ -192,7 +199,7 @@ pub(crate) fn write_result(
             Outcome::Paid { transaction, height } | Outcome::PaidBefore { transaction, height } => {
                 (transaction.clone(), *height, String::new())
             }
-            Outcome::Refused { transaction, detail } | Outcome::Unknown { transaction, detail } => {
+            Outcome::Refused { transaction, detail, .. } | Outcome::Unknown { transaction, detail } => {
                 (transaction.clone().unwrap_or_default(), None, detail.clone())
             }
         };
@@ -201,12 +208,12 @@ pub(crate) fn write_result(
                 [
                     order.id.to_string(),
                     order.line.to_string(),
-                    order.payer.to_string(),
-                    payment.payee.to_string(),
+                    from.to_string(),
+                    to.to_string(),
                     payment.amount.to_decimal(decimals_of(payment.asset)),
                     payment.asset.to_string(),
                     outcome.name().to_owned(),
-                    transaction,
+                    transaction.to_string(),
                     height.map(|height| height.to_string()).unwrap_or_default(),
                     detail,
                 ]
@@ -214,13 +221,10 @@ pub(crate) fn write_result(
             )
             .map_err(|error| fault(&error))?;
     }
-    let bytes = writer.into_inner().map_err(|error| fault(&error))?;
-    // A device or a pipe takes the lines itself: a file renamed over /dev/null would take its place for everyone.
-    if std::fs::metadata(path).is_ok_and(|found| !found.is_file()) {
-        return std::fs::write(path, bytes).map_err(|error| fault(&error));
-    }
-    let partial = partial(path);
-    std::fs::write(&partial, bytes).and_then(|()| std::fs::rename(&partial, path)).map_err(|error| fault(&error))
+    writer
+        .flush()
+        .and_then(|()| if target == path { Ok(()) } else { std::fs::rename(&target, path) })
+        .map_err(|error| fault(&error))
 }
 
 #[cfg(test)]
@@ -240,6 +244,7 @@ mod tests {
             amount: Amount::new(units),
             remittance: None,
             end_to_end_id: None,
+            debit: None,
         }
     }
 
@@ -247,8 +252,8 @@ mod tests {
     fn totals_are_exact_beyond_64_bits() {
         let orders =
             [order("YZ", u64::MAX, "CZK"), order("YZ", u64::MAX, "CZK"), order("ST", 5, "CZK"), order("ST", 7, "CZK")];
-        let refused = Outcome::Refused { transaction: None, detail: "x".to_owned() };
-        let paid = Outcome::Paid { transaction: "t".to_owned(), height: Some(3) };
+        let refused = Outcome::not_sent("x".to_owned());
+        let paid = Outcome::Paid { transaction: "t".into(), height: Some(3) };
         let outcomes = BTreeMap::from([(0, paid.clone()), (1, paid.clone()), (2, paid), (3, refused)]);
         let summary = sum_up(&orders, &outcomes, &|_| 2);
         assert_eq!((summary.orders, summary.paid, summary.refused), (4, 3, 1));
@@ -271,7 +276,7 @@ mod tests {
     fn the_result_file_has_a_line_for_each_order() {
         let path = std::env::temp_dir().join(format!("syndic-result-{}.csv", std::process::id()));
         let orders = [order("YZ", 1250, "CZK")];
-        let outcomes = BTreeMap::from([(0, Outcome::Refused { transaction: None, detail: "a \"b\", c".to_owned() })]);
+        let outcomes = BTreeMap::from([(0, Outcome::not_sent("a \"b\", c".to_owned()))]);
         write_result(&path, &orders, &outcomes, &|_| 2).unwrap();
         let text = std::fs::read_to_string(&path).unwrap();
         let expected = format!("1,2,{},{},12.50,CZK,refused,,,\"a \"\"b\"\", c\"", orders[0].payer, orders[0].payee);
@@ -294,8 +299,8 @@ mod tests {
     fn an_order_that_was_paid_otherwise_counts_with_what_was_paid() {
         let path = std::env::temp_dir().join(format!("syndic-otherwise-{}.csv", std::process::id()));
         let orders = [order("YZ", 300, "CZK")];
-        let payment = Payment { amount: Amount::new(100), payee: orders[0].payee, asset: orders[0].asset };
-        let (transaction, detail) = ("t1".to_owned(), "the file says 3.00".to_owned());
+        let payment = Box::new(Payment { amount: Amount::new(100), payee: orders[0].payee, asset: orders[0].asset });
+        let (transaction, detail) = ("t1".into(), "the file says 3.00".to_owned());
         let outcome = Outcome::PaidOtherwise { transaction, height: Some(7), payment, detail };
         let outcomes = BTreeMap::from([(0, outcome)]);
         let summary = sum_up(&orders, &outcomes, &|_| 2);

@@ -8,9 +8,9 @@
 
 use super::journal::{Journal, Noted};
 use super::orders::Order;
+use super::outcome::{Id, ORDER_PENDING, Outcome};
 use crate::clock::{now, valid_for};
 use crate::failure::Failure;
-use crate::ordering::Payment;
 use crate::progress::Progress;
 use crate::signing_key::SigningKey;
 use futures::StreamExt;
@@ -18,6 +18,9 @@ use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::sync::Mutex;
 use std::time::{Duration, Instant};
+use syndic_client::api::families::EventDetail;
+use syndic_client::api::families::payout::EventJson;
+use syndic_client::api::payment_failure::PaymentFailure;
 use syndic_client::api::problem::{Problem, ProblemKind};
 use syndic_client::api::refusal::ORDER_REPEATED;
 use syndic_client::api::transaction::{Refusal, TransactionState, TransactionStatus};
@@ -27,13 +30,16 @@ use syndic_client::submission::{VALIDITY_DEFAULT, build, fresh_reference};
 use syndic_client::time_text::utc;
 use syndic_types::account::AccountId;
 use syndic_types::codec::{self, Text};
+use syndic_types::families::payout;
 use syndic_types::genesis::ChainId;
-use syndic_types::instruction::RUN_LABEL_BYTES_MAX;
+use syndic_types::instruction::{Instruction, RUN_LABEL_BYTES_MAX};
 use syndic_types::numbers::Timestamp;
 use syndic_types::signature::PublicKey;
 
 /// How many orders go in one request.
 pub(crate) const CHUNK_ORDERS: usize = 200;
+/// The code of the refusal of a chunk that was accepted before.
+const CHUNK_REPEATED: &str = "payout_chunk_repeated";
 /// How long one question for outcomes waits.
 const WAIT: Duration = Duration::from_secs(2);
 /// After so long without an outcome the same transactions are sent again, to the next node.
@@ -45,22 +51,8 @@ const PAUSE_MAX: Duration = Duration::from_secs(3);
 /// A block may be dated back, and this machine's clock be ahead: a transaction counts as open for so many milliseconds longer.
 const LATE_MAX: u64 = 60_000;
 
-/// What became of an order.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum Outcome {
-    /// Paid now.
-    Paid { transaction: String, height: Option<u64> },
-    /// Paid before, by an earlier attempt.
-    PaidBefore { transaction: String, height: Option<u64> },
-    /// Paid before, but not as the file says now.
-    PaidOtherwise { transaction: String, height: Option<u64>, payment: Payment, detail: String },
-    /// Not paid.
-    Refused { transaction: Option<String>, detail: String },
-    /// Not known; giving the command again is safe.
-    Unknown { transaction: Option<String>, detail: String },
-}
-
 /// Everything that sending needs.
+#[derive(Clone, Copy)]
 pub(crate) struct Sender<'a> {
     pub(crate) client: &'a Client,
     pub(crate) chain: ChainId,
@@ -76,10 +68,51 @@ pub(crate) struct Sender<'a> {
     pub(crate) in_flight: usize,
 }
 
-/// An order on its way.
+/// An order with its place in the file's orders.
+pub(crate) type Placed<'a> = (usize, &'a Order);
+
+/// What one transaction carries.
+pub(crate) enum Parcel<'a> {
+    /// One order, signed by its payer.
+    Single(&'a Placed<'a>),
+    /// An instruction about a payout, signed by this payer.
+    Control(AccountId, Box<Instruction>),
+    /// The lines of a payout's chunk, signed by a key that has no rights.
+    Chunk(payout::Chunk, &'a [Placed<'a>], &'a SigningKey),
+}
+
+impl<'a> Parcel<'a> {
+    /// The orders that are paid if it is applied.
+    fn orders(&self) -> &'a [Placed<'a>] {
+        match *self {
+            Self::Single(order) => std::slice::from_ref(order),
+            Self::Chunk(payout::Chunk { step: payout::Step::Stage, .. }, ..) | Self::Control(..) => &[],
+            Self::Chunk(_, orders, _) => orders,
+        }
+    }
+
+    /// How many orders it counts as, for progress.
+    const fn size(&self) -> usize {
+        match self {
+            Self::Single(_) => 1,
+            Self::Control(..) => 0,
+            Self::Chunk(_, orders, _) => orders.len(),
+        }
+    }
+}
+
+/// What became of a parcel.
+pub(crate) struct Delivered {
+    pub(crate) outcome: Outcome,
+    /// The instruction at fault, if the ledger refused it.
+    pub(crate) refused_at: Option<u8>,
+    /// What became of each order that it was to pay, by its place.
+    pub(crate) orders: Vec<(usize, Outcome)>,
+}
+
+/// A parcel on its way.
 struct Item<'a> {
-    place: usize,
-    order: &'a Order,
+    parcel: &'a Parcel<'a>,
     /// The signed transaction and its id; none if it has to be signed.
     signed: Option<(Vec<u8>, String)>,
     /// All ids that were sent for it.
@@ -89,56 +122,60 @@ struct Item<'a> {
     /// Whether some node may have it: it took it, or its answer was lost.
     may_be_queued: bool,
     outcome: Option<Outcome>,
+    refused_at: Option<u8>,
+    /// The lines that were not paid though the transaction was applied, by their instruction.
+    failed_lines: Vec<(u8, PaymentFailure)>,
 }
 
 impl Sender<'_> {
-    /// Sends the orders at the given places; gives the outcome of each by its place.
-    pub(crate) async fn send(&self, orders: &[(usize, &Order)]) -> Result<BTreeMap<usize, Outcome>, Failure> {
-        let chunks = orders.chunks(CHUNK_ORDERS).enumerate();
-        let any_progress = Cell::new(Instant::now());
-        let send = |(number, chunk)| self.send_chunk(number, chunk, &any_progress);
-        let mut answers = futures::stream::iter(chunks).map(send).buffer_unordered(self.workers());
-        let mut outcomes = BTreeMap::new();
-        while let Some(chunk) = answers.next().await {
-            outcomes.extend(chunk?);
-        }
+    /// Sends orders, a transaction each; gives the outcome of each by its place.
+    pub(crate) async fn send(&self, orders: &[Placed<'_>]) -> Result<BTreeMap<usize, Outcome>, Failure> {
+        let (parcels, mut outcomes): (Vec<_>, _) = (orders.iter().map(Parcel::Single).collect(), BTreeMap::new());
+        self.deliver(&parcels, CHUNK_ORDERS, |_, delivered| outcomes.extend(delivered.orders)).await?;
         Ok(outcomes)
+    }
+
+    /// Sends parcels, so many in one request, and gives `take` what became of each, with its place among them.
+    pub(crate) async fn deliver(
+        &self,
+        parcels: &[Parcel<'_>],
+        per_request: usize,
+        mut take: impl FnMut(usize, Delivered),
+    ) -> Result<(), Failure> {
+        let size = parcels.first().map_or(1, Parcel::size).max(1);
+        let (workers, any_progress) = (self.in_flight.div_ceil(per_request * size).max(1), Cell::new(Instant::now()));
+        let send = async |(number, some)| (number, self.send_chunk((number, workers), some, &any_progress).await);
+        let mut answers =
+            futures::stream::iter(parcels.chunks(per_request).enumerate()).map(send).buffer_unordered(workers);
+        while let Some((number, delivered)) = answers.next().await {
+            (number * per_request..).zip(delivered?).for_each(|(place, delivered)| take(place, delivered));
+        }
+        Ok(())
     }
 
     /// `any_progress` is when an order of any chunk last had its outcome.
     async fn send_chunk(
         &self,
-        number: usize,
-        orders: &[(usize, &Order)],
+        (number, workers): (usize, usize),
+        parcels: &[Parcel<'_>],
         any_progress: &Cell<Instant>,
-    ) -> Result<Vec<(usize, Outcome)>, Failure> {
-        let mut items: Vec<Item<'_>> = orders
-            .iter()
-            .map(|(place, order)| Item {
-                place: *place,
-                order,
-                signed: None,
-                own: Vec::new(),
-                accepted: None,
-                may_be_queued: false,
-                outcome: None,
-            })
-            .collect();
+    ) -> Result<Vec<Delivered>, Failure> {
+        let mut items: Vec<Item<'_>> = parcels.iter().map(Item::new).collect();
         let mut node = number;
         let mut pause = PAUSE_MIN;
         let mut last_progress = Instant::now();
         let mut last_trouble = String::from("timed out waiting for the outcome");
-        if number >= self.workers() && any_progress.get().elapsed() > self.patience {
+        if number >= workers && any_progress.get().elapsed() > self.patience {
             give_up(&mut items, "not sent: earlier orders timed out");
         }
         while undecided(&items) > 0 {
-            let before = undecided(&items);
+            let (before, orders_before) = (undecided(&items), undecided_orders(&items));
             let result = match self.sign_missing(&mut items) {
                 Ok(()) => self.exchange(self.client.node_at(node), &mut items).await,
                 Err(failure) => return Err(failure),
             };
             let decided = before.saturating_sub(undecided(&items));
-            self.progress.advance(u64::try_from(decided).unwrap_or_default());
+            self.progress.advance(orders_before.saturating_sub(undecided_orders(&items)) as u64);
             if decided > 0 {
                 (pause, last_progress) = (PAUSE_MIN, Instant::now());
                 any_progress.set(last_progress);
@@ -163,30 +200,35 @@ impl Sender<'_> {
                 node = node.wrapping_add(1);
             }
         }
-        self.close_refused(&mut items)?;
-        Ok(items.into_iter().filter_map(|item| Some((item.place, item.outcome?))).collect())
-    }
-
-    fn workers(&self) -> usize {
-        self.in_flight.div_ceil(CHUNK_ORDERS).max(1)
+        self.close(items)
     }
 
     /// Notes what was refused, so that the next command does not wait for it. What an earlier one sent may still pay the order.
-    fn close_refused(&self, items: &mut [Item<'_>]) -> Result<(), Failure> {
-        let mut refused = Vec::new();
+    fn close(&self, items: Vec<Item<'_>>) -> Result<Vec<Delivered>, Failure> {
+        let (mut refused, mut delivered) = (Vec::new(), Vec::new());
         for item in items {
-            let Some(Outcome::Refused { detail, .. }) = &item.outcome else { continue };
-            refused.extend(item.id().map(|id| (item.order, id)));
-            let until = self.noted.open_until(item.order).saturating_add(LATE_MAX);
-            if now() < until {
-                let detail = format!(
-                    "{detail}; however, a transaction sent by an earlier attempt may still pay this order until {}",
-                    utc(until)
-                );
-                item.outcome = Some(Outcome::Unknown { transaction: None, detail });
+            let outcome = item.outcome.clone().unwrap_or(Outcome::Unknown { transaction: None, detail: String::new() });
+            let mut orders = Vec::new();
+            for (instruction, (place, order)) in (1..u8::MAX).zip(item.parcel.orders()) {
+                let failure = item.failed_lines.iter().find(|(line, _)| *line == instruction);
+                let mut own =
+                    failure.map_or_else(|| outcome.clone(), |(_, failure)| Outcome::of_line(failure, item.id()));
+                if let Outcome::Refused { detail, .. } = &own {
+                    refused.extend(item.id().map(|id| (*order, id.to_string())));
+                    let until = self.noted.open_until(order).saturating_add(LATE_MAX);
+                    if now() < until {
+                        let detail = format!(
+                            "{detail}; however, a transaction sent by an earlier attempt may still pay this order until {}",
+                            utc(until)
+                        );
+                        own = Outcome::Unknown { transaction: None, detail };
+                    }
+                }
+                orders.push((*place, own));
             }
+            delivered.push(Delivered { outcome, refused_at: item.refused_at, orders });
         }
-        self.note(&refused, Timestamp::ZERO)
+        self.note(&refused, Timestamp::ZERO).map(|()| delivered)
     }
 
     fn note(&self, sendings: &[(&Order, String)], until: Timestamp) -> Result<(), Failure> {
@@ -203,18 +245,26 @@ impl Sender<'_> {
     fn sign_missing(&self, items: &mut [Item<'_>]) -> Result<(), Failure> {
         let (mut noted, valid_until) = (Vec::new(), valid_for(VALIDITY_DEFAULT));
         for item in items.iter_mut().filter(|item| item.outcome.is_none() && item.signed.is_none()) {
-            let keys = self.signers.get(&item.order.payer).map(Vec::as_slice).unwrap_or_default();
+            let keys_of = |payer| self.signers.get(payer).map(Vec::as_slice).unwrap_or_default();
+            let (keys, instructions) = match item.parcel {
+                Parcel::Single((_, order)) => (keys_of(&order.payer), vec![order.instruction(self.run)]),
+                Parcel::Control(payer, instruction) => (keys_of(payer), vec![(**instruction).clone()]),
+                Parcel::Chunk(chunk, orders, key) => {
+                    let lines = orders.iter().map(|(_, order)| payout::Instruction::Line(order.payout_line(self.run)));
+                    let all = std::iter::once(payout::Instruction::Chunk(chunk.clone())).chain(lines);
+                    (std::slice::from_ref(*key), all.map(Instruction::from).collect())
+                }
+            };
             let signers: Vec<&dyn Signer> = keys.iter().map(|key| key as &dyn Signer).collect();
             let public: Vec<PublicKey> = keys.iter().map(SigningKey::public).collect();
-            let instructions = vec![item.order.instruction(self.run)];
             let content = build(self.chain, instructions, &public, fresh_reference(valid_until), valid_until)
-                .map_err(|error| Failure::usage(format!("order {}: {error}", item.order.id)))?;
+                .map_err(Failure::usage)?;
             let signed = sign(content, &signers).map_err(Failure::usage)?;
             let id = signed.content.id().to_string();
             item.own.push(id.clone());
             item.signed = Some((codec::encode(&signed), id.clone()));
             item.accepted = None;
-            noted.push((item.order, id));
+            noted.extend(item.parcel.orders().iter().map(|(_, order)| (*order, id.clone())));
         }
         self.note(&noted, valid_until)
     }
@@ -252,11 +302,11 @@ impl Sender<'_> {
             asked.iter().filter_map(|place| Some(items.get(*place)?.signed.as_ref()?.1.clone())).collect();
         if !ids.is_empty() {
             let answer = self.client.transactions_of(node, ids, WAIT).await?;
-            let by_id: BTreeMap<String, TransactionStatus> =
+            let mut by_id: BTreeMap<String, TransactionStatus> =
                 answer.transactions.into_iter().map(|status| (status.id.clone(), status)).collect();
             for place in asked {
                 let Some(item) = items.get_mut(place) else { continue };
-                let status = item.signed.as_ref().and_then(|(_, id)| by_id.get(id)).cloned();
+                let status = item.signed.as_ref().and_then(|(_, id)| by_id.remove(id));
                 status.into_iter().for_each(|status| item.learn(status));
             }
         }
@@ -282,14 +332,28 @@ impl From<ClientError> for Trouble {
     }
 }
 
-impl Item<'_> {
+impl<'a> Item<'a> {
+    fn new(parcel: &'a Parcel<'a>) -> Self {
+        let (own, failed_lines) = (Vec::new(), Vec::new());
+        Self {
+            parcel,
+            signed: None,
+            own,
+            accepted: None,
+            may_be_queued: false,
+            outcome: None,
+            refused_at: None,
+            failed_lines,
+        }
+    }
+
     fn accept(&mut self) {
         self.accepted = Some(Instant::now());
         self.may_be_queued = true;
     }
 
-    fn id(&self) -> Option<String> {
-        self.own.last().cloned()
+    fn id(&self) -> Option<Id> {
+        self.own.last().map(|id| id.as_str().into())
     }
 
     /// Takes in why the node did not take it.
@@ -298,30 +362,38 @@ impl Item<'_> {
             (ProblemKind::TryLater | ProblemKind::NotReady | ProblemKind::Failed, _) => {
                 return Some(Trouble { is_nodes: problem.code != ProblemKind::TryLater, reason: problem.detail });
             }
+            // This node has not executed the step before yet.
+            (_, Some(refusal)) if ["no_payout", "payout_not_committed"].contains(&refusal.code.as_str()) => {
+                return Some(Trouble { is_nodes: false, reason: problem.detail });
+            }
             // The node knows the id, or its time is over: the outcome can be asked for.
             (ProblemKind::Duplicate | ProblemKind::Expired, _) => self.accepted = Some(Instant::now()),
-            (ProblemKind::RefusedDryRun, Some(refusal)) if refusal.code == ORDER_REPEATED => {
-                self.repeated(&refusal, None)
-            }
+            (ProblemKind::RefusedDryRun, Some(refusal)) if self.is_repeat(&refusal) => self.repeated(&refusal, None),
             // An earlier sending may be on its way into a block, and be the reason of this refusal.
             // Nor is another refusal an outcome: it is one node's word against what another may have taken.
             (_, _) if self.may_be_queued => self.accepted = Some(Instant::now()),
-            _ => self.outcome = Some(Outcome::Refused { transaction: None, detail: problem.detail }),
+            (_, refusal) => self.refused(None, refusal, problem.detail),
         }
         None
     }
 
     /// Takes in what became of it.
     fn learn(&mut self, status: TransactionStatus) {
-        let height = status.height.map(|height| height.0);
+        let (height, transaction) = (status.height.map(|height| height.0), Id::from(status.id));
         match (status.state, status.refusal) {
-            (TransactionState::Applied, _) => self.outcome = Some(Outcome::Paid { transaction: status.id, height }),
-            (TransactionState::Refused, Some(refusal)) if refusal.code == ORDER_REPEATED => {
-                self.repeated(&refusal, height)
+            (TransactionState::Applied, _) => {
+                self.failed_lines.extend(status.events.into_iter().filter_map(|event| match event.detail {
+                    EventDetail::Payout(EventJson::PayoutLineRefused { failure, .. }) => {
+                        Some((event.instruction, failure))
+                    }
+                    _ => None,
+                }));
+                self.outcome = Some(Outcome::Paid { transaction, height });
             }
+            (TransactionState::Refused, Some(refusal)) if self.is_repeat(&refusal) => self.repeated(&refusal, height),
             (TransactionState::Refused, refusal) => {
-                let detail = refusal.map_or_else(|| "refused by the ledger".to_owned(), |refusal| refusal.message);
-                self.outcome = Some(Outcome::Refused { transaction: Some(status.id), detail });
+                let detail = refusal.as_ref().map_or("refused by the ledger", |refusal| &refusal.message).to_owned();
+                self.refused(Some(transaction), refusal, detail);
             }
             // Provably never executed: what is signed next, nobody has yet.
             (TransactionState::Expired, _) => (self.signed, self.may_be_queued) = (None, false),
@@ -329,15 +401,43 @@ impl Item<'_> {
         }
     }
 
-    /// The order was paid by another transaction: by an earlier one of this very command, or before it.
-    fn repeated(&mut self, refusal: &Refusal, height: Option<u64>) {
-        let transaction = refusal.payment_transaction.clone().unwrap_or_default();
-        self.outcome = Some(if self.own.contains(&transaction) {
-            Outcome::Paid { transaction, height }
-        } else {
-            Outcome::PaidBefore { transaction, height: None }
+    fn refused(&mut self, transaction: Option<Id>, refusal: Option<Refusal>, detail: String) {
+        self.refused_at = refusal.as_ref().map(|refusal| refusal.instruction);
+        // The number of an instruction within a chunk means nothing to the reader of a result file.
+        let number = self.refused_at.filter(|_| matches!(self.parcel, Parcel::Chunk(..)));
+        let shortened = number.and_then(|number| detail.strip_prefix(&format!("instruction {number}: ")));
+        let detail = shortened.map(str::to_owned).unwrap_or(detail);
+        let code = refusal.map(|refusal| refusal.code);
+        // The lines of a committed payout will be paid, and those of a chunk that somebody else ran may have been.
+        let is_open = matches!(self.parcel, Parcel::Chunk(payout::Chunk { step: payout::Step::Settle, .. }, ..))
+            || matches!(code.as_deref(), Some(ORDER_PENDING | CHUNK_REPEATED));
+        self.outcome = Some(match is_open {
+            true => Outcome::Unknown { transaction: None, detail },
+            false => Outcome::Refused { transaction, detail, code: code.map(Into::into) },
         });
     }
+
+    /// Whether a refusal says that another transaction has done all that this one was to do.
+    fn is_repeat(&self, refusal: &Refusal) -> bool {
+        match self.parcel {
+            Parcel::Single(_) => refusal.code == ORDER_REPEATED,
+            Parcel::Chunk(chunk, ..) => refusal.code == CHUNK_REPEATED && chunk.step != payout::Step::Pay,
+            Parcel::Control(..) => false,
+        }
+    }
+
+    /// It was done by an earlier transaction of this very command, by a node that finished a payout, or before this command.
+    fn repeated(&mut self, refusal: &Refusal, height: Option<u64>) {
+        let first = refusal.payment_transaction.clone().unwrap_or_default();
+        self.outcome = Some(match (self.parcel, self.own.contains(&first)) {
+            (Parcel::Single(_), false) => Outcome::PaidBefore { transaction: first.into(), height: None },
+            (_, is_own) => Outcome::Paid { transaction: first.into(), height: height.filter(|_| is_own) },
+        });
+    }
+}
+
+fn undecided_orders(items: &[Item<'_>]) -> usize {
+    items.iter().filter(|item| item.outcome.is_none()).map(|item| item.parcel.size()).sum()
 }
 
 fn places(items: &[Item<'_>], is_wanted: impl Fn(&Item<'_>) -> bool) -> Vec<usize> {

@@ -15,6 +15,7 @@ fn order(line: usize, id: &str, units: u64) -> Order {
         amount: Amount::new(units),
         remittance: None,
         end_to_end_id: None,
+        debit: None,
     }
 }
 
@@ -22,9 +23,7 @@ fn order(line: usize, id: &str, units: u64) -> Order {
 fn compare(new: &[(&str, u64)], paid: &[(&str, &str, u64)]) -> (usize, usize, usize) {
     let orders: Vec<Order> = new.iter().zip(2..).map(|((id, units), line)| order(line, id, *units)).collect();
     let assets = AssetBook::default();
-    let mut comparison = Comparison::new("Dec-2026", &assets);
-    orders.iter().for_each(|order| comparison.add_new(order));
-    orders.iter().for_each(|order| comparison.add_listed(order));
+    let mut comparison = Comparison::new("Dec-2026", &assets, orders.iter().collect(), orders.iter().collect());
     for (run, id, units) in paid {
         comparison.add_paid(&PaidOrder {
             run: (*run).to_owned(),

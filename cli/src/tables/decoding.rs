@@ -1,13 +1,14 @@
-//! From a file's bytes to text and back, in the encoding that the layout names; never guessing, never replacing.
+//! From a file's bytes to text and back, never replacing a byte. A guessed encoding is only ever proposed.
 
+use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE};
 
 /// Why bytes are no text.
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
 pub(crate) enum DecodingError {
     #[error(
-        "unknown encoding {name:?}; supported encodings include utf-8, utf-16, utf-16le, utf-16be, windows-1250 and \
-         iso-8859-2"
+        "unknown encoding {name:?}; supported encodings include utf-8, utf-16, utf-16le, utf-16be, gbk, windows-1252 \
+         and iso-8859-2"
     )]
     Unknown { name: String },
     #[error(
@@ -24,9 +25,9 @@ pub(crate) enum DecodingError {
     NoMark,
     #[error(
         "line {line}: byte {byte} of the file (value {value:#04x}) is not valid {name}: set the file's encoding in \
-         the layout"
+         the layout; it may be {likely:?}"
     )]
-    Byte { line: usize, byte: usize, value: u8, name: String },
+    Byte { line: usize, byte: usize, value: u8, name: String, likely: String },
 }
 
 /// Decodes a whole file; a byte order mark is dropped, and every line end becomes one newline.
@@ -38,7 +39,40 @@ pub(crate) fn decode(bytes: &[u8], name: &str) -> Result<String, DecodingError> 
     }
     let text = encoding.decode_without_bom_handling_and_without_replacement(content);
     let text = text.ok_or_else(|| first_bad_byte(encoding, content, skipped, name))?;
-    Ok(text.replace("\r\n", "\n").replace('\r', "\n"))
+    Ok(if text.contains('\r') { text.replace("\r\n", "\n").replace('\r', "\n") } else { text.into_owned() })
+}
+
+/// The name of the encoding that some bytes most likely have.
+pub(crate) fn detect(bytes: &[u8]) -> String {
+    let sample = bytes.get(..1 << 20).unwrap_or(bytes);
+    let zeros = |first: usize| sample.iter().skip(first).step_by(2).filter(|byte| **byte == 0).count();
+    let name = match Encoding::for_bom(bytes) {
+        Some((marked, _)) if marked != UTF_8 => "utf-16",
+        None if zeros(1) > sample.len() / 8 => "utf-16le",
+        None if zeros(0) > sample.len() / 8 => "utf-16be",
+        None if str::from_utf8(bytes).is_err() => {
+            let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
+            let start = bytes.iter().position(|byte| !byte.is_ascii()).unwrap_or(0).saturating_sub(64);
+            let rest = bytes.get(start..).unwrap_or_default();
+            detector.feed(rest.get(..1 << 20).unwrap_or(rest), rest.len() <= 1 << 20);
+            detector.guess(None, Utf8Detection::Deny).name()
+        }
+        Some(_) | None => "utf-8",
+    };
+    name.to_ascii_lowercase()
+}
+
+/// An encoding by its name, which may be that of a Windows code page.
+fn named(name: &str) -> Option<&'static Encoding> {
+    let name = match name {
+        "utf-8-bom" | "utf-8-sig" | "cp65001" => "utf-8",
+        "cp936" | "ms936" | "windows-936" => "gbk",
+        "cp950" => "big5",
+        "cp932" => "shift_jis",
+        "cp949" => "euc-kr",
+        other => other,
+    };
+    Encoding::for_label_no_replacement(name.as_bytes())
 }
 
 /// Whether a file that the layout gives another encoding is valid UTF-8, and not only ASCII.
@@ -51,7 +85,7 @@ pub(crate) fn may_be_utf_8(bytes: &[u8], name: &str) -> bool {
 /// Encodes a text whose characters came from a file of this encoding, such that [`decode`] reads it.
 pub(crate) fn encode(text: &str, name: &str) -> Vec<u8> {
     let name = name.to_ascii_lowercase();
-    let encoding = Encoding::for_label_no_replacement(name.as_bytes()).unwrap_or(UTF_8);
+    let encoding = named(&name).unwrap_or(UTF_8);
     // The crate reads UTF-16, and does not write it.
     let to_bytes = if encoding == UTF_16BE { u16::to_be_bytes } else { u16::to_le_bytes };
     if encoding == UTF_16BE || encoding == UTF_16LE {
@@ -65,8 +99,7 @@ fn choose<'a>(bytes: &'a [u8], name: &str) -> Result<(&'static Encoding, &'a [u8
         Encoding::for_bom(bytes).map(|(encoding, length)| (encoding, bytes.get(length..).unwrap_or_default(), length));
     let wanted = match name.to_ascii_lowercase().as_str() {
         "utf-16" => return marked.filter(|(encoding, ..)| *encoding != UTF_8).ok_or(DecodingError::NoMark),
-        "utf-8-bom" => Some(UTF_8),
-        other => Encoding::for_label_no_replacement(other.as_bytes()),
+        other => named(other),
     };
     let wanted = wanted.ok_or_else(|| DecodingError::Unknown { name: name.to_owned() })?;
     match marked {
@@ -94,6 +127,7 @@ fn first_bad_byte(encoding: &'static Encoding, content: &[u8], skipped: usize, n
         byte: place.saturating_add(skipped).saturating_add(1),
         value: content.get(place).copied().unwrap_or_default(),
         name: name.to_owned(),
+        likely: detect(content),
     }
 }
 

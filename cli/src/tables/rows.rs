@@ -1,11 +1,56 @@
 //! From text to rows of cells and back (RFC 4180, with any delimiter and quotation mark), strictly: a quotation mark that
 //! is never closed is an error, and does not swallow the rest of the file.
 
+use super::Table;
+
+/// The most cells of a row.
+pub(crate) const CELLS_MAX: usize = 1_024;
+
 /// A row and the line on which it begins, from 1.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Row {
     pub(crate) line: usize,
     pub(crate) cells: Vec<String>,
+    /// Bit `n` is set if cell `n` is a number of a workbook or a message: it has a decimal point, whatever the locale.
+    pub(crate) numbers: u128,
+}
+
+impl Row {
+    /// The cell without white space around it; empty if there is none.
+    pub(crate) fn cell(&self, place: usize) -> &str {
+        self.cells.get(place).map_or("", |cell| cell.trim())
+    }
+
+    pub(crate) fn is_number(&self, place: usize) -> bool {
+        place < 128 && (self.numbers >> place) & 1 == 1
+    }
+
+    pub(crate) fn is_blank(&self) -> bool {
+        self.cells.iter().all(|cell| cell.trim().is_empty())
+    }
+}
+
+/// Delimited text.
+pub(crate) struct Text<'a> {
+    pub(crate) text: &'a str,
+    pub(crate) delimiter: char,
+    pub(crate) quote: Option<char>,
+}
+
+impl Table for Text<'_> {
+    fn each_row(&self, each: &mut dyn FnMut(Row) -> bool) -> Result<(), String> {
+        stream(self.text, self.delimiter, self.quote, each).map_err(|error| error.to_string())
+    }
+
+    fn delimiter(&self) -> Option<char> {
+        Some(self.delimiter)
+    }
+}
+
+/// The delimiter that a first line such as `sep=;` names. Spreadsheets read that line, and some programs write it.
+pub(crate) fn named_delimiter(text: &str) -> Option<char> {
+    let line = text.lines().next()?.trim_matches('"');
+    line.get(..4).filter(|start| start.eq_ignore_ascii_case("sep=")).and_then(|_| line.get(4..)?.chars().next())
 }
 
 /// What is wrong with the text as a whole.
@@ -18,12 +63,27 @@ pub(crate) enum RowsError {
          twice"
     )]
     AfterQuote { line: usize },
+    #[error("line {line}: the row has more than the limit of {CELLS_MAX} cells")]
+    TooWide { line: usize },
 }
 
 /// Takes text apart; its line ends must be single newlines. Empty lines are left out.
 pub(crate) fn split(text: &str, delimiter: char, quote: Option<char>) -> Result<Vec<Row>, RowsError> {
-    let mut splitter =
-        Splitter { rows: Vec::new(), cells: Vec::new(), cell: String::new(), begin: 1, is_quoted: false };
+    let mut rows = Vec::new();
+    stream(text, delimiter, quote, &mut |row| {
+        rows.push(row);
+        true
+    })?;
+    Ok(rows)
+}
+
+fn stream(
+    text: &str,
+    delimiter: char,
+    quote: Option<char>,
+    each: &mut dyn FnMut(Row) -> bool,
+) -> Result<(), RowsError> {
+    let mut splitter = Splitter { cells: Vec::new(), cell: String::new(), begin: 1, is_quoted: false };
     let mut characters = text.chars().peekable();
     let mut line = 1;
     let mut open_since = None;
@@ -48,8 +108,13 @@ pub(crate) fn split(text: &str, delimiter: char, quote: Option<char>) -> Result<
             open_since = Some(line);
         } else if character == delimiter {
             splitter.end_cell();
+            if splitter.cells.len() >= CELLS_MAX {
+                return Err(RowsError::TooWide { line });
+            }
         } else if character == '\n' {
-            splitter.end_row(line);
+            if splitter.end_row(line).is_some_and(|row| !each(row)) {
+                return Ok(());
+            }
         } else {
             splitter.cell.push(character);
         }
@@ -57,8 +122,8 @@ pub(crate) fn split(text: &str, delimiter: char, quote: Option<char>) -> Result<
     if let Some(line) = open_since {
         return Err(RowsError::Unclosed { line });
     }
-    splitter.end_row(line);
-    Ok(splitter.rows)
+    splitter.end_row(line).map(each);
+    Ok(())
 }
 
 /// Writes a row such that [`split`] reads the same cells. Without a quotation mark, what would end a cell becomes a
@@ -76,7 +141,6 @@ pub(crate) fn join(cells: &[&str], delimiter: char, quote: Option<char>) -> Stri
 }
 
 struct Splitter {
-    rows: Vec<Row>,
     cells: Vec<String>,
     cell: String,
     begin: usize,
@@ -90,14 +154,12 @@ impl Splitter {
     }
 
     /// Ends a row; the next begins on `line`.
-    fn end_row(&mut self, line: usize) {
+    fn end_row(&mut self, line: usize) -> Option<Row> {
         let is_empty = self.cells.is_empty() && self.cell.trim().is_empty() && !self.is_quoted;
         self.end_cell();
         let cells = std::mem::take(&mut self.cells);
-        if !is_empty {
-            self.rows.push(Row { line: self.begin, cells });
-        }
-        self.begin = line;
+        let line = std::mem::replace(&mut self.begin, line);
+        (!is_empty).then_some(Row { line, cells, numbers: 0 })
     }
 }
 
@@ -108,7 +170,11 @@ mod tests {
     fn check(text: &str, expected: &[(usize, &[&str])]) {
         let rows: Vec<Row> = expected
             .iter()
-            .map(|(line, cells)| Row { line: *line, cells: cells.iter().map(ToString::to_string).collect() })
+            .map(|(line, cells)| Row {
+                line: *line,
+                cells: cells.iter().map(ToString::to_string).collect(),
+                numbers: 0,
+            })
             .collect();
         assert_eq!(split(text, ';', Some('"')).unwrap(), rows, "{text:?}");
     }
@@ -136,7 +202,7 @@ mod tests {
     #[test]
     fn a_written_row_is_read_as_it_was() {
         let cells = ["a;b", "c\nd", "e\"f", "\"g", "", " h "];
-        let row = Row { line: 1, cells: cells.map(str::to_owned).to_vec() };
+        let row = Row { line: 1, cells: cells.map(str::to_owned).to_vec(), numbers: 0 };
         assert_eq!(split(&join(&cells, ';', Some('"')), ';', Some('"')), Ok(vec![row]));
         assert_eq!(join(&["a;b", "\"c"], ';', None), "a b;\"c\n");
     }

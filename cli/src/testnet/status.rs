@@ -43,6 +43,17 @@ pub(crate) fn wait_in_sync(testnet: &Testnet, nodes: &[Node]) -> Result<(), Fail
     nodes.iter().try_for_each(|node| wait(testnet, node, &late, || height(node) > newest))
 }
 
+/// Waits until every node of a new network has all of its peers and the newest block. An idle network would take many seconds to
+/// make another one.
+pub(crate) fn wait_connected(testnet: &Testnet, nodes: &[Node]) -> Result<(), Failure> {
+    let newest = nodes.iter().filter_map(of).map(|status| status.height.0).max().unwrap_or_default().max(1);
+    let is_connected = |status: Status| {
+        status.height.0 >= newest && status.peers.iter().filter(|peer| peer.is_connected).count() + 1 >= nodes.len()
+    };
+    let late = format!("lacks a peer or block {newest}");
+    nodes.iter().try_for_each(|node| wait(testnet, node, &late, || of(node).is_some_and(is_connected)))
+}
+
 fn wait(testnet: &Testnet, node: &Node, otherwise: &str, condition: impl Fn() -> bool) -> Result<(), Failure> {
     let is_met = poll(READY_TIMEOUT, || match process::id(testnet, node) {
         Some(_) => Ok(condition()),

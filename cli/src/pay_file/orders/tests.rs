@@ -1,21 +1,48 @@
 use super::*;
+use crate::pay_file::layout::Layout;
 use crate::pay_file::layout::tests::BERKA;
-use crate::pay_file::rows::split;
+use crate::tables::source::readings;
 
 const HEAD: &str = "order_id;account_id;bank_to;account_to;amount;k_symbol\n";
 
-fn read_text(text: &str) -> Result<OrderFile, HeadingError> {
+fn read_text(text: &str) -> Result<OrderFile, String> {
     read_as(text, BERKA)
 }
 
-fn read_as(text: &str, layout: &str) -> Result<OrderFile, HeadingError> {
+pub(crate) fn reading<'a>(text: &'a str, layout: &str) -> Result<Reading<'a>, String> {
     let layout = Layout::parse(layout).unwrap();
-    let rows = split(text, layout.delimiter(), layout.quote()).unwrap();
-    let known = Known {
-        decimals_of: &|asset| (asset == "CZK").then_some(2),
-        has_institution: &|code| ["KA", "YZ", "ST"].contains(&code),
+    Reading::by(layout.clone(), readings(text, layout.delimiter(), layout.quote())?)
+}
+
+pub(crate) fn read_as(text: &str, layout: &str) -> Result<OrderFile, String> {
+    let directory = &Directory::of(["KA", "YZ", "ST"].map(|code| code.parse().unwrap()));
+    let known = Known { decimals_of: &|asset| (asset == "CZK").then_some(2), directory, creditor: None };
+    read(&reading(text, layout)?, &known, || ())
+}
+
+#[test]
+fn what_spreadsheets_put_around_the_rows_changes_no_order() {
+    let rows = "1;1;YZ;5;1250.50;x\n2;1;YZ;6;7.00;y\n";
+    let content = |text: &str| {
+        let file = read_text(text).unwrap();
+        assert_eq!(file.faults, [], "{text}");
+        file.orders.iter().map(Order::digest).collect::<Vec<_>>()
     };
-    read(&rows, &layout, &known)
+    for text in [
+        format!("sep=,\n{HEAD}{rows}").replace(';', ","),
+        format!("Payroll;;\n;;;\n{HEAD};;;;;\n{rows}{HEAD}"),
+        format!("{}{rows}", HEAD.replace('\n', ";\n")),
+        format!("{HEAD}{}", rows.replace('\n', ";;\n")),
+        format!("{HEAD}{rows}Total;;;;1257.50;\n"),
+        format!("{HEAD}{rows};;;合计：;1,257.50\n"),
+        format!("{HEAD}{rows};;;;1257.5;\n"),
+        format!("{HEAD}1;001;YZ;0005;1,250.50;x\nSubtotal;;;;1250.50;\n2;1;YZ;6;7;y\nSubtotal;;;;7;\n"),
+    ] {
+        assert_eq!(content(&text), content(&format!("{HEAD}{rows}")), "{text}");
+    }
+    let error = read_text(&format!("{HEAD}{rows}Total;;;;1257.51;\n")).unwrap_err();
+    assert_eq!(error, "line 4: the control sum in the total row is 1257.51, but the amounts add up to 1257.50");
+    assert_eq!(content(&format!("{HEAD}Total;1;YZ;5;1.00;x\n")).len(), 1, "a row with accounts is an order");
 }
 
 #[test]
@@ -49,7 +76,8 @@ fn each_fault_names_line_column_and_reason() {
     check("2;1;YZ;5;;x", "amount", "invalid amount");
     check("2;1;yz;5;1;x", "bank_to", "2 to 8 capital letters");
     check("2;1;XX;5;1;x", "bank_to", "there is no institution XX");
-    check("2;1;YZ;05;1;x", "account_to", "leading zeros");
+    check("2;1;YZ;5;1,234;x", "amount", "\"1,234\" is ambiguous");
+    check("2;1;YZ;6.2E+18;1;x", "account_to", "rounded");
     check("2;1;YZ;abc;1;x", "account_to", "invalid account number");
     check("2;1;YZ;XX12-1;1;x", "account_to", "check digits");
     check("2;;YZ;5;1;x", "account_id", "invalid account number");
@@ -83,7 +111,7 @@ fn columns_are_found_by_name_in_any_order_and_case() {
     assert_eq!(file.orders[0].amount, Amount::new(150));
     assert_eq!(file.unused_columns, ["extra"]);
     let check = |text: &str, expected: &str| {
-        let error = read_text(text).unwrap_err().to_string();
+        let error = read_text(text).unwrap_err();
         assert!(error.contains(expected), "{error}");
     };
     check("", "empty");

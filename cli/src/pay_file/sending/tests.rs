@@ -203,6 +203,7 @@ fn order(id: usize, amount: u64) -> Order {
         amount: Amount::new(amount),
         remittance: None,
         end_to_end_id: None,
+        debit: None,
     }
 }
 
@@ -292,8 +293,8 @@ async fn an_order_that_was_paid_before_is_no_refusal_and_others_say_why() {
     let orders = [order(0, 100), order(1, 666), order(2, 100)];
     let outcomes = send("before", &[], &orders, &[("2", "earlier")]).await;
     assert_eq!(count(&outcomes), (1, 1, 1, 0));
-    assert_eq!(outcomes[&2], Outcome::PaidBefore { transaction: "earlier".to_owned(), height: None });
-    assert_eq!(outcomes[&1], Outcome::Refused { transaction: None, detail: "not enough".to_owned() });
+    assert_eq!(outcomes[&2], Outcome::PaidBefore { transaction: "earlier".into(), height: None });
+    assert_eq!(outcomes[&1], Outcome::not_sent("not enough".to_owned()));
 }
 
 #[tokio::test]
@@ -333,12 +334,12 @@ async fn a_row_that_was_edited_is_never_said_to_be_paid_when_its_old_content_was
     };
     check(&payments.find(&all).await.unwrap());
     // What comes out of sending is compared too.
-    let by = |transaction: &str| Outcome::PaidBefore { transaction: transaction.to_owned(), height: None };
+    let by = |transaction: &str| Outcome::PaidBefore { transaction: transaction.into(), height: None };
     let mut sent: BTreeMap<usize, Outcome> = (0..4).map(|place| (place, by("x"))).collect();
     payments.settle(&orders, &mut sent).await;
     check(&sent);
     // This command's own transaction paid, though its answer came too late.
-    let mut late = BTreeMap::from([(0, Outcome::Unknown { transaction: Some(before), detail: String::new() })]);
+    let mut late = BTreeMap::from([(0, Outcome::Unknown { transaction: Some(before.into()), detail: String::new() })]);
     payments.settle(&orders, &mut late).await;
     assert_eq!(count(&late), (1, 0, 0, 0), "{late:?}");
     std::fs::remove_file(&path).unwrap();
@@ -351,7 +352,7 @@ async fn an_order_that_another_machine_paid_meanwhile_is_not_reported_as_refused
     let client = Client::new(&serve(Arc::new(Mutex::new(toy))).await).unwrap();
     let (noted, assets) = (Noted::default(), AssetBook::default());
     let payments = Payments { client: &client, run: &"run".parse().unwrap(), noted: &noted, assets: &assets };
-    let refused = |place| (place, Outcome::Refused { transaction: None, detail: "not enough".to_owned() });
+    let refused = |place| (place, Outcome::not_sent("not enough".to_owned()));
     let mut outcomes = BTreeMap::from([refused(0), refused(1)]);
     payments.settle(&[order(0, 100), order(1, 100)], &mut outcomes).await;
     assert_eq!(count(&outcomes), (0, 1, 1, 0), "{outcomes:?}");

@@ -1,0 +1,212 @@
+//! `syndic file inspect`: what a payment file says, without a network.
+
+use crate::context::GlobalArguments;
+use crate::failure::{Failure, Report};
+use crate::output;
+use crate::pay_file::columns::{Columns, Fault};
+use crate::pay_file::input::FileArguments;
+use crate::pay_file::naming::check_spelling;
+use crate::progress::Progress;
+use crate::similar::is_rounded;
+use crate::tables::rows::Row;
+use clap::Subcommand;
+use serde::Serialize;
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+use syndic_iso20022::Decimal;
+
+const FAULTS_SHOWN: usize = 20;
+/// The decimals of widely used currencies in ISO 4217. Only the ledger knows those of other assets.
+const DECIMALS: [(u8, &str); 3] = [
+    (0, "JPY KRW VND CLP ISK"),
+    (2, "EUR USD CNY GBP CHF CZK PLN SEK NOK DKK HKD SGD AUD CAD NZD INR RUB BRL MXN ZAR AED QAR MYR THB TRY"),
+    (3, "BHD KWD JOD OMR TND"),
+];
+
+/// The commands.
+#[derive(Debug, Subcommand)]
+pub(crate) enum FileCommand {
+    /// Show the format, the number of orders and the totals of a payment file; needs no network
+    Inspect {
+        #[command(flatten)]
+        input: FileArguments,
+        /// Save the recognised layout to this file, for --layout
+        #[arg(long, value_name = "FILE", conflicts_with = "layout")]
+        save_layout: Option<PathBuf>,
+    },
+}
+
+#[derive(Debug, Default, Serialize)]
+struct Inspection<'a> {
+    format: String,
+    orders: usize,
+    totals: BTreeMap<String, String>,
+    /// `none`, `correct` or `wrong`.
+    control_totals: &'static str,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    message_id: Option<String>,
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    layout: BTreeMap<&'static str, String>,
+    warnings: Vec<String>,
+    invalid_rows: usize,
+    /// The first of their faults.
+    faults: Vec<String>,
+    #[serde(flatten)]
+    failure: Option<Report<'a>>,
+}
+
+fn decimals_of(asset: &str) -> Option<u8> {
+    DECIMALS.iter().find(|(_, codes)| codes.split(' ').any(|code| code == asset)).map(|(decimals, _)| *decimals)
+}
+
+/// What the rows come to.
+#[derive(Default)]
+struct Tally {
+    orders: usize,
+    totals: BTreeMap<String, Decimal>,
+    invalid: usize,
+    faults: Vec<Fault>,
+    /// The first long account number that ends in zeros, and whether any long one does not.
+    rounded: Option<Fault>,
+    has_unrounded: bool,
+}
+
+impl Tally {
+    fn add(&mut self, columns: &Columns<'_>, row: &Row, amount: Result<String, Fault>, is_message: bool) {
+        let asset = columns.asset(row).filter(|asset| !asset.is_empty()).unwrap_or("unknown");
+        let checked = amount.and_then(|plain| {
+            let column = &columns.layout.amount.column;
+            let fault =
+                |reason: &str| Fault::at(row, column, format!("the amount {:?}: {reason}", columns.cell(row, column)));
+            let (amount, decimals): (Decimal, _) =
+                (plain.parse().map_err(fault)?, plain.split_once('.').map_or(0, |(_, digits)| digits.len()));
+            match decimals_of(asset) {
+                _ if amount < Decimal::ZERO || amount == Decimal::ZERO && !is_message => {
+                    Err(fault("it must be above zero"))
+                }
+                Some(most) if decimals > usize::from(most) => {
+                    Err(fault(&format!("{asset} has {most} decimals, and amounts are never rounded")))
+                }
+                // The accounts of a message were not typed into a spreadsheet; pay-file checks them.
+                _ if is_message => Ok(amount),
+                _ => self.check_accounts(columns, row).map(|()| amount),
+            }
+        });
+        match checked {
+            Ok(amount) => {
+                self.orders += 1;
+                *self.totals.entry(asset.to_owned()).or_default() += amount;
+            }
+            Err(fault) => self.refuse(fault),
+        }
+    }
+
+    fn refuse(&mut self, fault: Fault) {
+        self.invalid += 1;
+        self.faults.extend((self.faults.len() < FAULTS_SHOWN).then_some(fault));
+    }
+
+    fn check_accounts(&mut self, columns: &Columns<'_>, row: &Row) -> Result<(), Fault> {
+        for column in
+            [&columns.layout.payer, &columns.layout.payee].into_iter().filter_map(|party| party.account_column.as_ref())
+        {
+            let account = columns.cell(row, column);
+            if account.is_empty() {
+                return Err(Fault::at(row, column, "the account is missing"));
+            }
+            check_spelling(account).map_err(|reason| Fault::at(row, column, reason))?;
+            if is_rounded(account) && account.len() > 16 {
+                let reason = format!(
+                    "a spreadsheet may have rounded the account number {account:?}, which has only zeros after 15 digits"
+                );
+                self.rounded.get_or_insert_with(|| Fault::at(row, column, reason));
+            } else {
+                self.has_unrounded |= account.len() > 16 && account.bytes().all(|byte| byte.is_ascii_digit());
+            }
+        }
+        Ok(())
+    }
+}
+
+pub(crate) fn run(global: &GlobalArguments, command: &FileCommand) -> Result<(), Failure> {
+    let FileCommand::Inspect { input: arguments, save_layout } = command;
+    let input = arguments.open()?;
+    let (reading, message) = (input.reading()?, input.message());
+    let columns =
+        Columns::find(&reading.headed, &reading.layout, reading.numbers).map_err(|error| arguments.fault(error))?;
+    let (mut tally, progress) = (Tally::default(), Progress::start(0, "rows read"));
+    let total_row = columns.each_order(|row, amount| {
+        progress.advance(1);
+        tally.add(&columns, row, amount, message.is_some());
+    });
+    progress.finish();
+    let mut has_control = total_row.map_err(|error| arguments.fault(error))?.is_some();
+    let mut found = Inspection {
+        format: input.format(&reading).to_owned(),
+        warnings: input.warnings.clone(),
+        ..Inspection::default()
+    };
+    match tally.rounded.take() {
+        Some(fault) if tally.has_unrounded => found.warnings.push(fault.to_string()),
+        other => other.into_iter().for_each(|fault| tally.refuse(fault)),
+    }
+    let mut wrong = Vec::new();
+    if let Some(message) = message {
+        let initiation = &message.found.borrow().initiation;
+        wrong.extend(initiation.control_faults().iter().map(|fault| format!("{fault}, so pay-file refuses the file")));
+        (has_control, found.message_id) = (initiation.control.declared_count.is_some(), Some(initiation.id.clone()));
+    }
+    found.control_totals = if !wrong.is_empty() {
+        "wrong"
+    } else if has_control {
+        "correct"
+    } else {
+        "none"
+    };
+    found.warnings.extend(wrong);
+    found.warnings.extend(
+        tally.totals.contains_key("unknown").then(|| "the file names no currency: add --asset CODE".to_owned()),
+    );
+    found.warnings.extend((tally.orders + tally.invalid == 0).then(|| "the file has no orders".to_owned()));
+    let description = if message.is_some() { Vec::new() } else { reading.description() };
+    let totals = tally
+        .totals
+        .iter()
+        .map(|(asset, sum)| (asset.clone(), format!("{sum:.*}", usize::from(decimals_of(asset).unwrap_or(2)))));
+    let faults = tally.faults.iter().map(|fault| input.placed(&fault.to_string())).collect();
+    let mut found = Inspection {
+        orders: tally.orders,
+        totals: totals.collect(),
+        layout: description.iter().cloned().collect(),
+        invalid_rows: tally.invalid,
+        faults,
+        ..found
+    };
+    if let Some(path) = save_layout.as_deref().filter(|_| reading.is_proposed) {
+        reading
+            .layout
+            .check()
+            .map_err(|error| arguments.fault(error).hint("--payer, --payee and --asset give what no column has"))?;
+        if !reading.save_layout(path)? {
+            return Err(Failure::usage(format!(
+                "{} has another layout: delete it, or choose another name",
+                path.display()
+            )));
+        }
+    }
+    found.faults.iter().for_each(|fault| output::note(format_args!("{} {fault}", arguments.file.display())));
+    found.warnings.iter().for_each(|warning| output::note(format_args!("warning: {warning}")));
+    let verdict = (tally.invalid > 0).then(|| arguments.fault(format!("{} invalid rows", tally.invalid)));
+    found.failure = verdict.as_ref().map(Failure::object);
+    global.answer(&found, || {
+        let head = [("format", found.format.clone()), ("orders", found.orders.to_string())].into_iter();
+        let totals = found.totals.iter().map(|(asset, sum)| ("total", format!("{sum} {asset}")));
+        let rest = found
+            .message_id
+            .iter()
+            .map(|id| ("message id", id.clone()))
+            .chain([("control totals", found.control_totals.to_owned())]);
+        head.chain(totals).chain(rest).chain(description).map(|(name, value)| format!("{name:<15} {value}\n")).collect()
+    });
+    verdict.map_or(Ok(()), |failure| Err(failure.answered()))
+}

@@ -1,0 +1,86 @@
+//! `syndic mandate list`: who may collect how much, what is left, and what is announced.
+
+use crate::context::{AssetBook, GlobalArguments};
+use crate::failure::Failure;
+use crate::showing::{table, text};
+use clap::Args;
+use syndic_client::api::families::mandate::{LimitUsage, MANDATES, MandatePage, MandateStatus, MandatesQuery};
+use syndic_client::api::text::AccountText;
+use syndic_client::client::Client;
+use syndic_client::time_text::utc;
+use syndic_types::account::AccountId;
+use syndic_types::numbers::Timestamp;
+
+#[derive(Debug, Args)]
+pub(crate) struct List {
+    /// Only those that debit this account
+    #[arg(long, value_name = "ACCOUNT")]
+    payer: Option<AccountId>,
+    /// Only those of this creditor
+    #[arg(long, value_name = "ACCOUNT")]
+    creditor: Option<AccountId>,
+}
+
+fn left(usage: &LimitUsage, asset: &str, book: &AssetBook) -> String {
+    let amount = usage.limit.amount.map(|most| book.text(most.0.saturating_sub(usage.used.0), asset));
+    let count = usage.limit.count.map(|most| format!("{} collection(s)", most.saturating_sub(usage.collections)));
+    format!("{} this {}", Vec::from_iter(amount.into_iter().chain(count)).join(" and "), usage.limit.period.0)
+}
+
+impl List {
+    pub(super) async fn run(&self, global: &GlobalArguments, client: &Client, book: &AssetBook) -> Result<(), Failure> {
+        let mut query = MandatesQuery {
+            payer: self.payer.map(AccountText),
+            creditor: self.creditor.map(AccountText),
+            reference: None,
+            after: None,
+        };
+        let mut all: MandatePage = client.fetch(MANDATES, &query).await?;
+        while let Some(next) = all.next.take() {
+            query.after = Some(next);
+            let page: MandatePage = client.fetch(MANDATES, &query).await?;
+            all.mandates.extend(page.mandates);
+            all.next = page.next;
+        }
+        all.mandates.sort_by(|one, other| (one.payer.0, &one.reference.0).cmp(&(other.payer.0, &other.reference.0)));
+        global.answer(&all, || {
+            let (mut rows, mut notes) =
+                (table(["mandate", "payer", "creditor", "status", "per collection", "left"]), Vec::new());
+            for mandate in &all.mandates {
+                let asset = mandate.terms.asset.0.as_str();
+                let is_usable = matches!(mandate.status, MandateStatus::Active | MandateStatus::Paused);
+                rows.add_row([
+                    mandate.reference.0.to_string(),
+                    mandate.payer.0.to_string(),
+                    mandate.creditor.0.to_string(),
+                    format!("{:?}", mandate.status).to_lowercase(),
+                    book.text(mandate.each.0, asset),
+                    mandate
+                        .usage
+                        .iter()
+                        .filter(|_| is_usable)
+                        .map(|usage| left(usage, asset, book))
+                        .collect::<Vec<_>>()
+                        .join("; "),
+                ]);
+                notes.extend(mandate.announced.iter().map(|each| {
+                    let (amount, due) = (book.text(each.amount.0, asset), utc(Timestamp::new(each.due.0)));
+                    let state = if each.is_refused { "refused" } else { "announced" };
+                    format!(
+                        "\n{state} under {}: {amount}, due {due} (order {} of run {})",
+                        mandate.reference.0, each.order.0, each.run.0
+                    )
+                }));
+            }
+            notes.extend(all.ceilings.iter().map(|each| {
+                format!("\nleft under the ceiling for all mandates: {}", left(&each.usage, each.asset.0.as_str(), book))
+            }));
+            format!(
+                "{}{}",
+                if all.mandates.is_empty() { "no mandates".to_owned() } else { text(&rows) },
+                notes.concat()
+            )
+        });
+        Ok(())
+    }
+}

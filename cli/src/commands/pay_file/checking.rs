@@ -1,0 +1,298 @@
+//! Reading a payment file, and checking it and its accounts before anything is sent.
+
+use super::{PayFile, Purpose, Written, run_label};
+use crate::context::AssetBook;
+use crate::failure::Failure;
+use crate::key_file;
+use crate::output;
+use crate::pay_file::accounts::{Accounts, payers_of};
+use crate::pay_file::columns::Fault;
+use crate::pay_file::input::{Input, Reading};
+use crate::pay_file::layout::LayoutError;
+use crate::pay_file::left_out;
+use crate::pay_file::message::Message;
+use crate::pay_file::naming::Directory;
+use crate::pay_file::orders::{self, Known, Order, OrderFile};
+use crate::pay_file::report::beside;
+use crate::progress::Progress;
+use crate::signing_key::SigningKey;
+use crate::similar;
+use std::collections::BTreeSet;
+use syndic_client::client::Client;
+use syndic_types::account::AccountId;
+use syndic_types::codec::Text;
+use syndic_types::instruction::RUN_LABEL_BYTES_MAX;
+use syndic_types::protocol::ProtocolConfig;
+
+/// The first protocol version with payouts and direct debits.
+pub(super) const PAYOUTS_SINCE: u32 = 3;
+
+/// A file that was read, checked, and compared with the ledger.
+pub(super) struct Checked {
+    pub(super) run: Text<RUN_LABEL_BYTES_MAX>,
+    pub(super) written: Written,
+    pub(super) orders: Vec<Order>,
+    pub(super) faults: Vec<Fault>,
+    pub(super) accounts: Accounts,
+    pub(super) keys: Vec<SigningKey>,
+    pub(super) warnings: Vec<String>,
+    /// The protocol version in force.
+    pub(super) protocol: u32,
+}
+
+/// Refuses a file with ids or texts that are longer than the chain's protocol takes, before any of it is paid.
+fn check_protocol(
+    protocol: u32,
+    run: &Text<RUN_LABEL_BYTES_MAX>,
+    orders: &[Order],
+    input: &Input<'_>,
+) -> Result<(), Failure> {
+    let mut versions =
+        orders.iter().filter(|_| protocol < PAYOUTS_SINCE).map(|order| (order.instruction(run).since(), order.line));
+    let Some((needed, line)) = versions.find(|(since, _)| *since > protocol) else { return Ok(()) };
+    let ProtocolConfig { version, order_id_bytes_max, remittance_bytes_max, .. } =
+        ProtocolConfig::for_version(protocol);
+    let failure = Failure::usage(input.placed(&format!(
+        "line {line}: protocol {version} takes ids of at most {order_id_bytes_max} bytes and remittance texts of at most \
+         {remittance_bytes_max} bytes; nothing was sent"
+    )));
+    Err(failure.hint(format!("shorten them, or have the consortium activate protocol {needed}")))
+}
+
+impl PayFile {
+    /// Reads and checks the whole file, and every account in it. Shows faults, and writes them down if they may be left out.
+    pub(super) async fn check(
+        &self,
+        client: &Client,
+        book: &AssetBook,
+        input: &Input<'_>,
+        purpose: Purpose,
+    ) -> Result<Checked, Failure> {
+        let (reading, mut warnings) = (input.reading()?, input.warnings.clone());
+        let protocol = client.status().await?.protocol.in_force;
+        self.check_purpose(&reading, purpose, protocol)?;
+        self.check_proposal(&reading)?;
+        let OrderFile { mut orders, mut faults, unused_columns } = self.read(client, book, &reading, purpose).await?;
+        let run = match (&self.run, input.message()) {
+            (Some(label), _) => run_label(label)?,
+            (None, Some(message)) => run_label(&message.found.borrow().initiation.id)
+                .map_err(|failure| failure.hint("the message id cannot serve as the run: add --run LABEL"))?,
+            (None, None) => {
+                return Err(Failure::usage("the run has no label").hint("add --run LABEL, such as --run 2026-11"));
+            }
+        };
+        let written = self.written(run.as_str(), input.message().is_some())?;
+        match input.message() {
+            Some(message) => self.check_message(message, &mut warnings)?,
+            None if unused_columns.is_empty() => {}
+            None => {
+                output::note(format_args!("note:  columns that the layout does not use: {}", unused_columns.join(", ")))
+            }
+        }
+        if reading.headed.titles > 0 {
+            output::note(format_args!(
+                "note:  the header row is line {}; the lines above it are ignored",
+                reading.headed.headings.line
+            ));
+        }
+        if orders.is_empty() && faults.is_empty() {
+            warnings.push(format!("{} has a header row but no orders", self.input.file.display()));
+        }
+        warnings.iter().for_each(|warning| output::note(format_args!("warning: {warning}")));
+        if self.all_or_nothing && payers_of(&orders).len() > 1 {
+            return Err(self.input.fault("--all-or-nothing needs a file with one payer; nothing was paid"));
+        }
+        let keys = self.keys()?;
+        let accounts = Accounts::look_up(client, &orders).await?;
+        let able: BTreeSet<AccountId> = accounts.signers(&orders, &keys).into_keys().collect();
+        orders.retain(|order| {
+            let fault = self.fault_of(order, &accounts, &keys, &able);
+            fault.map(|reason| faults.push(Fault { line: order.line, column: String::new(), reason })).is_none()
+        });
+        faults.sort_by_key(|fault| fault.line);
+        self.show(input, faults.iter().map(ToString::to_string));
+        if let Some(path) = &self.skip_bad {
+            left_out::write(
+                path,
+                &reading,
+                input.encoding().or(reading.layout.encoding.as_deref()).unwrap_or("utf-8"),
+                &faults,
+            )?;
+        }
+        check_protocol(protocol, &run, &orders, input)?;
+        Ok(Checked { run, written, orders, faults, accounts, keys, warnings, protocol })
+    }
+
+    fn check_purpose(&self, reading: &Reading<'_>, purpose: Purpose, protocol: u32) -> Result<(), Failure> {
+        match (purpose, reading.layout.mandate.is_some()) {
+            (Purpose::Pay, true) => Err(self
+                .input
+                .fault("this is a file of direct debits")
+                .hint("collect it with `syndic mandate collect-file`")),
+            (Purpose::Collect(_), false) => Err(self
+                .input
+                .fault("this file names no mandates")
+                .hint("use pain.008, or name the column with the mandate references under [mandate] in the layout")),
+            (Purpose::Collect(_), _) if self.all_or_nothing || self.open_accounts => {
+                Err(Failure::usage("--all-or-nothing and --open-accounts do not apply to direct debits"))
+            }
+            _ if protocol < PAYOUTS_SINCE && (self.all_or_nothing || purpose != Purpose::Pay) => {
+                Err(Failure::usage(format!(
+                    "direct debits and --all-or-nothing need protocol {PAYOUTS_SINCE}, but protocol {protocol} is in force"
+                )))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// Shows and saves a layout that was recognised. Only a dry run goes on with it.
+    fn check_proposal(&self, reading: &Reading<'_>) -> Result<(), Failure> {
+        if !reading.is_proposed {
+            return Ok(());
+        }
+        output::note(format_args!("{} was understood like this:", self.input.file.display()));
+        reading.description().iter().for_each(|(name, value)| output::note(format_args!("  {name:<14} {value}")));
+        reading.layout.check().map_err(|error| match error {
+            LayoutError::Party { party } => self
+                .input
+                .fault(format!("no column with the {party}'s account was recognised"))
+                .hint(format!("add --{party} ACCOUNT, or describe the columns with --layout")),
+            LayoutError::Asset => {
+                self.input.fault("no column with the currency was recognised").hint("add --asset CODE")
+            }
+            other => self.input.fault(other),
+        })?;
+        let path = beside(&self.input.file, ".layout.toml");
+        let next = match reading.save_layout(&path)? {
+            true => format!("this layout is saved as {0}: check it, and pass --layout {0}", path.display()),
+            false => {
+                format!("{0} has another layout: pass --layout {0}, or delete it to save this one", path.display())
+            }
+        };
+        if self.dry_run {
+            output::note(format_args!("note:  {next}"));
+            return Ok(());
+        }
+        Err(self
+            .input
+            .fault("nothing was paid, because the layout is only a guess")
+            .hint(next)
+            .code("layout_not_confirmed"))
+    }
+
+    /// Reads the orders, and once more if the ledger has aliases that the first reading asked for.
+    async fn read(
+        &self,
+        client: &Client,
+        book: &AssetBook,
+        reading: &Reading<'_>,
+        purpose: Purpose,
+    ) -> Result<OrderFile, Failure> {
+        let mut directory =
+            Directory::of(client.institutions().await?.institutions.iter().filter_map(|each| each.code.parse().ok()));
+        let read = |directory: &Directory| {
+            let creditor = if let Purpose::Collect(platform) = purpose { platform } else { None };
+            let (known, progress) = (
+                Known { decimals_of: &|asset| book.known_decimals(asset), directory, creditor },
+                Progress::start(0, "rows read"),
+            );
+            let file = orders::read(reading, &known, || progress.advance(1));
+            progress.finish();
+            file.map_err(|error| self.input.fault(error))
+        };
+        let file = read(&directory)?;
+        if !directory.fetch(client).await? {
+            return Ok(file);
+        }
+        drop(file);
+        read(&directory)
+    }
+
+    /// Refuses a message whose control totals are wrong, or that asks for what can't be done now.
+    fn check_message(&self, message: &Message, warnings: &mut Vec<String>) -> Result<(), Failure> {
+        let found = message.found.borrow();
+        if let Some(fault) = found.initiation.control_faults().first() {
+            return Err(self
+                .input
+                .fault(format!("{fault}; nothing was paid"))
+                .hint("export the file again")
+                .code("control_totals_differ"));
+        }
+        if let Some(line) = found.conversion {
+            return Err(self
+                .input
+                .fault(format!("line {line}: the transaction asks for a currency conversion; nothing was paid")));
+        }
+        let now = jiff::Timestamp::from_millisecond(i64::try_from(crate::clock::now().get()).unwrap_or_default())
+            .unwrap_or_default();
+        let today = now.to_zoned(jiff::tz::TimeZone::system()).date().to_string();
+        let dates = || found.initiation.batches.iter().map(|batch| &batch.date).filter(|date| !date.is_empty());
+        if let Some(date) = dates().max().filter(|date| **date > today && !self.early) {
+            let reason = format!("the file requests execution on {date}");
+            if !self.dry_run {
+                return Err(self
+                    .input
+                    .fault(format!("{reason}; nothing was paid"))
+                    .hint("run the command on that day, or add --early to execute it now"));
+            }
+            warnings.push(format!("{reason}, so it is refused before that day without --early"));
+        }
+        // Files say 1999-01-01 for "as soon as possible".
+        warnings.extend(
+            dates()
+                .min()
+                .filter(|date| **date < today && *date != "1999-01-01")
+                .map(|date| format!("the file requests execution on {date}, which has passed: it is executed now")),
+        );
+        Ok(())
+    }
+
+    fn fault_of(
+        &self,
+        order: &Order,
+        accounts: &Accounts,
+        keys: &[SigningKey],
+        able: &BTreeSet<AccountId>,
+    ) -> Option<String> {
+        for account in [order.payer, order.payee].into_iter().filter(|account| accounts.missing.contains(account)) {
+            if similar::is_rounded(&account.number.to_string()) {
+                return Some(format!(
+                    "there is no account {account}, and a spreadsheet may have rounded its number: compare it with \
+                     the original and, if it is correct, open it with `syndic account open`"
+                ));
+            }
+            if !self.open_accounts {
+                return Some(format!("there is no account {account}: check the number with the account holder"));
+            }
+        }
+        if accounts.missing.contains(&order.payer) || able.contains(&order.payer) {
+            return None;
+        }
+        // Whoever only looks needs no key.
+        if self.dry_run && keys.is_empty() {
+            return None;
+        }
+        Some(format!("the given keys cannot sign for {}", order.payer))
+    }
+
+    fn keys(&self) -> Result<Vec<SigningKey>, Failure> {
+        let mut paths = self.payer_key.clone();
+        if let Some(directory) = &self.key_directory {
+            let fault = |error: std::io::Error| Failure::usage(format!("{}: {error}", directory.display()));
+            for entry in std::fs::read_dir(directory).map_err(fault)? {
+                let path = entry.map_err(fault)?.path();
+                if path.extension().is_some_and(|extension| extension == "key") {
+                    paths.push(path);
+                }
+            }
+        }
+        paths.sort();
+        let keys = key_file::load_all(&paths)?;
+        if keys.is_empty() && !self.dry_run {
+            return Err(
+                Failure::usage("no signing key was given").hint("add --payer-key FILE or --key-directory DIRECTORY")
+            );
+        }
+        Ok(keys)
+    }
+}

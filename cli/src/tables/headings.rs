@@ -1,0 +1,175 @@
+//! Finding the header row below any title, recognising its headings, and telling data rows from the rest.
+
+use super::formulas::unguard;
+use super::numbers::currency_code;
+use super::rows::Row;
+use super::{ROWS_MAX, Table, too_many_rows};
+use syndic_iso20022::Decimal;
+
+/// The header row is among so many rows from the top.
+const TITLE_ROWS_MAX: usize = 50;
+/// The columns that a file of skipped rows has before the others. Its cells are guarded against formulas.
+pub(crate) const SKIPPED_HEADINGS: [&str; 3] = ["bad_line", "bad_column", "bad_reason"];
+const TOTAL_WORDS: [&str; 14] = [
+    "total",
+    "totals",
+    "grandtotal",
+    "subtotal",
+    "totalamount",
+    "sum",
+    "summe",
+    "gesamt",
+    "celkem",
+    "合计",
+    "总计",
+    "小计",
+    "总额",
+    "合计金额",
+];
+
+/// A heading in lower case, without punctuation, spaces and what it has in brackets.
+pub(crate) fn folded(heading: &str) -> String {
+    let name = heading.split(['(', '（', '[']).next().unwrap_or_default();
+    name.chars().filter(|character| character.is_alphanumeric()).flat_map(char::to_lowercase).collect()
+}
+
+/// The currency in a heading such as `Amount (EUR)`, `Amount EUR` or `金额（元）`, and the heading without it.
+pub(crate) fn currency_in(heading: &str) -> Option<(&str, &str)> {
+    let (name, last) =
+        heading.trim().trim_end_matches([')', '）', ']']).rsplit_once(['(', '（', '[', ' ', '_', '/'])?;
+    let code = currency_code(last.trim());
+    // In `NET PAY` the last word is no currency.
+    let stands_out =
+        name.to_uppercase() != name || !name.is_ascii() || heading.contains(['(', '[']) || name == "AMOUNT";
+    (code.len() == 3 && code.bytes().all(|byte| byte.is_ascii_uppercase()) && stands_out).then_some((code, name))
+}
+
+/// A table and its header row.
+pub(crate) struct Headed<'a> {
+    pub(crate) table: Box<dyn Table + 'a>,
+    pub(crate) headings: Row,
+    /// How many rows above it have text.
+    pub(crate) titles: usize,
+}
+
+/// The table and the row with the highest score, the first of equals. Two sheets that both have a row with at least the score
+/// `enough` are an error.
+pub(crate) fn best<'a>(
+    tables: Vec<Box<dyn Table + 'a>>,
+    enough: usize,
+    score: impl Fn(&Row) -> usize,
+) -> Result<Headed<'a>, String> {
+    let (mut best, mut error) = (None::<(usize, Headed<'a>)>, None);
+    for table in tables {
+        let mut rows = Vec::new();
+        let read = table.each_row(&mut |row| {
+            rows.extend(Some(row).filter(|row| !row.is_blank()));
+            rows.len() < TITLE_ROWS_MAX
+        });
+        error = error.or(read.err());
+        let scored = rows.into_iter().enumerate().map(|(titles, row)| (score(&row), titles, row));
+        let Some((score, titles, headings)) = scored.rev().max_by_key(|(score, ..)| *score) else { continue };
+        if let (Some((first, earlier)), Some(name)) = (&best, table.sheet())
+            && score.min(*first) >= enough
+        {
+            let earlier = earlier.table.sheet().unwrap_or_default();
+            return Err(format!("the sheets {earlier:?} and {name:?} both have such columns: choose one with --sheet"));
+        }
+        if best.as_ref().is_none_or(|(first, _)| score > *first) {
+            best = Some((score, Headed { table, headings, titles }));
+        }
+    }
+    best.map(|(_, headed)| headed)
+        .ok_or_else(|| error.unwrap_or_else(|| "the file is empty: it needs a header row".to_owned()))
+}
+
+/// The place of the heading that has the first of some names, separated by spaces.
+pub(crate) fn place_among(headings: &Row, names: &str) -> Option<usize> {
+    let names_of = |cell: &String| [Some(folded(cell)), currency_in(cell).map(|(_, name)| folded(name))];
+    let found: Vec<_> = headings.cells.iter().map(names_of).collect();
+    names
+        .split_whitespace()
+        .find_map(|name| found.iter().position(|heading| heading.iter().flatten().any(|own| own == name)))
+}
+
+impl Headed<'_> {
+    /// The number of columns, without empty headings at the end.
+    pub(crate) fn width(&self) -> usize {
+        self.headings.cells.iter().rposition(|cell| !cell.trim().is_empty()).map_or(0, |last| last + 1)
+    }
+
+    /// Gives each row below the header, except empty rows and repeats of the header. A sheet's rows get all their cells.
+    pub(crate) fn each_row(&self, mut each: impl FnMut(Row) -> Result<(), String>) -> Result<(), String> {
+        let is_guarded = self.headings.cells.iter().any(|heading| SKIPPED_HEADINGS.contains(&heading.as_str()));
+        let (mut result, mut count) = (Ok(()), 0);
+        self.table.each_row(&mut |mut row| {
+            if row.line <= self.headings.line || row.is_blank() || row.cells == self.headings.cells {
+                return true;
+            }
+            if is_guarded {
+                row.cells.iter_mut().for_each(|cell| *cell = unguard(cell).to_owned());
+            }
+            if self.table.sheet().is_some() {
+                row.cells.resize(self.headings.cells.len(), String::new());
+            }
+            count += 1;
+            result = if count > ROWS_MAX { Err(too_many_rows()) } else { each(row) };
+            result.is_ok()
+        })?;
+        result
+    }
+}
+
+/// Checks the total rows of a table against the amounts above them.
+#[derive(Debug, Default)]
+pub(crate) struct Totals {
+    all: Decimal,
+    since_last: Decimal,
+    /// Whether an amount could not be read, so that no sum is known.
+    is_incomplete: bool,
+    /// The line of the last total that was confirmed.
+    pub(crate) confirmed: Option<usize>,
+}
+
+impl Totals {
+    /// Whether a row is a total: it has a word for that or nothing but amounts, and nothing in the columns that only data rows fill.
+    pub(crate) fn is_total(row: &Row, amounts: &[usize], data: &[usize]) -> bool {
+        let is_word =
+            |cell: &str| TOTAL_WORDS.contains(&folded(cell.split([':', '：']).next().unwrap_or_default()).as_str());
+        // A spreadsheet's AutoSum also adds up account numbers.
+        let is_sum = |place| {
+            amounts.contains(&place)
+                || row.cell(place).chars().all(|letter| letter.is_ascii_digit() || ".,".contains(letter))
+        };
+        let is_auto_sum = is_word(row.cell(0)) && (1..row.cells.len()).all(is_sum);
+        if !is_auto_sum && !data.iter().all(|place| row.cell(*place).is_empty() || is_word(row.cell(*place))) {
+            return false;
+        }
+        let mut others = (0..row.cells.len())
+            .filter(|place| !amounts.contains(place))
+            .map(|place| row.cell(place))
+            .filter(|cell| !cell.is_empty());
+        others.next().is_none_or(|first| is_word(first) || first.split_whitespace().next().is_some_and(is_word))
+    }
+
+    pub(crate) fn add(&mut self, amount: Option<Decimal>) {
+        self.is_incomplete |= amount.is_none();
+        self.all += amount.unwrap_or_default();
+        self.since_last += amount.unwrap_or_default();
+    }
+
+    /// Requires a total to be the sum of all rows above it, or of those since the last total.
+    pub(crate) fn check(&mut self, line: usize, total: Decimal) -> Result<(), String> {
+        if self.is_incomplete {
+            return Ok(());
+        }
+        if total != self.all && total != self.since_last {
+            return Err(format!(
+                "line {line}: the control sum in the total row is {total:.2}, but the amounts add up to {:.2}",
+                self.all
+            ));
+        }
+        (self.since_last, self.confirmed) = (Decimal::ZERO, Some(line));
+        Ok(())
+    }
+}

@@ -1,0 +1,184 @@
+//! Walking through a message: the path, text and line of each element below `Document`.
+
+use crate::decimal::Decimal;
+use quick_xml::escape::resolve_predefined_entity;
+use quick_xml::events::{BytesStart, Event};
+use quick_xml::{Reader, XmlVersion};
+use std::io::BufRead;
+
+/// How deep elements may be nested.
+const DEPTH_MAX: usize = 64;
+/// The longest text, tag or comment, in bytes.
+const PIECE_BYTES_MAX: u64 = 1024 * 1024;
+
+/// Why a message can't be read.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[error("line {line}: {reason}")]
+pub struct ReadError {
+    /// Where, from 1.
+    pub line: usize,
+    /// What is wrong.
+    pub reason: String,
+}
+
+/// An element that has ended.
+pub(crate) struct Element<'a> {
+    /// The message's name and version, such as `pain.001.001.09`.
+    pub(crate) message: &'a str,
+    /// The local names below the message's root element, joined by `/`.
+    pub(crate) path: &'a str,
+    /// Its text, without white space around it.
+    pub(crate) text: &'a str,
+    /// The last `Ccy` attribute.
+    pub(crate) currency: &'a str,
+    /// The line on which it begins.
+    pub(crate) line: usize,
+}
+
+impl Element<'_> {
+    pub(crate) fn fault(&self, reason: impl std::fmt::Display) -> ReadError {
+        let name = self.path.rsplit('/').next().unwrap_or_default();
+        ReadError {
+            line: self.line,
+            reason: format!("{name} {:?}: {reason}", self.text.chars().take(60).collect::<String>()),
+        }
+    }
+
+    pub(crate) fn decimal(&self) -> Result<Decimal, ReadError> {
+        self.text.parse().map_err(|reason| self.fault(reason))
+    }
+}
+
+/// The name and version of the message in an XML file, such as `pain.001.001.09`.
+///
+/// # Errors
+/// The file has no ISO 20022 message.
+pub fn message_of(input: impl BufRead) -> Result<String, ReadError> {
+    walk(input, |_| Ok(false))
+}
+
+/// The message that a namespace names: `urn:iso:std:iso:20022:tech:xsd:pain.001.001.09`, or `…/pain.001.001.03.ch.02.xsd`.
+fn named_by(namespace: &str) -> Option<&str> {
+    let name = namespace.rsplit([':', '/']).next()?.trim_end_matches(".xsd");
+    let mut parts = name.split('.');
+    let is_area = parts.next()?.len() == 4;
+    (is_area && parts.take(3).filter(|part| part.parse::<u16>().is_ok()).count() == 3).then_some(name)
+}
+
+#[derive(Default)]
+struct Walker {
+    /// For each open element, the length of the path before it, and its line.
+    open: Vec<(usize, usize)>,
+    /// The depth of the `Document` that is open.
+    document: Option<usize>,
+    /// The last message that a namespace named, and that of the `Document`.
+    named: String,
+    message: String,
+    path: String,
+    text: String,
+    currency: String,
+}
+
+impl Walker {
+    fn start(&mut self, tag: &BytesStart<'_>, line: usize) -> Result<(), String> {
+        if self.open.len() >= DEPTH_MAX {
+            return Err(format!("elements are nested more than {DEPTH_MAX} deep"));
+        }
+        for attribute in tag.attributes() {
+            let attribute = attribute.map_err(|error| error.to_string())?;
+            let key: &str = attribute.key.as_ref();
+            let value = attribute.normalized_value(XmlVersion::Implicit1_0).map_err(|error| error.to_string())?;
+            if key == "Ccy" {
+                value.trim().clone_into(&mut self.currency);
+            } else if let Some(name) =
+                named_by(&value).filter(|name| key.starts_with("xmlns") && !name.starts_with("head"))
+            {
+                name.clone_into(&mut self.named);
+            }
+        }
+        self.open.push((self.path.len(), line));
+        self.text.clear();
+        let name = tag.local_name();
+        let name: &str = name.as_ref();
+        match self.document {
+            Some(depth) if self.open.len() > depth + 1 => self.path.extend(["/", name]),
+            None if name == "Document" && !self.message.is_empty() => {
+                return Err("the file has a second message: put each into a file of its own".to_owned());
+            }
+            None if name == "Document" && self.named.is_empty() => {
+                return Err("the Document element has no ISO 20022 namespace".to_owned());
+            }
+            None if name == "Document" => (self.document, self.message) = (Some(self.open.len()), self.named.clone()),
+            Some(_) | None => {}
+        }
+        Ok(())
+    }
+
+    fn end(&mut self, visit: &mut impl FnMut(&Element<'_>) -> Result<bool, ReadError>) -> Result<bool, ReadError> {
+        self.document.take_if(|depth| *depth == self.open.len());
+        let (length, line) = self.open.pop().unwrap_or_default();
+        let goes_on = match self.path.strip_prefix('/') {
+            Some(path) => visit(&Element {
+                message: &self.message,
+                path,
+                text: self.text.trim(),
+                currency: &self.currency,
+                line,
+            })?,
+            None => true,
+        };
+        self.path.truncate(length);
+        self.text.clear();
+        Ok(goes_on)
+    }
+
+    fn append(&mut self, text: &str) -> Result<(), String> {
+        self.text.push_str(text);
+        if self.text.len() as u64 > PIECE_BYTES_MAX { Err("a text is longer than 1 MiB".to_owned()) } else { Ok(()) }
+    }
+}
+
+/// Visits each element when it ends, for as long as `visit` says so; gives the message's name.
+pub(crate) fn walk(
+    input: impl BufRead,
+    mut visit: impl FnMut(&Element<'_>) -> Result<bool, ReadError>,
+) -> Result<String, ReadError> {
+    let mut reader = Reader::from_reader(input.take(PIECE_BYTES_MAX));
+    reader.config_mut().expand_empty_elements = true;
+    let (mut walker, mut buffer, mut line) = (Walker::default(), Vec::new(), 1);
+    loop {
+        buffer.clear();
+        reader.get_mut().set_limit(PIECE_BYTES_MAX);
+        let (event, fault) = (reader.read_event_into(&mut buffer), |reason: String| ReadError { line, reason });
+        if reader.get_ref().limit() == 0 {
+            return Err(fault("a text, tag or comment is longer than 1 MiB".to_owned()));
+        }
+        match event.map_err(|error| fault(format!("invalid XML: {error}")))? {
+            Event::Start(tag) => walker.start(&tag, line).map_err(fault)?,
+            Event::End(_) if !walker.end(&mut visit)? => return Ok(walker.message),
+            Event::Text(text) => walker.append(&text.xml10_content()).map_err(fault)?,
+            Event::CData(text) => walker.append(&text.xml10_content()).map_err(fault)?,
+            Event::GeneralRef(name) => {
+                let character = name.resolve_char_ref().ok().flatten().map(String::from);
+                let name = name.xml10_content();
+                let text = character.as_deref().or_else(|| resolve_predefined_entity(&name));
+                walker
+                    .append(text.ok_or_else(|| fault(format!("the entity &{name}; is not allowed")))?)
+                    .map_err(fault)?;
+            }
+            Event::DocType(_) => return Err(fault("a DOCTYPE is not allowed in an ISO 20022 message".to_owned())),
+            Event::Eof if !walker.open.is_empty() => {
+                return Err(fault("the file is cut off: it ends inside an element".to_owned()));
+            }
+            Event::Eof if walker.message.is_empty() => {
+                return Err(ReadError {
+                    line: 1,
+                    reason: "this XML file has no ISO 20022 Document element".to_owned(),
+                });
+            }
+            Event::Eof => return Ok(walker.message),
+            _ => {}
+        }
+        line += buffer.iter().filter(|byte| **byte == b'\n').count();
+    }
+}
