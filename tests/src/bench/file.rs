@@ -6,10 +6,13 @@ use super::cases::{ACCOUNTS, Extent, Running};
 use super::load::Payees;
 use super::meters;
 use super::report::{Report, rounded};
+use crate::network::processes::Network;
 use serde_json::{Value, json};
 use std::fmt::Write;
+use std::fs::File;
 use std::path::Path;
-use std::time::Instant;
+use std::process::Stdio;
+use std::time::{Duration, Instant};
 
 const LAYOUT: &str = r#"
 delimiter = ";"
@@ -26,47 +29,103 @@ asset_column = "asset"
 column = "order_id"
 "#;
 
-/// Pays a file, and reports how many orders a second were paid.
+/// The large file has this many times the orders of the first one.
+const LARGE_FACTOR: u32 = 10;
+
+/// What one run of the command line took.
+struct Measured {
+    answer: Value,
+    seconds: f64,
+    peak_megabytes: u64,
+}
+
+/// Pays a file of one payer beside single transfers, then a large one, which is also reconciled, and then a file of many payers.
 ///
 /// # Panics
-/// An order is not paid.
+/// An order is not paid, or the books do not match the ledger.
 pub fn pay(extent: &Extent, report: &mut Report) {
-    let running = Running::start(4, ACCOUNTS, Payees::Everybody);
-    let network = &running.founded.network;
+    let mut running = Running::start(4, ACCOUNTS, Payees::Everybody);
+    let transfers_per_second = running.rate(extent.transfers, Payees::Everybody).per_second;
+    let (network, accounts) = (&running.founded.network, &running.founded.accounts);
     std::fs::write(network.path("layout.toml"), LAYOUT).unwrap();
-    std::fs::write(network.path("orders.csv"), orders(&running.founded.accounts, extent.orders)).unwrap();
-    write_keys(&running.founded.accounts, &network.path("keys"));
+    write_keys(accounts, &network.path("keys"));
+    let payroll = |payer: u32| move |number: u32| (payer, 2 + number % (ACCOUNTS - 2));
+
     let used = meters::Used::by_all(&network.nodes).cpu_seconds;
-    let begun = Instant::now();
-    let (file, layout, keys) =
-        (network.argument("orders.csv"), network.argument("layout.toml"), network.argument("keys"));
-    let arguments = ["--json", "pay-file", &file, "--layout", &layout, "--run", "bench", "--key-directory", &keys];
-    let paid = network.syndic(&arguments).done().json();
-    let seconds = begun.elapsed().as_secs_f64();
+    let signed = pay_file(network, accounts, "signed", extent.orders, payroll(0));
     let cpu = meters::Used::by_all(&network.nodes).cpu_seconds - used;
-    assert_eq!(paid.get("paid").and_then(Value::as_u64), Some(u64::from(extent.orders)), "{paid}");
-    let per_second = f64::from(extent.orders) / seconds;
-    eprintln!("  {} orders in {seconds:.1} s: {per_second:.0}/s", extent.orders);
+    let per_second = f64::from(extent.orders) / signed.seconds;
+
+    let count = extent.orders * LARGE_FACTOR;
+    let large = pay_file(network, accounts, "large", count, payroll(1));
+    let (books, account) = (network.argument("large.csv"), accounts.id(1).to_string());
+    let reconcile = ["reconcile", &books, "--account", &account, "--only", "debits", "--column", "order=order_id"];
+    let reconciled = measure(network, &reconcile);
+    assert_eq!(reconciled.answer.get("matched"), Some(&json!(count)), "{}", reconciled.answer);
+    eprintln!("  reconciled in {:.1} s with {} MB", reconciled.seconds, reconciled.peak_megabytes);
+
+    let many = pay_file(network, accounts, "many", extent.orders, |number| (number, number + 1));
     report.set(
         "file",
         json!({
             "orders": extent.orders,
-            "seconds": rounded(seconds, 1),
+            "seconds": rounded(signed.seconds, 1),
             "orders_per_second": per_second.round(),
+            "transfers_per_second": transfers_per_second.round(),
+            "ratio": rounded(per_second / transfers_per_second, 2),
             "ceiling_per_second": running.ceiling.per_second.round(),
             "ceiling_ratio": rounded(per_second / running.ceiling.per_second, 3),
             "cpu_seconds_per_thousand": rounded(cpu * 1000.0 / f64::from(extent.orders), 3),
+            "many_payers_per_second": (f64::from(extent.orders) / many.seconds).round(),
+            "large": {
+                "orders": count,
+                "pay_seconds": rounded(large.seconds, 1),
+                "time_per_order_ratio": rounded(large.seconds / signed.seconds / f64::from(LARGE_FACTOR), 2),
+                "reconcile_seconds": rounded(reconciled.seconds, 1),
+                "client_peak_rss_mb": large.peak_megabytes.max(reconciled.peak_megabytes),
+            },
         }),
     );
 }
 
-fn orders(accounts: &Accounts, count: u32) -> String {
+/// Writes and pays a file. `parties` gives the places of an order's payer and payee.
+fn pay_file(
+    network: &Network,
+    accounts: &Accounts,
+    run: &str,
+    count: u32,
+    parties: impl Fn(u32) -> (u32, u32),
+) -> Measured {
     let mut text = "order_id;bank_from;account_from;bank_to;account_to;amount;asset\n".to_owned();
     for number in 0..count {
-        let (from, to) = (accounts.id(number), accounts.id(number + 1));
+        let (from, to) = parties(number);
+        let (from, to) = (accounts.id(from), accounts.id(to));
         writeln!(text, "{number};{};{from};{};{to};0.01;{ASSET}", from.institution, to.institution).unwrap();
     }
-    text
+    let [file, layout, keys] = [&format!("{run}.csv"), "layout.toml", "keys"].map(|name| network.argument(name));
+    std::fs::write(&file, text).unwrap();
+    let paid = measure(network, &["pay-file", &file, "--layout", &layout, "--run", run, "--key-directory", &keys]);
+    assert_eq!(paid.answer.get("paid"), Some(&json!(count)), "{}", paid.answer);
+    let Measured { seconds, peak_megabytes, .. } = paid;
+    eprintln!(
+        "  {run}: {count} orders in {seconds:.1} s: {:.0}/s with {peak_megabytes} MB",
+        f64::from(count) / seconds
+    );
+    paid
+}
+
+fn measure(network: &Network, arguments: &[&str]) -> Measured {
+    let [out, err] = ["answer.json", "messages.txt"].map(|name| network.path(name));
+    let mut command = network.command(&[&["--json"], arguments].concat());
+    command.stdin(Stdio::null()).stdout(File::create(&out).unwrap()).stderr(File::create(&err).unwrap());
+    let (begun, mut child, mut peak_megabytes) = (Instant::now(), command.spawn().unwrap(), 0);
+    while child.try_wait().unwrap().is_none() {
+        peak_megabytes = peak_megabytes.max(meters::peak_memory_of(child.id()));
+        std::thread::sleep(Duration::from_millis(10));
+    }
+    let seconds = begun.elapsed().as_secs_f64();
+    assert!(child.wait().unwrap().success(), "{}", std::fs::read_to_string(err).unwrap());
+    Measured { answer: serde_json::from_slice(&std::fs::read(out).unwrap()).unwrap(), seconds, peak_megabytes }
 }
 
 /// The keys of all accounts, as unprotected key files.

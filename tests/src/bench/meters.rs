@@ -56,9 +56,16 @@ pub fn present_memory(nodes: &[Node]) -> u64 {
 }
 
 fn memory(nodes: &[Node], name: &str) -> u64 {
-    let of = |process| std::fs::read_to_string(format!("/proc/{process}/status")).unwrap_or_default();
-    let kilobytes = nodes.iter().filter_map(Node::process_id).map(|process| field(&of(process), name));
-    kilobytes.max().unwrap_or_default() / 1024
+    nodes.iter().filter_map(Node::process_id).map(|process| memory_of(process, name)).max().unwrap_or_default()
+}
+
+/// The most memory that a running process has had, in megabytes.
+pub fn peak_memory_of(process: u32) -> u64 {
+    memory_of(process, "VmHWM:")
+}
+
+fn memory_of(process: u32, name: &str) -> u64 {
+    field(&std::fs::read_to_string(format!("/proc/{process}/status")).unwrap_or_default(), name) / 1024
 }
 
 fn field(text: &str, name: &str) -> u64 {

@@ -64,6 +64,29 @@ const LAYOUT: &str = "delimiter = \";\"\nquote = '\"'\nencoding = \"utf-8\"\ndec
 const ORDERS: &str =
     "id;payer;bank;payee;amount;text\n1;17;YZ;87144583;2452.00;SIPO\n\"2\";18;AB;1;0.01;\"a;\"\"b\"\"\nc\"\n";
 const CSV_WORDS: &[&str] = &[";", "\"", "\"\"", "\n", "\r\n", "0", "-1", "1,5", "YZ", "\u{feff}", "\0", "   ", "=1+1"];
+const XML_WORDS: &[&str] = &[
+    "<",
+    ">",
+    "</",
+    "/>",
+    "&amp;",
+    "&#0;",
+    "&x;",
+    "<![CDATA[",
+    "]]>",
+    "<!DOCTYPE a>",
+    "<!--",
+    "-1",
+    "9999999999999999999",
+    "<Ntry>",
+];
+const INITIATION: &str = "<Document xmlns=\"urn:iso:std:iso:20022:tech:xsd:pain.001.001.03\"><CstmrCdtTrfInitn><GrpHdr>\
+    <MsgId>M</MsgId><NbOfTxs>1</NbOfTxs><CtrlSum>1.5</CtrlSum></GrpHdr><PmtInf><PmtInfId>B</PmtInfId><DbtrAcct><Id>\
+    <IBAN>CH93</IBAN></Id></DbtrAcct><CdtTrfTxInf><PmtId><EndToEndId>E</EndToEndId></PmtId><Amt>\
+    <InstdAmt Ccy=\"EUR\">1.5</InstdAmt></Amt></CdtTrfTxInf></PmtInf></CstmrCdtTrfInitn></Document>";
+const STATEMENT: &str = "<Document xmlns=\"urn:iso:std:iso:20022:tech:xsd:camt.053.001.08\"><BkToCstmrStmt><Stmt><Ntry>\
+    <Amt Ccy=\"EUR\">1.5</Amt><CdtDbtInd>DBIT</CdtDbtInd><BookgDt><Dt>2026-12-01</Dt></BookgDt><NtryDtls><TxDtls><Refs>\
+    <EndToEndId>E</EndToEndId></Refs></TxDtls></NtryDtls></Ntry></Stmt></BkToCstmrStmt></Document>";
 const JOURNAL: &str = "{\"format\":\"syndic pay-file journal 1\",\"chain\":\"c\",\"run\":\"r\"}\n\
     {\"order\":\"1\",\"payer\":\"CB17-1\",\"row\":\"00\",\"transaction\":\"t\"}\n";
 const CONFIG: &str = "institution = \"YZ\"\ngenesis = \"g.json\"\ndata = \"d\"\nnode_key = \"k\"\nlisten = \"0.0.0.0:7000\"\n\
@@ -124,6 +147,9 @@ pub(super) fn targets() -> Vec<Target> {
         Target::of_text("file_pay_layout_and_orders", &[&format!("{LAYOUT}\0{ORDERS}")], TOML_WORDS, |text| {
             let (layout, orders) = text.split_once('\0').unwrap_or((text, ORDERS));
             OrderFiles::of(layout).is_some_and(|files| files.read(orders.as_bytes()).is_some())
+        }),
+        Target::of_text("file_iso_20022", &[INITIATION, STATEMENT], XML_WORDS, |text| {
+            decoders::iso_20022(text.as_bytes())
         }),
         Target::of_text("file_pay_journal", &[JOURNAL], JSON_WORDS, |text| {
             decoders::journal(text, "c", "r").is_some_and(|orders| orders > 0)

@@ -7,6 +7,14 @@ mod access {
     mod tls;
 }
 
+mod back_office {
+    mod debits;
+    mod files;
+    mod office;
+    mod payouts;
+    mod statements;
+}
+
 mod byzantine {
     mod api;
     mod catching_up;

@@ -90,6 +90,18 @@ fn the_configuration_reference_lists_every_key() {
 }
 
 #[test]
+fn every_refusal_that_has_an_iso_reason_code_exists() {
+    let codes: BTreeSet<&str> = RefusalReason::codes()
+        .iter()
+        .map(|kind| kind.code)
+        .chain([syndic_types::families::payment::Failure::NotAllowed.code()])
+        .collect();
+    for refusal in syndic_iso20022::reasons::REASONS.iter().flat_map(|(_, refusals)| *refusals) {
+        assert!(codes.contains(refusal), "{refusal}");
+    }
+}
+
+#[test]
 fn the_refusal_reference_lists_every_code() {
     let mut page = format!(
         "# Refusal codes\n\n{GENERATED}\n\nA receipt of a refused transaction carries one of these codes. Codes are \

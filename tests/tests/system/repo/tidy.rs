@@ -18,10 +18,14 @@ const IMPORTS: &[(&str, &[&str])] = &[
     ("web", &[]),
     ("api", &["types", "consensus", "ledger", "storage", "network", "api-schema", "node-core", "web"]),
     ("node", &["types", "consensus", "ledger", "storage", "network", "api-schema", "client", "node-core", "api"]),
-    ("cli", &["types", "client"]),
+    ("iso20022", &[]),
+    ("cli", &["types", "client", "iso20022"]),
     ("sim", &["types", "consensus", "ledger"]),
     ("testkit", &[]),
-    ("tests", &["types", "consensus", "ledger", "storage", "network", "client", "node", "cli", "sim", "testkit"]),
+    (
+        "tests",
+        &["types", "consensus", "ledger", "storage", "network", "client", "node", "iso20022", "cli", "sim", "testkit"],
+    ),
 ];
 
 /// Files longer than this have a second subject. The list only shrinks.

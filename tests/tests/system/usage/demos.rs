@@ -104,3 +104,61 @@ fn two_phase_orders_are_paid_once_despite_lost_messages_and_a_killed_coordinator
     assert_eq!(report["late_reserves_refused"], report["faults"]["reserve.delay"], "{report}");
     assert_eq!(report["is_sound"], true, "{report}");
 }
+
+fn check_payroll(environment: &str) {
+    let report = demo(&Shell::in_checkout(), environment, "payroll --json").json();
+    assert_eq!([&report["paid"], &report["paid_in_second_run"]], [80, 0], "{report}");
+    assert_eq!(report["outside_reader"]["debits"], report["total"], "{report}");
+    assert_eq!(report["validated"].as_array().unwrap().len(), 3, "{report}");
+}
+
+#[test]
+fn an_outside_librarys_payroll_is_paid_and_its_reports_match_the_schemas() {
+    check_payroll(WITHOUT_DATA);
+}
+
+#[test]
+#[ignore = "needs data"]
+fn the_payroll_reports_match_the_published_schemas() {
+    check_payroll(&with_data());
+}
+
+fn check_debits(environment: &str, loans: u32) {
+    let report = demo(&Shell::in_checkout(), environment, "debits --json").json();
+    assert_eq!(report["loans"], loans, "{report}");
+    for month in ["2024-01", "2024-02", "2024-03"] {
+        let totals = &report["totals"][month];
+        assert!(totals["ledger"].is_string() && totals["ledger"] == totals["file"], "{report}");
+    }
+    for reason in ["mandate_collection_limit", "mandate_count_limit", "mandate_revoked"] {
+        assert!(report["refused"][reason].as_u64().unwrap() > 0, "{report}");
+    }
+}
+
+#[test]
+fn generated_loans_are_collected_by_mandate() {
+    check_debits(WITHOUT_DATA, 100);
+}
+
+#[test]
+#[ignore = "needs data"]
+fn a_real_banks_loans_are_collected_by_mandate() {
+    check_debits(&with_data(), 512);
+}
+
+fn check_reconciliation(environment: &str, orders: u32) {
+    let report = demo(&Shell::in_checkout(), environment, "reconcile --json").json();
+    assert_eq!([&report["paid"], &report["clean"]["breaks"]], [orders, 0], "{report}");
+    assert!(report["planted"].is_object() && report["found"] == report["planted"], "{report}");
+}
+
+#[test]
+fn exactly_the_breaks_planted_in_generated_books_are_found() {
+    check_reconciliation(WITHOUT_DATA, 1000);
+}
+
+#[test]
+#[ignore = "needs data"]
+fn exactly_the_breaks_planted_in_a_real_banks_books_are_found() {
+    check_reconciliation(&with_data(), 5177);
+}

@@ -68,6 +68,21 @@ fn the_examples_of_the_guide_to_signing_work() {
 }
 
 #[test]
+fn the_examples_of_the_guide_to_payment_files_work() {
+    assert!(follow("docs/integrate/payment-files.md").contains("true: payout line"));
+}
+
+#[test]
+fn the_examples_of_the_guide_to_statements_work() {
+    assert!(follow("docs/integrate/statements.md").contains("true: statement"));
+}
+
+#[test]
+fn the_examples_of_the_guide_to_direct_debits_work() {
+    assert!(follow("docs/integrate/direct-debits.md").contains("returns 20.00 DEM"));
+}
+
+#[test]
 fn the_files_that_the_readme_names_exist() {
     let text = std::fs::read_to_string(checkout().join("README.md")).unwrap();
     let named = text

@@ -1,0 +1,70 @@
+//! Direct debits and standing orders on a running network.
+#![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't run a command has failed")]
+
+use super::office::{EMPLOYER, Office, STAFF};
+use syndic_tests::network::processes::until;
+
+const IBANS: [&str; 2] = ["DE89370400440532013000", "DE87200500001234567890"];
+
+/// A pain.008 with collections by end-to-end id, mandate and amount.
+fn message(collections: &[(&str, &str, &str)]) -> String {
+    let [payer, creditor] = IBANS.map(|iban| format!("<Id><IBAN>{iban}</IBAN></Id>"));
+    let items = collections.iter().map(|(id, mandate, amount)| {
+        format!(
+            "<DrctDbtTxInf><PmtId><EndToEndId>{id}</EndToEndId></PmtId><InstdAmt Ccy=\"EUR\">{amount}</InstdAmt>\
+             <DrctDbtTx><MndtRltdInf><MndtId>{mandate}</MndtId></MndtRltdInf></DrctDbtTx><Dbtr><Nm>Private Name</Nm></Dbtr>\
+             <DbtrAcct>{payer}</DbtrAcct></DrctDbtTxInf>"
+        )
+    });
+    format!(
+        "<Document xmlns=\"urn:iso:std:iso:20022:tech:xsd:pain.008.001.08\"><CstmrDrctDbtInitn><GrpHdr><MsgId>M1</MsgId>\
+         <NbOfTxs>{}</NbOfTxs></GrpHdr><PmtInf><PmtInfId>B1</PmtInfId><CdtrAcct>{creditor}</CdtrAcct>{}</PmtInf>\
+         </CstmrDrctDbtInitn></Document>",
+        collections.len(),
+        items.collect::<String>()
+    )
+}
+
+#[test]
+fn a_pain_008_is_collected_once_within_its_mandates_and_refunded() {
+    let office = Office::open();
+    let parties = format!("--payer {EMPLOYER} --creditor {}", STAFF[0]);
+    let collections = [("D1", "gas", "8.00"), ("D2", "water", "10.01"), ("D3", "gone", "1.00"), ("D4", "none", "1.00")];
+    office.write("debits.xml", &message(&collections));
+    let collect = "syndic mandate collect-file debits.xml $BOB --json";
+    office.refused(collect, "no account has registered the IBAN");
+    let setup = format!(
+        "syndic alias add $EMPLOYER {} $AB; syndic alias add {} {} $CD
+         for name in gas water gone; do syndic mandate grant $name {parties} --asset EUR --max-each 10 $ALICE; done
+         syndic mandate revoke gone {parties} $ALICE",
+        IBANS[0], STAFF[0], IBANS[1]
+    );
+    office.run(&setup).done();
+    office.refused(&format!("syndic mandate grant own {parties} --asset EUR --max-each 10 $BOB"), EMPLOYER);
+
+    let collected = office.run(collect).json();
+    assert_eq!([&collected["paid"], &collected["refused"]], [1, 3], "{collected}");
+    let report = office.read("debits.xml.M1.pain.002.xml");
+    assert_eq!(["<Cd>AM02</Cd>", "<Cd>MD01</Cd>"].map(|code| report.matches(code).count()), [1, 2], "{report}");
+    assert_eq!(office.run(collect).json()["paid_before"], 1);
+    assert_eq!(office.received(), [800, 0]);
+    assert!(!office.run("syndic history $EMPLOYER --json").done().out.contains("Private Name"));
+
+    let payment = office.payment("D1");
+    office.run(&format!("syndic mandate refund gas {payment} {parties} $ALICE")).done();
+    assert_ne!(office.run(&format!("syndic return {payment} $BOB")).status, 0);
+    assert_eq!(office.available(EMPLOYER), 100_000);
+    office.audit();
+}
+
+#[test]
+fn nodes_run_a_standing_order_when_it_is_due() {
+    let office = Office::open();
+    office.run(&format!("syndic standing-order create rent 7 EUR --from $EMPLOYER --to {} $ALICE", STAFF[1])).done();
+    until(std::time::Duration::from_secs(60), || (office.received() == [0, 700]).then_some(())).unwrap();
+    let list = "syndic standing-order list $EMPLOYER --json";
+    assert_eq!(office.json(list)["standing_orders"][0]["next_sequence"], 2);
+    office.run("syndic standing-order cancel rent --from $EMPLOYER $ALICE").done();
+    assert_eq!(office.json(list)["standing_orders"], serde_json::json!([]));
+    office.audit();
+}

@@ -1,0 +1,88 @@
+//! Files that are signed once: each line is paid at most once, and can be found, proven and returned.
+#![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't run a command has failed")]
+
+use super::office::{EMPLOYER, Office, STAFF};
+
+#[test]
+fn each_line_has_its_own_outcome_and_proof_and_is_paid_once_on_either_path() {
+    let office = Office::open();
+    office.salaries("three.csv", 3);
+    office.salaries("all.csv", 300);
+    office.salaries("again.csv", 3);
+    assert_eq!(office.json("$PAY three.csv --run dec")["paid"], 3);
+    let entries = office.audit();
+    let paid = office.json("$PAY all.csv --run dec");
+    assert_eq!([&paid["paid"], &paid["paid_before"]], [297, 3]);
+    assert!(office.audit() - entries < 297 + 20, "a line leaves one entry, and a chunk two");
+    assert_eq!(office.json("tail -2 all.csv >> again.csv; $PAY again.csv --run dec")["paid_before"], 5);
+    assert_eq!(office.received(), [1500, 1500]);
+
+    let payment = office.payment("E-200");
+    let verify = "syndic verify line.json --genesis net/genesis.json";
+    assert!(
+        office.run(&format!("syndic proof line {payment} > line.json; {verify}")).done().out.contains("order S200")
+    );
+    office.refused(&format!("sed -i s/S200/S201/ line.json; {verify}"), "false");
+
+    office.run(&format!("syndic account freeze {} --grade hold-all $CD", STAFF[1])).done();
+    let said = office.run("$PAY all.csv --run jan --status-report status.xml");
+    assert_eq!((said.status, &said.json()["paid"], &said.json()["refused"]), (1, &150.into(), &150.into()));
+    assert_eq!(office.read("status.xml").matches("<Cd>AC06</Cd>").count(), 150);
+    assert_eq!(office.available(EMPLOYER), 100_000 - 4500);
+    office.audit();
+}
+
+#[test]
+fn runs_that_are_killed_or_overlap_pay_each_order_once() {
+    let office = Office::open();
+    office.salaries("a.csv", 4000);
+    let interrupted = "cp a.csv b.csv; cp a.csv c.csv
+        $PAY a.csv --run dec --in-flight 63 & payer=$!
+        until syndic payments --end-to-end-id E-0 --json | grep -q payout; do kill -0 $payer; done
+        kill -9 $payer || true
+        $PAY b.csv --run dec & payer=$!
+        $PAY c.csv --run dec; wait $payer";
+    office.run(interrupted).done();
+    assert_eq!(office.json("$PAY a.csv --run dec")["paid_before"], 4000);
+    assert_eq!(office.received(), [20_000, 20_000]);
+    office.audit();
+}
+
+#[test]
+fn an_all_or_nothing_file_is_paid_whole_or_not_at_all() {
+    let office = Office::open();
+    office.salaries("a.csv", 2000);
+    office.run(&format!("syndic account freeze {} --grade hold-all $CD", STAFF[1])).done();
+    assert_eq!(office.run("$PAY a.csv --run dec --all-or-nothing").json()["refused"], 2000);
+    assert_eq!((office.available(EMPLOYER), office.available(STAFF[0])), (100_000, 0));
+    office.run(&format!("syndic account unfreeze {} $CD", STAFF[1])).done();
+
+    // The payer goes away after the first line was paid, and the nodes pay the others.
+    let interrupted = "$PAY a.csv --run dec --all-or-nothing --in-flight 63 & payer=$!
+        until syndic payments --end-to-end-id E-0 --json | grep -q payout; do kill -0 $payer; done
+        kill -9 $payer || true
+        timeout 120 bash -c 'until syndic payments --end-to-end-id E-1999 --json | grep -q payout; do sleep 1; done'";
+    office.run(interrupted).done();
+    assert_eq!(office.json("$PAY a.csv --run dec --all-or-nothing")["paid_before"], 2000);
+    assert_eq!((office.available(EMPLOYER), office.received()), (80_000, [10_000, 10_000]));
+    office.audit();
+}
+
+#[test]
+fn a_payee_returns_a_payment_at_most_once_in_full() {
+    let office = Office::open();
+    office.salaries("a.csv", 10);
+    office.run("$PAY a.csv --run dec").done();
+    let [first, second] = ["E-0", "E-2"].map(|id| office.payment(id));
+    office.run(&format!("syndic recall {first} --code DUPL $ALICE")).done();
+    assert_eq!(office.received(), [50, 50], "a recall only asks");
+    office.refused(&format!("syndic return {first} $ALICE"), STAFF[0]);
+    office.run(&format!("syndic return {first} 0.04 --code AC04 $BOB")).done();
+    office.refused(&format!("syndic return {first} 0.04 $BOB"), "return 1 of this payment was already made");
+    office.refused(&format!("syndic return {first} 0.07 --sequence 2 $BOB"), "0.06 EUR");
+    office.run(&format!("syndic return {first} 0.06 --sequence 2 $BOB; syndic refund {second} 0.10 $BOB")).done();
+    office.refused(&format!("syndic return {second} 0.01 --sequence 2 $BOB"), "exceeds");
+    assert_eq!(office.received(), [30, 50]);
+    assert_eq!(office.json("$PAY a.csv --run dec")["paid_before"], 10);
+    office.audit();
+}
