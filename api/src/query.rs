@@ -4,6 +4,7 @@ pub(crate) mod account_index;
 pub(crate) mod block_cache;
 pub(crate) mod bookings;
 pub(crate) mod content;
+mod debtors;
 pub(crate) mod leaders;
 pub(crate) mod outcome;
 pub(crate) mod pagination;
@@ -52,6 +53,7 @@ pub(crate) struct Api {
     pub(crate) waits: eviction::Places,
     pub(crate) validities: outcome::Validities,
     pub(crate) executed: block_cache::ExecutedBlocks,
+    debtors: debtors::Debtors,
     pub(crate) leaders: leaders::Leaders,
     pub(crate) accounts: account_index::AccountIndex,
     pub(crate) search: search::Search,
@@ -84,6 +86,7 @@ impl Api {
             waits: eviction::Places::default(),
             validities: outcome::Validities::default(),
             executed: block_cache::ExecutedBlocks::default(),
+            debtors: debtors::Debtors::default(),
             leaders: leaders::Leaders::default(),
             accounts: account_index::AccountIndex::default(),
             search: search::Search::default(),

@@ -31,6 +31,8 @@ use syndic_types::numbers::Timestamp;
 
 /// How many payers' orders are read at once.
 const PAYERS_AT_ONCE: usize = 16;
+/// How many of a payer's rows that equal an earlier row get a warning of their own.
+const TWINS_LISTED: usize = 10_000;
 
 /// What the comparison found. Each finding comes with the line of its order.
 #[derive(Debug, Default)]
@@ -41,6 +43,8 @@ pub(crate) struct Findings {
     pub(crate) warnings: Vec<(usize, String)>,
     /// How many orders were paid with the same id and content under each other run.
     other_runs: BTreeMap<String, usize>,
+    /// How many more rows equal an earlier one.
+    unlisted: usize,
     /// Why the comparison is incomplete.
     gap: Option<String>,
 }
@@ -89,6 +93,7 @@ impl Findings {
         for found in each {
             findings.stops.extend(found.stops);
             findings.warnings.extend(found.warnings);
+            findings.unlisted += found.unlisted;
             findings.gap = findings.gap.or(found.gap);
             found.other_runs.into_iter().for_each(|(run, count)| *findings.other_runs.entry(run).or_default() += count);
         }
@@ -105,7 +110,13 @@ impl Findings {
             1 => format!("an order with the same id and details was paid under run {run}"),
             _ => format!("{count} orders with the same ids and details were paid under run {run}"),
         });
-        runs.chain(self.gap.clone()).collect()
+        let unlisted = (self.unlisted > 0).then(|| {
+            format!(
+                "{} rows beyond those listed have the same payee, amount and texts as an earlier row",
+                self.unlisted
+            )
+        });
+        runs.chain(unlisted).chain(self.gap.clone()).collect()
     }
 }
 
@@ -195,7 +206,7 @@ impl<'a> Comparison<'a> {
         let pair = |(order, first): (&'a Order, &'a Order)| {
             [(order, first), (first, order)].into_iter().find(|(new, _)| is_new(new))
         };
-        let mut stopped = BTreeSet::new();
+        let (mut stopped, mut twins) = (BTreeSet::new(), Vec::new());
         for (new, other) in
             Index::of(&listed, |order| Some((fold(order.id.as_str()), money_of(order)))).repeats().filter_map(pair)
         {
@@ -211,9 +222,13 @@ impl<'a> Comparison<'a> {
                 .filter_map(pair)
         {
             if !stopped.contains(&new.line) {
-                found.warnings.push((new.line, format!("the same payee, amount and texts as on line {}", other.line)));
+                twins.push((new.line, other.line));
             }
         }
+        twins.sort_unstable();
+        found.unlisted = twins.len().saturating_sub(TWINS_LISTED);
+        let warning = |(line, other)| (line, format!("the same payee, amount and texts as on line {other}"));
+        found.warnings.extend(twins.into_iter().take(TWINS_LISTED).map(warning));
         Self { run, folded_run: fold(run), assets, new, listed, indexes: None, found }
     }
 

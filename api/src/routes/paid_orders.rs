@@ -75,8 +75,12 @@ impl Api {
             if last.replace(*height).is_some_and(|last| last != *height) && page.orders.len() >= ORDERS_PER_PAGE {
                 return Ok(PaidOrderPage { next: Some(height.saturating_add(1).to_string()), ..page });
             }
-            if self.executed_after(&mut reader.block, *height)?.block.timestamp < since {
+            let (time, was_debited) = self.was_debited(payer, *height, &mut reader.block)?;
+            if time < since {
                 return Ok(page);
+            }
+            if !was_debited {
+                continue;
             }
             match reader.orders_of(payer, *height, *position)? {
                 Some(orders) => page.orders.extend(orders.into_iter().rev()),

@@ -177,6 +177,8 @@ impl Holder {
 /// Reads an account; one without check digits gets them.
 pub(crate) fn new_account(text: &str) -> Result<AccountId, Failure> {
     let short = text.split_once('-').and_then(|(code, number)| {
+        // As in payment files, leading zeros are padding.
+        let number = Some(number.trim_start_matches('0')).filter(|digits| !digits.is_empty()).unwrap_or(number);
         Some(AccountId {
             institution: code.parse::<InstitutionCode>().ok()?,
             number: AccountNumber::parse(number).ok()?,

@@ -7,6 +7,8 @@ use super::input::Reading;
 use super::layout::{ColumnLayout, Party};
 use super::naming::{Directory, Part};
 use crate::tables::rows::Row;
+use std::cell::RefCell;
+use std::collections::HashMap;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::codec::{self, Text};
@@ -115,9 +117,10 @@ pub(crate) struct Known<'a> {
 pub(crate) fn read(reading: &Reading<'_>, known: &Known<'_>, progress: impl Fn()) -> Result<OrderFile, String> {
     let columns = Columns::find(&reading.headed, &reading.layout, reading.numbers)?;
     let mut file = OrderFile { unused_columns: columns.unused(), ..OrderFile::default() };
+    let resolved = RefCell::default();
     columns.each_order(|row, amount| {
         progress();
-        match amount.and_then(|amount| Cells { columns: &columns, row, known }.order(&amount)) {
+        match amount.and_then(|amount| Cells { columns: &columns, row, known, resolved: &resolved }.order(&amount)) {
             Ok(order) => file.orders.push(order),
             Err(fault) => file.faults.push(fault),
         }
@@ -147,7 +150,12 @@ struct Cells<'a> {
     columns: &'a Columns<'a>,
     row: &'a Row,
     known: &'a Known<'a>,
+    resolved: &'a RefCell<Resolved>,
 }
+
+/// The accounts that earlier rows named, by their text and their bank's.
+type Resolved = HashMap<String, Vec<(String, AccountId)>>;
+const RESOLVED_MAX: usize = 20_000;
 
 impl Cells<'_> {
     fn order(&self, amount: &str) -> Result<Order, Fault> {
@@ -193,12 +201,24 @@ impl Cells<'_> {
                         .unwrap_or_else(|| self.columns.cell(self.row, column.as_deref().unwrap_or_default()))
                 },
             );
-        self.known.directory.account(bank, account).map_err(|(part, reason)| {
+        self.resolved(bank, account).map_err(|(part, reason)| {
             match if part == Part::Bank { &party.institution_column } else { &party.account_column } {
                 Some(column) => Fault::at(self.row, column, reason),
                 None => Fault::at(self.row, "", format!("in the layout: {reason}")),
             }
         })
+    }
+
+    fn resolved(&self, bank: &str, text: &str) -> Result<AccountId, (Part, String)> {
+        let mut resolved = self.resolved.borrow_mut();
+        if let Some((_, account)) = resolved.get(text).and_then(|banks| banks.iter().find(|(known, _)| known == bank)) {
+            return Ok(*account);
+        }
+        let account = self.known.directory.account(bank, text)?;
+        if resolved.len() < RESOLVED_MAX {
+            resolved.entry(text.to_owned()).or_default().push((bank.to_owned(), account));
+        }
+        Ok(account)
     }
 
     fn required<const MAX: usize>(&self, column: Option<&ColumnLayout>, missing: &str) -> Result<Text<MAX>, Fault> {

@@ -23,6 +23,8 @@ use syndic_types::instruction::RUN_LABEL_BYTES_MAX;
 
 /// How many transactions are asked for at once.
 const QUESTIONS_AT_ONCE: usize = 32;
+/// How many requests for order keys are open at once.
+const LOOKUPS_AT_ONCE: usize = 3;
 /// How often what is not known is asked for once more at the end.
 const LAST_QUESTIONS: usize = 5;
 const PAUSE: Duration = Duration::from_secs(1);
@@ -38,8 +40,7 @@ pub(crate) struct Payments<'a> {
 impl Payments<'_> {
     /// Those of some orders that were paid, by their place: as the file says, or otherwise.
     pub(crate) async fn find(&self, orders: &[(usize, &Order)]) -> Result<BTreeMap<usize, Outcome>, Failure> {
-        let mut found = BTreeMap::new();
-        for chunk in orders.chunks(ORDERS_QUERY_MAX) {
+        let ask = async |chunk: &[(usize, &Order)]| {
             let queries = chunk.iter().map(|(_, order)| OrderQuery {
                 payer: order.payer.to_string(),
                 run: self.run.to_string(),
@@ -47,7 +48,12 @@ impl Payments<'_> {
             });
             let route =
                 if chunk.iter().any(|(_, order)| order.debit.is_some()) { COLLECTIONS_QUERY } else { ORDERS_QUERY };
-            let answer: OrdersAnswer = self.client.query(route, &OrdersRequest { orders: queries.collect() }).await?;
+            self.client.query(route, &OrdersRequest { orders: queries.collect() }).await
+        };
+        let mut answers = futures::stream::iter(orders.chunks(ORDERS_QUERY_MAX)).map(ask).buffered(LOOKUPS_AT_ONCE);
+        let mut found = BTreeMap::new();
+        for chunk in orders.chunks(ORDERS_QUERY_MAX) {
+            let Some(answer): Option<OrdersAnswer> = answers.next().await.transpose()? else { break };
             if answer.orders.len() != chunk.len() {
                 return Err(Failure::new(Exit::Unreachable, "the node's response does not match the orders requested"));
             }

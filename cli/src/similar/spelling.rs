@@ -26,6 +26,9 @@ fn is_digits(text: &str) -> bool {
 
 /// The same text for all spellings that differ in Unicode form, case, spaces, padding or number format.
 pub(super) fn fold(text: &str) -> String {
+    if is_digits(text) && !text.starts_with('0') {
+        return text.to_owned();
+    }
     let mut text = ComposingNormalizerBorrowed::new_nfkc().normalize(text).to_lowercase();
     text.retain(|character| {
         !matches!(character, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}')

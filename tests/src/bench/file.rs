@@ -100,7 +100,9 @@ fn pay_file(
     for number in 0..count {
         let (from, to) = parties(number);
         let (from, to) = (accounts.id(from), accounts.id(to));
-        writeln!(text, "{number};{};{from};{};{to};0.01;{ASSET}", from.institution, to.institution).unwrap();
+        // No two rows are alike, as in a real file.
+        let amount = syndic_types::numbers::Amount::new(u64::from(number / (ACCOUNTS - 2)) + 1).to_decimal(2);
+        writeln!(text, "{number};{};{from};{};{to};{amount};{ASSET}", from.institution, to.institution).unwrap();
     }
     let [file, layout, keys] = [&format!("{run}.csv"), "layout.toml", "keys"].map(|name| network.argument(name));
     std::fs::write(&file, text).unwrap();
@@ -124,7 +126,8 @@ fn measure(network: &Network, arguments: &[&str]) -> Measured {
         std::thread::sleep(Duration::from_millis(10));
     }
     let seconds = begun.elapsed().as_secs_f64();
-    assert!(child.wait().unwrap().success(), "{}", std::fs::read_to_string(err).unwrap());
+    // The account also has the single transfers, which `reconcile` reports with status 1.
+    assert!(matches!(child.wait().unwrap().code(), Some(0 | 1)), "{}", std::fs::read_to_string(err).unwrap());
     Measured { answer: serde_json::from_slice(&std::fs::read(out).unwrap()).unwrap(), seconds, peak_megabytes }
 }
 

@@ -21,7 +21,7 @@ impl Office {
         office.write("layout.toml", LAYOUT);
         let setup = "syndic asset create EUR --issuer AB --name Euro $AB
             syndic account open AB-5001 --holder $(cat net/keys/alice.public) $AB
-            for number in 6001 6002; do syndic account open CD-$number --holder $(cat net/keys/bob.public) $CD; done
+            for number in 6001 0006002; do syndic account open CD-$number --holder $(cat net/keys/bob.public) $CD; done
             syndic asset mint EUR 1000 --to $EMPLOYER $AB";
         office.run(setup).done();
         office
