@@ -258,7 +258,8 @@ mod tests {
             new_account("YZ-87144583").unwrap(),
             new_account(&new_account("YZ-87144583").unwrap().to_string()).unwrap()
         );
-        for bad in ["YZ00-87144583", "YZ-0871", "yz-1", "YZ", ""] {
+        assert_eq!(new_account("YZ-0871").unwrap(), new_account("YZ-871").unwrap());
+        for bad in ["YZ00-87144583", "yz-1", "YZ", ""] {
             assert!(new_account(bad).is_err(), "{bad}");
         }
     }

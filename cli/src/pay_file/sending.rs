@@ -143,6 +143,7 @@ impl Sender<'_> {
         mut take: impl FnMut(usize, Delivered),
     ) -> Result<(), Failure> {
         let size = parcels.first().map_or(1, Parcel::size).max(1);
+        let per_request = per_request.min(self.in_flight / size).max(1);
         let (workers, any_progress) = (self.in_flight.div_ceil(per_request * size).max(1), Cell::new(Instant::now()));
         let send = async |(number, some)| (number, self.send_chunk((number, workers), some, &any_progress).await);
         let mut answers =

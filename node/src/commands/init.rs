@@ -115,14 +115,15 @@ pub fn execute_with(init: &Init, listening: &Listening) -> Result<(), RunError> 
     let config = Config::parse(&configuration, &text)
         .map_err(|error| said(format!("no files were created: {}", option_fault(&error))))?;
     let access = &config.access;
-    let mut endpoints =
-        access.api.iter().chain(&access.metrics).chain(access.public.iter().map(|public| &public.endpoint));
-    if let Some(endpoint) = endpoints.find(|endpoint| endpoint.has_tls)
+    let mut endpoints = (access.api.iter().map(|endpoint| ("--api", endpoint)))
+        .chain(access.metrics.iter().map(|endpoint| ("--metrics", endpoint)))
+        .chain(access.public.iter().map(|public| ("--public", &public.endpoint)));
+    if let Some((option, endpoint)) = endpoints.find(|(_, endpoint)| endpoint.has_tls)
         && listening.tls_hosts.is_empty()
         && !access.certificate.chain.exists()
     {
         return Err(said(format!(
-            "no files were created: {} needs a TLS certificate; add --tls-host NAME to create one, or use a loopback address",
+            "no files were created: {option} {} needs a TLS certificate; add --tls-host NAME to create one, or use a loopback address",
             endpoint.address
         )));
     }

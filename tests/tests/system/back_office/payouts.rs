@@ -81,7 +81,7 @@ fn a_payee_returns_a_payment_at_most_once_in_full() {
     office.refused(&format!("syndic return {first} 0.04 $BOB"), "return 1 of this payment was already made");
     office.refused(&format!("syndic return {first} 0.07 --sequence 2 $BOB"), "0.06 EUR");
     office.run(&format!("syndic return {first} 0.06 --sequence 2 $BOB; syndic refund {second} 0.10 $BOB")).done();
-    office.refused(&format!("syndic return {second} 0.01 --sequence 2 $BOB"), "exceeds");
+    office.refused(&format!("syndic return {second} 0.01 --sequence 2 $BOB"), "already returned in full");
     assert_eq!(office.received(), [30, 50]);
     assert_eq!(office.json("$PAY a.csv --run dec")["paid_before"], 10);
     office.audit();

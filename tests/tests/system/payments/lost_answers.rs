@@ -107,7 +107,9 @@ impl Lossy {
         }
         let history = self.history();
         let received = history.iter().filter(|entry| entry.state == TransactionState::Applied);
-        let received = received.filter(|entry| !entry.postings.is_empty()).map(|entry| &entry.transaction);
+        // One transaction of a payout makes many payments.
+        let received =
+            received.flat_map(|entry| entry.postings.iter().map(|posting| (&entry.transaction, posting.instruction)));
         assert_eq!(received.collect::<BTreeSet<_>>().len(), count, "payments in the payee's history");
         let audit = self.network.syndic(&["--json", "audit"]).done().json();
         assert_eq!(audit["is_sound"], true, "{audit}");
