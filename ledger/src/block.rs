@@ -8,6 +8,7 @@ mod garbage_collection;
 mod read_budget;
 mod replay_protection;
 mod state_quota;
+mod work_budget;
 
 use crate::context::Moment;
 use crate::families::{self, Class};
@@ -32,6 +33,7 @@ use syndic_types::receipt_tree;
 use syndic_types::reveal;
 use syndic_types::state::{ChainState, StateKey, StateValue};
 use syndic_types::transaction::{IdentifiedTransaction, Transaction, TransactionId};
+use work_budget::Work;
 
 /// What so many transactions will read is read together.
 const READ_AHEAD: usize = 8;
@@ -107,7 +109,7 @@ pub enum SkipReason {
         "rate limit: the institution has too many transactions that are not yet expired, or has added too many state entries within an hour; retry in a minute"
     )]
     IdTableFull,
-    /// The institution's batches named as many long auctions, gifts and proposals as one block takes. Only a block finds that.
+    /// The institution's batches named as many long auctions, gifts and proposals as one block takes, or caused as much work in contracts and cycles. Only a block finds that.
     #[error("the block's read budget was used up: send the same transaction again")]
     BlockFull,
 }
@@ -152,6 +154,7 @@ pub fn execute(
         replay,
         growth: Growth::at(block.timestamp, &chain, share),
         long_entries: LongEntries::new(config.read_budget_bytes),
+        work: Work::new(config.work_budget_steps),
         config,
         block,
         moment: Moment::of(block, protocol, randomness),
@@ -241,6 +244,7 @@ struct BlockRun<'a, S> {
     replay: Replay,
     growth: Growth,
     long_entries: LongEntries,
+    work: Work,
     config: &'static ProtocolConfig,
     block: &'a Block,
     moment: Moment,
@@ -277,7 +281,8 @@ impl<S: StateRead> BlockRun<'_, S> {
         if self.replay.is_used_up(author, reserve) || self.growth.is_used_up(author, reserve) {
             return Some(SkipReason::IdTableFull);
         }
-        self.long_entries.must_wait(author, content, governs).then_some(SkipReason::BlockFull)
+        (self.long_entries.must_wait(author, content, governs) || self.work.must_wait(author, content))
+            .then_some(SkipReason::BlockFull)
     }
 
     fn transaction(
@@ -291,6 +296,7 @@ impl<S: StateRead> BlockRun<'_, S> {
         let valid_until = content.valid_until;
         self.long_entries.count(&mut self.overlay, author, content)?;
         let ran = run_transaction(&mut self.overlay, self.moment, id, content)?;
+        self.work.add(author, ran.work);
         self.replay.consume(author, &id, valid_until);
         if !content.instructions.iter().all(|instruction| families::profile(instruction).class == Class::Releases) {
             self.growth.add(author, self.overlay.added());

@@ -5,9 +5,11 @@
 //!   overflow; the first fault is the refusal;
 //! - what an instruction wrote before it refuses is undone with the whole transaction.
 
+pub(crate) mod approvals;
 pub(crate) mod expiry;
 pub(crate) mod holding;
 pub(crate) mod orders;
+pub(crate) mod policy;
 pub(crate) mod restricted;
 pub(crate) mod returns;
 pub(crate) mod signers;
@@ -17,6 +19,7 @@ use crate::state::{Overlay, StateRead, Unreadable};
 use expiry::is_over;
 use syndic_types::account::{AccountId, FreezeGrade};
 use syndic_types::asset::AssetCode;
+use syndic_types::codec::List;
 use syndic_types::families::payment::Failure;
 use syndic_types::families::payout;
 use syndic_types::genesis::Parameters;
@@ -68,6 +71,10 @@ pub(crate) struct Execution<'o, 'a, S> {
     pub(crate) events: Vec<Event>,
     /// Accounts in whose history the transaction shows though they neither act nor have postings.
     pub(crate) concerned: Vec<AccountId>,
+    /// Expiring points that were debited and are not credited yet, with their expiry.
+    pub(crate) in_transit: Vec<(AssetCode, Timestamp, Amount)>,
+    /// What agreements, contracts, cycles and distributions have computed, in steps of about one transfer.
+    pub(crate) work: u64,
 }
 
 /// An account that exists, and whether it can act.
@@ -126,12 +133,39 @@ impl<'o, 'a, S: StateRead> Execution<'o, 'a, S> {
             postings: Vec::new(),
             events: Vec::new(),
             concerned: Vec::new(),
+            in_transit: Vec::new(),
+            work: 0,
         })
+    }
+
+    /// Runs a part of an instruction that takes effect as a whole, or fails without stopping the transaction. Parts do not nest.
+    pub(crate) fn attempt<T, E>(&mut self, part: impl FnOnce(&mut Self) -> Result<T, E>) -> Result<T, E> {
+        let lengths = (self.postings.len(), self.events.len(), self.concerned.len());
+        self.overlay.save();
+        let result = part(self);
+        self.overlay.end_savepoint(result.is_ok());
+        if result.is_err() {
+            self.postings.truncate(lengths.0);
+            self.events.truncate(lengths.1);
+            self.concerned.truncate(lengths.2);
+            self.in_transit.clear();
+        }
+        result
+    }
+
+    /// Counts work against the block's budget, whatever becomes of the transaction.
+    pub(crate) const fn add_work(&mut self, steps: usize) {
+        self.work = self.work.saturating_add(steps as u64);
     }
 
     /// Whether no instruction follows the present one.
     pub(crate) fn is_last(&self) -> bool {
         usize::from(self.instruction).saturating_add(1) >= self.instructions.len()
+    }
+
+    /// The instruction before the present one.
+    pub(crate) fn previous(&self) -> Option<&'o Instruction> {
+        self.instructions.get(usize::from(self.instruction).checked_sub(1)?)
     }
 
     /// Adds an event of the present instruction to the receipt.
@@ -203,4 +237,9 @@ pub(crate) fn attempted(outcome: Result<(), Stop>) -> Result<Result<(), Failure>
 /// Refuses to move nothing.
 pub(crate) const fn not_zero(amount: Amount) -> Result<(), RefusalReason> {
     if amount.is_zero() { Err(RefusalReason::AmountZero) } else { Ok(()) }
+}
+
+/// A list of items that are known to fit.
+pub(crate) fn listed<T, const MAX: usize>(items: impl IntoIterator<Item = T>) -> List<T, MAX> {
+    List::try_from(items.into_iter().take(MAX).collect::<Vec<_>>()).unwrap_or_default()
 }

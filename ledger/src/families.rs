@@ -5,22 +5,31 @@
 #![allow(clippy::wildcard_enum_match_arm, reason = "a family looks only at its own kinds of entries")]
 
 mod account;
+mod agreement;
 mod alias;
 mod asset;
+mod attestation;
 mod auction;
+mod contract;
+mod distribution;
+mod fx;
 mod gift;
 mod governance;
 mod hold;
 mod idempotency;
 mod key_recovery;
+mod kyc;
 mod mandate;
 mod offer;
 mod payment;
 mod payment_return;
 mod payout;
+mod policy;
 mod record;
 mod request;
 mod restricted_key;
+mod sealed;
+pub(crate) mod settlement;
 mod standing_order;
 mod validator;
 pub(crate) mod voucher;

@@ -9,6 +9,8 @@
 )]
 
 // Each group imports only from those below it.
+mod sandbox;
+
 mod audit;
 mod block;
 mod genesis;
@@ -24,6 +26,7 @@ mod checks;
 mod execution;
 
 mod context;
+pub mod netting;
 mod state;
 
 #[cfg(test)]
@@ -34,8 +37,10 @@ pub use block::{Effects, Executed, SkipReason, Skipped, dry_run, execute, govern
 pub use checks::{HistoryViolation, Violation};
 pub use context::Moment;
 pub use execution::expiry::Reservation;
+pub use families::settlement::cycle::{Forecast, settlement_preview};
 pub use families::{reservation, reservation_prefixes};
 pub use genesis::{found, genesis_state};
 pub use preview::{is_void, preview};
+pub use sandbox::Sandbox;
 pub use state::{StateRead, Unreadable};
 pub use transaction::actors;

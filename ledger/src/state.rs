@@ -8,7 +8,10 @@ use std::collections::{BTreeMap, btree_map};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::auction::AuctionState;
-use syndic_types::families::{alias, mandate, payment_return, payout, standing_order};
+use syndic_types::families::{
+    agreement, alias, attestation, contract, distribution, fx, kyc, mandate, payment_return, payout, policy,
+    settlement, standing_order,
+};
 use syndic_types::gift::GiftState;
 use syndic_types::governance::{AssetCodeState, LastChangeState, ProposalNumber, Setting};
 use syndic_types::hash::Digest;
@@ -80,6 +83,7 @@ pub(crate) struct Overlay<'a, S> {
     step: u64,
     /// How many keys of the state have a value, with all that was written.
     count: u64,
+    savepoint: Option<Savepoint>,
 }
 
 /// Two accounts, two holdings, an asset and an order key, and some to spare.
@@ -90,6 +94,14 @@ struct Entry {
     value: Option<StateValue>,
     is_written: bool,
     written_by: u64,
+}
+
+/// A point within a step to which the overlay can go back.
+struct Savepoint {
+    /// The length of the journal then.
+    journal: usize,
+    /// The values that were overwritten since, where the journal has an earlier one.
+    overwritten: Vec<(usize, Option<StateValue>)>,
 }
 
 struct Before {
@@ -130,6 +142,7 @@ impl<'a, S: StateRead> Overlay<'a, S> {
             journal,
             step: 0,
             count: state.entries(),
+            savepoint: None,
         }
     }
 
@@ -160,12 +173,30 @@ impl<'a, S: StateRead> Overlay<'a, S> {
 
     /// Undoes all that the current step wrote.
     pub(crate) fn undo(&mut self) {
-        for before in std::mem::take(&mut self.journal) {
+        self.undo_from(0);
+    }
+
+    fn undo_from(&mut self, first: usize) {
+        for before in self.journal.split_off(first) {
             self.recount(before.slot, before.value.is_some());
             let entry = self.entry_mut(before.slot);
-            entry.value = before.value;
-            entry.is_written = before.was_written;
+            (entry.value, entry.is_written, entry.written_by) = (before.value, before.was_written, 0);
         }
+    }
+
+    /// Sets the savepoint. There is only one.
+    pub(crate) fn save(&mut self) {
+        self.savepoint = Some(Savepoint { journal: self.journal.len(), overwritten: Vec::new() });
+    }
+
+    /// Ends the savepoint, and keeps or undoes what was written since.
+    pub(crate) fn end_savepoint(&mut self, keeps: bool) {
+        let Some(savepoint) = self.savepoint.take().filter(|_| !keeps) else { return };
+        for (slot, value) in savepoint.overwritten.into_iter().rev() {
+            self.recount(slot, value.is_some());
+            self.entry_mut(slot).value = value;
+        }
+        self.undo_from(savepoint.journal);
     }
 
     /// How many keys of the state have a value, with all that was written so far.
@@ -290,6 +321,8 @@ impl<'a, S: StateRead> Overlay<'a, S> {
             entry.written_by = step;
             let was_written = std::mem::replace(&mut entry.is_written, true);
             self.journal.push(Before { slot, value: before, was_written });
+        } else if let Some(savepoint) = &mut self.savepoint {
+            savepoint.overwritten.push((slot, before));
         }
     }
 
@@ -325,6 +358,14 @@ impl<'a, S: StateRead> Overlay<'a, S> {
         payment_return(key: payment_return::Key) = StateKey::PaymentReturn(key) => PaymentReturn(payment_return::State);
         mandate(key: mandate::Key) = StateKey::Mandate(key) => Mandate(mandate::State);
         standing_order(key: standing_order::Key) = StateKey::StandingOrder(key) => StandingOrder(standing_order::State);
+        attestation(key: attestation::Key) = StateKey::Attestation(key) => Attestation(attestation::State);
+        agreement(key: agreement::Key) = StateKey::Agreement(key) => Agreement(agreement::State);
+        settlement(key: settlement::Key) = StateKey::Settlement(key) => Settlement(settlement::State);
+        fx(key: fx::Key) = StateKey::Fx(key) => Fx(fx::State);
+        policy(key: policy::Key) = StateKey::Policy(key) => Policy(policy::State);
+        distribution(key: distribution::Key) = StateKey::Distribution(key) => Distribution(distribution::State);
+        kyc(key: kyc::Key) = StateKey::Kyc(key) => Kyc(kyc::State);
+        contract(key: contract::Key) = StateKey::Contract(key) => Contract(contract::State);
         sponsorship(code: InstitutionCode) = StateKey::Sponsorship(code) => Sponsorship(SponsorshipState);
     }
 }

@@ -9,15 +9,22 @@
 //! `show proposal 1` prints what became of a proposal, `show YZ` an institution's stake, status and validator.
 //!
 //! Accounts are `A` to `D` of institution YZ (A, B and C are open and hold 100 CZK each) and `E` of BK; `D1`, `D2` and so on
-//! are more of YZ's. `A3` in `keys` stands for a second key of A's. CZK is YZ's, at most 1000 of it; PTS is BK's, and can't be frozen.
+//! are more of YZ's, `E1` and so on of BK's, and `N` is of NEW. `A3` in `keys` stands for a second key of A's. CZK is YZ's,
+//! at most 1000 of it; PTS is BK's, and can't be frozen.
+//!
+//! `testing/scenario.rs` has a form in which each step stands beside its expected result.
 
 mod governance;
 mod reservations;
 mod running;
+mod scenario;
+mod shared;
 mod steps;
 
 pub(crate) use running::{Script, check, check_in, check_recorded, history_of, transactions_of};
-pub(crate) use steps::{at, payment_of_step, time};
+pub(crate) use scenario::invariant_holds;
+pub(crate) use shared::money;
+pub(crate) use steps::{after, at, payment_of_step, time};
 
 use crate::execute;
 use crate::{Effects, StateRead, Unreadable, audit, genesis_state};
@@ -59,6 +66,8 @@ pub(crate) struct World {
     verbs: fn(&[&str]) -> Option<Instruction>,
     /// Whether each block is also executed with reads that fail.
     fails_too: bool,
+    /// Keys that sign by default, beside the usual ones.
+    more_signers: Vec<PublicKey>,
 }
 
 impl StateRead for World {
@@ -106,9 +115,13 @@ impl StateRead for Failing<'_> {
 
 pub(crate) fn account(name: &str) -> AccountId {
     let (letter, more) = name.split_at(1);
-    let number = u64::from(letter.as_bytes()[0] - b'A') + 1 + 100 * more.parse::<u64>().unwrap_or(0);
-    let institution = if name == "E" { "BK" } else { "YZ" };
-    AccountId { institution: institution.parse().unwrap(), number: AccountNumber::from(number) }
+    let number = u128::from(letter.as_bytes()[0] - b'A') + 1 + 100 * more.parse::<u128>().unwrap_or(0);
+    let institution = match letter {
+        "E" => "BK",
+        "N" => "NEW",
+        _ => "YZ",
+    };
+    AccountId { institution: institution.parse().unwrap(), number: AccountNumber::parse(&number.to_string()).unwrap() }
 }
 
 pub(crate) fn key(name: &str) -> PublicKey {
@@ -155,6 +168,7 @@ impl World {
             protocol,
             verbs: |_| None,
             fails_too: false,
+            more_signers: Vec::new(),
         }
     }
 
@@ -199,8 +213,8 @@ impl World {
         self.now += 1000;
         let mut rest = step;
         if let Some(timed) = rest.strip_prefix("at +") {
-            let (offset, after) = timed.split_once(' ').unwrap();
-            (self.now, rest) = (START + offset.parse::<u64>().unwrap(), after);
+            let (offset, text) = timed.split_once(' ').unwrap();
+            (self.now, rest) = (after(offset).get(), text);
         }
         let mut signers = None;
         if let Some(signed) = rest.strip_prefix("by ") {
@@ -212,7 +226,7 @@ impl World {
         let transaction = last.unwrap_or_else(|| self.transaction(rest, signers));
         self.sent.push(transaction.clone());
         steps::SENT.set(self.sent.iter().map(Transaction::id).collect());
-        let effects = self.execute(transaction);
+        let effects = self.execute(vec![transaction]);
         self.commit(&effects);
         steps::describe(&effects)
     }
@@ -250,7 +264,7 @@ impl World {
         format!("left {left} claimed {claimed} returned {}", gift.returned)
     }
 
-    fn held(&self, name: &str, code: &str) -> u64 {
+    pub(crate) fn held(&self, name: &str, code: &str) -> u64 {
         match self.values.get(&StateKey::Holding(account(name), asset(code))) {
             Some(StateValue::Holding(state)) => state.available.get(),
             _ => 0,
@@ -263,6 +277,7 @@ impl World {
         let mut all = ["A", "B", "C", "D", "E", "YZ", "BK", "vote of YZ", "vote of NEW"].map(key).to_vec();
         all.extend(text.contains("claim").then(|| key("link")));
         all.extend(["code1", "code2"].into_iter().filter(|code| text.contains(code)).map(key));
+        all.extend(&self.more_signers);
         let mut signers = signers.unwrap_or(all);
         signers.sort();
         self.count += 1;
@@ -278,8 +293,9 @@ impl World {
         }
     }
 
-    fn execute(&mut self, transaction: Transaction) -> Effects {
-        let ids = vec![transaction.id()];
+    fn execute(&mut self, transactions: Vec<Transaction>) -> Effects {
+        let ids = transactions.iter().map(Transaction::id).collect();
+        let signed = transactions.into_iter().map(|content| SignedTransaction { content, signatures: List::new() });
         let content = BatchContent {
             version: Version,
             chain: self.block.chain,
@@ -287,8 +303,7 @@ impl World {
             author: "YZ".parse().unwrap(),
             created: Timestamp::new(self.now),
             sequence: self.block.height.get(),
-            transactions: List::try_from(vec![SignedTransaction { content: transaction, signatures: List::new() }])
-                .unwrap(),
+            transactions: List::try_from(signed.collect::<Vec<_>>()).unwrap(),
         };
         let digest = content.digest();
         let batch =
@@ -458,6 +473,7 @@ impl World {
             }
             _ => (self.verbs)(&words)
                 .or_else(|| reservations::instruction(&self.values, &words))
+                .or_else(|| shared::instruction(&words))
                 .unwrap_or_else(|| panic!("no instruction: {text}")),
         }
     }

@@ -9,12 +9,17 @@ use crate::families::{self, Class};
 use crate::invariants;
 use crate::state::{Overlay, StateRead, Unreadable};
 use syndic_types::account::AccountId;
-use syndic_types::codec::List;
+use syndic_types::codec::{self, List};
 use syndic_types::families::restricted_key;
 use syndic_types::instruction::{Actor, Instruction};
 use syndic_types::numbers::Timestamp;
-use syndic_types::receipt::{EVENTS_MAX, Event, Outcome, POSTINGS_MAX, Place, Posting, Refusal, RefusalReason};
+use syndic_types::receipt::{
+    EVENTS_MAX, Event, Outcome, POSTINGS_MAX, Place, Posting, RECEIPT_BYTES_MAX, Refusal, RefusalReason,
+};
 use syndic_types::transaction::{Transaction, TransactionId};
+
+/// What a receipt has beside its postings and events, at most.
+const RECEIPT_HEAD_BYTES: usize = 64;
 
 /// What became of a transaction, and whose history shows it.
 pub(crate) struct Ran {
@@ -22,6 +27,8 @@ pub(crate) struct Ran {
     pub(crate) events: List<Event, EVENTS_MAX>,
     /// In ascending order, each once.
     pub(crate) concerned: Vec<AccountId>,
+    /// See [`Execution::work`].
+    pub(crate) work: u64,
 }
 
 /// What the instructions of a transaction did.
@@ -69,9 +76,10 @@ pub(crate) fn run_transaction<S: StateRead>(
         Actor::Institution(_) => None,
     });
     let mut concerned: Vec<AccountId> = accounts.collect();
+    let mut work = 0;
     let result = match missing {
         Some(refusal) => Err(refusal),
-        None => run_instructions(overlay, moment, id, instructions, &restricted)?,
+        None => run_instructions(overlay, moment, id, instructions, &restricted, &mut work)?,
     };
     let (outcome, events) = match result {
         Ok(Applied { postings, events, concerned: others }) => {
@@ -89,7 +97,7 @@ pub(crate) fn run_transaction<S: StateRead>(
     };
     concerned.sort_unstable();
     concerned.dedup();
-    Ok(Ran { outcome, events, concerned })
+    Ok(Ran { outcome, events, concerned, work })
 }
 
 fn run_instructions<S: StateRead>(
@@ -98,17 +106,22 @@ fn run_instructions<S: StateRead>(
     transaction: TransactionId,
     instructions: &[Instruction],
     restricted: &[(u8, restricted_key::Key)],
+    work: &mut u64,
 ) -> Result<Result<Applied, Refusal>, Unreadable> {
     let entries = overlay.count();
     let mut execution = Execution::new(overlay, moment, transaction, instructions)?;
     for (place, instruction) in (0u8..).zip(instructions) {
         execution.instruction = place;
+        if execution.work > execution.config.work_budget_steps {
+            return Ok(Err(Refusal { instruction: place, reason: RefusalReason::TooManyPostings }));
+        }
         // No instruction that a restricted key may sign debits more than one signer.
         let spender = restricted.iter().find(|(at, _)| *at == place && Need::of(instruction).counts_as_spending());
         let applied = match spender {
             Some((_, key)) => execution.charged_to(*key, |execution| families::apply(instruction, execution)),
             None => families::apply(instruction, &mut execution),
         };
+        *work = execution.work;
         match applied {
             Ok(()) => {}
             // A payout chunk runs the lines after it, and leaves the place of the one that is at fault.
@@ -121,6 +134,10 @@ fn run_instructions<S: StateRead>(
     let (Ok(postings), Ok(events)) = (List::try_from(postings), List::try_from(events)) else {
         return refuse(RefusalReason::TooManyPostings);
     };
+    // Without events the postings alone always fit.
+    if !events.is_empty() && codec::encoded_length(&(&postings, &events)) > RECEIPT_BYTES_MAX - RECEIPT_HEAD_BYTES {
+        return refuse(RefusalReason::TooManyPostings);
+    }
     let order_retention = parameters.order_retention;
     let change =
         TransactionChange { now: moment.now, order_retention, touched: &overlay.touched(), postings: &postings };

@@ -3,21 +3,31 @@
 //! The module of an added family declares five types: `Instruction`, `Key`, `State`, `Refusal` and `Event`. Each becomes
 //! one variant, named after the family, of the enum of that kind that all families share.
 
+pub mod agreement;
 pub mod alias;
+pub mod approval;
+pub mod attestation;
 pub mod auction;
+pub mod contract;
+pub mod distribution;
+pub mod fx;
 pub mod gift;
 pub mod governance;
 pub mod hold;
 pub mod idempotency;
 pub mod key_recovery;
+pub mod kyc;
 pub mod mandate;
 pub mod offer;
 pub mod payment;
 pub mod payment_return;
 pub mod payout;
+pub mod policy;
 pub mod record;
 pub mod request;
 pub mod restricted_key;
+pub mod sealed;
+pub mod settlement;
 pub mod standing_order;
 pub mod voucher;
 
@@ -42,7 +52,16 @@ macro_rules! with_families {
                 Payout payout,
                 PaymentReturn payment_return,
                 Mandate mandate,
-                StandingOrder standing_order
+                StandingOrder standing_order,
+                Attestation attestation,
+                Agreement agreement,
+                Settlement settlement,
+                Fx fx,
+                Policy policy,
+                Distribution distribution,
+                Kyc kyc,
+                Sealed sealed,
+                Contract contract
             ]
             $($arguments)*
         }

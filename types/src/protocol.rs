@@ -24,6 +24,8 @@ pub struct ProtocolConfig {
     pub governance_reserve: u64,
     /// The bytes of auctions, gifts and proposals that one institution's batches may name in a block.
     pub read_budget_bytes: u64,
+    /// The steps that agreements, contracts, settlement cycles and distributions may compute for one institution's batches in a block.
+    pub work_budget_steps: u64,
     /// The most expired entries and empty hours that a block clears away. A lag costs space, never correctness.
     pub expiries_per_block_max: u32,
     /// While the state is full, an institution may propose once in this time.
@@ -52,6 +54,7 @@ const V1: ProtocolConfig = ProtocolConfig {
     order_id_bytes_max: 35,
     governance_reserve: 256,
     read_budget_bytes: 4 * 1024 * 1024,
+    work_budget_steps: 0,
     expiries_per_block_max: 10_000,
     proposal_pause: 10 * MINUTE,
     proposal_retention: None,
@@ -70,6 +73,7 @@ const V3: ProtocolConfig = ProtocolConfig {
     version: 3,
     remittance_bytes_max: 560,
     order_id_bytes_max: 36,
+    work_budget_steps: 20_000,
     exact_elections: true,
     proposals_detect_conflicts: true,
     freeze_stops_offers_and_gifts: true,

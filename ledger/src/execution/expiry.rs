@@ -64,6 +64,8 @@ pub struct Reservation {
     pub followed_by: Vec<Instruction>,
     /// Whether that instruction needs a transaction of its own.
     pub is_alone: bool,
+    /// The entries whose change may make that instruction due before its time.
+    pub watches: Vec<StateKey>,
 }
 
 impl Reservation {
@@ -74,7 +76,16 @@ impl Reservation {
 
     /// One instruction that is due at a time.
     pub fn at(until: Timestamp, owner: AccountId, name: String, release: Instruction) -> Self {
-        Self { name, until, owner, others: Vec::new(), release, followed_by: Vec::new(), is_alone: false }
+        Self {
+            name,
+            until,
+            owner,
+            others: Vec::new(),
+            release,
+            followed_by: Vec::new(),
+            is_alone: false,
+            watches: Vec::new(),
+        }
     }
 }
 

@@ -20,6 +20,8 @@ pub(crate) struct Holding {
     pub(crate) account: AccountId,
     pub(crate) asset: AssetCode,
     pub(crate) state: HoldingState,
+    /// Whether the asset has a policy, which then has a say in each change.
+    pub(crate) has_policy: bool,
 }
 
 impl Holding {
@@ -67,7 +69,7 @@ impl<S: StateRead> Execution<'_, '_, S> {
     pub(crate) fn holding(&mut self, account: AccountId, asset: AssetCode) -> Result<Holding, Stop> {
         let nothing = HoldingState { version: Version, available: Amount::ZERO, held: Amount::ZERO, frozen: None };
         let state = self.overlay.holding(account, asset)?.copied().unwrap_or(nothing);
-        Ok(Holding { account, asset, state })
+        Ok(Holding { account, asset, state, has_policy: self.policy(asset)?.is_some() })
     }
 
     /// The holdings of a payer and a payee, if the one may pay the other now. Funds are not checked, and nothing is written.
@@ -104,12 +106,37 @@ impl<S: StateRead> Execution<'_, '_, S> {
     /// Takes an amount from a holding, as it was read just now.
     pub(crate) fn debit(&mut self, holding: Holding, amount: Amount) -> Result<(), Stop> {
         let available = holding.state.available.minus(amount).ok_or_else(|| holding.short(amount))?;
+        self.take_lots(holding, amount, false)?;
         self.put_holding(holding, HoldingState { available, ..holding.state }, Change::Debit(amount))
+    }
+
+    /// Takes expired points from a holding, as it was read just now.
+    pub(crate) fn debit_expired(&mut self, holding: Holding, amount: Amount) -> Result<(), Stop> {
+        let available = holding.state.available.minus(amount).ok_or_else(|| holding.short(amount))?;
+        self.take_lots(holding, amount, true)?;
+        self.put_holding(holding, HoldingState { available, ..holding.state }, Change::Debit(amount))
+    }
+
+    /// Lowers the supply by what was just debited.
+    pub(crate) fn retire(&mut self, asset: AssetCode, amount: Amount) -> Result<(), Stop> {
+        self.before_supply_change(asset)?;
+        let mut state = self.existing_asset(asset)?.clone();
+        // No holding is larger than the supply.
+        state.supply = state.supply.saturating_sub(amount.get());
+        self.post(Place::Issue, asset, Change::Credit(amount), state.supply);
+        Ok(self.overlay.set(StateKey::Asset(asset), Some(StateValue::Asset(state)))?)
     }
 
     /// Adds an amount to a holding, as it was read just now.
     pub(crate) fn credit(&mut self, holding: Holding, amount: Amount) -> Result<(), Stop> {
+        self.check_receiver(holding)?;
+        self.credit_unchecked(holding, amount)
+    }
+
+    /// The same, whatever the asset's policy says.
+    pub(crate) fn credit_unchecked(&mut self, holding: Holding, amount: Amount) -> Result<(), Stop> {
         let available = holding.state.available.plus(amount).ok_or_else(|| holding.overflow())?;
+        self.add_lots(holding, amount)?;
         self.put_holding(holding, HoldingState { available, ..holding.state }, Change::Credit(amount))
     }
 
@@ -117,6 +144,7 @@ impl<S: StateRead> Execution<'_, '_, S> {
     pub(crate) fn reserve(&mut self, holding: Holding, amount: Amount) -> Result<(), Stop> {
         let available = holding.state.available.minus(amount).ok_or_else(|| holding.short(amount))?;
         let held = holding.state.held.plus(amount).ok_or_else(|| holding.overflow())?;
+        self.check_reservation(holding)?;
         self.store_holding(Holding { state: HoldingState { available, held, ..holding.state }, ..holding })
     }
 
@@ -131,9 +159,10 @@ impl<S: StateRead> Execution<'_, '_, S> {
         if source.state.available < amount {
             return Err(source.short(amount).into());
         }
+        self.check_receiver(target)?;
         self.pass_on(source, target.account, amount, false)?;
         self.debit(source, amount)?;
-        self.credit(target, amount)
+        self.credit_unchecked(target, amount)
     }
 
     /// The same from what was set aside.
@@ -141,6 +170,41 @@ impl<S: StateRead> Execution<'_, '_, S> {
         self.pass_on(source, target.account, amount, true)?;
         self.spend_reserved(source, amount)?;
         self.credit(target, amount)
+    }
+
+    /// Reserves an amount for a payment that its payer has agreed to.
+    pub(crate) fn reserve_for_payment(
+        &mut self,
+        payer: AccountId,
+        asset: AssetCode,
+        amount: Amount,
+    ) -> Result<(), Stop> {
+        self.standing(payer)?.may_act()?;
+        let holding = self.holding(payer, asset)?.may_pay()?;
+        self.set_aside(holding, amount)
+    }
+
+    /// Makes such a payment. Only a `hold-all` freeze stops it.
+    pub(crate) fn pay_reserved(
+        &mut self,
+        (from, to): (AccountId, AccountId),
+        asset: AssetCode,
+        amount: Amount,
+    ) -> Result<(), Stop> {
+        if from == to {
+            return Err(RefusalReason::SelfTransfer(from).into());
+        }
+        not_zero(amount)?;
+        self.standing(from)?.may_receive()?;
+        self.standing(to)?.not_closed()?.may_receive()?;
+        let (source, target) = (self.holding(from, asset)?.may_receive()?, self.holding(to, asset)?.may_receive()?);
+        self.hand_over_reserved(source, target, amount)
+    }
+
+    /// Releases an amount that was reserved for such a payment.
+    pub(crate) fn release_to(&mut self, owner: AccountId, asset: AssetCode, amount: Amount) -> Result<(), Stop> {
+        let holding = self.holding(owner, asset)?;
+        if amount.is_zero() { Ok(()) } else { self.release(holding, amount) }
     }
 
     /// Gives the holder back what was set aside, whatever is frozen.
@@ -153,11 +217,13 @@ impl<S: StateRead> Execution<'_, '_, S> {
     /// Takes an amount from what was set aside.
     pub(crate) fn spend_reserved(&mut self, holding: Holding, amount: Amount) -> Result<(), Stop> {
         let held = holding.state.held.minus(amount).ok_or_else(|| holding.short(amount))?;
+        self.take_lots(holding, amount, true)?;
         self.put_holding(holding, HoldingState { held, ..holding.state }, Change::Debit(amount))
     }
 
     fn put_holding(&mut self, holding: Holding, state: HoldingState, change: Change) -> Result<(), Stop> {
         let (before, after) = (holding.total()?, Holding { state, ..holding }.total()?);
+        self.before_holding_change(holding)?;
         self.store_holding(Holding { state, ..holding })?;
         if before.is_zero() != after.is_zero() {
             self.change_account(holding.account, |account| {

@@ -10,6 +10,7 @@ use syndic_types::account::AccountId;
 use syndic_types::asset::{AssetCode, AssetKind};
 use syndic_types::codec::List;
 use syndic_types::families::restricted_key::{Key, Limit, Permission, Refusal, State, Terms};
+use syndic_types::families::{policy, sealed};
 use syndic_types::instruction::{
     Actor, AssetInstruction, AuctionInstruction, FamilyInstruction, GiftInstruction, Instruction, PaymentInstruction,
     RequestInstruction, VoucherInstruction,
@@ -24,7 +25,7 @@ pub(crate) enum Need {
     /// No restricted key can.
     OwnKeys,
     Permission(Permission),
-    /// [`Permission::Campaign`], for an asset with the key's prefix that is no currency.
+    /// [`Permission::Campaign`], for an asset with the key's prefix that is no currency or security.
     Campaign(AssetCode),
     /// A permission to spend. Other keys could only use up idempotency keys that the owner will need.
     Spending,
@@ -38,6 +39,7 @@ impl Need {
             | FamilyInstruction::Request(RequestInstruction::RequestPay { .. }) => P::Transfer,
             FamilyInstruction::Payment(PaymentInstruction::Refund { .. }) => P::Refund,
             FamilyInstruction::PaymentReturn(_) => P::Refund,
+            FamilyInstruction::Sealed(sealed::Instruction::Attach { .. }) => P::Transfer,
             FamilyInstruction::Hold(_) => P::Hold,
             FamilyInstruction::Gift(GiftInstruction::GiftCreate(_) | GiftInstruction::GiftReturn { .. }) => P::Gift,
             FamilyInstruction::Offer(_) => P::Offer,
@@ -76,6 +78,15 @@ impl Need {
             | FamilyInstruction::Payout(_)
             | FamilyInstruction::Mandate(_)
             | FamilyInstruction::StandingOrder(_)
+            | FamilyInstruction::Attestation(_)
+            | FamilyInstruction::Agreement(_)
+            | FamilyInstruction::Settlement(_)
+            | FamilyInstruction::Fx(_)
+            | FamilyInstruction::Policy(_)
+            | FamilyInstruction::Distribution(_)
+            | FamilyInstruction::Kyc(_)
+            | FamilyInstruction::Contract(_)
+            | FamilyInstruction::Sealed(_)
             | FamilyInstruction::KeyRecovery(_) => return Self::OwnKeys,
         })
     }
@@ -99,6 +110,7 @@ impl Need {
                 terms.permissions.contains(&Permission::Campaign)
                     && wanted.as_str().starts_with(terms.asset_prefix.as_str())
                     && overlay.asset(wanted)?.is_none_or(|state| state.kind != AssetKind::Currency)
+                    && !matches!(overlay.policy(policy::Key::Policy(wanted))?, Some(policy::State::Policy(own)) if own.terms.is_security)
                     && !instructions.iter().any(creates_currency)
             }
         })

@@ -76,6 +76,32 @@ impl<'c, 'a, S: StateRead> Signers<'c, 'a, S> {
         self.actor(Actor::Institution(code))
     }
 
+    /// Requires that each of some keys has signed and is one of an account's, whatever its threshold is.
+    pub(crate) fn keys_of(&mut self, account: AccountId, keys: &[PublicKey]) -> Result<(), Unreadable> {
+        let signed = self.keys;
+        self.part_of(account, |own| {
+            !keys.is_empty()
+                && keys.iter().all(|key| signed.contains(key) && own.keys.iter().any(|each| each.key == *key))
+        })
+    }
+
+    /// Requires any one key of an account.
+    pub(crate) fn any_key_of(&mut self, account: AccountId) -> Result<(), Unreadable> {
+        let signed = self.keys;
+        self.part_of(account, |own| own.keys.iter().any(|each| signed.contains(&each.key)))
+    }
+
+    fn part_of(&mut self, account: AccountId, is_met: impl FnOnce(&KeySet) -> bool) -> Result<(), Unreadable> {
+        if self.named.is_some() {
+            return self.account(account);
+        }
+        match self.overlay.account(account)?.map(|state| is_met(&state.keys)) {
+            Some(true) => Ok(()),
+            Some(false) => self.refuse(RefusalReason::Unauthorised(Actor::Account(account))),
+            None => self.refuse(RefusalReason::NoAccount(account)),
+        }
+    }
+
     /// Requires the key of a gift link or a redemption code.
     pub(crate) fn link(&mut self, key: PublicKey) -> Result<(), Unreadable> {
         if self.keys.contains(&key) { Ok(()) } else { self.refuse(RefusalReason::NoLink(key)) }

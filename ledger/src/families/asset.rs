@@ -101,7 +101,7 @@ impl<S: StateRead> Execution<'_, '_, S> {
         Ok(self.overlay.set(StateKey::Asset(asset), Some(StateValue::Asset(state)))?)
     }
 
-    fn asset_mint(&mut self, asset: AssetCode, to: AccountId, amount: Amount) -> Result<(), Stop> {
+    pub(super) fn asset_mint(&mut self, asset: AssetCode, to: AccountId, amount: Amount) -> Result<(), Stop> {
         let mut state = self.existing_asset(asset)?.clone();
         let standing = self.standing(to)?.not_closed()?;
         not_zero(amount)?;
@@ -110,23 +110,21 @@ impl<S: StateRead> Execution<'_, '_, S> {
         let max = state.supply_max.unwrap_or(Amount::MAX);
         let supply = state.supply.plus(amount).filter(|supply| *supply <= max);
         state.supply = supply.ok_or(RefusalReason::SupplyExceeded { asset, max })?;
+        self.before_supply_change(asset)?;
         self.post(Place::Issue, asset, Change::Debit(amount), state.supply);
         self.overlay.set(StateKey::Asset(asset), Some(StateValue::Asset(state)))?;
         self.credit(holding, amount)
     }
 
-    fn asset_burn(&mut self, asset: AssetCode, from: AccountId, amount: Amount) -> Result<(), Stop> {
-        let mut state = self.existing_asset(asset)?.clone();
+    pub(super) fn asset_burn(&mut self, asset: AssetCode, from: AccountId, amount: Amount) -> Result<(), Stop> {
+        self.existing_asset(asset)?;
         let standing = self.standing(from)?.not_closed()?;
         not_zero(amount)?;
         standing.may_act()?;
         let holding = self.holding(from, asset)?.may_pay()?;
         self.use_up(holding, amount)?;
         self.debit(holding, amount)?;
-        // No holding is larger than the supply.
-        state.supply = state.supply.minus(amount).ok_or_else(|| holding.short(amount))?;
-        self.post(Place::Issue, asset, Change::Credit(amount), state.supply);
-        Ok(self.overlay.set(StateKey::Asset(asset), Some(StateValue::Asset(state)))?)
+        self.retire(asset, amount)
     }
 
     fn asset_freeze_holder(

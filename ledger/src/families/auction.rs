@@ -153,6 +153,8 @@ impl<S: StateRead> Execution<'_, '_, S> {
         if !is_well_formed(auction, self.now) {
             return Err(RefusalReason::AuctionMalformed.into());
         }
+        self.check_unrestricted(auction.lot.asset)?;
+        self.check_unrestricted(auction.least.asset)?;
         self.check_deadline(auction.until)?;
         if let AuctionKind::Sealed { reveal_until, .. } = auction.kind {
             self.check_deadline(reveal_until)?;

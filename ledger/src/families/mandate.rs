@@ -253,6 +253,7 @@ impl<S: StateRead> Execution<'_, '_, S> {
         }
         let meters = meters(limits, &[])?;
         self.standing(id.payer)?.not_closed()?.may_act()?;
+        self.check_kyc(id.payer, terms.kyc_level)?;
         Ok(Mandate {
             version: Version,
             id: id.clone(),

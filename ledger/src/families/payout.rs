@@ -167,6 +167,7 @@ impl<S: StateRead> Execution<'_, '_, S> {
             self.existing_asset(*asset)?;
             not_zero(*amount)?;
             if reserves {
+                self.check_unrestricted(*asset)?;
                 let holding = self.holding(*payer, *asset)?.may_pay()?;
                 self.set_aside(holding, *amount)?;
             }

@@ -273,8 +273,10 @@ impl<S: StateRead> Execution<'_, '_, S> {
         self.use_up(voucher, units)?;
         self.spend_reserved(voucher, units)?;
         self.change_supply(state.asset, |supply| supply.minus(units), Change::Credit(units))?;
-        self.debit(source, paid)?;
-        self.credit(target, paid)?;
+        if !self.clear_redemption(state.asset, (terms.fund, by), terms.currency, paid)? {
+            self.debit(source, paid)?;
+            self.credit(target, paid)?;
+        }
         let voucher = self.holding(state.from, state.asset)?;
         self.release(voucher, state.amount.saturating_sub(units.get()))?;
         if let Some(sale) = sale {

@@ -2,6 +2,7 @@
 
 use super::START;
 use crate::Effects;
+use syndic_types::calendar::DAY;
 use syndic_types::families::payout;
 use syndic_types::instruction::PaymentId;
 use syndic_types::numbers::Timestamp;
@@ -22,6 +23,14 @@ pub(crate) fn payment_of_step(step: &str) -> PaymentId {
 /// A time such as `2027-01-31T09:00`, in UTC.
 pub(crate) fn time(text: &str) -> Timestamp {
     syndic_types::time_text::parse_utc(&format!("{text}:00Z")).unwrap()
+}
+
+/// A time after the start: `5000` in milliseconds, `3d` in days, or `3d-1` for so many milliseconds less.
+pub(crate) fn after(text: &str) -> Timestamp {
+    let number = |text: &str| text.parse::<u64>().unwrap();
+    let (offset, less) = text.split_once('-').unwrap_or((text, "0"));
+    let offset = offset.strip_suffix('d').map_or_else(|| number(offset), |days| number(days) * DAY);
+    Timestamp::new(START + offset - number(less))
 }
 
 /// The words that place a step at such a time.

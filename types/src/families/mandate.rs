@@ -142,6 +142,8 @@ pub struct Terms {
     pub interval: u64,
     /// After how long without a collection it lapses, in milliseconds.
     pub dormant_after: u64,
+    /// The level of customer check that the payer needs at each collection; 0 for none.
+    pub kyc_level: u8,
 }
 
 /// A collection.

@@ -140,7 +140,7 @@ pub struct Transfer {
 }
 
 /// Why a payment failed in a transaction that was applied all the same: a line of a payout, or a date of a standing order.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
 pub enum Failure {
     /// This account does not exist.
     NoAccount(AccountId),

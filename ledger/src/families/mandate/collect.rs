@@ -81,6 +81,7 @@ impl<S: StateRead> Execution<'_, '_, S> {
         // First, so that a repeat learns that it was made, whatever became of the mandate since.
         self.check_order(id.creditor, order)?;
         let mandate = with_collection(self.usable_mandate(id)?, collect, self.now).map_err(refused)?;
+        self.check_kyc(id.payer, mandate.terms.kyc_level)?;
         let ceiling = Key::Ceiling(id.payer, asset);
         if let Some(&State::Ceiling(meter, offset)) = self.overlay.mandate(ceiling)? {
             let meter = metered(meter, Series::of_calendar(meter.limit.period, offset), self.now, collect);

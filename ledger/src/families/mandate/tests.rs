@@ -6,7 +6,8 @@ use syndic_types::instruction::Instruction as Any;
 
 /// A grants B mandates in CZK, `m` unless `other` follows. `grant 30` allows 30 per collection, and takes the words `month`
 /// (50 per calendar month), `anchored` (one per month from 31 January 2027), `notice` (a day), `weekly` (a week apart), `once`,
-/// `business`, `platform` (for C), `brief` (valid for a minute) and `idle` (lapses after a day).
+/// `business`, `platform` (for C), `brief` (valid for a minute), `idle` (lapses after a day) and `identified`
+/// (A needs a customer check of level 2).
 /// `collect ID 30` takes `for C`; `announce ID 30 OFFSET`; `reclaim STEP` refunds.
 const SCRIPT: Script = Script { protocol: 3, verbs };
 
@@ -35,6 +36,7 @@ fn verbs(words: &[&str]) -> Option<Any> {
                 notice: if has("notice") { DAY } else { 0 },
                 interval: if has("weekly") { 7 * DAY } else { 0 },
                 dormant_after: if has("idle") { DAY } else { 1_096 * DAY },
+                kyc_level: if has("identified") { 2 } else { 0 },
             };
             Action::Grant(terms, limits(each))
         }
@@ -281,6 +283,15 @@ fn limits_change_neither_beside_a_collection_nor_during_a_freeze() {
             "amend 99 => account_frozen",
             "ceiling none => account_frozen",
         ],
+    );
+}
+
+#[test]
+fn a_mandate_that_requires_a_customer_check_needs_it_at_the_grant_and_at_each_collection() {
+    SCRIPT.play(
+        "grant 30 identified => kyc_level_too_low | identify A 1 passport 1d | grant 30 identified => kyc_level_too_low
+         identify A 2 passport 1d | grant 30 identified | at +1d-1 collect 1 1 | at +1d collect 2 1 => kyc_level_too_low
+         identify A 3 passport 2d | collect 2 1 | unidentify A | collect 3 1 => kyc_level_too_low | by A reclaim 6",
     );
 }
 

@@ -10,6 +10,7 @@ use crate::execution::not_zero;
 use crate::execution::{Execution, Stop};
 use crate::state::StateRead;
 use syndic_types::codec::Version;
+use syndic_types::families::agreement;
 use syndic_types::instruction::{Transfer, TransferAmount};
 use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::receipt::RefusalReason;
@@ -39,6 +40,9 @@ impl<S: StateRead> Execution<'_, '_, S> {
         let target = self.holding(to, asset)?.may_receive()?;
         let amount = moved(transfer.amount, source)?;
         self.hand_over(source, target, amount)?;
+        if let Some(id) = &transfer.end_to_end_id {
+            self.count_expected(agreement::Key::expected(from, to, asset, id.as_str()), amount)?;
+        }
         if let Some(order) = order {
             self.remember_order(from, order)?;
         }

@@ -1,0 +1,54 @@
+//! Sealed fields: keys are stored, and a note only has to stand in the right place.
+
+use super::{Class, Family, Nothing, Profile};
+use crate::checks::Rule;
+use crate::execution::signers::Signers;
+use crate::execution::{Execution, Stop};
+use crate::state::{StateRead, Unreadable};
+use syndic_types::codec::Version;
+use syndic_types::families::sealed::{Event, Instruction, Key, Refusal, State};
+use syndic_types::instruction::Instruction as Any;
+use syndic_types::receipt::{EventKind, Invariant, RefusalReason};
+use syndic_types::state::{StateKey, StateValue};
+
+pub(crate) struct Rules;
+
+impl Family for Rules {
+    type Instruction<'a> = &'a Instruction;
+    type Expiry = Nothing;
+    type Audit = Nothing;
+    type History = Nothing;
+    const INVARIANTS: &'static [(Invariant, Rule)] = &[];
+
+    fn profile(_: &Instruction) -> Profile {
+        Profile { class: Class::Ordinary, long_entry: None }
+    }
+
+    fn authorise<S: StateRead>(instruction: &Instruction, signers: &mut Signers<'_, '_, S>) -> Result<(), Unreadable> {
+        match instruction {
+            Instruction::Register { institution, .. } => signers.institution(*institution),
+            Instruction::Attach { payer, .. } => signers.account(*payer),
+        }
+    }
+
+    fn apply<S: StateRead>(instruction: &Instruction, execution: &mut Execution<'_, '_, S>) -> Result<(), Stop> {
+        match *instruction {
+            Instruction::Register { institution, key, auditor } => {
+                execution.emit(EventKind::Sealed(Event::Registered { institution }));
+                let state = StateValue::Sealed(Box::new(State { version: Version, key, auditor }));
+                Ok(execution.overlay.set(StateKey::Sealed(Key(institution)), Some(state))?)
+            }
+            Instruction::Attach { payer, payee, ref note } => match execution.previous() {
+                Some(Any::Transfer(transfer))
+                    if (transfer.from, transfer.to) == (payer, payee) && !note.envelopes.is_empty() =>
+                {
+                    Ok(())
+                }
+                _ => Err(RefusalReason::Sealed(Refusal::Misplaced).into()),
+            },
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests;

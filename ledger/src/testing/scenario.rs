@@ -1,0 +1,114 @@
+//! Scenarios: programs in which each step stands beside its expected result. They have the default retention and no
+//! state quota, so they can span days and thousands of accounts.
+//!
+//! Steps are separated by `|` or a line break. A step must be applied, unless `=> CODE` names its refusal, or `=> TEXT`
+//! what it shows. ` ~ TEXT` at its end requires that text in the debug form of its receipt. There are three more steps:
+//!
+//! - `show CZK of A B` prints holdings, as `70+30` if 70 are available and 30 reserved;
+//! - `show due` prints when nodes would next send something, in milliseconds after the start;
+//! - `also a,b` adds keys to those that sign by default.
+
+use super::{START, Script, World, account, asset, key};
+use crate::checks::{Rule, TransactionChange};
+use crate::state::Touched;
+use crate::{Effects, Reservation, audit, reservation};
+use syndic_types::genesis::Parameters;
+use syndic_types::numbers::Timestamp;
+use syndic_types::receipt::Receipt;
+use syndic_types::state::{StateKey, StateValue};
+
+impl Script {
+    /// Checks a scenario from genesis, and gives the world in which it can go on.
+    #[track_caller]
+    pub(crate) fn play(self, scenario: &str) -> World {
+        let mut world = World { protocol: self.protocol, verbs: self.verbs, ..World::new() };
+        let Some(StateValue::Parameters(state)) = world.values.get_mut(&StateKey::Parameters) else { panic!() };
+        state.parameters.order_retention = Parameters::DEFAULT.order_retention;
+        world.step("unlimited");
+        world.play(scenario);
+        world
+    }
+}
+
+impl World {
+    /// Checks more steps. The audit runs after each of them.
+    #[track_caller]
+    pub(crate) fn play(&mut self, scenario: &str) -> &mut Self {
+        let mut wrong = Vec::new();
+        for text in scenario.split(['|', '\n']).map(str::trim).filter(|text| !text.is_empty()) {
+            let (step, mention) = text.split_once(" ~ ").unwrap_or((text, ""));
+            let (step, expected) = step.split_once(" => ").unwrap_or((step, "applied"));
+            let printed = self.scenario_step(step);
+            let code = printed.strip_prefix("refused ").and_then(|rest| rest.split_once(' ')).map(|(_, code)| code);
+            if code.unwrap_or(&printed) != expected {
+                wrong.push(format!("`{text:.200}` gave `{printed}`"));
+            } else if !mention.is_empty() && !format!("{:?}", self.receipt()).contains(mention) {
+                wrong.push(format!("`{text}` gave {:?}", self.receipt()));
+            }
+        }
+        assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+        self
+    }
+
+    fn scenario_step(&mut self, step: &str) -> String {
+        match step.split_whitespace().collect::<Vec<_>>()[..] {
+            ["show", code, "of", ref names @ ..] => {
+                let holding = |name: &&str| match self.values.get(&StateKey::Holding(account(name), asset(code))) {
+                    Some(StateValue::Holding(own)) if !own.held.is_zero() => format!("{}+{}", own.available, own.held),
+                    _ => self.held(name, code).to_string(),
+                };
+                names.iter().map(holding).collect::<Vec<_>>().join(" ")
+            }
+            ["show", "due"] => {
+                let first = self.reservations().iter().map(|open| open.until.get() - START).min();
+                first.map_or("none".into(), |offset| offset.to_string())
+            }
+            ["also", names] => {
+                self.more_signers.extend(names.split(',').map(key));
+                "applied".into()
+            }
+            _ => self.step(step),
+        }
+    }
+
+    /// Runs several transactions in one batch of one block.
+    pub(crate) fn block_of(&mut self, steps: &[&str]) -> Effects {
+        self.now += 1000;
+        let transactions = steps.iter().map(|step| self.transaction(step, None)).collect();
+        let effects = self.execute(transactions);
+        self.commit(&effects);
+        effects
+    }
+
+    /// The last receipt.
+    pub(crate) fn receipt(&self) -> &Receipt {
+        self.receipts.last().unwrap()
+    }
+
+    /// All that nodes wait for.
+    pub(crate) fn reservations(&self) -> Vec<Reservation> {
+        self.values.iter().filter_map(|(key, value)| reservation(key, value)).collect()
+    }
+
+    /// What the audit finds in a copy of the state whose entries are changed like this.
+    pub(crate) fn audit_after(&self, change: impl Fn(&mut StateValue)) -> String {
+        let mut values = self.values.clone();
+        values.values_mut().for_each(change);
+        audit(values.into_iter()).violations.iter().map(ToString::to_string).collect::<Vec<_>>().join("; ")
+    }
+}
+
+/// Whether a transaction may change one entry like this.
+pub(crate) fn invariant_holds(
+    rule: Rule,
+    now: Timestamp,
+    key: StateKey,
+    (before, after): (Option<&StateValue>, Option<&StateValue>),
+) -> bool {
+    rule(&TransactionChange {
+        now,
+        order_retention: 0,
+        touched: &[Touched { key: &key, before, after }],
+        postings: &[],
+    })
+}
