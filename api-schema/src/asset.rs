@@ -1,5 +1,6 @@
 //! Assets.
 
+use crate::families::policy::AssetPolicy;
 use crate::number::Whole;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -37,6 +38,10 @@ pub struct Asset {
     pub supply_max: Option<Whole>,
     /// Whether the issuer may freeze holdings of the asset.
     pub can_freeze: bool,
+    /// Its further rules, if it has any. A security has the kind `points`, and says here what it is.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub policy: Option<AssetPolicy>,
 }
 
 /// A page of assets, sorted by code.

@@ -1,14 +1,17 @@
 //! Bookings: each debit and credit of an account with its counterparty, references and running balance. Statements, searches,
 //! journals and reconciliation are all made of them.
 
+use crate::families::sealed::SealedNote;
 use crate::instruction::details;
 use crate::lookup::Lookup;
+use crate::mirror::Written;
 use crate::number::Whole;
 use crate::refusal::Direction;
 use crate::text::{AccountText, AssetText, DigestText, PaymentText};
 use serde::{Deserialize, Serialize};
 use syndic_types::account::AccountId;
 use syndic_types::block::Block;
+use syndic_types::families::sealed;
 use syndic_types::families::{mandate, payment_return};
 use syndic_types::instruction::{Instruction, PaymentId};
 use syndic_types::numbers::{Amount, Timestamp};
@@ -102,6 +105,10 @@ pub struct Booking {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub reason_code: Option<String>,
+    /// The names and remittance text, if they are sealed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub sealed: Option<SealedNote>,
 }
 
 /// One side of a movement: account, direction, amount, balance afterwards, and counterparty.
@@ -140,6 +147,12 @@ fn sides(postings: &[Posting], place: usize) -> Vec<Side> {
         (account, Direction::Debit, amount, balance, payee)
     };
     credits.into_iter().map(side).collect()
+}
+
+/// The note that an instruction attaches to the transfer before it.
+fn sealed_note(instruction: &Instruction) -> Option<SealedNote> {
+    let Instruction::Sealed(own) = instruction else { return None };
+    if let sealed::Instruction::Attach { note, .. } = &**own { Some(Written::of(note)) } else { None }
 }
 
 impl Booking {
@@ -181,6 +194,8 @@ impl Booking {
                         mandate: None,
                         returns: None,
                         reason_code: None,
+                        sealed: instructions
+                            .and_then(|all| sealed_note(all.get(usize::from(posting.instruction) + 1)?)),
                     };
                     bookings.push(instruction.into_iter().fold(booking, Self::made_by));
                 }

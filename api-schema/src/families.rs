@@ -1,13 +1,23 @@
 //! The JSON of the added instruction families, and the dispatch to them from the list in `syndic_types::with_families!`.
 
+pub mod agreement;
 pub mod alias;
+pub mod approval;
+pub mod attestation;
+pub mod contract;
+pub mod distribution;
+pub mod fx;
 pub mod hold;
 pub mod idempotency;
 pub mod key_recovery;
+pub mod kyc;
 pub mod mandate;
 pub mod payment_return;
 pub mod payout;
+pub mod policy;
 pub mod restricted_key;
+pub mod sealed;
+pub mod settlement;
 pub mod standing_order;
 
 use crate::field_error::FieldError;

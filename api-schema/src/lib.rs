@@ -20,6 +20,7 @@ pub mod governance;
 pub mod institution;
 pub mod instruction;
 pub mod lookup;
+pub mod mirror;
 pub mod number;
 pub mod offer;
 pub mod order;

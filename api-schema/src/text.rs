@@ -1,11 +1,12 @@
 //! Ids and texts as JSON strings, each with its format and bounds in the OpenAPI description.
 
 use crate::field_error::FieldError;
+use crate::mirror::{Read, Written};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
-use syndic_types::codec::{List, TEXT_CHARACTERS_MAX, Text};
+use syndic_types::codec::{Bytes, List, TEXT_CHARACTERS_MAX, Text};
 use syndic_types::instruction::{
-    ORDER_ID_BYTES_MAX, PaymentId, REASON_BYTES_MAX, REMITTANCE_BYTES_MAX, RUN_LABEL_BYTES_MAX,
+    ORDER_ID_BYTES_MAX, PaymentId, REASON_BYTES_MAX, REMITTANCE_BYTES_MAX, RUN_LABEL_BYTES_MAX, TOPIC_BYTES_MAX,
 };
 use utoipa::openapi::schema::{ObjectBuilder, SchemaFormat, Type};
 use utoipa::openapi::{RefOr, Schema};
@@ -72,6 +73,18 @@ macro_rules! texts {
         }
 
         impl utoipa::ToSchema for $Name {}
+
+        impl $crate::mirror::Written<$Inner> for $Name {
+            fn of(own: &$Inner) -> Self {
+                Self(own.clone())
+            }
+        }
+
+        impl $crate::mirror::Read<$Inner> for $Name {
+            fn read_as(&self, _: &'static str) -> Result<$Inner, $crate::field_error::FieldError> {
+                Ok(self.0.clone())
+            }
+        }
     )*};
 }
 pub(crate) use texts;
@@ -95,6 +108,12 @@ texts! {
     ReasonText(Text<REASON_BYTES_MAX>) as Format::Text(REASON_BYTES_MAX);
     /// `day`, `week`, `fortnight`, `month`, `quarter`, `half-year` or `year`.
     PeriodText(syndic_types::calendar::Period) as Format::Named("period", "^(day|week|fortnight|month|quarter|half-year|year)$");
+    /// An institution code, such as `AB`.
+    InstitutionText(syndic_types::institution::InstitutionCode) as Format::INSTITUTION;
+    /// What an attestation is about.
+    TopicText(Text<TOPIC_BYTES_MAX>) as Format::Text(TOPIC_BYTES_MAX);
+    /// Bytes, as pairs of hexadecimal digits.
+    HexText(Hex) as Format::Named("hex", "^([0-9a-f]{2})*$");
     /// Remittance information for the payee.
     RemittanceText(Text<REMITTANCE_BYTES_MAX>) as Format::Text(REMITTANCE_BYTES_MAX);
 }
@@ -110,4 +129,50 @@ pub(crate) fn listed<T, const MAX: usize>(
     items: impl IntoIterator<Item = T>,
 ) -> Result<List<T, MAX>, FieldError> {
     List::try_from(Vec::from_iter(items)).map_err(|reason| FieldError::Invalid { field, reason: reason.to_string() })
+}
+
+/// Bytes that are written as hexadecimal digits.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Hex(pub Vec<u8>);
+
+impl std::fmt::Display for Hex {
+    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        formatter.write_str(&hex::encode(&self.0))
+    }
+}
+
+impl std::str::FromStr for Hex {
+    type Err = hex::FromHexError;
+
+    fn from_str(text: &str) -> Result<Self, Self::Err> {
+        hex::decode(text).map(Self)
+    }
+}
+
+impl<const MAX: usize> Written<Bytes<MAX>> for HexText {
+    fn of(own: &Bytes<MAX>) -> Self {
+        Self(Hex(own.to_vec()))
+    }
+}
+
+impl<const MAX: usize> Read<Bytes<MAX>> for HexText {
+    fn read_as(&self, field: &'static str) -> Result<Bytes<MAX>, FieldError> {
+        Bytes::try_from(self.0.0.clone()).map_err(|reason| FieldError::Invalid { field, reason: reason.to_string() })
+    }
+}
+
+impl Written<[u8; 32]> for HexText {
+    fn of(own: &[u8; 32]) -> Self {
+        Self(Hex(own.to_vec()))
+    }
+}
+
+impl Read<[u8; 32]> for HexText {
+    fn read_as(&self, field: &'static str) -> Result<[u8; 32], FieldError> {
+        self.0
+            .0
+            .as_slice()
+            .try_into()
+            .map_err(|_| FieldError::Invalid { field, reason: "expected 32 bytes".to_owned() })
+    }
 }

@@ -4,6 +4,7 @@
 
 pub(crate) mod account_keys;
 pub(crate) mod accounts;
+pub(crate) mod agreements;
 pub(crate) mod aliases;
 pub(crate) mod assets;
 pub(crate) mod auctions;
@@ -17,6 +18,7 @@ pub(crate) mod gifts;
 pub(crate) mod health;
 pub(crate) mod holds;
 pub(crate) mod institutions;
+pub(crate) mod kyc;
 pub(crate) mod mandates;
 pub mod metrics;
 pub(crate) mod offers;
@@ -30,6 +32,7 @@ pub(crate) mod proofs;
 pub(crate) mod proposals;
 pub(crate) mod records;
 pub(crate) mod returns;
+pub(crate) mod settlement;
 pub(crate) mod status;
 pub(crate) mod transactions;
 pub(crate) mod validators;
@@ -50,7 +53,12 @@ use axum::http::Method;
 use axum::middleware::from_fn_with_state;
 use std::sync::Arc;
 use syndic_api_schema::booking;
-use syndic_api_schema::families::{alias, hold, key_recovery, mandate, payout, restricted_key, standing_order};
+use syndic_api_schema::families::kyc::KYC;
+use syndic_api_schema::families::settlement::views;
+use syndic_api_schema::families::{
+    agreement, alias, attestation, contract, distribution, fx, hold, key_recovery, mandate, payout, policy,
+    restricted_key, sealed, standing_order,
+};
 use syndic_api_schema::problem::Problem;
 use syndic_api_schema::routes;
 use syndic_node_core::context::Shared;
@@ -134,6 +142,20 @@ routed! {
     get mandate::MANDATES => mandates::list_mandates (Read, OfQuery(&["payer", "creditor"]), Private);
     post mandate::COLLECTIONS_QUERY => orders::query_collections (Read, Scoped, Private);
     get standing_order::STANDING_ORDERS => mandates::list_standing_orders (Read, OfQuery(&["payer"]), Signed);
+    get agreement::AGREEMENTS => agreements::list_agreements (Read, Scoped, Signed);
+    get attestation::ATTESTATIONS => agreements::get_attestation (Read, Open, Private);
+    get contract::CONTRACTS => agreements::list_contracts (Read, Scoped, Signed);
+    get contract::MODULES => agreements::get_module (Read, Open, Private);
+    get contract::RECORDS => agreements::get_contract_record (Read, OfQuery(&["account"]), Signed);
+    get views::SETTLEMENT => settlement::get_clearing (Read, Scoped, Private);
+    get views::OBLIGATIONS => settlement::list_obligations (Read, Scoped, Private);
+    get views::REPORTS => settlement::get_report (Read, Scoped, Private);
+    get views::TARIFFS => settlement::get_tariff (Read, Open, Private);
+    get fx::QUOTES => settlement::list_quotes (Read, Open, Private);
+    get policy::HOLDERS => assets::get_holder (Read, OfQuery(&["account"]), Signed);
+    get distribution::DISTRIBUTIONS => assets::get_distribution (Read, Open, Private);
+    get KYC => kyc::get_kyc (Read, Scoped, Signed);
+    get sealed::SEALING_KEYS => kyc::list_sealing_keys (Read, Open, Public);
     get routes::RECORDS => records::get_record (Read, Open, Private);
     get routes::EVENTS => events::stream_events (Read, Scoped, Signed);
     get routes::GENESIS => openapi::get_genesis (Read, Everybody, Private);

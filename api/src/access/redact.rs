@@ -8,7 +8,8 @@ use crate::server::error::Failure;
 use serde::Serialize;
 use serde_json::Value;
 use std::collections::BTreeSet;
-use syndic_api_schema::families::ReceiptEvent;
+use syndic_api_schema::families::settlement::EventJson;
+use syndic_api_schema::families::{EventDetail, ReceiptEvent};
 use syndic_api_schema::instruction::{InstructionFields, parse_actor};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::payment::Movement;
@@ -16,7 +17,7 @@ use syndic_api_schema::status::Status;
 use syndic_api_schema::transaction::TransactionStatus;
 use syndic_node_core::mempool::submit::SubmitError;
 use syndic_types::account::AccountId;
-use syndic_types::families::mandate;
+use syndic_types::families::{mandate, settlement};
 use syndic_types::instruction::{Actor, Instruction, Requirement};
 use syndic_types::receipt::{Change, Outcome, Place, Posting, Receipt};
 use syndic_types::transaction::Transaction;
@@ -32,9 +33,12 @@ const TELLING: [(&str, &str); 5] = [
     ("account_not_empty", "the account cannot be closed: it still holds assets"),
 ];
 /// The JSON fields in which an institution acts. Elsewhere its code could be an asset's, or somebody's text.
-const INSTITUTION_FIELDS: [&str; 5] = ["by", "issuer", "owner", "author", "institution"];
+const INSTITUTION_FIELDS: [&str; 8] =
+    ["by", "issuer", "owner", "author", "institution", "debtor", "creditor", "counterparty"];
 /// The JSON fields that hold users' text, or an account that is no party.
-const TEXT_FIELDS: [&str; 16] = [
+const TEXT_FIELDS: [&str; 18] = [
+    "title",
+    "method",
     "remittance",
     "note",
     "label",
@@ -79,7 +83,10 @@ impl Scope {
                 if matches!(&**own, mandate::Instruction::Mandate(id, _) if self.has(id.payer) || self.has(id.creditor)));
             named.iter().all(|actor| self.covers(*actor))
                 || is_mandate_party
-                || (is_party && accounts <= 2)
+                || (is_party && accounts <= 2 && !matches!(instruction, Instruction::Settlement(_)))
+                || (is_party
+                    && matches!(instruction, Instruction::Agreement(_) | Instruction::Contract(_) | Instruction::Fx(_)))
+                || is_own_obligation(self, instruction)
                 || own().any(|posting| matches!(posting.change, Change::Debit(_)))
         };
         (0u8..).zip(&content.instructions).map(sees).collect()
@@ -110,11 +117,16 @@ impl Scope {
             }
             Outcome::Refused(refusal) => self.instead_of(refusal.reason.code(), &refusal.reason.to_string()).is_none(),
         };
-        is_outcome_seen && self.events(events.clone()).len() == events.len()
+        is_outcome_seen && self.events(events.clone()) == events
     }
 
     pub(crate) fn events(&self, mut events: Vec<ReceiptEvent>) -> Vec<ReceiptEvent> {
         events.retain(|event| self.is_all() || named(event).into_iter().any(|actor| self.covers(actor)));
+        for event in &mut events {
+            if let EventDetail::Settlement(EventJson::Closed { positions, .. }) = &mut event.detail {
+                positions.retain(|position| self.has(position.account.0));
+            }
+        }
         events
     }
 
@@ -207,6 +219,17 @@ impl Caller {
             (status.state_entries, status.state_entries_max) = (Whole(0), Whole(0));
         }
         status
+    }
+}
+
+/// Whether a scope may see an instruction of settlement. A list of obligations is its debtor's, whoever is owed.
+fn is_own_obligation(scope: &Scope, instruction: &Instruction) -> bool {
+    let Instruction::Settlement(own) = instruction else { return false };
+    match **own {
+        settlement::Instruction::Owe { debtor: member, .. } | settlement::Instruction::Limit { by: member, .. } => {
+            scope.covers(Actor::Institution(member))
+        }
+        _ => named(&InstructionFields::from(instruction)).into_iter().any(|actor| scope.covers(actor)),
     }
 }
 

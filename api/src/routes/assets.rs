@@ -9,11 +9,15 @@ use axum::Json;
 use axum::extract::State;
 use std::sync::Arc;
 use syndic_api_schema::asset::{Asset, AssetKind, AssetList};
+use syndic_api_schema::families::distribution::{DISTRIBUTIONS, Distribution, DistributionQuery};
+use syndic_api_schema::families::policy::{HOLDERS, Holder, HolderQuery, PointLot};
+use syndic_api_schema::mirror::Written;
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::page::AfterQuery;
 use syndic_api_schema::routes;
 use syndic_storage::StatePrefix;
 use syndic_types::asset::{AssetCode, Power};
+use syndic_types::families::{distribution, policy};
 use syndic_types::state::{AssetState, StateKey, StateValue};
 
 /// Lists the assets.
@@ -34,7 +38,7 @@ pub(crate) async fn list_assets(
         let mut assets = Vec::new();
         for entry in found {
             if let (code, StateValue::Asset(state)) = entry {
-                assets.push(asset(code, &state));
+                assets.push(asset(api, code, &state)?);
             }
         }
         Ok(AssetList { assets, next })
@@ -53,13 +57,71 @@ pub(crate) async fn list_assets(
 pub(crate) async fn get_asset(State(api): State<Arc<Api>>, Segment(code): Segment) -> Result<Json<Asset>, Failure> {
     let code: AssetCode = parsed("asset", &code)?;
     match api.shared.store.state(&StateKey::Asset(code))? {
-        Some(StateValue::Asset(state)) => Ok(Json(asset(code, &state))),
+        Some(StateValue::Asset(state)) => asset(&api, code, &state).map(Json),
         _ => Err(Failure::not_found(format!("there is no asset {code}")).with_instance(code)),
     }
 }
 
-fn asset(code: AssetCode, state: &AssetState) -> Asset {
-    Asset {
+/// Returns whether an account is on an asset's allow-list, and when its points expire.
+#[utoipa::path(
+    get,
+    path = HOLDERS,
+    tag = "assets",
+    params(HolderQuery),
+    responses((status = 200, description = "What the policy records of the account.", body = Holder), Problems)
+)]
+pub(crate) async fn get_holder(
+    State(api): State<Arc<Api>>,
+    Arguments(query): Arguments<HolderQuery>,
+) -> Result<Json<Holder>, Failure> {
+    let read = move |api: &Api| {
+        let holder = match policy_entry(api, policy::Key::Holder(query.asset.0, query.account.0))? {
+            Some(policy::State::Holder(holder)) => holder,
+            _ => policy::Holder::default(),
+        };
+        let lots = holder
+            .lots
+            .iter()
+            .map(|(expires, amount)| PointLot { amount: Whole(amount.get()), expires: Whole(expires.get()) });
+        Ok(Holder { is_allowed: holder.is_allowed, lots: lots.collect() })
+    };
+    api.long_read(read).await.map(Json)
+}
+
+/// Returns the dividend, coupons or redemption that is announced for a security.
+#[utoipa::path(
+    get,
+    path = DISTRIBUTIONS,
+    tag = "assets",
+    params(DistributionQuery),
+    responses((status = 200, description = "The distribution.", body = Distribution), Problems)
+)]
+pub(crate) async fn get_distribution(
+    State(api): State<Arc<Api>>,
+    Arguments(query): Arguments<DistributionQuery>,
+) -> Result<Json<Distribution>, Failure> {
+    let read =
+        move |api: &Api| match api.shared.store.state(&StateKey::Distribution(distribution::Key(query.asset.0)))? {
+            Some(StateValue::Distribution(state)) => Ok(Written::of(&*state)),
+            _ => Err(Failure::not_found(format!("no distribution of {} is announced", query.asset.0))),
+        };
+    api.long_read(read).await.map(Json)
+}
+
+fn policy_entry(api: &Api, key: policy::Key) -> Result<Option<policy::State>, Failure> {
+    Ok(if let Some(StateValue::Policy(state)) = api.shared.store.state(&StateKey::Policy(key))? {
+        Some(*state)
+    } else {
+        None
+    })
+}
+
+fn asset(api: &Api, code: AssetCode, state: &AssetState) -> Result<Asset, Failure> {
+    let policy = match policy_entry(api, policy::Key::Policy(code))? {
+        Some(policy::State::Policy(own)) => Some(Written::of(&own)),
+        _ => None,
+    };
+    Ok(Asset {
         asset: code.to_string(),
         issuer: state.issuer.to_string(),
         kind: AssetKind::from(state.kind),
@@ -68,5 +130,6 @@ fn asset(code: AssetCode, state: &AssetState) -> Asset {
         supply: Whole(state.supply.get()),
         supply_max: state.supply_max.map(|max| Whole(max.get())),
         can_freeze: state.powers.freeze == Power::Now,
-    }
+        policy,
+    })
 }

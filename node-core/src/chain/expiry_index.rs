@@ -3,7 +3,8 @@
 //! - the node of the giver's institution does it at once, the others after a while, should that one be away;
 //! - what is open is known from the state at the start, and from each block's changes since;
 //! - many are returned by one transaction. Where the ledger refused that, a few go together, and then each alone: one that has
-//!   to wait, because something is frozen, holds up no other. An auction with sealed bids is alone from the beginning.
+//!   to wait, because something is frozen, holds up no other. An auction with sealed bids is alone from the beginning;
+//! - an agreement or contract is also tried whenever an entry changes that it watches. The dry run says whether it is due.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -48,6 +49,11 @@ struct Open {
     releases: BTreeMap<Held, (Vec<Instruction>, bool)>,
     /// Where each stands.
     places: BTreeMap<Held, (End, Option<Sent>)>,
+    /// What each watches, and the other way round.
+    watches: BTreeMap<Held, Vec<StateKey>>,
+    watchers: BTreeMap<StateKey, BTreeSet<Held>>,
+    /// What is to be tried: whether that is news, and since when the later try has been waiting.
+    woken: BTreeMap<Held, (bool, Option<Timestamp>)>,
 }
 
 /// What was sent.
@@ -67,7 +73,18 @@ impl Open {
     fn put(&mut self, held: Held, reservation: Option<Reservation>) {
         self.set(held, None);
         self.releases.remove(&held);
-        if let Some(Reservation { until, owner, release, followed_by, is_alone, .. }) = reservation {
+        for key in self.watches.remove(&held).unwrap_or_default() {
+            if self.watchers.get_mut(&key).is_some_and(|all| all.remove(&held) && all.is_empty()) {
+                self.watchers.remove(&key);
+            }
+        }
+        if let Some(Reservation { until, owner, release, followed_by, is_alone, watches, .. }) = reservation {
+            if !watches.is_empty() {
+                watches.iter().for_each(|key| _ = self.watchers.entry(*key).or_default().insert(held));
+                self.watches.insert(held, watches);
+                // What it watches may have changed before a restart, or in the same block.
+                self.woken.entry(held).or_default().0 = true;
+            }
             self.releases.insert(held, (std::iter::once(release).chain(followed_by).collect(), is_alone));
             self.set(held, Some((until, owner.institution)));
         }
@@ -98,6 +115,21 @@ impl Open {
             None => self.new_like(held).remove(&(until, held, by)),
         };
         self.again.insert((again, held));
+    }
+
+    /// What was woken and is this node's turn now.
+    fn due_woken(&mut self, own: InstitutionCode, now: Timestamp) -> Vec<Held> {
+        let mut due = Vec::new();
+        self.woken.retain(|held, (is_news, since)| {
+            let Some(((_, by), _)) = self.places.get(held) else { return false };
+            // Every node tries it later too, since a block may have had no room for it.
+            let is_late = since.get_or_insert(now).saturating_add(OTHERS_AFTER) <= now;
+            let is_due = due.len() < NEW_AT_ONCE && (is_late || *by == own && *is_news);
+            due.extend(is_due.then_some(*held));
+            *is_news &= !is_due;
+            !(is_due && is_late)
+        });
+        due
     }
 
     /// What is sent again now, in groups: together if it was sent once, else alone.
@@ -155,6 +187,10 @@ impl Overdue {
         for (key, value) in changes.iter().filter(|(key, _)| prefixes.contains(&key.kind())) {
             self.lock().put(*key, value.as_ref().and_then(|value| reservation(key, value)));
         }
+        let Open { watchers, woken, .. } = &mut *self.lock();
+        for held in changes.keys().filter_map(|key| watchers.get(key)).flatten() {
+            woken.entry(*held).or_default().0 = true;
+        }
     }
 
     /// The instructions that release some, as far as they are still open.
@@ -178,7 +214,16 @@ impl Overdue {
         due.extend(over(&open.new_alone, NEW_AT_ONCE).into_iter().map(|held| vec![held]));
         due.extend(open.due_again(now));
         due.iter().flatten().for_each(|held| open.sent(*held, now));
+        let woken: Vec<_> =
+            open.due_woken(own, now).into_iter().map(|held| vec![held]).filter(|one| !due.contains(one)).collect();
+        due.extend(woken);
         due
+    }
+
+    /// The ledger has not judged these: those that watch something are tried again.
+    pub fn wake(&self, some: &[Held]) {
+        let Open { watches, woken, .. } = &mut *self.lock();
+        some.iter().filter(|held| watches.contains_key(held)).for_each(|held| woken.entry(*held).or_default().0 = true);
     }
 
     /// The ledger has not judged these, since the node took no transactions: they go together again.
@@ -258,5 +303,27 @@ mod tests {
         overdue.lock().set(auction(1), None);
         assert_eq!(due(1_999 + OTHERS_AFTER), []);
         assert_eq!(due(2_000 + OTHERS_AFTER), [auction(2)]);
+    }
+
+    #[test]
+    fn a_change_of_what_is_watched_is_tried_at_once_and_later_and_keeps_the_deadline() {
+        let (own, other): (InstitutionCode, InstitutionCode) = ("AB".parse().unwrap(), "CD".parse().unwrap());
+        let (overdue, owner) = (Overdue::default(), AccountId { institution: own, number: 1.into() });
+        let open = Reservation::at(
+            Timestamp::new(900_000),
+            owner,
+            String::new(),
+            Instruction::AccountClose { account: owner },
+        );
+        overdue.lock().put(auction(1), Some(Reservation { watches: vec![StateKey::Roster], ..open }));
+        let due = |by, now: u64| overdue.due(by, Timestamp::new(now)).concat();
+        assert_eq!((due(own, 1), due(own, 2)), (vec![auction(1)], vec![]));
+        overdue.executed(&BTreeMap::from([(StateKey::Chain, None)]));
+        assert_eq!(due(own, 3), []);
+        overdue.executed(&BTreeMap::from([(StateKey::Roster, None)]));
+        assert_eq!((due(other, 4), due(other, 4 + OTHERS_AFTER)), (vec![], vec![auction(1)]));
+        assert_eq!((due(own, 899_999), due(own, 900_000)), (vec![], vec![auction(1)]));
+        overdue.lock().put(auction(1), None);
+        assert!(overdue.lock().watchers.is_empty());
     }
 }

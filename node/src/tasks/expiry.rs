@@ -55,6 +55,9 @@ pub(crate) async fn run(shared: Arc<Shared>, overdue: Arc<Overdue>, node_key: Se
                 SubmitError::Skipped(reason) => reason != SkipReason::IdTableFull,
                 _ => matches!(error, SubmitError::DryRun { .. }),
             };
+            if !is_judged {
+                overdue.wake(some);
+            }
             if some.len() > 1 && !is_judged {
                 overdue.were_not_sent(some);
             }

@@ -60,6 +60,10 @@ pub struct MandateTerms {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub dormant_after: Option<Whole>,
+    /// The level of customer check that the payer needs at each collection; absent for none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub kyc_level: Option<u8>,
 }
 
 impl MandateTerms {
@@ -79,6 +83,7 @@ impl MandateTerms {
             notice: self.notice.unwrap_or_default().0,
             interval: self.interval.unwrap_or_default().0,
             dormant_after: self.dormant_after.map_or(DORMANT_AFTER_DEFAULT, |time| time.0),
+            kyc_level: self.kyc_level.unwrap_or(0),
         })
     }
 }
@@ -101,6 +106,7 @@ impl From<&Terms> for MandateTerms {
             notice: unless(0, terms.notice),
             interval: unless(0, terms.interval),
             dormant_after: unless(DORMANT_AFTER_DEFAULT, terms.dormant_after),
+            kyc_level: Some(terms.kyc_level).filter(|level| *level > 0),
         }
     }
 }

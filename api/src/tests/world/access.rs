@@ -157,14 +157,16 @@ const SUBMITTING: &str = "/v1/transactions /v1/transactions/batch /v1/transactio
 const MONITORING: &str = "/metrics /health/live /health/ready";
 const OF_AN_ACCOUNT: &str = "/v1/accounts/{account} /v1/accounts/{account}/balances /v1/accounts/{account}/history \
     /v1/accounts/{account}/orders /v1/accounts/{account}/key-recovery /v1/restricted-keys /v1/orders \
-    /v1/requests /v1/holds/lookup /v1/events /v1/bookings /v1/aliases /v1/payouts /v1/standing-orders";
+    /v1/requests /v1/holds/lookup /v1/events /v1/bookings /v1/aliases /v1/payouts /v1/standing-orders \
+    /v1/agreements /v1/contracts /v1/contracts/records /v1/holders /v1/kyc";
 const PUBLIC: &str = "/v1/status /v1/transactions /v1/transactions/prepare /v1/transactions/{transaction} /v1/assets \
     /v1/assets/{asset} /v1/proofs/steps /v1/gifts/{gift} /v1/offers /v1/offers/{offer} /v1/vouchers /v1/vouchers/{asset} \
-    /v1/requests/{request} /v1/shown/{code} /v1/auctions /v1/auctions/{auction} /openapi.json";
+    /v1/requests/{request} /v1/shown/{code} /v1/auctions /v1/auctions/{auction} /v1/sealing-keys /openapi.json";
 const FOR_ANY_CREDENTIAL: &str = "/v1/accounts /v1/blocks /v1/blocks/{height} /v1/election /v1/institutions /v1/orders/query \
     /v1/parameters /v1/proofs/receipt /v1/proposals /v1/proposals/trial /v1/proposals/{proposal} /v1/records \
     /v1/transactions/batch /v1/transactions/query /v1/validators /v1/accounts/query /v1/aliases/query \
-    /v1/collections/query /v1/proofs/transactions /v1/proofs/line";
+    /v1/collections/query /v1/proofs/transactions /v1/proofs/line /v1/attestations /v1/contracts/modules /v1/settlement \
+    /v1/settlement/obligations /v1/settlement/reports /v1/settlement/tariffs /v1/quotes /v1/distributions";
 
 #[tokio::test]
 async fn every_route_refuses_a_missing_wrong_expired_or_revoked_credential() {

@@ -1,0 +1,121 @@
+//! Sealed fields as JSON.
+
+use crate::families::FamilyJson;
+use crate::lookup::{Details, Lookup};
+use crate::mirror::{mirror, mirrored_family};
+use crate::text::{AccountText, DigestText, HexText, InstitutionText};
+use serde::{Deserialize, Serialize};
+use syndic_types::families::refusal::Money;
+use syndic_types::families::sealed::{Envelope, Event, Instruction, Note, Refusal};
+use utoipa::ToSchema;
+
+/// Lists the institutions' sealing keys ([`SealingKeyList`]).
+pub const SEALING_KEYS: &str = "/v1/sealing-keys";
+
+mirror! {
+    /// A note, encrypted for one reader.
+    struct SealedEnvelope = Envelope {
+        /// The reader's X25519 public key.
+        reader: HexText,
+        /// The encapsulated key of HPKE, followed by the ciphertext.
+        ciphertext: HexText,
+    }
+}
+
+mirror! {
+    /// The names and remittance text of a payment, encrypted.
+    struct SealedNote = Note {
+        /// The hash of the salted plaintext.
+        commitment: DigestText,
+        /// One for each reader, at most 4.
+        envelopes: Vec<SealedEnvelope>,
+    }
+}
+
+mirror! {
+    /// The instructions. They need protocol 3.
+    enum InstructionJson = Instruction {
+        /// Publishes an institution's sealing key. Its operator keys sign.
+        #[schema(examples(json!({
+            "kind": "sealed-register", "institution": "AB", "key":
+            "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1"
+        })))]
+        "sealed-register" Register {
+            /// The institution.
+            institution: InstitutionText,
+            /// Its X25519 public key.
+            key: HexText,
+            /// That of its auditor.
+            #[serde(default, skip_serializing_if = "Option::is_none")]
+            #[schema(nullable = false)]
+            auditor: Option<HexText>,
+        }
+        /// Attaches a note to the transfer before it. The payer signs.
+        #[schema(examples(json!({
+            "kind": "sealed-attach", "payer": "AB11-1001", "payee": "CD23-2002", "note": {"commitment":
+            "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1", "envelopes": [{"reader":
+            "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1", "ciphertext":
+            "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1"}]}
+        })))]
+        "sealed-attach" Attach {
+            /// The account that pays.
+            payer: AccountText,
+            /// The account that is paid.
+            payee: AccountText,
+            /// The note.
+            note: SealedNote,
+        }
+    }
+}
+
+mirror! { out
+    /// The events.
+    enum EventJson = Event {
+        /// An institution published a sealing key.
+        "sealed-registered" Registered {
+            /// The institution.
+            institution: InstitutionText,
+        }
+    }
+}
+
+impl FamilyJson for InstructionJson {
+    mirrored_family!();
+
+    fn describe(instruction: &Instruction, _: &Money<'_>) -> String {
+        match instruction {
+            Instruction::Register { institution, key, auditor } => {
+                let auditor =
+                    auditor.map(|key| format!(" and its auditor's key {}", hex::encode(key))).unwrap_or_default();
+                format!("{institution} publishes its sealing key {}{auditor}", hex::encode(key))
+            }
+            Instruction::Attach { note, .. } => {
+                format!("with details that are sealed to {} key(s)", note.envelopes.len())
+            }
+        }
+    }
+
+    fn details(_: &Instruction, _: Lookup<'_>) -> Details {
+        Details::default()
+    }
+}
+
+/// The keys to which an institution's payments and documents are sealed.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct SealingKeys {
+    /// The institution.
+    pub institution: InstitutionText,
+    /// Its X25519 public key.
+    pub key: HexText,
+    /// That of its auditor.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub auditor: Option<HexText>,
+}
+
+/// The sealing keys of all institutions that have published one.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct SealingKeyList {
+    /// The keys.
+    pub institutions: Vec<SealingKeys>,
+}

@@ -1,0 +1,210 @@
+//! Agreements, contracts and attestations.
+
+use super::openapi::Problems;
+use crate::access::caller::Caller;
+use crate::query::Api;
+use crate::server::error::Failure;
+use crate::server::extract::Arguments;
+use axum::Json;
+use axum::extract::State;
+use std::sync::Arc;
+use syndic_api_schema::families::agreement::{AGREEMENTS, Agreement, AgreementPage};
+use syndic_api_schema::families::approval::SignedTermsQuery;
+use syndic_api_schema::families::attestation::{ATTESTATIONS, Attestation, AttestationQuery};
+use syndic_api_schema::families::contract::{
+    CONTRACTS, Contract, ContractModule, ContractPage, ContractRecord, MODULES, ModuleQuery, RECORDS, RecordQuery,
+};
+use syndic_api_schema::mirror::Written;
+use syndic_api_schema::text::{DigestText, Hex, HexText, InstitutionText};
+use syndic_node_core::process::clock;
+use syndic_storage::StatePrefix;
+use syndic_types::account::AccountId;
+use syndic_types::families::{agreement, attestation, contract};
+use syndic_types::hash::Digest;
+use syndic_types::instruction::Actor;
+use syndic_types::state::{KeyPrefix, StateKey, StateValue};
+
+/// The most entries that one page reads, and the most that it lists.
+const READ_MAX: usize = 10_000;
+const PAGE_MAX: usize = 100;
+/// The tag of the keys of agreements and of contracts within their families.
+const FIRST_TAG: u8 = 0;
+
+/// Reads the entry that a query names, or a page of all. `shown` gives an entry's id, and its JSON if it is wanted.
+fn page<T>(
+    api: &Api,
+    caller: &Caller,
+    query: &SignedTermsQuery,
+    (kind, key): (KeyPrefix, fn(Digest) -> StateKey),
+    shown: impl Fn(StateValue) -> Option<(Digest, Option<T>)>,
+) -> Result<(Vec<T>, Option<DigestText>), Failure> {
+    query.account.iter().try_for_each(|account| caller.scope.check(Actor::Account(account.0)))?;
+    let (snapshot, mut found) = (api.shared.store.snapshot()?, Vec::new());
+    if let Some(id) = &query.id {
+        return Ok((snapshot.get(&key(id.0))?.and_then(shown).and_then(|(_, json)| json).into_iter().collect(), None));
+    }
+    let after = query.after.as_ref().map(|after| key(after.0));
+    for (read, entry) in (1..).zip(snapshot.scan(StatePrefix::Of(kind.then(&FIRST_TAG)), after.as_ref())?) {
+        let Some((id, json)) = shown(entry?.1) else { continue };
+        found.extend(json);
+        if found.len() >= PAGE_MAX || read >= READ_MAX {
+            return Ok((found, Some(DigestText(id))));
+        }
+    }
+    Ok((found, None))
+}
+
+fn is_wanted(caller: &Caller, query: &SignedTermsQuery, account: AccountId) -> bool {
+    query.account.as_ref().map_or_else(|| caller.scope.has(account), |wanted| wanted.0 == account)
+}
+
+/// Lists agreements and escrows, or returns one by its id.
+///
+/// Without `id`, all agreements are read through, page by page.
+#[utoipa::path(
+    get,
+    path = AGREEMENTS,
+    tag = "agreements",
+    params(SignedTermsQuery),
+    responses((status = 200, description = "A page of agreements.", body = AgreementPage), Problems)
+)]
+pub(crate) async fn list_agreements(
+    State(api): State<Arc<Api>>,
+    caller: Caller,
+    Arguments(query): Arguments<SignedTermsQuery>,
+) -> Result<Json<AgreementPage>, Failure> {
+    let read = move |api: &Api| {
+        let shown = |value| {
+            let StateValue::Agreement(state) = value else { return None };
+            let agreement::State::Agreement(found) = *state else { return None };
+            let is_shown = found.terms.accounts().into_iter().any(|account| is_wanted(&caller, &query, account));
+            Some((found.terms.id(), is_shown.then(|| Agreement::of(&found, clock::now()))))
+        };
+        let (agreements, next) = page(
+            api,
+            &caller,
+            &query,
+            (KeyPrefix::Agreement, |id| StateKey::Agreement(agreement::Key::Agreement(id))),
+            shown,
+        )?;
+        Ok(AgreementPage { agreements, next })
+    };
+    api.scan(read).await.map(Json)
+}
+
+/// Lists contracts, or returns one by its id.
+///
+/// Any credential can read a public contract by its id. Without `id`, all contracts are read through, page by page.
+#[utoipa::path(
+    get,
+    path = CONTRACTS,
+    tag = "agreements",
+    params(SignedTermsQuery),
+    responses((status = 200, description = "A page of contracts.", body = ContractPage), Problems)
+)]
+pub(crate) async fn list_contracts(
+    State(api): State<Arc<Api>>,
+    caller: Caller,
+    Arguments(query): Arguments<SignedTermsQuery>,
+) -> Result<Json<ContractPage>, Failure> {
+    let read = move |api: &Api| {
+        let shown = |value| {
+            let StateValue::Contract(state) = value else { return None };
+            let contract::State::Contract(found) = *state else { return None };
+            let mut accounts = found.terms.parties.iter().chain(found.deposits.iter().map(|(owner, _)| owner));
+            let is_shown = accounts.any(|account| is_wanted(&caller, &query, *account))
+                || query.id.is_some() && found.terms.is_public;
+            let json = is_shown.then(|| {
+                let (mut json, is_party) = (
+                    Contract::of(&found, clock::now()),
+                    found.terms.parties.iter().any(|party| caller.scope.has(*party)),
+                );
+                json.deposits.retain(|deposit| is_party || caller.scope.has(deposit.account.0));
+                json
+            });
+            Some((found.terms.id(), json))
+        };
+        let (contracts, next) = page(
+            api,
+            &caller,
+            &query,
+            (KeyPrefix::Contract, |id| StateKey::Contract(contract::Key::Contract(id))),
+            shown,
+        )?;
+        Ok(ContractPage { contracts, next })
+    };
+    api.scan(read).await.map(Json)
+}
+
+fn contract_entry(api: &Api, key: contract::Key) -> Result<Option<contract::State>, Failure> {
+    Ok(if let Some(StateValue::Contract(state)) = api.shared.store.state(&StateKey::Contract(key))? {
+        Some(*state)
+    } else {
+        None
+    })
+}
+
+/// Returns the WebAssembly module of a contract.
+#[utoipa::path(
+    get,
+    path = MODULES,
+    tag = "agreements",
+    params(ModuleQuery),
+    responses((status = 200, description = "The module.", body = ContractModule), Problems)
+)]
+pub(crate) async fn get_module(
+    State(api): State<Arc<Api>>,
+    Arguments(query): Arguments<ModuleQuery>,
+) -> Result<Json<ContractModule>, Failure> {
+    let read = move |api: &Api| match contract_entry(api, contract::Key::Code(query.module.0))? {
+        Some(contract::State::Code(by, code)) => {
+            Ok(ContractModule { uploaded_by: InstitutionText(by), code: Written::of(&code) })
+        }
+        _ => Err(Failure::not_found(format!("there is no module {}", query.module.0))),
+    };
+    api.long_read(read).await.map(Json)
+}
+
+/// Returns what a contract stores about an account.
+#[utoipa::path(
+    get,
+    path = RECORDS,
+    tag = "agreements",
+    params(RecordQuery),
+    responses((status = 200, description = "The record.", body = ContractRecord), Problems)
+)]
+pub(crate) async fn get_contract_record(
+    State(api): State<Arc<Api>>,
+    Arguments(query): Arguments<RecordQuery>,
+) -> Result<Json<ContractRecord>, Failure> {
+    let read = move |api: &Api| {
+        let record = match contract_entry(api, contract::Key::Record(query.contract.0, query.account.0))? {
+            Some(contract::State::Record(_, record)) => record.into_vec(),
+            _ => Vec::new(),
+        };
+        Ok(ContractRecord { record: HexText(Hex(record)) })
+    };
+    api.long_read(read).await.map(Json)
+}
+
+/// Returns an attestation.
+#[utoipa::path(
+    get,
+    path = ATTESTATIONS,
+    tag = "agreements",
+    params(AttestationQuery),
+    responses((status = 200, description = "The attestation.", body = Attestation), Problems)
+)]
+pub(crate) async fn get_attestation(
+    State(api): State<Arc<Api>>,
+    Arguments(query): Arguments<AttestationQuery>,
+) -> Result<Json<Attestation>, Failure> {
+    let read = move |api: &Api| {
+        let (by, topic) = (query.institution.0, &query.topic.0);
+        match api.shared.store.state(&StateKey::Attestation(attestation::Key::of(by, topic)))? {
+            Some(StateValue::Attestation(state)) => Ok(Written::of(&*state)),
+            _ => Err(Failure::not_found(format!("{by} has not attested {topic:?}"))),
+        }
+    };
+    api.long_read(read).await.map(Json)
+}
