@@ -5,6 +5,7 @@ use crate::context::{AssetBook, GlobalArguments};
 use crate::failure::{Exit, Failure};
 use crate::key_file;
 use crate::ordering::{Payment, Repeated};
+use crate::outcomes::{Made, short_meaning, told};
 use crate::output;
 use crate::signing_key::{SigningKey, random};
 use crate::unsigned;
@@ -13,6 +14,7 @@ use clap::Args;
 use serde::Serialize;
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
+use syndic_client::api::families::ReceiptEvent;
 use syndic_client::api::families::idempotency::REPEATED;
 use syndic_client::api::instruction::parse_actor;
 use syndic_client::api::number::Whole;
@@ -87,7 +89,11 @@ struct Report<'a> {
     time: Option<Whole>,
     meaning: &'a [String],
     postings: &'a [Posting],
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    events: &'a [ReceiptEvent],
     milliseconds: Whole,
+    #[serde(flatten)]
+    made: Option<Made>,
     #[serde(flatten)]
     secret: Option<Secret<'a>>,
 }
@@ -212,7 +218,9 @@ pub(crate) async fn submit(
         time: status.time,
         meaning: &meanings,
         postings: &status.postings,
+        events: &status.events,
         milliseconds: Whole(milliseconds),
+        made: instructions.iter().find_map(Made::by),
         // That of an earlier transaction was derived from another reference.
         secret: secret.filter(|_| repeat.is_none()),
     };
@@ -224,7 +232,13 @@ pub(crate) async fn submit(
             status.height.unwrap_or_default(),
             status.id
         ),
-        None => sentence(&meanings, &status, milliseconds),
+        None => {
+            let short = instructions
+                .iter()
+                .zip(&meanings)
+                .map(|(each, long)| short_meaning(each).unwrap_or_else(|| long.clone()));
+            sentence(&short.chain(told(&status.events, assets)).collect::<Vec<_>>(), &status, milliseconds)
+        }
     });
     Ok(status.id)
 }

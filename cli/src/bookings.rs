@@ -213,7 +213,10 @@ impl Entry {
             end_to_end_id: booking.end_to_end_id.unwrap_or_default(),
             run: booking.run.unwrap_or_default(),
             order: booking.order.unwrap_or_default(),
-            remittance: booking.remittance.unwrap_or_default(),
+            remittance: booking
+                .remittance
+                .or_else(|| booking.sealed.map(|_| "[sealed]".to_owned()))
+                .unwrap_or_default(),
             mandate: booking.mandate.unwrap_or_default(),
             returns: booking.returns.map(|payment| payment.0.to_string()).unwrap_or_default(),
             reason_code: booking.reason_code.unwrap_or_default(),

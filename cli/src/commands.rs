@@ -1,8 +1,10 @@
 //! The commands, one a file.
 
 pub(crate) mod account;
+pub(crate) mod agreement;
 pub(crate) mod alias;
 pub(crate) mod asset;
+pub(crate) mod attestation;
 pub(crate) mod auction;
 pub(crate) mod audit;
 pub(crate) mod balance;
@@ -11,10 +13,14 @@ pub(crate) mod block;
 pub(crate) mod candidates;
 pub(crate) mod checkpoint;
 pub(crate) mod completions;
+pub(crate) mod contract;
 pub(crate) mod delegate;
+pub(crate) mod distribution;
+pub(crate) mod escrow;
 pub(crate) mod evidence;
 pub(crate) mod file;
 pub(crate) mod found;
+pub(crate) mod fx;
 pub(crate) mod genesis;
 pub(crate) mod gift;
 pub(crate) mod history;
@@ -23,6 +29,7 @@ pub(crate) mod institution;
 pub(crate) mod journal;
 pub(crate) mod key_recovery;
 pub(crate) mod keys;
+pub(crate) mod kyc;
 pub(crate) mod mandate;
 pub(crate) mod notarise;
 pub(crate) mod offer;
@@ -37,6 +44,8 @@ pub(crate) mod recovery;
 pub(crate) mod refund;
 pub(crate) mod request;
 pub(crate) mod restricted_key;
+pub(crate) mod sealing_key;
+pub(crate) mod settlement;
 pub(crate) mod sign;
 pub(crate) mod split;
 pub(crate) mod standing_order;
@@ -126,6 +135,32 @@ pub(crate) enum Command {
     /// Two-phase payments: reserve an amount, then capture or release it
     #[command(subcommand)]
     Hold(hold::HoldCommand),
+    /// Reserve an amount until a time, a secret, approvals or an attestation release it
+    Escrow(Box<escrow::Escrow>),
+    /// Terms that several parties sign over days, and that the ledger then carries out by itself
+    #[command(subcommand)]
+    Agreement(agreement::AgreementCommand),
+    /// Write, test, deploy, sign and call WebAssembly contracts
+    #[command(subcommand)]
+    Contract(contract::ContractCommand),
+    /// Facts that an institution states for agreements and contracts
+    #[command(subcommand)]
+    Attestation(attestation::AttestationCommand),
+    /// Queue obligations between institutions, and settle them net in cycles
+    #[command(subcommand)]
+    Settlement(settlement::SettlementCommand),
+    /// Quote exchange rates, and pay from one currency into another
+    #[command(subcommand)]
+    Fx(fx::FxCommand),
+    /// Pay dividends and coupons to the holders of a security, and redeem it
+    #[command(subcommand)]
+    Distribution(distribution::DistributionCommand),
+    /// Record customer checks, and share them with the customer's consent
+    #[command(subcommand)]
+    Kyc(kyc::KycCommand),
+    /// The keys to which payment details and customer documents are encrypted
+    #[command(subcommand)]
+    SealingKey(sealing_key::SealingKeyCommand),
     /// Send a gift that one or more recipients claim through a link
     #[command(subcommand)]
     Gift(gift::GiftCommand),
@@ -235,6 +270,15 @@ async fn run_command(global: &GlobalArguments, command: Command) -> Result<(), F
         Command::Split(split) => split::run(global, &split).await,
         Command::Refund(refund) => refund::run(global, &refund).await,
         Command::Hold(command) => hold::run(global, &command).await,
+        Command::Agreement(command) => agreement::run(global, &command).await,
+        Command::Attestation(command) => attestation::run(global, &command).await,
+        Command::Contract(command) => contract::run(global, &command).await,
+        Command::Distribution(command) => distribution::run(global, &command).await,
+        Command::Escrow(command) => escrow::run(global, &command).await,
+        Command::Fx(command) => fx::run(global, &command).await,
+        Command::Kyc(command) => kyc::run(global, &command).await,
+        Command::SealingKey(command) => sealing_key::run(global, &command).await,
+        Command::Settlement(command) => settlement::run(global, &command).await,
         Command::Gift(command) => gift::run(global, &command).await,
         Command::Offer(command) => offer::run(global, &command).await,
         Command::Auction(command) => auction::run(global, &command).await,

@@ -50,12 +50,21 @@ pub(crate) struct GlobalArguments {
     /// Why an answer could not be written.
     #[arg(skip)]
     lost: Arc<OnceLock<String>>,
+
+    /// Whether answers are progress, for standard error.
+    #[arg(skip)]
+    is_quiet: bool,
 }
 
 impl GlobalArguments {
     /// A client of the nodes.
     pub(crate) fn client(&self) -> Result<Client, Failure> {
         self.connection.client(&self.node)
+    }
+
+    /// For the steps of a command that gives one answer at its end.
+    pub(crate) fn quiet(&self) -> Self {
+        Self { is_quiet: true, ..self.clone() }
     }
 
     /// Answers: the object with `--json`, else the text. Says whether somebody still reads.
@@ -85,6 +94,10 @@ impl GlobalArguments {
     }
 
     fn print<T: Serialize>(&self, object: &T, text: impl FnOnce() -> String) -> io::Result<bool> {
+        if self.is_quiet {
+            output::note(text());
+            return Ok(true);
+        }
         let answer = if self.json { serde_json::to_string(object).unwrap_or_default() } else { text() };
         output::print(&format!("{}\n", answer.trim_end()))
     }
@@ -145,6 +158,19 @@ impl AssetBook {
     /// The same for an instruction that pays in an asset without naming it.
     pub(crate) fn paying_in(&self, asset: &str) -> Self {
         Self { pays_in: asset.parse().ok(), ..self.clone() }
+    }
+
+    /// Those of some assets.
+    pub(crate) fn with(assets: &BTreeMap<AssetCode, u8>) -> Self {
+        Self {
+            decimals: assets.iter().map(|(asset, decimals)| (asset.to_string(), *decimals)).collect(),
+            pays_in: None,
+        }
+    }
+
+    /// Writes something with amounts in it.
+    pub(crate) fn writing<T>(&self, write: impl FnOnce(&Money<'_>) -> T) -> T {
+        write(&Money::new(&|asset| self.known_decimals(asset.as_str())))
     }
 
     /// An instruction in words.

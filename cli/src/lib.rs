@@ -13,18 +13,23 @@ mod context;
 mod failure;
 mod key_file;
 mod ordering;
+mod outcomes;
 mod output;
 mod pkcs11;
 mod progress;
+mod sealing;
 mod showing;
+mod signed_terms;
 mod signing_key;
 mod similar;
 mod tables;
+mod terms_file;
 mod unsigned;
 
 mod bookings;
 mod pay_file;
 mod reconcile;
+mod rehearsal;
 mod statement;
 
 pub mod decoders;

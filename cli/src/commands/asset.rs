@@ -1,5 +1,7 @@
 //! `syndic asset`: create, mint, burn and look at assets.
 
+mod policy;
+
 use super::account::Grade;
 use crate::acting::{SigningArguments, act, parse};
 use crate::context::{AssetBook, GlobalArguments, amount_text};
@@ -7,6 +9,8 @@ use crate::failure::Failure;
 use crate::showing::{table, text};
 use clap::{Subcommand, ValueEnum};
 use syndic_client::api::asset;
+use syndic_client::api::families::policy::rules;
+use syndic_client::api::mirror::Read;
 use syndic_types::asset::{AssetKind, DECIMALS_MAX, Power, Powers};
 use syndic_types::instruction::Instruction;
 use syndic_types::numbers::Amount;
@@ -36,6 +40,8 @@ pub(crate) enum Asset {
         /// Allow the issuer to freeze a holder's balance
         #[arg(long)]
         can_freeze: bool,
+        #[command(flatten)]
+        rules: policy::Rules,
         #[command(flatten)]
         signing: SigningArguments,
     },
@@ -80,7 +86,9 @@ pub(crate) enum Asset {
         #[command(flatten)]
         signing: SigningArguments,
     },
-    /// Show an asset
+    #[command(flatten)]
+    Policy(policy::PolicyCommand),
+    /// Show an asset and its rules
     Show {
         /// Asset code
         asset: String,
@@ -96,6 +104,8 @@ pub(crate) enum Kind {
     Currency,
     /// Loyalty points
     Points,
+    /// Shares or bonds, whose holders can be paid at a record date
+    Security,
 }
 
 pub(crate) async fn run(global: &GlobalArguments, command: &Asset) -> Result<(), Failure> {
@@ -104,7 +114,20 @@ pub(crate) async fn run(global: &GlobalArguments, command: &Asset) -> Result<(),
     let (instruction, signing) = match command {
         Asset::Show { asset } => {
             let found = client.asset(asset).await?;
-            global.answer(&found, || rows(std::slice::from_ref(&found)));
+            let mut lines = vec![rows(std::slice::from_ref(&found))];
+            if let Some(policy) = &found.policy {
+                let (book, terms) =
+                    (AssetBook::load(&client).await?, policy.terms.read_as("terms").map_err(Failure::usage)?);
+                let states = [(policy.is_paused, "transfers are paused"), (policy.is_redeemed, "it has been redeemed")];
+                let states = states.into_iter().filter(|(is_so, _)| *is_so).map(|(_, words)| words.to_owned());
+                lines.extend(
+                    book.writing(|money| rules(&terms, money))
+                        .into_iter()
+                        .chain(states)
+                        .map(|rule| format!(" - {rule}")),
+                );
+            }
+            global.answer(&found, || lines.join("\n"));
             return Ok(());
         }
         Asset::List => {
@@ -112,7 +135,19 @@ pub(crate) async fn run(global: &GlobalArguments, command: &Asset) -> Result<(),
             global.answer(&list, || rows(&list.assets));
             return Ok(());
         }
-        Asset::Create { signing, .. } => (create(command)?, signing),
+        Asset::Policy(command) => return policy::run(global, &client, command).await,
+        Asset::Create { asset, kind, rules, signing, .. } => {
+            let (created, book) = (create(command)?, AssetBook::load(&client).await?);
+            let declared = rules.declare(parse("asset", asset)?, matches!(kind, Kind::Security), &book)?;
+            return act(
+                global,
+                &client,
+                signing,
+                &book,
+                std::iter::once(created).chain(declared.map(Into::into)).collect(),
+            )
+            .await;
+        }
         Asset::Mint { asset, amount, to, signing } => {
             book = AssetBook::load(&client).await?;
             let (amount, asset_code) = (book.amount(amount, asset)?, parse("asset", asset)?);
@@ -147,7 +182,7 @@ fn create(command: &Asset) -> Result<Instruction, Failure> {
         issuer: parse("--issuer", issuer)?,
         kind: match kind {
             Kind::Currency => AssetKind::Currency,
-            Kind::Points => AssetKind::Points,
+            Kind::Points | Kind::Security => AssetKind::Points,
         },
         decimals: *decimals,
         name: parse("--name", name)?,
@@ -161,6 +196,7 @@ fn rows(assets: &[asset::Asset]) -> String {
     for asset in assets {
         let amount = |units: u64| Amount::new(units).to_decimal(asset.decimals);
         let kind = match asset.kind {
+            _ if asset.policy.as_ref().is_some_and(|policy| policy.terms.is_security) => "security",
             asset::AssetKind::Currency => "currency",
             asset::AssetKind::Points => "points",
             asset::AssetKind::Voucher => "voucher",

@@ -6,7 +6,6 @@ use crate::failure::Failure;
 use crate::unsigned::{self, Summary};
 use crate::{key_file, output};
 use clap::Args;
-use std::io::IsTerminal;
 use std::path::PathBuf;
 use syndic_client::transaction_file::TransactionFile;
 use syndic_types::asset::{AssetCode, DECIMALS_MAX};
@@ -59,7 +58,7 @@ pub(crate) fn run(global: &GlobalArguments, sign: &Sign) -> Result<(), Failure> 
     }
     output::note(format_args!("{}\n\n{notes}", shown.text()).to_string().trim_end());
     if !sign.yes {
-        confirm()?;
+        crate::signed_terms::confirm("Sign this transaction? Type yes:")?;
     }
     for key in key_file::load_all(&sign.key)? {
         file.sign(&key).map_err(Failure::usage)?;
@@ -92,14 +91,4 @@ impl Sign {
         self.decimals.iter().for_each(|(asset, decimals)| known.add(*asset, *decimals));
         unsigned::check_decimals(file, &known).map(|()| known)
     }
-}
-
-fn confirm() -> Result<(), Failure> {
-    if !std::io::stdin().is_terminal() {
-        return Err(Failure::usage("nothing was signed: there is no terminal to confirm on").hint("add --yes"));
-    }
-    output::note("Sign this transaction? Type yes:");
-    let mut answer = String::new();
-    std::io::stdin().read_line(&mut answer).map_err(Failure::usage)?;
-    if matches!(answer.trim(), "yes" | "y") { Ok(()) } else { Err(Failure::usage("nothing was signed")) }
 }

@@ -4,6 +4,7 @@ use crate::bookings::{Export, Period};
 use crate::context::GlobalArguments;
 use crate::failure::Failure;
 use crate::output;
+use crate::sealing::Opener;
 use crate::statement::fetching::Request;
 use clap::{Args, ValueEnum};
 use std::path::PathBuf;
@@ -31,6 +32,9 @@ pub(crate) struct StatementCommand {
     /// Leave the evidence out of JSON. It lets `syndic verify` check the statement, but shows the counterparties' balances
     #[arg(long)]
     no_evidence: bool,
+    /// Open sealed names and remittance texts with this key file; repeat for earlier keys. Implies --no-evidence
+    #[arg(long, value_name = "FILE", value_delimiter = ',')]
+    sealing_key: Vec<PathBuf>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
@@ -48,7 +52,8 @@ enum Format {
 pub(crate) async fn run(global: &GlobalArguments, command: &StatementCommand) -> Result<(), Failure> {
     let format = command.format.unwrap_or(if global.json { Format::Json } else { Format::Table });
     let (client, mut export) = (global.client()?, Export::begin(command.output.as_deref(), format == Format::Xlsx)?);
-    let with_evidence = format == Format::Json && !command.no_evidence;
+    let with_evidence = format == Format::Json && !command.no_evidence && command.sealing_key.is_empty();
+    let openers = command.sealing_key.iter().map(|path| Opener::load(path)).collect::<Result<Vec<_>, _>>()?;
     if with_evidence {
         crate::output::note(format_args!(
             "note:  the evidence shows whole transactions, with other parties' payments and balances; --no-evidence leaves it out"
@@ -60,6 +65,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &StatementCommand) ->
         period: command.period.or_this_month(),
         asset: command.asset,
         with_evidence,
+        openers: &openers,
     };
     let mut statement = request.statement().await?;
     let output = export.writer();

@@ -1,15 +1,19 @@
 //! `syndic transfer`: pay one account.
 
-use crate::acting::{SigningArguments, act, parse, with_reference};
+use crate::acting::{Signed, SigningArguments, act_signed, parse, with_reference};
 use crate::clock::valid_for;
 use crate::context::{AssetBook, GlobalArguments, amount_text};
 use crate::failure::Failure;
+use crate::sealing::{Details, keys_of};
 use crate::similar::{self, Findings};
 use crate::{ordering, output, pay_file};
 use clap::Args;
+use std::collections::BTreeSet;
 use std::time::Duration;
 use syndic_client::client::Client;
-use syndic_types::instruction::{self, Instruction, Order, TransferAmount};
+use syndic_types::codec::Text;
+use syndic_types::families::sealed;
+use syndic_types::instruction::{self, Instruction, Order, REMITTANCE_BYTES_MAX, TransferAmount};
 use syndic_types::numbers::{Amount, Timestamp};
 
 /// Pay one account
@@ -47,6 +51,15 @@ pub(crate) struct Transfer {
     /// Remittance text for the payee, at most 140 characters (140 bytes before protocol 3)
     #[arg(long, value_name = "TEXT")]
     remittance: Option<String>,
+    /// Encrypt the remittance text and the names, so that only the two institutions and their auditors can read them
+    #[arg(long)]
+    seal: bool,
+    /// The payer's name, at most 140 characters
+    #[arg(long, value_name = "NAME", requires = "seal")]
+    payer_name: Option<String>,
+    /// The payee's name, at most 140 characters
+    #[arg(long, value_name = "NAME", requires = "seal")]
+    payee_name: Option<String>,
     /// Allow the payee to refund the payment with `syndic refund` for this many days
     #[arg(long, value_name = "DAYS")]
     refundable_days: Option<u64>,
@@ -58,7 +71,7 @@ pub(crate) async fn run(global: &GlobalArguments, transfer: &Transfer) -> Result
     let client = global.client()?;
     let book = AssetBook::load(&client).await?;
     // The time for refunds follows from the reference. An order is paid once whatever that is.
-    let needs_reference = transfer.refundable_days.is_some() && transfer.order.is_none();
+    let needs_reference = transfer.refundable_days.is_some() && transfer.order.is_none() || transfer.seal;
     let signing = if needs_reference { with_reference(&transfer.signing)? } else { transfer.signing.clone() };
     let payment = instruction::Transfer {
         from: parse("--from", &transfer.from)?,
@@ -70,13 +83,52 @@ pub(crate) async fn run(global: &GlobalArguments, transfer: &Transfer) -> Result
             _ => None,
         },
         end_to_end_id: transfer.end_to_end_id.as_ref().map(|id| parse("--end-to-end-id", id)).transpose()?,
-        remittance: transfer.remittance.as_ref().map(|text| parse("--remittance", text)).transpose()?,
+        remittance: transfer
+            .remittance
+            .as_ref()
+            .filter(|_| !transfer.seal)
+            .map(|text| parse("--remittance", text))
+            .transpose()?,
         refundable_until: transfer.refundable_days.map(|days| refundable_until(days, &signing)),
     };
     if !transfer.allow_similar {
         check_similar(&client, &book, &payment).await?;
     }
-    act(global, &client, &signing, &book, vec![Instruction::Transfer(payment)]).await
+    let keys = signing.keys()?;
+    let note = if transfer.seal {
+        Some(sealed_note(&client, transfer, &payment, &signing.secret(&keys)?).await?)
+    } else {
+        None
+    };
+    let instructions = std::iter::once(Instruction::Transfer(payment)).chain(note).collect();
+    act_signed(global, &client, &Signed { signing: &signing, keys, secret: None }, &book, instructions).await.map(drop)
+}
+
+async fn sealed_note(
+    client: &Client,
+    transfer: &Transfer,
+    payment: &instruction::Transfer,
+    secret: &[u8; 32],
+) -> Result<Instruction, Failure> {
+    let checked = |option, given: &Option<String>| {
+        parse::<Text<REMITTANCE_BYTES_MAX>>(option, given.as_deref().unwrap_or_default()).map(|text| text.to_string())
+    };
+    let details = Details {
+        payer_name: checked("--payer-name", &transfer.payer_name)?,
+        payee_name: checked("--payee-name", &transfer.payee_name)?,
+        remittance: checked("--remittance", &transfer.remittance)?,
+    };
+    let ((payer, payee), mut readers) = ((payment.from, payment.to), BTreeSet::new());
+    for institution in [payer.institution, payee.institution] {
+        let (key, auditor) = keys_of(client, institution).await?;
+        readers.extend(auditor.into_iter().chain([key]));
+    }
+    Ok(sealed::Instruction::Attach {
+        payer,
+        payee,
+        note: details.seal((client.chain().await?, payer, payee), &readers, secret)?,
+    }
+    .into())
 }
 
 /// Stops a new order that looks like one that was paid.

@@ -6,6 +6,7 @@ use crate::context::AssetBook;
 use crate::failure::{Exit, Failure};
 use crate::output;
 use crate::progress::Progress;
+use crate::sealing::{Details, Opener};
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_client::api::booking::{self, Booking, BookingsQuery, EVIDENCE_MAX, EvidenceRequest, PROOF_TRANSACTIONS};
 use syndic_client::api::number::Whole;
@@ -24,6 +25,8 @@ pub(crate) struct Request<'a> {
     /// None for each asset that the account holds now, or that moved in the period.
     pub(crate) asset: Option<AssetCode>,
     pub(crate) with_evidence: bool,
+    /// The keys that open sealed notes.
+    pub(crate) openers: &'a [Opener],
 }
 
 /// The evidence while it is gathered.
@@ -144,6 +147,17 @@ impl Request<'_> {
             }
             let all = earlier.iter().chain(&entries).chain(&later);
             wanted.transactions.extend(all.map(|booking| (booking.height.0, booking.payment.0.transaction)));
+        }
+        let chain = self.client.chain().await?;
+        for booking in entries.iter_mut().filter(|_| !self.openers.is_empty()) {
+            let Some((note, payment)) = booking.sealed.as_ref().zip(booking.original()) else { continue };
+            let opened = Details::open(note, (chain, payment.payer, payment.payee), self.openers);
+            let parts = booking
+                .remittance
+                .take()
+                .into_iter()
+                .chain([opened.map_or_else(str::to_owned, |details| details.line())]);
+            booking.remittance = Some(parts.collect::<Vec<_>>().join("; "));
         }
         let (section, _) = Section::of(anchor, entries, later.as_ref(), &self.period.timezone).map_err(|reason| {
             Failure::new(Exit::Unreachable, format!("the node's bookings do not add up: {reason}"))

@@ -112,6 +112,9 @@ pub(crate) struct Grant {
     /// Let the mandate lapse after so long without a collection [default: 36 months]
     #[arg(long, value_name = "TIME", value_parser = duration)]
     dormant_after: Option<u64>,
+    /// Collect only while the payer has a customer check of this level
+    #[arg(long, value_name = "LEVEL", value_parser = clap::value_parser!(u8).range(1..))]
+    kyc_level: Option<u8>,
 }
 
 impl Grant {
@@ -138,6 +141,7 @@ impl Grant {
             notice: self.notice.unwrap_or(0),
             interval: self.min_interval.unwrap_or(0),
             dormant_after: self.dormant_after.unwrap_or(DORMANT_AFTER_DEFAULT),
+            kyc_level: self.kyc_level.unwrap_or(0),
         };
         Ok(Action::Grant(terms, self.limits.read(book, self.asset)?))
     }

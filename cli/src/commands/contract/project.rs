@@ -1,0 +1,116 @@
+//! `syndic contract new` and `build`: a Rust project with a copy of the SDK, and its compilation.
+
+use super::file::{File, read_module};
+use crate::context::GlobalArguments;
+use crate::failure::Failure;
+use crate::terms_file::{self, fault};
+use clap::ValueEnum;
+use serde_json::json;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+use syndic_types::families::contract::code_hash;
+
+const TARGET: &str = "wasm32-unknown-unknown";
+/// A small stack keeps a module within one page of memory. `scripts/build-contracts` has the same flags.
+const FLAGS: &str = "-C link-arg=-zstack-size=16384";
+const MANIFEST: &str = r#"[package]
+name = "contract"
+version = "0.1.0"
+edition = "2024"
+publish = false
+
+[lib]
+crate-type = ["cdylib"]
+
+[dependencies]
+syndic-contract-sdk = { path = "sdk" }
+
+[workspace]
+
+[profile.release]
+opt-level = "s"
+lto = true
+codegen-units = 1
+panic = "abort"
+overflow-checks = true
+strip = true
+"#;
+
+#[derive(Debug, Clone, Copy, ValueEnum)]
+pub(crate) enum Example {
+    /// A stamp card across merchants
+    StampCard,
+    /// A group purchase that refunds itself below its threshold
+    GroupPurchase,
+}
+
+macro_rules! example {
+    ($name:literal) => {
+        (
+            $name,
+            include_str!(concat!("../../../../contracts/", $name, "/src/lib.rs")),
+            include_str!(concat!("../../../../contracts/", $name, "/contract.toml")),
+            include_bytes!(concat!("../../../../contracts/compiled/", $name, ".wasm")).as_slice(),
+        )
+    };
+}
+
+pub(super) fn new(global: &GlobalArguments, directory: &Path, example: Example) -> Result<(), Failure> {
+    let (name, source, terms, compiled) = match example {
+        Example::StampCard => example!("stamp-card"),
+        Example::GroupPurchase => example!("group-purchase"),
+    };
+    let terms = terms.replace(&format!("../compiled/{name}.wasm"), "contract.wasm");
+    let files: [(&str, &[u8]); 7] = [
+        ("Cargo.toml", MANIFEST.as_bytes()),
+        (".gitignore", b"target/\n"),
+        ("contract.toml", terms.as_bytes()),
+        ("contract.wasm", compiled),
+        ("src/lib.rs", source.as_bytes()),
+        ("sdk/Cargo.toml", include_bytes!("../../../../contracts/sdk/Cargo.toml")),
+        ("sdk/src/lib.rs", include_bytes!("../../../../contracts/sdk/src/lib.rs")),
+    ];
+    std::fs::create_dir(directory).map_err(|error| fault(directory, error))?;
+    for (path, content) in files.map(|(name, content)| (directory.join(name), content)) {
+        std::fs::create_dir_all(path.with_file_name(""))
+            .and_then(|()| std::fs::write(&path, content))
+            .map_err(|error| fault(&path, error))?;
+    }
+    let shown = directory.display();
+    global.answer(&json!({"directory": directory}), || {
+        format!("wrote {shown}: the {name} example, with its code in src/lib.rs and its terms and tests in contract.toml\nnext: syndic contract test {shown}; after changing the code, syndic contract build {shown}")
+    });
+    Ok(())
+}
+
+pub(super) fn build(global: &GlobalArguments, terms: &Path) -> Result<(), Failure> {
+    let (file, _): (File, _) = terms_file::read(terms)?;
+    let needs = format!("building needs Rust with the target {TARGET}: `rustup target add {TARGET}`");
+    let mut cargo = Command::new("cargo");
+    cargo.args([
+        "build",
+        "--release",
+        "--target",
+        TARGET,
+        "--message-format",
+        "json-render-diagnostics",
+        "--manifest-path",
+    ]);
+    cargo.arg(terms.with_file_name("Cargo.toml")).env("RUSTFLAGS", FLAGS).stderr(Stdio::inherit());
+    let built = cargo.output().map_err(|error| Failure::usage(format!("cannot run cargo: {error}")).hint(&needs))?;
+    let messages = serde_json::Deserializer::from_slice(&built.stdout).into_iter::<serde_json::Value>().flatten();
+    let names = messages
+        .filter_map(|message| serde_json::from_value::<Vec<PathBuf>>(message.get("filenames")?.clone()).ok())
+        .flatten();
+    let module = names
+        .filter(|name| name.extension().is_some_and(|extension| extension == "wasm"))
+        .last()
+        .filter(|_| built.status.success());
+    let code = read_module(&module.ok_or_else(|| Failure::usage("cargo built no module").hint(needs))?)?;
+    let (out, hash) = (file.module_path(terms), code_hash(&code));
+    std::fs::write(&out, &*code).map_err(|error| fault(&out, error))?;
+    global.answer(&json!({"file": out, "bytes": code.len(), "module": hash.to_string()}), || {
+        format!("wrote {}: {} bytes, module {hash}", out.display(), code.len())
+    });
+    Ok(())
+}

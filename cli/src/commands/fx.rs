@@ -1,0 +1,292 @@
+//! `syndic fx`: quotes, and payments from one currency into another.
+
+use super::agreement::basis_points;
+use crate::acting::{SigningArguments, act, parse, with_reference};
+use crate::context::{AssetBook, GlobalArguments, amount_text};
+use crate::failure::Failure;
+use crate::showing::{table, text};
+use clap::{Args, Subcommand};
+use serde_json::json;
+use syndic_client::api::families::fx::{ListedQuote, QUOTES, QuotePage, QuotesQuery};
+use syndic_client::api::mirror::Read;
+use syndic_client::api::number::Whole;
+use syndic_client::api::text::AssetText;
+use syndic_client::client::Client;
+use syndic_client::time_text::{duration, utc};
+use syndic_types::account::AccountId;
+use syndic_types::asset::AssetCode;
+use syndic_types::codec::List;
+use syndic_types::families::fx::{Hop, Instruction, Quote, amounts};
+use syndic_types::numbers::{Amount, Timestamp};
+
+/// The most digits of a rate after its decimal point.
+const RATE_DIGITS_MAX: usize = 9;
+
+/// The commands.
+#[derive(Debug, Subcommand)]
+pub(crate) enum FxCommand {
+    /// Publish a quote, in place of any earlier one for the pair; the provider signs
+    Quote {
+        #[command(flatten)]
+        pair: Pair,
+        /// What the provider pays for one unit, before fees, such as 1.0842
+        rate: String,
+        /// The most that the provider pays out under this quote
+        #[arg(long, value_name = "AMOUNT", value_parser = amount_text)]
+        limit: String,
+        /// Time until the quote expires
+        #[arg(long = "for", value_name = "DURATION", default_value = "10m", value_parser = duration)]
+        lasts: u64,
+        /// Fee in per cent of what the provider gets, such as 0.25
+        #[arg(long, value_name = "PERCENT", default_value = "0")]
+        fee_percent: String,
+        /// Fee for each payment, in the asset that the provider gets
+        #[arg(long, value_name = "AMOUNT", default_value = "0", value_parser = amount_text)]
+        fee: String,
+    },
+    /// Withdraw a quote; the provider signs
+    Withdraw(Pair),
+    /// List the quotes
+    Quotes,
+    /// Find the best route for an amount, directly or through one other currency
+    Price(Exchange),
+    /// Pay by the best route, all legs or none; the payer signs
+    Pay {
+        #[command(flatten)]
+        exchange: Exchange,
+        /// Payer's account
+        #[arg(long, value_name = "ACCOUNT")]
+        from: AccountId,
+        /// Payee's account, which can be the payer's
+        #[arg(long, value_name = "ACCOUNT")]
+        to: AccountId,
+        /// The least that the payee gets for each unit paid, after all fees [default: the best price now]
+        #[arg(long, value_name = "RATE")]
+        worst_rate: Option<String>,
+        /// Your own payment id, passed on to the payee
+        #[arg(long, value_name = "ID")]
+        end_to_end_id: Option<String>,
+        /// Remittance text for the payee
+        #[arg(long, value_name = "TEXT")]
+        remittance: Option<String>,
+        #[command(flatten)]
+        signing: SigningArguments,
+    },
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct Pair {
+    /// The asset that the provider gets
+    gets: AssetCode,
+    /// The asset that the provider pays
+    pays: AssetCode,
+    /// The provider's account
+    #[arg(long, value_name = "ACCOUNT")]
+    provider: AccountId,
+    #[command(flatten)]
+    signing: SigningArguments,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct Exchange {
+    /// The exact amount: the payer's with --into, the payee's with --paying
+    #[arg(allow_negative_numbers = true, value_parser = amount_text)]
+    amount: String,
+    /// Its asset
+    asset: AssetCode,
+    /// The asset that the payee gets
+    #[arg(long, value_name = "ASSET", required_unless_present = "paying", conflicts_with = "paying")]
+    into: Option<AssetCode>,
+    /// The asset that the payer pays
+    #[arg(long, value_name = "ASSET")]
+    paying: Option<AssetCode>,
+    /// Only routes through this currency
+    #[arg(long, value_name = "ASSET")]
+    via: Option<AssetCode>,
+    /// Only quotes of this provider; repeat for several
+    #[arg(long, value_name = "ACCOUNT", value_delimiter = ',')]
+    provider: Vec<AccountId>,
+}
+
+/// A way from one asset to another.
+struct Route {
+    assets: (AssetCode, AssetCode),
+    hops: Vec<Hop>,
+    paid: Amount,
+    received: Amount,
+}
+
+/// A rate between whole units, as the minor units that are taken and given.
+fn ratio(book: &AssetBook, rate: &str, (from, to): (AssetCode, AssetCode)) -> Result<(u64, u64), Failure> {
+    let digits = rate.split_once('.').map_or(0, |(_, fraction)| fraction.len()).min(RATE_DIGITS_MAX) as u8;
+    let (above, below) = (u32::from(book.decimals(to.as_str())?), u32::from(book.decimals(from.as_str())? + digits));
+    let scaled = |shift: u32| {
+        let units = Amount::from_decimal(rate, digits, '.').ok().filter(|units| !units.is_zero())?;
+        Some((10u64.checked_pow(below - shift)?, units.get().checked_mul(10u64.checked_pow(above - shift)?)?))
+    };
+    scaled(0).or_else(|| scaled(above.min(below))).ok_or_else(|| {
+        Failure::usage(format!("rate {rate:?}: expected a positive number with at most 9 decimals, such as 1.0842"))
+    })
+}
+
+/// The rate between whole units that two amounts make, to nine decimals.
+fn rate_text(book: &AssetBook, (takes, gives): (u64, u64), (from, to): (AssetCode, AssetCode)) -> String {
+    let unit = |asset: AssetCode| 10f64.powi(book.known_decimals(asset.as_str()).unwrap_or(0).into());
+    format!("{:.9}", gives as f64 / unit(to) / (takes as f64 / unit(from)))
+        .trim_end_matches('0')
+        .trim_end_matches('.')
+        .to_owned()
+}
+
+async fn quotes(client: &Client) -> Result<Vec<ListedQuote>, Failure> {
+    let (mut query, mut all) = (QuotesQuery { from_asset: None, after: None }, Vec::new());
+    loop {
+        let page: QuotePage = client.fetch(QUOTES, &query).await?;
+        all.extend(page.quotes);
+        query.after = page.next;
+        if query.after.is_none() {
+            return Ok(all);
+        }
+    }
+}
+
+impl Exchange {
+    /// The route that costs least or gives most, without the quotes of some accounts.
+    async fn best(&self, client: &Client, book: &AssetBook, without: &[AccountId]) -> Result<Route, Failure> {
+        let (amount, (from, to)) = (
+            book.amount(&self.amount, self.asset.as_str())?,
+            (self.paying.unwrap_or(self.asset), self.into.unwrap_or(self.asset)),
+        );
+        let mut all = quotes(client).await?;
+        all.retain(|each| {
+            !without.contains(&each.provider.0)
+                && (self.provider.is_empty() || self.provider.contains(&each.provider.0))
+        });
+        let between =
+            |from, to| all.iter().filter(move |each: &&ListedQuote| (each.from_asset.0, each.to_asset.0) == (from, to));
+        let firsts =
+            all.iter().filter(|each| each.from_asset.0 == from && self.via.is_none_or(|via| each.to_asset.0 == via));
+        let indirect = firsts.flat_map(|first| between(first.to_asset.0, to).map(move |second| vec![first, second]));
+        let route = |listed: Vec<&ListedQuote>| {
+            let quotes =
+                listed.iter().map(|each| Read::read_as(&each.quote, "quote").ok()).collect::<Option<Vec<Quote>>>()?;
+            let amounts = amounts(&quotes, amount, self.paying.is_some())?;
+            let hops = listed.iter().map(|each| Hop { provider: each.provider.0, asset: each.to_asset.0 }).collect();
+            let fits = quotes.iter().zip(amounts.iter().skip(1)).all(|(quote, output)| *output <= quote.limit);
+            fits.then_some(Route { assets: (from, to), hops, paid: *amounts.first()?, received: *amounts.last()? })
+        };
+        let routes = between(from, to)
+            .filter(|_| self.via.is_none())
+            .map(|one| vec![one])
+            .chain(indirect)
+            .filter(|_| from != to)
+            .filter_map(route);
+        routes.min_by_key(|route| (route.paid, std::cmp::Reverse(route.received))).ok_or_else(|| {
+            Failure::usage(format!("no quote covers this amount from {from} to {to}"))
+                .code("no_quote")
+                .hint("`syndic fx quotes` lists the quotes with their fees and limits")
+        })
+    }
+}
+
+impl Route {
+    /// The most that is paid and the least that is received, at the worst rate that the payer accepts.
+    fn bounds(&self, (takes, gives): (u64, u64), is_receive_exact: bool) -> (Amount, Amount) {
+        let amount = |units: u128| Amount::new(u64::try_from(units).unwrap_or(u64::MAX).max(1));
+        match is_receive_exact {
+            true => (amount(u128::from(self.received.get()) * u128::from(takes) / u128::from(gives)), self.received),
+            false => (self.paid, amount((u128::from(self.paid.get()) * u128::from(gives)).div_ceil(takes.into()))),
+        }
+    }
+}
+
+pub(crate) async fn run(global: &GlobalArguments, command: &FxCommand) -> Result<(), Failure> {
+    let client = global.client()?;
+    let book = AssetBook::load(&client).await?;
+    let (signing, instruction) = match command {
+        FxCommand::Quotes => return list(global, &client, &book).await,
+        FxCommand::Price(exchange) => {
+            let Route { assets: (from, to), hops, paid, received } = exchange.best(&client, &book, &[]).await?;
+            let (rate, hops) = (rate_text(&book, (paid.get(), received.get()), (from, to)), hops.iter());
+            let route: Vec<_> = hops
+                .clone()
+                .map(|hop| json!({"provider": hop.provider.to_string(), "asset": hop.asset.as_str()}))
+                .collect();
+            global.answer(
+                &json!({"paid": Whole(paid.get()), "received": Whole(received.get()), "rate": rate, "route": route}),
+                || {
+                    let through =
+                        hops.map(|hop| format!("{} ({})", hop.provider, hop.asset)).collect::<Vec<_>>().join(" and ");
+                    format!(
+                        "{} buys {} through {through}, at {rate} after fees",
+                        book.text(paid.get(), from.as_str()),
+                        book.text(received.get(), to.as_str())
+                    )
+                },
+            );
+            return Ok(());
+        }
+        FxCommand::Withdraw(Pair { gets, pays, provider, signing }) => {
+            (signing.clone(), Instruction::Withdraw { provider: *provider, from_asset: *gets, to_asset: *pays })
+        }
+        FxCommand::Quote { pair: Pair { gets, pays, provider, signing }, rate, limit, lasts, fee_percent, fee } => {
+            let ((takes, gives), signing) = (ratio(&book, rate, (*gets, *pays))?, with_reference(signing)?);
+            let quote = Quote {
+                takes,
+                gives,
+                fee_basis_points: basis_points("--fee-percent", fee_percent)?,
+                fee: book.amount(fee, gets.as_str())?,
+                limit: book.amount(limit, pays.as_str())?,
+                expires: signing.begun().saturating_add(*lasts),
+            };
+            (signing, Instruction::Quote { provider: *provider, from_asset: *gets, to_asset: *pays, quote })
+        }
+        FxCommand::Pay { exchange, from, to, worst_rate, end_to_end_id, remittance, signing } => {
+            let (route, is_receive_exact) =
+                (exchange.best(&client, &book, &[*from, *to]).await?, exchange.paying.is_some());
+            let worst = worst_rate.as_ref().map(|rate| ratio(&book, rate, route.assets)).transpose()?;
+            let (pay, receive) =
+                worst.map_or((route.paid, route.received), |worst| route.bounds(worst, is_receive_exact));
+            let instruction = Instruction::Pay {
+                from: *from,
+                to: *to,
+                asset: route.assets.0,
+                route: List::try_from(route.hops).map_err(Failure::usage)?,
+                pay,
+                receive,
+                is_receive_exact,
+                end_to_end_id: end_to_end_id.as_ref().map(|id| parse("--end-to-end-id", id)).transpose()?,
+                remittance: remittance.as_ref().map(|given| parse("--remittance", given)).transpose()?,
+            };
+            (signing.clone(), instruction)
+        }
+    };
+    act(global, &client, &signing, &book, vec![instruction.into()]).await
+}
+
+async fn list(global: &GlobalArguments, client: &Client, book: &AssetBook) -> Result<(), Failure> {
+    let page = QuotePage { quotes: quotes(client).await?, next: None };
+    global.answer(&page, || {
+        let mut rows = table(["from", "to", "rate", "fee", "limit left", "expires", "provider"]);
+        for ListedQuote { provider, from_asset: AssetText(from), to_asset: AssetText(to), quote } in &page.quotes {
+            let fee = format!(
+                "{} % + {}",
+                Amount::new(quote.fee_basis_points.into()).to_decimal(2),
+                book.text(quote.fee.0, from.as_str())
+            );
+            let (rate, limit) =
+                (rate_text(book, (quote.takes.0, quote.gives.0), (*from, *to)), book.text(quote.limit.0, to.as_str()));
+            rows.add_row([
+                from.to_string(),
+                to.to_string(),
+                rate,
+                fee,
+                limit,
+                utc(Timestamp::new(quote.expires.0)),
+                provider.0.to_string(),
+            ]);
+        }
+        if page.quotes.is_empty() { "no quotes".to_owned() } else { text(&rows) }
+    });
+    Ok(())
+}

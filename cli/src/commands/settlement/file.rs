@@ -1,0 +1,89 @@
+//! Files of obligations: CSV or xlsx, with the columns `debtor`, `creditor` and `amount`, and optionally `priority` and
+//! `reference`.
+
+use crate::tables::numbers::NumberFormat;
+use crate::tables::rows::Row;
+use crate::tables::source::{Source, guessed_text, readings};
+use crate::tables::{ROWS_MAX, Table, too_many_rows};
+use std::path::Path;
+use syndic_types::families::settlement::PRIORITY_NORMAL;
+use syndic_types::numbers::Amount;
+
+const COLUMNS: [&str; 5] = ["debtor", "creditor", "amount", "priority", "reference"];
+/// The headings stand within so many rows, after any titles.
+const HEAD_ROWS: usize = 20;
+
+/// One data row.
+pub(super) struct Owed {
+    pub(super) line: usize,
+    pub(super) debtor: String,
+    pub(super) creditor: String,
+    pub(super) amount: Amount,
+    pub(super) priority: u8,
+    pub(super) reference: String,
+}
+
+/// The line of the headings, and the place of each column.
+fn headings(source: &dyn Table) -> Option<(usize, [usize; 5])> {
+    let (mut found, mut rows) = (None, 0);
+    let mut look = |row: Row| {
+        let places = COLUMNS.map(|name| (0..row.cells.len()).find(|place| row.cell(*place).eq_ignore_ascii_case(name)));
+        if let [Some(_), Some(_), Some(_), ..] = places {
+            found = Some((row.line, places.map(|place| place.unwrap_or(usize::MAX))));
+        }
+        rows += 1;
+        found.is_none() && rows < HEAD_ROWS
+    };
+    source.each_row(&mut look).ok().and(found)
+}
+
+/// Reads a file whose amounts have at most so many decimals.
+pub(super) fn read(path: &Path, decimals: u8) -> Result<Vec<Owed>, String> {
+    let (workbook, content);
+    let tables = match Source::open(path)? {
+        Source::Text(bytes) => {
+            content = guessed_text(&bytes, |content| content.to_lowercase().contains("creditor"))?.0;
+            readings(&content, None, Some('"'))?
+        }
+        Source::Workbook(found) => {
+            workbook = found;
+            workbook.sheets(None)?
+        }
+        Source::Xml(_) => return Err("expected a CSV or xlsx file".to_owned()),
+    };
+    let found = tables.iter().find_map(|each| Some((each, headings(&**each)?)));
+    let (source, (line, [debtor, creditor, amount, priority, reference])) =
+        found.ok_or("no row has the headings debtor, creditor and amount")?;
+    let (mut rows, mut format) = (Vec::new(), NumberFormat { decimal: None, thousands: None });
+    source.each_row(&mut |row| {
+        rows.extend(Some(row).filter(|row| row.line > line && !row.is_blank()));
+        rows.len() <= ROWS_MAX
+    })?;
+    if rows.len() > ROWS_MAX {
+        return Err(too_many_rows());
+    }
+    rows.iter().filter(|row| !row.is_number(amount)).for_each(|row| format.learn(row.cell(amount)));
+    let owed = |row: &Row| {
+        let plain = if row.is_number(amount) { NumberFormat::PLAIN } else { format }.plain(row.cell(amount), None);
+        let plain = plain.map(|plain| {
+            if plain.contains('.') { plain.trim_end_matches('0').trim_end_matches('.').to_owned() } else { plain }
+        });
+        let units =
+            plain.and_then(|plain| Amount::from_decimal(&plain, decimals, '.').map_err(|reason| reason.to_string()));
+        let units =
+            units.and_then(|units| if units.is_zero() { Err("it must be more than 0".to_owned()) } else { Ok(units) });
+        let rank = if row.cell(priority).is_empty() { Ok(PRIORITY_NORMAL) } else { row.cell(priority).parse() };
+        if row.cell(debtor).is_empty() || row.cell(creditor).is_empty() || row.cell(debtor) == row.cell(creditor) {
+            return Err("it needs a debtor and a different creditor".to_owned());
+        }
+        Ok(Owed {
+            line: row.line,
+            debtor: row.cell(debtor).to_owned(),
+            creditor: row.cell(creditor).to_owned(),
+            amount: units.map_err(|reason| format!("amount {:?}: {reason}", row.cell(amount)))?,
+            priority: rank.map_err(|_| format!("priority {:?}: expected 0 to 255", row.cell(priority)))?,
+            reference: row.cell(reference).to_owned(),
+        })
+    };
+    rows.iter().map(|row| owed(row).map_err(|reason: String| format!("line {}: {reason}", row.line))).collect()
+}

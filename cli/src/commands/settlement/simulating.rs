@@ -1,0 +1,112 @@
+//! `syndic settlement simulate`: the ledger's netting, on a file.
+
+use super::file;
+use crate::context::GlobalArguments;
+use crate::failure::Failure;
+use crate::output;
+use crate::showing::{table, text};
+use crate::terms_file::fault;
+use clap::Args;
+use serde_json::json;
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::PathBuf;
+use syndic_ledger::netting::{self, Participant};
+
+/// Beyond so many participants, what each lacks on its own is not computed, since that nets once for each.
+const DETAILED_MAX: usize = 64;
+/// The most row numbers in the text.
+const LISTED_MAX: usize = 40;
+
+#[derive(Debug, Args)]
+pub(crate) struct Simulate {
+    /// CSV or xlsx file with the columns debtor, creditor and amount (whole units), and optionally priority. Each debtor's
+    /// queue is in file order
+    file: PathBuf,
+    /// What each participant can pay, such as A=3,B=4 [default: 0]
+    #[arg(long, value_name = "NAME=AMOUNT", value_delimiter = ',', value_parser = named_amount, allow_hyphen_values = true)]
+    liquidity: Vec<(String, u64)>,
+    /// The most that a debtor pays a creditor, net, such as A:B=10
+    #[arg(long, value_name = "DEBTOR:CREDITOR=AMOUNT", value_delimiter = ',', value_parser = named_amount)]
+    limit: Vec<(String, u64)>,
+}
+
+fn named_amount(given: &str) -> Result<(String, u64), &'static str> {
+    let parts =
+        given.rsplit_once('=').and_then(|(name, amount)| Some((name.trim().to_owned(), amount.trim().parse().ok()?)));
+    parts
+        .filter(|(name, _)| !name.is_empty())
+        .ok_or("expected a name, `=` and a whole number that is not negative, such as A=3")
+}
+
+fn rows_text(rows: &[usize]) -> String {
+    let listed: Vec<_> = rows.iter().take(LISTED_MAX).map(ToString::to_string).collect();
+    match rows.len() {
+        0 => "none".to_owned(),
+        count if count > LISTED_MAX => format!("{}, and {} more", listed.join(", "), count - LISTED_MAX),
+        _ => listed.join(", "),
+    }
+}
+
+pub(super) fn run(global: &GlobalArguments, command: &Simulate) -> Result<(), Failure> {
+    let rows = file::read(&command.file, 0).map_err(|reason| fault(&command.file, reason))?;
+    let in_file: BTreeSet<&str> = rows.iter().flat_map(|row| [row.debtor.as_str(), &row.creditor]).collect();
+    let mut liquidity = BTreeMap::new();
+    for (name, amount) in &command.liquidity {
+        if liquidity.insert(name.as_str(), *amount).is_some() {
+            return Err(Failure::usage(format!("--liquidity names {name} twice")));
+        }
+        if !in_file.contains(name.as_str()) {
+            output::note(format_args!("warning: --liquidity names {name}, which is in no row of the file"));
+        }
+    }
+    let names: Vec<&str> =
+        in_file.iter().chain(liquidity.keys()).copied().collect::<BTreeSet<_>>().into_iter().collect();
+    let place = |name: &str| names.binary_search(&name).ok();
+    let participant =
+        |name| Participant { liquidity: liquidity.get(name).copied().unwrap_or(0).into(), ..Participant::default() };
+    let mut all: Vec<Participant> = names.iter().map(participant).collect();
+    for (pair, amount) in &command.limit {
+        let pair_of = pair.split_once(':').and_then(|(debtor, creditor)| Some((place(debtor)?, place(creditor)?)));
+        let (debtor, creditor) = pair_of.ok_or_else(|| {
+            Failure::usage(format!("--limit {pair}: expected two participants of the file, such as A:B=10"))
+        })?;
+        all.get_mut(debtor).map(|own| own.limits.insert(creditor, *amount));
+    }
+    let mut order: Vec<_> = (1..).zip(&rows).collect();
+    order.sort_by_key(|(_, row)| row.priority);
+    let mut numbers: Vec<Vec<usize>> = vec![Vec::new(); names.len()];
+    for (number, row) in order {
+        let Some((debtor, creditor)) = place(&row.debtor).zip(place(&row.creditor)) else { continue };
+        all.get_mut(debtor).into_iter().for_each(|own| own.queue.push((creditor, row.amount.get())));
+        numbers.get_mut(debtor).into_iter().for_each(|own| own.push(number));
+    }
+    let counts = netting::settle(&all);
+    let (mut settled, mut queued): (Vec<usize>, Vec<usize>) = Default::default();
+    for (front, back) in numbers.iter().zip(&counts).map(|(own, count)| own.split_at(*count)) {
+        settled.extend(front);
+        queued.extend(back);
+    }
+    settled.sort_unstable();
+    queued.sort_unstable();
+    let (mut lines, mut positions) =
+        (table(["participant", "liquidity", "pays", "receives", "balance after", "lacks"]), Vec::new());
+    for (place, (name, (paid, received))) in names.iter().zip(netting::totals(&all, &counts)).enumerate() {
+        let before = u128::from(liquidity.get(name).copied().unwrap_or(0));
+        let lacks = (names.len() <= DETAILED_MAX).then(|| netting::lacking(&mut all, place).to_string());
+        let [before, paid, received, after] =
+            [before, paid, received, before + received - paid].map(|units| units.to_string());
+        positions.push(json!({"name": name, "liquidity": before, "paid": paid, "received": received, "balance": after, "lacks_alone": lacks}));
+        lines.add_row([(*name).to_owned(), before, paid, received, after, lacks.unwrap_or_default()]);
+    }
+    global.answer(&json!({"settled": settled, "queued": queued, "participants": positions}), || {
+        let head = format!(
+            "{} of {} obligations settle\nsettled rows: {}\nqueued rows:  {}",
+            settled.len(),
+            rows.len(),
+            rows_text(&settled),
+            rows_text(&queued)
+        );
+        format!("{head}\n\n{}", text(&lines))
+    });
+    Ok(())
+}

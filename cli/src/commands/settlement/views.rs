@@ -1,0 +1,145 @@
+//! What `syndic settlement` shows: positions, queues and reports.
+
+use crate::context::{AssetBook, GlobalArguments};
+use crate::failure::Failure;
+use crate::showing::{table, text};
+use syndic_client::api::families::settlement::SettlementPosition;
+use syndic_client::api::families::settlement::views::{
+    Clearing, CycleReport, OBLIGATIONS, ObligationPage, ObligationsQuery, REPORTS, ReportQuery, SETTLEMENT,
+    SettlementQuery,
+};
+use syndic_client::api::number::Whole;
+use syndic_client::api::text::{AssetText, InstitutionText};
+use syndic_client::client::Client;
+use syndic_client::time_text::utc;
+use syndic_types::asset::AssetCode;
+use syndic_types::institution::InstitutionCode;
+use syndic_types::numbers::{Amount, Timestamp};
+
+/// What a view works with.
+pub(super) struct View<'a> {
+    pub(super) global: &'a GlobalArguments,
+    pub(super) client: &'a Client,
+    pub(super) book: &'a AssetBook,
+    pub(super) currency: AssetCode,
+}
+
+impl View<'_> {
+    fn number(&self, units: Whole) -> String {
+        Amount::new(units.0).to_decimal(self.book.known_decimals(self.currency.as_str()).unwrap_or_default())
+    }
+
+    fn net(&self, position: &SettlementPosition) -> String {
+        let sign = ["-", "", "+"].get((position.received.cmp(&position.paid) as i8 + 1) as usize).unwrap_or(&"");
+        if position.is_excluded {
+            "excluded".to_owned()
+        } else {
+            format!("{sign}{}", self.number(Whole(position.received.0.abs_diff(position.paid.0))))
+        }
+    }
+
+    pub(super) async fn positions(&self) -> Result<(), Failure> {
+        let found: Clearing =
+            self.client.fetch(SETTLEMENT, &SettlementQuery { currency: AssetText(self.currency) }).await?;
+        let mut members =
+            table(["member", "account", "liquidity", "would settle", "would stay", "net", "lacks", "lacks alone"]);
+        let mut debts = table(["debtor", "creditor", "owes", "net debit limit", "credit line granted"]);
+        for member in &found.members {
+            let (code, forecast) = (member.institution.0.to_string(), &member.forecast);
+            let [liquidity, lacks, alone] =
+                [member.liquidity, member.lacks, member.lacks_alone].map(|units| self.number(units));
+            members.add_row([
+                code.clone(),
+                forecast.account.0.to_string(),
+                liquidity,
+                forecast.settled.to_string(),
+                forecast.queued.to_string(),
+                self.net(forecast),
+                lacks,
+                alone,
+            ]);
+            for each in &member.bilaterals {
+                let limit = each.net_debit.map_or_else(|| "-".to_owned(), |limit| self.number(limit));
+                debts.add_row([
+                    code.clone(),
+                    each.counterparty.0.to_string(),
+                    self.number(each.owed),
+                    limit,
+                    self.number(each.credit_line),
+                ]);
+            }
+        }
+        self.global.answer(&found, || {
+            let head = format!(
+                "cycle {} of {} closes at {} if anything is queued. If it closed now:",
+                found.cycle,
+                self.currency,
+                utc(Timestamp::new(found.cutoff.0))
+            );
+            let legend = "LACKS is what a member must add if all others do too; LACKS ALONE, if none does.";
+            let debts = if debts.is_empty() { "nobody owes anything".to_owned() } else { text(&debts) };
+            format!("{head}\n{}\n{legend}\n\n{debts}", text(&members))
+        });
+        Ok(())
+    }
+
+    pub(super) async fn queue(&self, debtor: InstitutionCode) -> Result<(), Failure> {
+        let mut all = ObligationPage { obligations: Vec::new(), next: None };
+        loop {
+            let query = ObligationsQuery {
+                currency: AssetText(self.currency),
+                debtor: InstitutionText(debtor),
+                after: all.next,
+            };
+            let page: ObligationPage = self.client.fetch(OBLIGATIONS, &query).await?;
+            all.obligations.extend(page.obligations);
+            all.next = page.next;
+            if all.next.is_none() {
+                break;
+            }
+        }
+        all.obligations.sort_by_key(|each| (each.obligation.priority, each.number));
+        self.global.answer(&all, || {
+            let mut rows = table(["number", "priority", "creditor", "amount", "reference"]);
+            for (number, own) in all.obligations.iter().map(|each| (each.number, &each.obligation)) {
+                rows.add_row([
+                    number.to_string(),
+                    own.priority.to_string(),
+                    own.creditor.0.to_string(),
+                    self.book.text(own.amount.0, self.currency.as_str()),
+                    own.reference.0.to_string(),
+                ]);
+            }
+            if all.obligations.is_empty() { format!("{debtor} has no queued obligations") } else { text(&rows) }
+        });
+        Ok(())
+    }
+
+    pub(super) async fn report(&self, cycle: Option<u64>) -> Result<(), Failure> {
+        let found: CycleReport = self
+            .client
+            .fetch(REPORTS, &ReportQuery { currency: AssetText(self.currency), cycle: cycle.map(Whole) })
+            .await?;
+        let mut rows = table(["member", "account", "paid", "received", "net", "settled", "still queued"]);
+        for own in &found.positions {
+            let (account, counts) = (own.account.0, [own.settled, own.queued].map(|count| count.to_string()));
+            rows.add_row(
+                [
+                    account.institution.to_string(),
+                    account.to_string(),
+                    self.number(own.paid),
+                    self.number(own.received),
+                    self.net(own),
+                ]
+                .into_iter()
+                .chain(counts),
+            );
+        }
+        self.global.answer(&found, || {
+            let head =
+                format!("cycle {} of {} closed at {}", found.cycle, self.currency, utc(Timestamp::new(found.closed.0)));
+            format!("{head}\n{}\nto prove it: syndic proof receipt {} --out FILE", text(&rows), found.transaction.0)
+        });
+        Ok(())
+    }
+}
