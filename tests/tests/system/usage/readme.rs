@@ -83,6 +83,31 @@ fn the_examples_of_the_guide_to_direct_debits_work() {
 }
 
 #[test]
+fn the_examples_of_the_guide_to_agreements_work() {
+    assert!(follow("docs/integrate/agreements.md").contains("Clause 1 is performed."));
+}
+
+#[test]
+fn the_examples_of_the_guide_to_contracts_work() {
+    assert!(follow("docs/integrate/contracts.md").contains("It has paid 4.50 DEM"));
+}
+
+#[test]
+fn the_examples_of_the_guide_to_settlement_work() {
+    assert!(follow("docs/integrate/settlement.md").contains("queued as obligation 4 of AB"));
+}
+
+#[test]
+fn the_examples_of_the_guide_to_securities_work() {
+    assert!(follow("docs/integrate/securities.md").contains("+307.50"));
+}
+
+#[test]
+fn the_examples_of_the_guide_to_customer_checks_work() {
+    assert!(follow("docs/integrate/customer-checks.md").contains("from Alice; to Bob; therapy"));
+}
+
+#[test]
 fn the_files_that_the_readme_names_exist() {
     let text = std::fs::read_to_string(checkout().join("README.md")).unwrap();
     let named = text
