@@ -162,3 +162,40 @@ fn exactly_the_breaks_planted_in_generated_books_are_found() {
 fn exactly_the_breaks_planted_in_a_real_banks_books_are_found() {
     check_reconciliation(&with_data(), 5177);
 }
+
+#[test]
+fn agreements_and_contracts_pay_and_refund_by_themselves() {
+    let report = demo(&Shell::in_checkout(), "", "contracts --json").json();
+    assert_eq!(report["delivered"]["paid"], "4800.00", "{report}");
+    assert_eq!(report["not_delivered"]["outcome"], "lapsed", "{report}");
+    assert_eq!(report["stamp_card"]["reward"], "6.00", "{report}");
+    assert_eq!(report["group_purchases"]["paid"], "60.00", "{report}");
+    assert_eq!(report["group_purchases"]["refunded"], "37.50", "{report}");
+    assert_eq!(report["is_sound"], true, "{report}");
+}
+
+fn check_settlement(environment: &str, orders: u32) {
+    let report = demo(&Shell::in_checkout(), environment, "settlement --json").json();
+    assert_eq!([&report["institutions"], &report["orders"]], [14, orders], "{report}");
+    // Each of the 13 other banks has three return flows, and one more obligation is not funded.
+    let cycle = &report["cycle"];
+    assert_eq!([&cycle["payable_gross"], &cycle["settled"], &cycle["queued"]], [0, orders + 39, 1], "{report}");
+    assert_eq!(cycle["is_proved"], true, "{report}");
+    assert_eq!(report["published_example"]["queued"], serde_json::json!([3, 5, 9]), "{report}");
+    assert_eq!(report["cross_border"]["received"], "1070.68", "{report}");
+    assert_eq!(report["customer_check"]["level"], 2, "{report}");
+    assert_eq!(report["coupon"]["paid"], "4257.00", "{report}");
+    assert_eq!(report["sealed_text_readers"], serde_json::json!(["CD", "EF"]), "{report}");
+    assert_eq!(report["is_sound"], true, "{report}");
+}
+
+#[test]
+fn generated_orders_are_netted_and_a_bond_and_a_cross_border_payment_settle() {
+    check_settlement(WITHOUT_DATA, 1000);
+}
+
+#[test]
+#[ignore = "needs data"]
+fn a_real_banks_orders_are_netted_with_return_flows() {
+    check_settlement(&with_data(), 5177);
+}
