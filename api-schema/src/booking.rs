@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 use syndic_types::account::AccountId;
 use syndic_types::block::Block;
 use syndic_types::families::sealed;
-use syndic_types::families::{mandate, payment_return};
+use syndic_types::families::{mandate, payment_return, settlement};
 use syndic_types::instruction::{Instruction, PaymentId};
 use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::receipt::{Change, Outcome, Place, Posting, Receipt};
@@ -45,6 +45,16 @@ pub enum BookingKind {
     DirectDebitRefund,
     /// A mint or a burn.
     Issuance,
+    /// A payment of an agreement or an escrow.
+    Agreement,
+    /// A payment of a contract.
+    Contract,
+    /// One leg of a payment between currencies.
+    Fx,
+    /// A member's net position in a settlement cycle.
+    Settlement,
+    /// A dividend, a coupon or the redemption of a security.
+    Distribution,
     /// Any other instruction.
     Other,
     /// The node no longer has the transaction's content, so the references are missing.
@@ -210,6 +220,13 @@ impl Booking {
             Instruction::Transfer(_) | Instruction::Split { .. } | Instruction::RequestPay { .. } => {
                 BookingKind::Transfer
             }
+            Instruction::Agreement(_) => BookingKind::Agreement,
+            Instruction::Contract(_) => BookingKind::Contract,
+            Instruction::Fx(_) => BookingKind::Fx,
+            Instruction::Settlement(own) if matches!(**own, settlement::Instruction::Close { .. }) => {
+                BookingKind::Settlement
+            }
+            Instruction::Distribution(_) => BookingKind::Distribution,
             Instruction::Payout(_) => BookingKind::Payout,
             Instruction::StandingOrder(_) => BookingKind::StandingOrder,
             Instruction::AssetMint { .. } | Instruction::AssetBurn { .. } => BookingKind::Issuance,

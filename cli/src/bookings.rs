@@ -234,6 +234,11 @@ impl Entry {
             BookingKind::Return => "return",
             BookingKind::DirectDebitRefund => "direct-debit-refund",
             BookingKind::Issuance => "issuance",
+            BookingKind::Agreement => "agreement",
+            BookingKind::Contract => "contract",
+            BookingKind::Fx => "fx",
+            BookingKind::Settlement => "settlement",
+            BookingKind::Distribution => "distribution",
             BookingKind::Other => "other",
             BookingKind::Unknown => "unknown",
         }

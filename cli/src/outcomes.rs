@@ -93,6 +93,16 @@ pub(crate) fn told(events: &[ReceiptEvent], book: &AssetBook) -> Vec<String> {
                     debtor.0
                 ),
             },
+            EventDetail::Settlement(settlement::EventJson::Closed { currency, cycle, positions }) => {
+                let member = |own: &settlement::SettlementPosition| {
+                    let (paid, received) = (money(&own.paid, currency), money(&own.received, currency));
+                    format!(
+                        "\n    {} paid {paid} and received {received}; obligations: {} settled, {} still queued",
+                        own.account.0, own.settled, own.queued
+                    )
+                };
+                format!("cycle {cycle} of {} closed:{}", currency.0, positions.iter().map(member).collect::<String>())
+            }
             _ => return None,
         })
     };

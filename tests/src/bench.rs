@@ -6,8 +6,10 @@
 //! - a measurement in which a transfer is missing, doubled or refused is no measurement: it fails.
 
 pub mod accounts;
+pub mod bulk;
 pub mod cases;
 pub mod ceiling;
+pub mod contracts;
 pub mod file;
 pub mod goals;
 pub mod join;

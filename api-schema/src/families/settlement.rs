@@ -294,11 +294,14 @@ impl FamilyJson for InstructionJson {
 
     fn describe(instruction: &Instruction, money: &Money<'_>) -> String {
         match instruction {
-            Instruction::Open { currency, anchor, interval } => format!(
-                "the cycles of {currency} close every {} s, counted from {}",
-                Amount::new(*interval).to_decimal(3).trim_end_matches(".000"),
-                utc(*anchor)
-            ),
+            Instruction::Open { currency, anchor, interval } => {
+                let whole = [(86_400_000, "d"), (3_600_000, "h"), (60_000, "min"), (1000, "s")];
+                let (length, unit) =
+                    whole.into_iter().find(|(length, _)| interval.is_multiple_of(*length)).unwrap_or((1, "ms"));
+                let is_daily = anchor.get() == 0 && 86_400_000_u64.is_multiple_of(*interval);
+                let anchor = if is_daily { "midnight UTC".to_owned() } else { utc(*anchor) };
+                format!("the cycles of {currency} close every {} {unit}, counted from {anchor}", interval / length)
+            }
             Instruction::Join { currency, account } => {
                 format!("{} settles {currency} through account {account}", account.institution)
             }

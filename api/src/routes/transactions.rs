@@ -1,4 +1,5 @@
 //! Handing transactions in, one or many; asking what became of them; preparing them for those without the codec.
+#![expect(clippy::result_large_err, reason = "the fields of `SubmitError` are public, so its refusal cannot be boxed")]
 
 use super::openapi::{EncodedTransaction, EncodedTransactions, Problems};
 use super::paid_orders::{OrderReader, repeated_order};

@@ -10,6 +10,7 @@ use syndic_api_schema::transaction::Refusal;
 use syndic_ledger::SkipReason;
 use syndic_node_core::mempool::submit::SubmitError;
 use syndic_storage::StorageError;
+use syndic_types::families::contract;
 use syndic_types::receipt::{self, RefusalReason};
 use syndic_types::transaction::{TransactionError, TransactionId};
 
@@ -106,6 +107,17 @@ impl From<SubmitError> for Failure {
                     }
                     RefusalReason::OrderRepeated(_) => {
                         "nothing was queued: the order is already paid, do not pay it again"
+                    }
+                    RefusalReason::Contract(contract::Refusal::Failed(contract::Failure::Rejected(code), _)) => {
+                        match code {
+                            1000 => "nothing was queued; with the SDK, code 1000 means that the terms lack a parameter",
+                            1001 => "nothing was queued; with the SDK, code 1001 means that the call lacks an argument",
+                            1002 => "nothing was queued; with the SDK, code 1002 means that there is no such method",
+                            _ => "nothing was queued; the contract's source says what the code means",
+                        }
+                    }
+                    RefusalReason::Contract(contract::Refusal::NoCode) => {
+                        "nothing was queued; upload the module first, with `syndic contract deploy`"
                     }
                     reason if reason.is_transient() => {
                         "nothing was queued; if the cause goes away, the same transaction may be sent again while it is valid"

@@ -138,7 +138,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &Asset) -> Result<(),
         Asset::Policy(command) => return policy::run(global, &client, command).await,
         Asset::Create { asset, kind, rules, signing, .. } => {
             let (created, book) = (create(command)?, AssetBook::load(&client).await?);
-            let declared = rules.declare(parse("asset", asset)?, matches!(kind, Kind::Security), &book)?;
+            let declared = rules.declare(parse("asset", asset)?, *kind, &book)?;
             return act(
                 global,
                 &client,

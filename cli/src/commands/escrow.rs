@@ -68,6 +68,9 @@ impl Escrow {
         }
         if !self.approver.is_empty() {
             let by: List<_, _> = bounded("--approver", self.approver.iter().copied().map(Ok))?;
+            if self.approvals.is_some_and(|count| count == 0 || usize::from(count) > by.len()) {
+                return Err(format!("--approvals: expected 1 to {}, the number of approvers", by.len()));
+            }
             conditions.push(Condition::Approved { at_least: self.approvals.unwrap_or(by.len() as u8), by });
         }
         if let Some(attested) = &self.attested {

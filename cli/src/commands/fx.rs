@@ -230,6 +230,9 @@ pub(crate) async fn run(global: &GlobalArguments, command: &FxCommand) -> Result
             (signing.clone(), Instruction::Withdraw { provider: *provider, from_asset: *gets, to_asset: *pays })
         }
         FxCommand::Quote { pair: Pair { gets, pays, provider, signing }, rate, limit, lasts, fee_percent, fee } => {
+            if gets == pays {
+                return Err(Failure::usage("a quote needs two different assets"));
+            }
             let ((takes, gives), signing) = (ratio(&book, rate, (*gets, *pays))?, with_reference(signing)?);
             let quote = Quote {
                 takes,
@@ -242,8 +245,15 @@ pub(crate) async fn run(global: &GlobalArguments, command: &FxCommand) -> Result
             (signing, Instruction::Quote { provider: *provider, from_asset: *gets, to_asset: *pays, quote })
         }
         FxCommand::Pay { exchange, from, to, worst_rate, end_to_end_id, remittance, signing } => {
-            let (route, is_receive_exact) =
-                (exchange.best(&client, &book, &[*from, *to]).await?, exchange.paying.is_some());
+            let route = exchange.best(&client, &book, &[*from, *to]).await.map_err(|failure| {
+                if signing.idempotency_key.is_none() && !signing.is_repeat() {
+                    return failure;
+                }
+                failure.hint(format_args!(
+                    "nothing was sent now, but an earlier attempt may have paid: check `syndic history {from}` before you pay in another way"
+                ))
+            })?;
+            let is_receive_exact = exchange.paying.is_some();
             let worst = worst_rate.as_ref().map(|rate| ratio(&book, rate, route.assets)).transpose()?;
             let (pay, receive) =
                 worst.map_or((route.paid, route.received), |worst| route.bounds(worst, is_receive_exact));
@@ -269,11 +279,9 @@ async fn list(global: &GlobalArguments, client: &Client, book: &AssetBook) -> Re
     global.answer(&page, || {
         let mut rows = table(["from", "to", "rate", "fee", "limit left", "expires", "provider"]);
         for ListedQuote { provider, from_asset: AssetText(from), to_asset: AssetText(to), quote } in &page.quotes {
-            let fee = format!(
-                "{} % + {}",
-                Amount::new(quote.fee_basis_points.into()).to_decimal(2),
-                book.text(quote.fee.0, from.as_str())
-            );
+            let share = format!("{} %", Amount::new(quote.fee_basis_points.into()).to_decimal(2));
+            let fixed = (quote.fee.0 > 0).then(|| format!(" + {}", book.text(quote.fee.0, from.as_str())));
+            let fee = share + &fixed.unwrap_or_default();
             let (rate, limit) =
                 (rate_text(book, (quote.takes.0, quote.gives.0), (*from, *to)), book.text(quote.limit.0, to.as_str()));
             rows.add_row([

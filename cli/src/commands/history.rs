@@ -65,6 +65,7 @@ fn describe(entry: &HistoryEntry, account: &str) -> String {
     let is_own = |sentence: &str| {
         sentence.split(|letter: char| !letter.is_alphanumeric() && letter != '-').any(|word| word == account)
     };
+    let is_signature = |sentence: &str| sentence.split(' ').nth(1) == Some("signs");
     let shows_all = entry.meaning.len() <= INSTRUCTIONS_SHOWN || !entry.meaning.iter().any(|sentence| is_own(sentence));
     let with_outcome = |(place, sentence): (u8, &String)| {
         let failure =
@@ -74,7 +75,13 @@ fn describe(entry: &HistoryEntry, account: &str) -> String {
                 }
                 _ => None,
             });
-        failure.map_or_else(|| sentence.clone(), |failure| format!("FAILED {sentence}: {}", failure.message()))
+        // The terms that follow a signature are too long for a table.
+        let sentence = [": Agreement \"", ": Contract \""]
+            .iter()
+            .find_map(|terms| sentence.split_once(terms))
+            .filter(|_| is_signature(sentence))
+            .map_or(sentence.as_str(), |(start, _)| start);
+        failure.map_or_else(|| sentence.to_owned(), |failure| format!("FAILED {sentence}: {}", failure.message()))
     };
     let shown = (0..u8::MAX).zip(&entry.meaning).filter(|(_, sentence)| shows_all || is_own(sentence));
     shown.map(with_outcome).collect::<Vec<_>>().join("; ")

@@ -32,14 +32,15 @@ pub(crate) enum SealingKeyCommand {
         #[arg(long, value_name = "PUBLIC", value_parser = sealing_key)]
         auditor: Option<SealingKey>,
         #[command(flatten)]
-        signing: SigningArguments,
+        signing: Box<SigningArguments>,
     },
     /// List the published sealing keys
     List,
 }
 
 fn sealing_key(given: &str) -> Result<SealingKey, &'static str> {
-    parse_hex(given).ok_or("expected the 64 hexadecimal digits that `syndic sealing-key show FILE` prints")
+    let usable = parse_hex(given).filter(|key| crate::sealing::seal(key, &[], &[], &[0; 32]).is_ok());
+    usable.ok_or("expected the 64 hexadecimal digits that `syndic sealing-key show FILE` prints")
 }
 
 pub(crate) async fn run(global: &GlobalArguments, command: &SealingKeyCommand) -> Result<(), Failure> {

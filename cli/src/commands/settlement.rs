@@ -264,6 +264,11 @@ pub(crate) async fn run(global: &GlobalArguments, command: &SettlementCommand) -
                 priority,
                 reference: parse("--note", note)?,
             };
+            if from == to || owed.amount.is_zero() {
+                return Err(Failure::usage(
+                    "an obligation needs an amount above 0, and a creditor other than its debtor",
+                ));
+            }
             (
                 signing,
                 Instruction::Owe {
@@ -323,8 +328,8 @@ impl OweFile {
                 "owe-file takes no --unsigned, --reference or --idempotency-key: --run makes it safe to repeat",
             ));
         }
-        let rows =
-            file::read(&self.file, book.decimals(currency.as_str())?).map_err(|reason| fault(&self.file, reason))?;
+        let rows = file::read(&self.file, Some(book.decimals(currency.as_str())?))
+            .map_err(|reason| fault(&self.file, reason))?;
         let clearing: Clearing = client.fetch(SETTLEMENT, &SettlementQuery { currency: AssetText(currency) }).await?;
         let member = clearing.members.iter().find(|member| member.institution.0 == debtor);
         let account = member
@@ -332,6 +337,14 @@ impl OweFile {
             .forecast
             .account
             .0;
+        // A misspelt debtor would otherwise pass for another member's row.
+        let is_member = |name: &str| clearing.members.iter().any(|member| member.institution.0.as_str() == name);
+        if let Some(file::Owed { line, debtor, .. }) = rows.iter().find(|row| !is_member(&row.debtor)) {
+            return Err(fault(
+                &self.file,
+                format_args!("line {line}: debtor {debtor:?} is not a member of the clearing of {currency}"),
+            ));
+        }
         let obligation = |row: &file::Owed| {
             let read = || {
                 Ok(Obligation {

@@ -3,6 +3,7 @@
 use super::history::moved;
 use crate::context::{AssetBook, GlobalArguments};
 use crate::failure::{Exit, Failure};
+use crate::outcomes::told;
 use crate::statement::verifying;
 use clap::Args;
 use serde::Serialize;
@@ -171,6 +172,7 @@ fn sentence(proven: &ProofDocument, book: &AssetBook) -> String {
                 let holder = posting.account.as_deref().unwrap_or("the issuer");
                 format!("  {} {holder}", moved(posting, book))
             }));
+            lines.extend(told(&proven.events, book).into_iter().map(|event| format!("  {event}")));
             lines.join("\n")
         }
         ProofSubject::PayoutLine => proven.line.as_ref().map_or_else(String::new, |line| {

@@ -27,7 +27,14 @@ fn iso_entry<'a>(entry: &'a Entry, reference: &'a str) -> report::Entry<'a> {
         BookingKind::DirectDebit => Family::DirectDebit,
         BookingKind::Return => Family::Return,
         BookingKind::DirectDebitRefund => Family::DirectDebitRefund,
-        BookingKind::Issuance | BookingKind::Other | BookingKind::Unknown => Family::Other,
+        BookingKind::Issuance
+        | BookingKind::Agreement
+        | BookingKind::Contract
+        | BookingKind::Fx
+        | BookingKind::Settlement
+        | BookingKind::Distribution
+        | BookingKind::Other
+        | BookingKind::Unknown => Family::Other,
     };
     let Entry {
         payment, amount, time, counterparty, run, order, end_to_end_id, mandate, remittance, reason_code, ..

@@ -58,7 +58,8 @@ fn proven_bookings(
         for booking in &bookings {
             // These take their references from state entries.
             let instruction = instructions.and_then(|all| all.get(usize::from(booking.payment.0.instruction)));
-            if booking.kind == BookingKind::Other || matches!(instruction, None | Some(Instruction::RequestPay { .. }))
+            if matches!(booking.kind, BookingKind::Agreement | BookingKind::Contract | BookingKind::Other)
+                || matches!(instruction, None | Some(Instruction::RequestPay { .. }))
             {
                 unproven.insert(booking.payment.0.to_string());
             }

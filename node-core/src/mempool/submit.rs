@@ -7,6 +7,7 @@
 //! - a revealed bid is passed on only once no block can take another sealed one;
 //! - an id that is waiting or executed is accepted again without being queued again: repeating is safe;
 //! - where the institution's share of ids is used up, the client hears it: blocks pass over such a transaction without a word.
+#![expect(clippy::result_large_err, reason = "the fields of `SubmitError` are public, so its refusal cannot be boxed")]
 
 mod open_items;
 

@@ -53,7 +53,7 @@ pub struct Extent {
     pub accounts: Vec<u32>,
     /// Numbers of nodes.
     pub nodes: Vec<usize>,
-    /// Orders in a file.
+    /// Orders in a file, obligations in a cycle, and holders of a security.
     pub orders: u32,
     /// Accounts and transfers of a chain that a node joins.
     pub joined: (u32, u32),
@@ -85,7 +85,7 @@ pub struct Running {
     pub founded: Founded,
     /// The ceiling, measured before the nodes were started.
     pub ceiling: Ceiling,
-    runtime: tokio::runtime::Runtime,
+    pub(super) runtime: tokio::runtime::Runtime,
     series: u32,
     links: Option<Links>,
     /// The client asks only the first so many nodes, and heeds only when those have executed something.
@@ -148,7 +148,7 @@ impl Running {
     }
 
     /// A client of the nodes that run.
-    fn client(&self) -> Arc<Client> {
+    pub(super) fn client(&self) -> Arc<Client> {
         if let Some(client) = &self.other_client {
             return client.clone();
         }

@@ -47,7 +47,7 @@ pub fn members(extent: &Extent, report: &mut Report) {
 }
 
 /// Makes instructions, many in a transaction, and waits until they are final.
-fn act(running: &mut Running, keys: &[SecretKey], instructions: Vec<Instruction>) {
+pub(super) fn act(running: &mut Running, keys: &[SecretKey], instructions: Vec<Instruction>) {
     let all = instructions.chunks(INSTRUCTIONS_MAX).map(|some| prepared(&running.founded, some.to_vec(), keys));
     let all: Vec<Prepared> = all.collect();
     running.make(&all, FULL);

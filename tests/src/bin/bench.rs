@@ -7,7 +7,7 @@ use syndic_tests::bench::cases;
 use syndic_tests::bench::cases::Extent;
 use syndic_tests::bench::goals;
 use syndic_tests::bench::report::Report;
-use syndic_tests::bench::{file, join, links, members, sustained};
+use syndic_tests::bench::{bulk, contracts, file, join, links, members, sustained};
 
 /// What can be measured.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
@@ -26,6 +26,10 @@ enum Case {
     Accounts,
     /// Claims of gifts and redemptions of vouchers
     Members,
+    /// Calls of a contract
+    Contracts,
+    /// Payments during a settlement cycle and during a dividend
+    Bulk,
     /// 4, 7 and 10 nodes
     Nodes,
     /// A file of orders
@@ -122,6 +126,8 @@ fn main() -> ExitCode {
             Case::Merchant => cases::merchant(&extent, &mut report),
             Case::Accounts => cases::accounts(&extent, &mut report),
             Case::Members => members::members(&extent, &mut report),
+            Case::Contracts => contracts::contracts(&extent, &mut report),
+            Case::Bulk => bulk::bulk(&extent, &mut report),
             Case::Nodes => cases::nodes(&extent, &mut report),
             Case::File => file::pay(&extent, &mut report),
             Case::Links => links::links(&extent, &mut report),

@@ -155,7 +155,7 @@ fn instruction_fields(bytes: &[u8]) -> bool {
     match serde_json::from_str(&text).map(|fields: InstructionFields| Instruction::try_from(&fields)) {
         Ok(Ok(read)) => assert_eq!(read, instruction, "it is shown as {text}"),
         Ok(Err(error)) => {
-            let is_of_operator = error.field() == "changes" && error.to_string().contains(".operator: ");
+            let is_of_operator = error.field() == "changes" && error.to_string().contains("operator: ");
             assert!(error.field() == "keys" || is_of_operator, "{instruction:?} is shown as {text}: {error}");
         }
         Err(error) => panic!("{instruction:?} is shown as {text}: {error}"),

@@ -8,6 +8,7 @@ mod access {
 }
 
 mod back_office {
+    mod contracts;
     mod debits;
     mod files;
     mod office;

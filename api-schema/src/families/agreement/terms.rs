@@ -129,7 +129,7 @@ impl Wording<'_> {
             Condition::After { time } => format!("it is {} or later", utc(*time)),
             Condition::Preimage { sha256 } => format!("somebody reveals the secret with the SHA-256 hash {sha256}"),
             Condition::Approved { by, at_least } => match joined(by.iter().copied().map(self.account), "and") {
-                who if by.len() == 1 => format!("{who} approves"),
+                who if by.len() == 1 && *at_least == 1 => format!("{who} approves"),
                 who if by.len() == usize::from(*at_least) => format!("{who} approve"),
                 who => format!("at least {at_least} of {who} approve"),
             },
@@ -158,15 +158,15 @@ impl Wording<'_> {
         } else if clause.when.iter().any(|all| all.is_empty()) {
             format!("As soon as all parties have signed, {then}.")
         } else {
+            let is_paid = clause.when.iter().flatten().any(|each| matches!(each, Condition::Paid { .. }));
+            let then = if is_paid && clause.then.is_empty() { "nothing more is paid" } else { &then };
             format!(
                 "If {}, before {deadline}, then {then}. Otherwise, at that deadline, {otherwise}.",
                 alternatives.collect::<Vec<_>>().join(", or if ")
             )
         };
         if let Some(arbiter) = clause.arbiter.map(self.account) {
-            text += &format!(
-                " Until it is decided, the arbiter {arbiter} can have any share of this made instead: {then}."
-            );
+            text += &format!(" Until it is decided, the arbiter {arbiter} can award any share of this: {then}.");
         }
         text
     }

@@ -160,6 +160,7 @@ pub fn sentences(terms: &Terms, money: &Money<'_>, name: &dyn Fn(AccountId) -> S
             name(*party)
         ));
     }
-    all.push("Beyond that, the code can only pay a caller's deposit to a party, or release it.".to_owned());
+    let subject = if terms.caps.is_empty() { "The code" } else { "Beyond that, the code" };
+    all.push(format!("{subject} can only pay a caller's deposit to a party, or release it."));
     all
 }

@@ -1,5 +1,6 @@
 //! The options and commands of `syndic asset` that concern an asset's policy.
 
+use super::Kind;
 use crate::acting::{SigningArguments, act, parse};
 use crate::context::{AssetBook, GlobalArguments, amount_text};
 use crate::failure::Failure;
@@ -50,9 +51,16 @@ impl Rules {
     pub(super) fn declare(
         &self,
         asset: AssetCode,
-        is_security: bool,
+        kind: Kind,
         book: &AssetBook,
     ) -> Result<Option<Instruction>, Failure> {
+        let is_security = matches!(kind, Kind::Security);
+        if self.expire_after.is_some() && !matches!(kind, Kind::Points) {
+            return Err(Failure::usage("--expire-after needs --kind points"));
+        }
+        if self.redeemable_at.is_some() && !is_security {
+            return Err(Failure::usage("--redeemable-at needs --kind security"));
+        }
         let redemption = |given: &String| -> Result<Redemption, Failure> {
             let (number, currency) = money_parts(given).ok_or_else(|| {
                 Failure::usage("--redeemable-at: expected an amount and its currency, such as \"100.00 EUR\"")

@@ -37,8 +37,8 @@ fn headings(source: &dyn Table) -> Option<(usize, [usize; 5])> {
     source.each_row(&mut look).ok().and(found)
 }
 
-/// Reads a file whose amounts have at most so many decimals.
-pub(super) fn read(path: &Path, decimals: u8) -> Result<Vec<Owed>, String> {
+/// Reads a file whose amounts have at most so many decimals, or are whole numbers of no asset.
+pub(super) fn read(path: &Path, decimals: Option<u8>) -> Result<Vec<Owed>, String> {
     let (workbook, content);
     let tables = match Source::open(path)? {
         Source::Text(bytes) => {
@@ -68,11 +68,17 @@ pub(super) fn read(path: &Path, decimals: u8) -> Result<Vec<Owed>, String> {
         let plain = plain.map(|plain| {
             if plain.contains('.') { plain.trim_end_matches('0').trim_end_matches('.').to_owned() } else { plain }
         });
-        let units =
-            plain.and_then(|plain| Amount::from_decimal(&plain, decimals, '.').map_err(|reason| reason.to_string()));
+        let units = plain.and_then(|plain| match decimals {
+            None if plain.contains('.') => Err("expected a whole number; write minor units, such as cents".to_owned()),
+            _ => Amount::from_decimal(&plain, decimals.unwrap_or(0), '.').map_err(|reason| reason.to_string()),
+        });
         let units =
             units.and_then(|units| if units.is_zero() { Err("it must be more than 0".to_owned()) } else { Ok(units) });
-        let rank = if row.cell(priority).is_empty() { Ok(PRIORITY_NORMAL) } else { row.cell(priority).parse() };
+        let rank = if row.cell(priority).is_empty() {
+            Ok(PRIORITY_NORMAL)
+        } else {
+            row.cell(priority).trim_end_matches(".0").parse()
+        };
         if row.cell(debtor).is_empty() || row.cell(creditor).is_empty() || row.cell(debtor) == row.cell(creditor) {
             return Err("it needs a debtor and a different creditor".to_owned());
         }

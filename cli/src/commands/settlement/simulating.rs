@@ -48,8 +48,16 @@ fn rows_text(rows: &[usize]) -> String {
 }
 
 pub(super) fn run(global: &GlobalArguments, command: &Simulate) -> Result<(), Failure> {
-    let rows = file::read(&command.file, 0).map_err(|reason| fault(&command.file, reason))?;
+    let rows = file::read(&command.file, None).map_err(|reason| fault(&command.file, reason))?;
     let in_file: BTreeSet<&str> = rows.iter().flat_map(|row| [row.debtor.as_str(), &row.creditor]).collect();
+    let mut spellings = BTreeMap::new();
+    for name in &in_file {
+        let letters: String =
+            name.chars().filter(|letter| letter.is_alphanumeric()).flat_map(char::to_uppercase).collect();
+        if let Some(other) = spellings.insert(letters, name) {
+            output::note(format_args!("warning: {other:?} and {name:?} count as different participants"));
+        }
+    }
     let mut liquidity = BTreeMap::new();
     for (name, amount) in &command.liquidity {
         if liquidity.insert(name.as_str(), *amount).is_some() {
@@ -89,7 +97,7 @@ pub(super) fn run(global: &GlobalArguments, command: &Simulate) -> Result<(), Fa
     settled.sort_unstable();
     queued.sort_unstable();
     let (mut lines, mut positions) =
-        (table(["participant", "liquidity", "pays", "receives", "balance after", "lacks"]), Vec::new());
+        (table(["participant", "liquidity", "pays", "receives", "balance after", "lacks alone"]), Vec::new());
     for (place, (name, (paid, received))) in names.iter().zip(netting::totals(&all, &counts)).enumerate() {
         let before = u128::from(liquidity.get(name).copied().unwrap_or(0));
         let lacks = (names.len() <= DETAILED_MAX).then(|| netting::lacking(&mut all, place).to_string());

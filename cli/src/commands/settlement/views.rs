@@ -43,7 +43,13 @@ impl View<'_> {
             self.client.fetch(SETTLEMENT, &SettlementQuery { currency: AssetText(self.currency) }).await?;
         let mut members =
             table(["member", "account", "liquidity", "would settle", "would stay", "net", "lacks", "lacks alone"]);
-        let mut debts = table(["debtor", "creditor", "owes", "net debit limit", "credit line granted"]);
+        let mut bilaterals = found.members.iter().flat_map(|member| &member.bilaterals);
+        let has_limits = bilaterals.any(|each| each.net_debit.is_some() || each.credit_line.0 > 0);
+        let mut debts = if has_limits {
+            table(["debtor", "creditor", "owes", "net debit limit", "credit line granted"])
+        } else {
+            table(["debtor", "creditor", "owes"])
+        };
         for member in &found.members {
             let (code, forecast) = (member.institution.0.to_string(), &member.forecast);
             let [liquidity, lacks, alone] =
@@ -60,13 +66,10 @@ impl View<'_> {
             ]);
             for each in &member.bilaterals {
                 let limit = each.net_debit.map_or_else(|| "-".to_owned(), |limit| self.number(limit));
-                debts.add_row([
-                    code.clone(),
-                    each.counterparty.0.to_string(),
-                    self.number(each.owed),
-                    limit,
-                    self.number(each.credit_line),
-                ]);
+                let limits = has_limits.then(|| [limit, self.number(each.credit_line)]).into_iter().flatten();
+                debts.add_row(
+                    [code.clone(), each.counterparty.0.to_string(), self.number(each.owed)].into_iter().chain(limits),
+                );
             }
         }
         self.global.answer(&found, || {
@@ -76,7 +79,8 @@ impl View<'_> {
                 self.currency,
                 utc(Timestamp::new(found.cutoff.0))
             );
-            let legend = "LACKS is what a member must add if all others do too; LACKS ALONE, if none does.";
+            let legend = "WOULD SETTLE and WOULD STAY count obligations. LACKS is what a member must add if all others do too; \
+                          LACKS ALONE, if none does.";
             let debts = if debts.is_empty() { "nobody owes anything".to_owned() } else { text(&debts) };
             format!("{head}\n{}\n{legend}\n\n{debts}", text(&members))
         });
@@ -138,7 +142,7 @@ impl View<'_> {
         self.global.answer(&found, || {
             let head =
                 format!("cycle {} of {} closed at {}", found.cycle, self.currency, utc(Timestamp::new(found.closed.0)));
-            format!("{head}\n{}\nto prove it: syndic proof receipt {} --out FILE", text(&rows), found.transaction.0)
+            format!("{head}\n{}\nto prove it: syndic proof receipt {} > proof.json", text(&rows), found.transaction.0)
         });
         Ok(())
     }

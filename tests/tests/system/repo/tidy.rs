@@ -9,7 +9,8 @@ use std::path::{Path, PathBuf};
 const IMPORTS: &[(&str, &[&str])] = &[
     ("types", &[]),
     ("consensus", &["types"]),
-    ("ledger", &["types"]),
+    ("contract", &["types"]),
+    ("ledger", &["types", "contract"]),
     ("storage", &["types", "ledger", "consensus"]),
     ("network", &["types"]),
     ("api-schema", &["types", "consensus"]),
@@ -19,7 +20,7 @@ const IMPORTS: &[(&str, &[&str])] = &[
     ("api", &["types", "consensus", "ledger", "storage", "network", "api-schema", "node-core", "web"]),
     ("node", &["types", "consensus", "ledger", "storage", "network", "api-schema", "client", "node-core", "api"]),
     ("iso20022", &[]),
-    ("cli", &["types", "client", "iso20022"]),
+    ("cli", &["types", "client", "iso20022", "ledger", "contract"]),
     ("sim", &["types", "consensus", "ledger"]),
     ("testkit", &[]),
     (
@@ -128,7 +129,8 @@ fn impurity(source: &str) -> Option<String> {
 #[test]
 fn the_pure_crates_use_no_clock_file_socket_float_or_hash_map() {
     for (name, text) in sources() {
-        let is_pure = ["types/src", "consensus/src", "ledger/src"].iter().any(|folder| name.starts_with(folder));
+        let is_pure =
+            ["types/src", "consensus/src", "contract/src", "ledger/src"].iter().any(|folder| name.starts_with(folder));
         if is_pure && !name.ends_with("tests.rs") {
             assert_eq!(impurity(&text), None, "{name}: pass time, randomness and input as arguments; use BTreeMap");
         }
