@@ -8,6 +8,7 @@
 
 mod auctions;
 mod authority;
+mod combined;
 mod consortium;
 mod endings;
 mod gifts;
@@ -401,20 +402,41 @@ fn a_freeze_brings_nobody_the_deposit_of_a_sealed_bid() {
 fn a_million_instructions_reach_every_kind_of_outcome() {
     use proptest::strategy::ValueTree;
     use proptest::test_runner::TestRunner;
+    use std::mem::discriminant;
     let mut runner = TestRunner::deterministic();
     let (mut counts, mut instructions) = (std::collections::BTreeMap::new(), 0);
+    // For each kind an example, and whether it was ever applied and ever refused.
+    let mut kinds: Vec<(Instruction, bool, bool)> = Vec::new();
     while instructions < 1_000_000 {
         let program = any_program().new_tree(&mut runner).unwrap().current();
         let mut world = run(&program, START, Division::Batches(1));
         world.end();
         let transactions = world.history.iter().flat_map(|(_, transactions)| transactions);
-        instructions += transactions.map(|transaction| transaction.instructions.len()).sum::<usize>();
+        instructions += transactions.clone().map(|transaction| transaction.instructions.len()).sum::<usize>();
+        for (transaction, outcome) in transactions.zip(&world.outcomes) {
+            for (place, instruction) in transaction.instructions.iter().enumerate() {
+                let is_same = |other: &Instruction| discriminant(other) == discriminant(instruction);
+                if !kinds.iter().any(|(other, ..)| is_same(other)) {
+                    kinds.push((instruction.clone(), false, false));
+                }
+                let (_, is_applied, is_refused) = kinds.iter_mut().find(|(other, ..)| is_same(other)).unwrap();
+                *is_applied |= outcome.starts_with("applied");
+                *is_refused |= outcome.starts_with(&format!("refused {place} "));
+            }
+        }
         for outcome in world.outcomes {
             let kind = outcome.split(' ').filter(|word| word.parse::<u32>().is_err()).collect::<Vec<_>>().join(" ");
             *counts.entry(kind).or_insert(0u32) += 1;
         }
     }
     println!("{counts:#?}");
+    println!("{instructions} random instructions of release 0.1.0 agree with the model");
+    assert_eq!(kinds.len(), 43, "the kinds of that release");
+    // An accusation is applied only with real signatures, so its own tests cover that.
+    kinds.retain(|(kind, is_applied, is_refused)| {
+        !(*is_refused && (*is_applied || matches!(kind, Instruction::Accuse(_))))
+    });
+    assert!(kinds.is_empty(), "these were not both applied and refused: {kinds:?}");
     // What these few accounts can't run into: other chains, full tables, defects, sums beyond 64 bits.
     let expected = [
         "unauthorised",
