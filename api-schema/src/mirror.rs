@@ -3,9 +3,7 @@
 
 use crate::field_error::FieldError;
 use crate::number::Whole;
-use crate::payment_failure::PaymentFailure;
 use syndic_types::codec::List;
-use syndic_types::families::payment::Failure;
 use syndic_types::numbers::{Amount, Timestamp};
 
 /// The JSON form of a value.
@@ -50,12 +48,6 @@ same! {
     Whole: Timestamp = |own: &Timestamp| Whole(own.get()), |json: &Whole| Timestamp::new(json.0);
 }
 
-impl Written<Failure> for PaymentFailure {
-    fn of(own: &Failure) -> Self {
-        Self::from(*own)
-    }
-}
-
 impl<T, J: Written<T>> Written<Option<T>> for Option<J> {
     fn of(own: &Option<T>) -> Self {
         own.as_ref().map(J::of)
@@ -76,7 +68,8 @@ impl<T, J: Written<T>, const MAX: usize> Written<List<T, MAX>> for Vec<J> {
 
 impl<T, J: Read<T>, const MAX: usize> Read<List<T, MAX>> for Vec<J> {
     fn read_as(&self, field: &'static str) -> Result<List<T, MAX>, FieldError> {
-        crate::text::listed(field, self.iter().map(|json| json.read_as(field)).collect::<Result<Vec<_>, _>>()?)
+        let items = self.iter().map(|json| json.read_as(field)).collect::<Result<Vec<_>, _>>()?;
+        List::try_from(items).map_err(|reason| FieldError::Invalid { field, reason: reason.to_string() })
     }
 }
 

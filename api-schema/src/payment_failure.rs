@@ -1,5 +1,6 @@
 //! Why a payout line or a standing order's payment was not made. Proofs hold this JSON, so it has codes and no message.
 
+use crate::mirror::Written;
 use crate::text::DigestText;
 use serde::{Deserialize, Serialize};
 use syndic_types::families::payment::Failure;
@@ -19,6 +20,12 @@ pub struct PaymentFailure {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub payment_transaction: Option<DigestText>,
+}
+
+impl Written<Failure> for PaymentFailure {
+    fn of(own: &Failure) -> Self {
+        Self::from(*own)
+    }
 }
 
 impl From<Failure> for PaymentFailure {

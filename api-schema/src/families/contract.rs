@@ -81,8 +81,8 @@ mirror! {
         /// Some keys of a party sign the terms. The first signature creates the draft, and the last starts the code.
         #[schema(examples(json!({
             "kind": "contract-sign", "party": "AB11-1001", "keys":
-            ["ed25519:d75a980182b10ab7d54bfed3c964073a0ee172f3daa62325af021a68f707511a"], "terms": {"title": "Stamp
-            card", "reference": "", "code": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
+            ["ed25519:d75a980182b10ab7d54bfed3c964073a0ee172f3daa62325af021a68f707511a"], "terms": {"title":
+            "Stamp card", "reference": "", "code": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
             "parties": ["AB11-1001"], "sign_by": "1798761600000", "until": "1798761600000", "parameters": [], "caps":
             [], "inputs": [], "is_public": false, "fuel": 100000, "records_max": 1000}
         })))]

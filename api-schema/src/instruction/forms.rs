@@ -184,7 +184,8 @@ pub fn instruction_schemas() -> Map<String, Value> {
     let (mut flat, mut parts) = (json!(InstructionFields::schema()), Vec::new());
     let added = AddedInstruction::schemas(&mut parts).into_iter().map(|schema| json!(schema));
     let kinds: Vec<Value> = RELEASED.iter().map(|form| released(&flat, form)).chain(added).collect();
-    let mut components: Map<String, Value> = parts.into_iter().map(|(name, schema)| (name, json!(schema))).collect();
+    let mut components: Map<String, Value> =
+        parts.into_iter().map(|(name, schema)| (name, flattened(json!(schema)))).collect();
     let mut mapping = Map::new();
     for mut schema in kinds {
         let kind = schema.pointer("/properties/kind/enum/0").and_then(Value::as_str).unwrap_or_default().to_owned();
@@ -209,6 +210,23 @@ pub fn instruction_schemas() -> Map<String, Value> {
     });
     components.extend([("Instruction".to_owned(), union), ("InstructionFields".to_owned(), flat)]);
     components
+}
+
+/// A union as one object with the fields of all its kinds, because many client generators can't handle a union in a response.
+fn flattened(schema: Value) -> Value {
+    let Some(kinds) = schema.get("oneOf").and_then(Value::as_array) else { return schema };
+    let text = |of: &Value, place: &str| of.pointer(place).and_then(Value::as_str).unwrap_or_default().to_owned();
+    let (mut properties, mut names, mut description) = (Map::new(), Vec::new(), text(&schema, "/description"));
+    for kind in kinds {
+        let mut own = kind.get("properties").and_then(Value::as_object).cloned().unwrap_or_default();
+        own.remove("kind");
+        let (name, fields) = (text(kind, "/properties/kind/enum/0"), own.keys().cloned().collect::<Vec<_>>());
+        description += &format!("\n- `{name}`, with `{}`: {}", fields.join("`, `"), text(kind, "/description"));
+        names.push(name);
+        properties.extend(own);
+    }
+    properties.insert("kind".to_owned(), json!({"type": "string", "enum": names}));
+    json!({"type": "object", "description": description, "required": ["kind"], "properties": properties})
 }
 
 #[cfg(test)]
