@@ -16,14 +16,36 @@ use syndic_api_schema::families::settlement::views::{
 use syndic_api_schema::mirror::Written;
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::text::{AccountText, AssetText, DigestText, InstitutionText};
-use syndic_ledger::{Forecast, settlement_preview};
+use syndic_ledger::{Forecast, StateRead, Unreadable, settlement_preview};
 use syndic_node_core::process::clock;
 use syndic_storage::StatePrefix;
 use syndic_storage::StateSnapshot;
 use syndic_types::asset::AssetCode;
 use syndic_types::families::fx;
 use syndic_types::families::settlement::{self, Key, State as Entry};
+use syndic_types::ids::TransactionId;
+use syndic_types::numbers::Timestamp;
 use syndic_types::state::{KeyPrefix, StateKey, StateValue};
+
+/// A snapshot for a preview, which can take too long for commits to wait. A preview executes no transaction.
+struct Previewed<'a> {
+    snapshot: StateSnapshot<'a>,
+    entries: u64,
+}
+
+impl StateRead for Previewed<'_> {
+    fn get(&self, key: &StateKey) -> Result<Option<StateValue>, Unreadable> {
+        self.snapshot.get(key).map_err(|_| Unreadable)
+    }
+
+    fn entries(&self) -> u64 {
+        self.entries
+    }
+
+    fn is_executed(&self, _: &TransactionId, _: Timestamp) -> Result<bool, Unreadable> {
+        Err(Unreadable)
+    }
+}
 
 /// The most obligations or quotes of a page.
 const PAGE_MAX: usize = 1_000;
@@ -65,11 +87,8 @@ pub(crate) async fn get_clearing(
 ) -> Result<Json<Clearing>, Failure> {
     let read = move |api: &Api| {
         let (currency, now) = (query.currency.0, clock::now());
-        let preview = api
-            .shared
-            .store
-            .with_state(|state| settlement_preview(state, now, currency))
-            .map_err(|error| Failure::failed(error.to_string()))?;
+        let state = Previewed { snapshot: api.shared.store.snapshot()?, entries: api.shared.store.state_entries() };
+        let preview = settlement_preview(&state, now, currency).map_err(|error| Failure::failed(error.to_string()))?;
         let (clearing, forecasts) = preview.ok_or_else(|| no_clearing(currency))?;
         let member = |own: Forecast| ClearingMember {
             institution: InstitutionText(own.position.account.institution),

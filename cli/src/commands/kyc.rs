@@ -176,6 +176,10 @@ async fn check_shared(
             refused("no_kyc_consent", format!("the holder of {account} has given no consent for {to}, or it has ended"))
         }
         None => refused("no_kyc_check", format!("account {account} has no valid customer check")),
+        Some(check) if check.relies_on.is_some() => refused(
+            "no_kyc_check",
+            format!("the check of {account} relies on another, and only an original can be shared"),
+        ),
         Some(check) if check.documents.0 != dossier.hash() => {
             refused("kyc_documents_differ", format!("the documents do not match the hash in the check of {account}"))
         }

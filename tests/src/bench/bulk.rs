@@ -97,7 +97,7 @@ fn cycle(count: u32) -> Value {
     for place in 0..MEMBERS {
         let obligation = |number: u32| settlement::Obligation {
             creditor: accounts.id((place + 1 + number % (MEMBERS - 1)) % MEMBERS).institution,
-            amount: Amount::new(1 + u64::from(number * MEMBERS + place).pow(2) * 2_654_435_761 % 100_000_007),
+            amount: Amount::new(1 + u64::from(number * MEMBERS + place).pow(2) * 654_435_761 % 100_000_007),
             priority: u8::try_from(number % 3).unwrap(),
             reference: format!("order-{number}").parse().unwrap(),
         };

@@ -54,7 +54,9 @@ pub(super) fn write_private(path: &Path, bytes: &[u8]) -> Result<(), Failure> {
         .mode(0o600)
         .open(path)
         .map_err(|error| fault(path, error))?;
-    file.write_all(bytes).and_then(|()| file.sync_all()).map_err(|error| {
+    let directory = path.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
+    let written = file.write_all(bytes).and_then(|()| file.sync_all());
+    written.and_then(|()| std::fs::File::open(directory)?.sync_all()).map_err(|error| {
         let _ = std::fs::remove_file(path);
         fault(path, error)
     })
