@@ -23,9 +23,9 @@ use syndic_storage::StateSnapshot;
 use syndic_types::asset::AssetCode;
 use syndic_types::families::fx;
 use syndic_types::families::settlement::{self, Key, State as Entry};
-use syndic_types::ids::TransactionId;
 use syndic_types::numbers::Timestamp;
 use syndic_types::state::{KeyPrefix, StateKey, StateValue};
+use syndic_types::transaction::TransactionId;
 
 /// A snapshot for a preview, which can take too long for commits to wait. A preview executes no transaction.
 struct Previewed<'a> {
