@@ -1,0 +1,155 @@
+import { parseAccount } from './account-id.js';
+import type { Api, GetArguments, GetPath, GetResult, ListItem, ListName, Values } from './api.js';
+import { type PostBody, type PostPath, type PostResult, routeOf } from './api.js';
+import { ConnectionError, ProblemError } from './errors.js';
+import { type EventOptions, EventStream } from './events.js';
+import { CURSOR_PARAMETERS } from './generated/pagination.js';
+import type { Instruction } from './generated/types.js';
+import { idempotencyKey } from './instructions.js';
+import type { Reader } from './signed-read.js';
+import type { Signer } from './signer.js';
+import { type SubmitOptions, type SubmitOutcome, Submission } from './submission.js';
+import { type Signed, signTransaction } from './transaction.js';
+import { type NodeInfo, Transport, type TransportOptions } from './transport.js';
+
+export interface ClientOptions extends TransportOptions {
+  /** Signs every `GET` request, as the public listener requires for an account's own data. */
+  readAs?: Reader | undefined;
+  /** The chain id. If it is set, the client signs for no other chain. */
+  chain?: string | undefined;
+}
+
+export interface SignOptions {
+  /** Milliseconds from the node's present time, at most an hour. The default is five minutes. */
+  validFor?: number | undefined;
+  /** Becomes the first instruction. `by` is an account or institution that signs. */
+  idempotencyKey?: { by: string; key: string } | undefined;
+  signal?: AbortSignal | undefined;
+}
+
+interface UntypedOptions {
+  path?: Values | undefined;
+  query?: Values | undefined;
+  signal?: AbortSignal | undefined;
+}
+
+export class Client {
+  private readonly options: ClientOptions;
+  private transport: Transport;
+
+  constructor(options: ClientOptions) {
+    if (options.readAs) parseAccount(options.readAs.account);
+    this.options = options;
+    this.transport = new Transport(options);
+  }
+
+  /** A client that signs its reads. It shares this client's nodes, clock and latest written height. */
+  readAs(account: string, signer: Signer): Client {
+    const client = new Client({ ...this.options, readAs: { account, signer } });
+    client.transport = this.transport;
+    return client;
+  }
+
+  /** Makes later reads wait until the node has executed this block, such as that of another client's write. */
+  requireHeight(height: bigint | string): void {
+    this.transport.requireHeight(BigInt(height));
+  }
+
+  status(signal?: AbortSignal): Promise<Api['Status']> {
+    return this.transport.retry(async (node) => (await this.transport.status(node, signal))[0], signal);
+  }
+
+  /** The node's time in milliseconds since 1970. The local clock can be wrong. */
+  async now(): Promise<number> {
+    const { clockOffset } = await this.info();
+    return Date.now() + clockOffset;
+  }
+
+  get<Path extends GetPath>(path: Path, ...[options]: GetArguments<Path>): Promise<GetResult<Path>> {
+    return this.read(path, options as UntypedOptions | undefined);
+  }
+
+  /** Like `get`, but returns `undefined` if the resource does not exist. */
+  find<Path extends GetPath>(path: Path, ...[options]: GetArguments<Path>): Promise<GetResult<Path> | undefined> {
+    return this.read<GetResult<Path>>(path, options as UntypedOptions | undefined).catch((error: unknown) => {
+      if (error instanceof ProblemError && error.code === 'not-found') return undefined;
+      throw error;
+    });
+  }
+
+  /** Sends a query that has a request body. */
+  post<Path extends PostPath>(path: Path, body: PostBody<Path>, signal?: AbortSignal): Promise<PostResult<Path>> {
+    const wait = Number((body as { wait?: unknown }).wait ?? 0);
+    const call = { route: path, body: JSON.stringify(body), afterWrites: true, wait, signal };
+    return this.transport.retry((node) => this.transport.request(node, call), signal);
+  }
+
+  /** The entries of the list `name` on all pages. A page is requested only when the iteration reaches it. */
+  async *list<Path extends GetPath, Name extends ListName<Path>>(
+    path: Path,
+    name: Name,
+    ...[options]: GetArguments<Path>
+  ): AsyncGenerator<ListItem<Path, Name>, void, undefined> {
+    type Page = Partial<Record<Name, ListItem<Path, Name>[]>> & { next?: string | number };
+    const first = options as UntypedOptions | undefined;
+    for (let query = first?.query; ; ) {
+      const page: Page = await this.read(path, { ...first, query });
+      yield* page[name] ?? [];
+      if (page.next === undefined) return;
+      query = { ...query, [CURSOR_PARAMETERS[path] ?? 'after']: page.next };
+    }
+  }
+
+  /** Builds and signs a transaction without submitting it, so that the caller can store it first. */
+  async sign(
+    instructions: readonly Instruction[],
+    signers: readonly Signer[],
+    options: SignOptions = {},
+  ): Promise<Signed> {
+    const { chain, clockOffset } = await this.info(options.signal);
+    const validUntil = Date.now() + clockOffset + Math.round(options.validFor ?? 5 * 60_000);
+    const all = options.idempotencyKey ? [idempotencyKey(options.idempotencyKey), ...instructions] : instructions;
+    return signTransaction({ chain, validUntil, instructions: all }, signers);
+  }
+
+  /** Submits a transaction for the first time. Throws only if no node can have queued it. */
+  submit(signed: Signed, options: SubmitOptions = {}): Promise<SubmitOutcome> {
+    return new Submission(this.transport, signed, options, false).run();
+  }
+
+  /** Submits a transaction that may have been submitted before, by any client and to any node. */
+  resubmit(signed: Signed, options: SubmitOptions = {}): Promise<SubmitOutcome> {
+    return new Submission(this.transport, signed, options, true).run();
+  }
+
+  /** Signs and submits. After the outcome `unknown`, call it again only with the same idempotency key. */
+  async send(
+    instructions: readonly Instruction[],
+    signers: readonly Signer[],
+    options: SignOptions & SubmitOptions = {},
+  ): Promise<SubmitOutcome> {
+    return this.submit(await this.sign(instructions, signers, options), options);
+  }
+
+  /** The stream connects when its iteration starts. */
+  events(options: EventOptions = {}): EventStream {
+    const chain = options.chain ?? this.options.chain;
+    return new EventStream(this.transport, { ...options, chain }, this.options.readAs);
+  }
+
+  private info(signal?: AbortSignal): Promise<NodeInfo> {
+    return this.transport.retry(async (node) => {
+      const info = await this.transport.info(node, signal);
+      if (info.chain !== (this.options.chain ?? info.chain)) {
+        throw new ConnectionError(node, `it serves another chain, ${info.chain}`, false);
+      }
+      return info;
+    }, signal);
+  }
+
+  private async read<T>(template: string, { path, query, signal }: UntypedOptions = {}): Promise<T> {
+    const route = routeOf(template, path, query);
+    const call = { route, reader: this.options.readAs, afterWrites: true, wait: Number(query?.['wait'] ?? 0), signal };
+    return this.transport.retry((node) => this.transport.request<T>(node, call), signal);
+  }
+}

@@ -1,0 +1,76 @@
+import type { Api } from './api.js';
+
+export type InputErrorCode =
+  | 'account-format'
+  | 'account-check-digits'
+  | 'amount-format'
+  | 'amount-decimals'
+  | 'amount-too-large'
+  | 'key-file'
+  | 'key-file-protected'
+  | 'gift-link-missing'
+  | 'gift-link-truncated'
+  | 'gift-link-invalid'
+  | 'hex'
+  | 'encoding';
+
+/** A value is invalid. Nothing was sent. */
+export class InputError extends Error {
+  override readonly name = 'InputError';
+  readonly code: InputErrorCode;
+
+  constructor(code: InputErrorCode, message: string) {
+    super(message);
+    this.code = code;
+  }
+}
+
+/** A node answered with a problem document (RFC 9457). */
+export class ProblemError extends Error {
+  override readonly name = 'ProblemError';
+  readonly problem: Api['Problem'];
+  readonly status: number;
+  readonly code: Api['ProblemKind'];
+  readonly refusal: Api['Refusal'] | undefined;
+  readonly field: string | undefined;
+  /** The `Retry-After` header, in milliseconds, or 0. */
+  readonly retryAfter: number;
+
+  constructor(problem: Api['Problem'], retryAfter = 0) {
+    super(problem.detail);
+    this.problem = problem;
+    this.status = problem.status;
+    this.code = problem.code;
+    this.refusal = problem.refusal;
+    this.field = problem.field;
+    this.retryAfter = retryAfter;
+  }
+}
+
+/** No usable response came from a node. */
+export class ConnectionError extends Error {
+  override readonly name = 'ConnectionError';
+  readonly node: string;
+  /** False only if the request certainly did not reach the node. Browsers never reveal that. */
+  readonly mayHaveArrived: boolean;
+
+  constructor(node: string, reason: string, mayHaveArrived = true) {
+    super(`no response from ${node}: ${reason}`);
+    this.node = node;
+    this.mayHaveArrived = mayHaveArrived;
+  }
+}
+
+/** An event stream cannot continue from its cursor, because that was pruned or belongs to another chain. */
+export class CursorError extends Error {
+  override readonly name = 'CursorError';
+  readonly cursor: string | undefined;
+
+  constructor(cursor: string | undefined, reason: string) {
+    super(`cannot continue the event stream after ${cursor ?? 'its start'}: ${reason}`);
+    this.cursor = cursor;
+  }
+}
+
+/** The message of anything that was thrown. */
+export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));

@@ -1,0 +1,18 @@
+import { hash, randomBytes, toHex, utf8 } from './bytes.js';
+import type { Signer } from './signer.js';
+import { ed25519Text } from './well-known.js';
+
+/** An account and a key that may read it at the public listener. */
+export interface Reader {
+  account: string;
+  signer: Signer;
+}
+
+/** The `Authorization` header of one signed read. `url` begins with the node's `public_url`. */
+export async function signedReadHeader({ account, signer }: Reader, url: string, time: number): Promise<string> {
+  const nonce = toHex(randomBytes(16));
+  const digest = hash('syndic 2026 signed read v1', utf8(['GET', url, account, time, nonce].join('\n')));
+  const signature = ed25519Text(await signer.sign(digest));
+  const claim = `account=${account},time=${time},nonce=${nonce}`;
+  return `Syndic-Signature ${claim},key=${signer.publicKey},signature=${signature}`;
+}

@@ -1,0 +1,198 @@
+/** Requests to a list of nodes: credentials, time-outs, failover, and the nodes' clocks. */
+
+import type { Api } from './api.js';
+import { ConnectionError, ProblemError, messageOf } from './errors.js';
+import { type Reader, signedReadHeader } from './signed-read.js';
+import { Watchdog, backoff, sleep, throwIfAborted } from './timing.js';
+
+export type Fetch = (url: string, init: RequestInit) => Promise<Response>;
+
+export interface TransportOptions {
+  /** Base URLs, which are tried in turn. A URL can have a path prefix. */
+  nodes: readonly string[];
+  /** A bearer token, or a function that returns the token for a node's URL. */
+  token?: string | ((node: string) => string | Promise<string>) | undefined;
+  /** The time limit of each request in milliseconds, in addition to any `wait`. The default is 15,000. */
+  timeout?: number | undefined;
+  fetch?: Fetch | undefined;
+}
+
+export interface Call {
+  route: string;
+  /** Makes the request a POST. A string is JSON. */
+  body?: string | Uint8Array<ArrayBuffer> | undefined;
+  reader?: Reader | undefined;
+  /** Whether the node must have executed this client's latest write before it responds. */
+  afterWrites?: boolean;
+  /** How long the node was asked to wait, in milliseconds. */
+  wait?: number;
+  signal?: AbortSignal | undefined;
+}
+
+/** What a node's status said. */
+export interface NodeInfo {
+  chain: string;
+  publicUrl: string | undefined;
+  /** The node's time minus the local time. Latency only makes it smaller, which signed reads tolerate best. */
+  clockOffset: number;
+  received: number;
+}
+
+const INFO_LIFETIME = 60_000;
+/** How often a read tries each node, unless the node asks for a later retry. */
+const ROUNDS = 4;
+/** Errors of Node.js that occur before a connection exists. */
+const NEVER_SENT = /^(ECONNREFUSED|ENOTFOUND|EAI_AGAIN|UND_ERR_CONNECT_TIMEOUT)$|CERT|^UNABLE_TO_VERIFY/;
+
+/** Whether the same request may succeed later or on another node. */
+export const isTransient = (error: unknown): error is ConnectionError | ProblemError =>
+  error instanceof ConnectionError || (error instanceof ProblemError && (error.status === 429 || error.status >= 500));
+
+function baseUrl(node: string): string {
+  const url = new URL(node);
+  if (!/^https?:$/.test(url.protocol) || url.username || url.password) {
+    throw new TypeError('a node URL must begin with http:// or https://, and cannot contain a user name or password');
+  }
+  return url.origin + url.pathname.replace(/\/+$/, '');
+}
+
+function connectionError(node: string, error: unknown, signal: AbortSignal): ConnectionError {
+  if (signal.aborted) return new ConnectionError(node, 'timed out');
+  const cause = (error as { cause?: unknown } | undefined)?.cause ?? error;
+  return new ConnectionError(node, messageOf(cause), !NEVER_SENT.test(String((cause as { code?: unknown }).code)));
+}
+
+async function errorOf(node: string, response: Response): Promise<Error> {
+  const problem = (await response.json().catch(() => undefined)) as Partial<Api['Problem']> | undefined;
+  // Anything but a problem document comes from a proxy, and says nothing about what the node did.
+  if (typeof problem?.code !== 'string' || problem.status !== response.status) {
+    return new ConnectionError(node, `HTTP status ${response.status}`);
+  }
+  return new ProblemError(problem as Api['Problem'], 1000 * (Number(response.headers.get('Retry-After')) || 0));
+}
+
+export class Transport {
+  readonly nodes: readonly string[];
+  readonly timeout: number;
+  /** Transactions whose submission ended without an outcome, so that a node may still have them. */
+  readonly unresolved = new Set<string>();
+  /** The node that gets the next request. */
+  node: string;
+  private readonly options: TransportOptions;
+  private readonly infos = new Map<string, NodeInfo>();
+  private minHeight = 0n;
+
+  constructor(options: TransportOptions) {
+    this.nodes = [...new Set(options.nodes.map(baseUrl))];
+    if (this.nodes[0] === undefined) throw new TypeError('a client needs at least one node');
+    this.node = this.nodes[0];
+    this.timeout = options.timeout ?? 15_000;
+    this.options = options;
+  }
+
+  /** Moves on from a node that failed, unless a concurrent request has already done so. */
+  leave(node: string): void {
+    if (this.node === node) this.node = this.nodes[(this.nodes.indexOf(node) + 1) % this.nodes.length] ?? node;
+  }
+
+  requireHeight(height: bigint): void {
+    if (height > this.minHeight) this.minHeight = height;
+  }
+
+  async status(node: string, signal?: AbortSignal): Promise<[Api['Status'], NodeInfo]> {
+    const status = await this.request<Api['Status']>(node, { route: '/v1/status', signal });
+    const received = Date.now();
+    const clockOffset = Number(status.node_time) - received;
+    if (!Number.isSafeInteger(clockOffset)) throw new ConnectionError(node, 'this is not a Syndic node');
+    const info = { chain: status.chain, publicUrl: status.public_url, clockOffset, received };
+    this.infos.set(node, info);
+    return [status, info];
+  }
+
+  async info(node: string, signal?: AbortSignal): Promise<NodeInfo> {
+    const known = this.infos.get(node);
+    if (known && Math.abs(Date.now() - known.received) < INFO_LIFETIME) return known;
+    return (await this.status(node, signal))[1];
+  }
+
+  /** Sends a request to one node, and returns a successful response whose body is still unread. */
+  async open(node: string, call: Call, signal: AbortSignal): Promise<Response> {
+    const hadInfo = this.infos.has(node);
+    try {
+      return await this.send(node, call, signal);
+    } catch (error) {
+      if (!(call.reader && hadInfo && error instanceof ProblemError && error.status === 401)) throw error;
+      // The local clock may have been changed since the node's time was read.
+      this.infos.delete(node);
+      return this.send(node, call, signal);
+    }
+  }
+
+  /** Sends a request to one node, and returns its JSON. */
+  async request<T>(node: string, call: Call): Promise<T> {
+    const watchdog = new Watchdog(call.signal);
+    try {
+      return await watchdog.limit(this.timeout + (call.wait ?? 0), async () => {
+        const response = await this.open(node, call, watchdog.signal);
+        const body: unknown = await response.json().catch((error: unknown) => {
+          throw connectionError(node, error, watchdog.signal);
+        });
+        if (typeof body !== 'object' || body === null) throw new ConnectionError(node, 'expected a JSON object');
+        return body as T;
+      });
+    } finally {
+      watchdog.close();
+    }
+  }
+
+  /** Repeats an operation that is safe to repeat, on each node in turn. */
+  async retry<T>(operation: (node: string) => Promise<T>, signal?: AbortSignal): Promise<T> {
+    const started = performance.now();
+    for (let attempts = 1; ; attempts++) {
+      const node = this.node;
+      try {
+        return await operation(node);
+      } catch (error) {
+        throwIfAborted(signal);
+        if (!isTransient(error)) throw error;
+        this.leave(node);
+        if (attempts % this.nodes.length > 0) continue;
+        const rounds = attempts / this.nodes.length;
+        const isBusy = error instanceof ProblemError && error.status === 429;
+        const pause = Math.max(backoff(rounds - 1), isBusy ? error.retryAfter : 0);
+        if (performance.now() + pause - started > this.timeout || (rounds >= ROUNDS && !isBusy)) throw error;
+        await sleep(pause, signal);
+      }
+    }
+  }
+
+  private async authorization(node: string, { reader, route }: Call, signal: AbortSignal): Promise<string | undefined> {
+    const { token } = this.options;
+    if (token) return `Bearer ${typeof token === 'string' ? token : await token(node)}`;
+    if (!reader) return undefined;
+    const { publicUrl, clockOffset } = await this.info(node, signal);
+    return publicUrl && signedReadHeader(reader, publicUrl + route, Date.now() + clockOffset);
+  }
+
+  private async send(node: string, call: Call, signal: AbortSignal): Promise<Response> {
+    const { body } = call;
+    const headers: Record<string, string> = {};
+    const authorization = await this.authorization(node, call, signal);
+    if (authorization) headers['Authorization'] = authorization;
+    if (body) headers['Content-Type'] = typeof body === 'string' ? 'application/json' : 'application/octet-stream';
+    if (call.afterWrites && this.minHeight > 0n) headers['Syndic-Min-Height'] = String(this.minHeight);
+    const response = await (this.options.fetch ?? fetch)(node + call.route, {
+      method: body ? 'POST' : 'GET',
+      headers,
+      body: body ?? null,
+      signal,
+      cache: 'no-store',
+      redirect: 'error',
+      referrerPolicy: 'no-referrer',
+    }).catch((error: unknown) => {
+      throw connectionError(node, error, signal);
+    });
+    if (!response.ok) throw await errorOf(node, response);
+    return response;
+  }
+}
