@@ -1,0 +1,160 @@
+"""The real network of the scenario. The driver uses it through the CLI and plain HTTP, never through an SDK."""
+
+import http.client
+import json
+import os
+import subprocess
+import time
+from collections.abc import Callable, Iterator
+from contextlib import closing, contextmanager
+from pathlib import Path
+from typing import Any
+
+from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
+
+Json = dict[str, Any]
+
+PATIENCE_SECONDS = 120
+#: Short, so that proofs cross an epoch change soon.
+EPOCH_SECONDS = 4
+
+
+class ScenarioError(Exception):
+    """The scenario could not be set up, or a runner could not be run."""
+
+
+def account_id(institution: str, number: int) -> str:
+    digits = "".join(str(int(character, 36)) for character in f"{number}{institution}00")
+    return f"{institution}{98 - int(digits) % 97:02d}-{number}"
+
+
+def key_field(key_file: Path, name: str) -> str:
+    return dict(line.split(": ", 1) for line in key_file.read_text().splitlines()[1:])[name]
+
+
+def clean_environment() -> dict[str, str]:
+    """The environment without the variables that would point a client at another node or credential."""
+    connection = ("NODE", "PROFILE", "TOKEN", "CA", "CLIENT_", "READ_AS", "KEY", "CONFIG")
+    names = tuple(f"SYNDIC_{name}" for name in connection)
+    return {name: value for name, value in os.environ.items() if not name.startswith(names)}
+
+
+def wait_until(condition: Callable[[], bool], what: str) -> None:
+    deadline = time.monotonic() + PATIENCE_SECONDS
+    while not condition():
+        if time.monotonic() > deadline:
+            raise ScenarioError(f"timed out waiting until {what}")
+        time.sleep(0.1)
+
+
+class Network:
+    """Four nodes. The first serves a second API with TLS, which needs a credential."""
+
+    def __init__(self, binaries: Path, directory: Path, base_port: int) -> None:
+        self.binaries = binaries
+        self.directory = directory
+        self.base_port = base_port
+        self.open_port = base_port + 100
+        self.tls_port = base_port + 150
+        self.open_url = f"http://127.0.0.1:{self.open_port}"
+        self.tls_url = f"https://127.0.0.1:{self.tls_port}"
+        self.config = directory / "node-1" / "node.toml"
+        self.tls = directory / "node-1" / "tls"
+        self.genesis = directory / "genesis.json"
+        self.checkpoint = directory / "checkpoint.json"
+
+    @contextmanager
+    def running(self) -> Iterator[None]:
+        try:
+            self._testnet("up", "--no-payment", f"--base-port={self.base_port}", f"--epoch={EPOCH_SECONDS}")
+            self.cli("checkpoint", str(self.checkpoint), f"--genesis={self.genesis}")
+            self._open_tls_api()
+            yield
+        finally:
+            if self.genesis.exists():
+                self._testnet("down")
+
+    def _open_tls_api(self) -> None:
+        self.administer("certificate", "new", "--host=127.0.0.1")
+        # A node does not start a TLS API without any credential.
+        self.administer("token", "create", "first", "--role=reader")
+        address = f"127.0.0.1:{self.open_port}"
+        config = self.config.read_text().replace(f'"{address}"', f'"{address},{self.tls_url}"')
+        self.config.write_text(f'{config}tls_client_ca = "tls/ca.pem"\n')
+        self._testnet("stop", "1")
+        self._testnet("start", "1")
+
+    def _testnet(self, *arguments: str) -> None:
+        self.cli("testnet", *arguments, f"--dir={self.directory}")
+
+    def cli(self, *arguments: str) -> str:
+        return self._run("syndic", f"--node={self.open_url}", *arguments)
+
+    def administer(self, *arguments: str) -> str:
+        return self._run("syndic-node", *arguments, f"--config={self.config}")
+
+    def _run(self, program: str, *arguments: str) -> str:
+        command = [str(self.binaries / program), *arguments]
+        result = subprocess.run(command, capture_output=True, text=True, env=clean_environment(), check=False)
+        if result.returncode != 0:
+            raise ScenarioError(f"{' '.join(command)} failed:\n{result.stderr}")
+        return result.stdout.strip()
+
+    def operator_key(self, institution: str) -> Path:
+        return self.directory / "keys" / f"{institution}.key"
+
+    def _connect(self) -> "closing[http.client.HTTPConnection]":
+        return closing(http.client.HTTPConnection("127.0.0.1", self.open_port, timeout=PATIENCE_SECONDS))
+
+    def request(self, path: str, body: Json | None = None) -> Json:
+        """Sends a GET, or a POST if there is a body, and repeats it until the node has a final answer."""
+        deadline = time.monotonic() + PATIENCE_SECONDS
+        while True:
+            with self._connect() as connection:
+                if body is None:
+                    connection.request("GET", path)
+                else:
+                    connection.request("POST", path, json.dumps(body), {"Content-Type": "application/json"})
+                response = connection.getresponse()
+                answer: Json = json.load(response)
+            if response.status == 200:
+                return answer
+            if response.status not in (202, 429, 503) or time.monotonic() > deadline:
+                raise ScenarioError(f"{path} answered {response.status}: {answer}")
+            time.sleep(0.1)
+
+    def sign(self, instructions: list[Json], key_files: list[Path]) -> Json:
+        """Returns the body that submits the instructions."""
+        keys = {key_field(file, "public"): bytes.fromhex(key_field(file, "secret")) for file in key_files}
+        prepared = self.request("/v1/transactions/prepare", {"instructions": instructions, "signers": list(keys)})
+        message = bytes.fromhex(prepared["signing_bytes"])
+        signatures = [
+            {"key": key, "signature": f"ed25519:{Ed25519PrivateKey.from_private_bytes(seed).sign(message).hex()}"}
+            for key, seed in keys.items()
+        ]
+        return {"content": prepared["content"], "signatures": signatures}
+
+    def apply(self, instructions: list[Json], key_files: list[Path]) -> Json:
+        outcome = self.request("/v1/transactions?wait=10000", self.sign(instructions, key_files))
+        if outcome["state"] != "applied":
+            raise ScenarioError(f"a transaction of the setup was not applied: {outcome}")
+        return outcome
+
+    def balance(self, account: str, asset: str) -> Json:
+        balances: list[Json] = self.request(f"/v1/accounts/{account}/balances")["balances"]
+        return next((each for each in balances if each["asset"] == asset), {"available": "0", "held": "0"})
+
+    def bookings(self, account: str) -> list[Json]:
+        bookings: list[Json] = self.request(f"/v1/bookings?account={account}&limit=1000")["bookings"]
+        return bookings
+
+    def events(self, account: str, after: str, count: int) -> list[Json]:
+        """Reads the first transaction events of an account after a cursor."""
+        events: list[Json] = []
+        with self._connect() as connection:
+            connection.request("GET", f"/v1/events?account={account}&after={after}")
+            stream = connection.getresponse()
+            while len(events) < count and (line := stream.readline()):
+                if line.startswith(b"data:") and (event := json.loads(line[5:]))["kind"] == "transaction":
+                    events.append(event)
+        return events

@@ -1,0 +1,78 @@
+"""Client library for the Syndic consortium ledger. Offline verification is in `syndic.proofs`."""
+
+from syndic import wire
+from syndic._identifiers import AccountId, PublicKey
+from syndic.amounts import from_minor_units, to_minor_units
+from syndic.client import Client
+from syndic.codec import DecodeError, EncodeError
+from syndic.errors import (
+    ApiError,
+    CursorUnavailableError,
+    IncompleteHistoryError,
+    KeyFileError,
+    NodeError,
+    ProofError,
+    SigningError,
+    SyndicError,
+)
+from syndic.events import EventStream
+from syndic.instructions import idempotency_key, transfer
+from syndic.keys import Key, Signer
+from syndic.models import (
+    Asset,
+    Balance,
+    BlockEvent,
+    Booking,
+    Event,
+    Payment,
+    Posting,
+    Problem,
+    Refusal,
+    Status,
+    TransactionEvent,
+)
+from syndic.outcomes import Applied, Expired, Outcome, Refused, Unknown
+from syndic.transactions import build_transaction, sign_transaction, transaction_id
+
+__all__ = [
+    "AccountId",
+    "ApiError",
+    "Applied",
+    "Asset",
+    "Balance",
+    "BlockEvent",
+    "Booking",
+    "Client",
+    "CursorUnavailableError",
+    "DecodeError",
+    "EncodeError",
+    "Event",
+    "EventStream",
+    "Expired",
+    "IncompleteHistoryError",
+    "Key",
+    "KeyFileError",
+    "NodeError",
+    "Outcome",
+    "Payment",
+    "Posting",
+    "Problem",
+    "ProofError",
+    "PublicKey",
+    "Refusal",
+    "Refused",
+    "Signer",
+    "SigningError",
+    "Status",
+    "SyndicError",
+    "TransactionEvent",
+    "Unknown",
+    "build_transaction",
+    "from_minor_units",
+    "idempotency_key",
+    "sign_transaction",
+    "to_minor_units",
+    "transaction_id",
+    "transfer",
+    "wire",
+]

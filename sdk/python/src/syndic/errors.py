@@ -1,0 +1,53 @@
+"""The exceptions of the SDK. The outcome of a transaction is a return value, not an exception."""
+
+from syndic.models import Problem
+
+
+class SyndicError(Exception):
+    """The base class of the SDK's exceptions."""
+
+
+class NodeError(SyndicError):
+    """A node could not be reached, or its response was lost or unreadable."""
+
+    def __init__(self, node: str, reason: str, *, was_sent: bool) -> None:
+        super().__init__(f"{node}: {reason}")
+        self.node = node
+        #: Whether the node may have received the request.
+        self.was_sent = was_sent
+
+
+class ApiError(SyndicError):
+    """A node responded with a problem document. Branch on `code`, not on the message."""
+
+    def __init__(self, problem: Problem, retry_after: float = 0) -> None:
+        super().__init__(f"{problem.detail} ({problem.status} {problem.code})")
+        self.problem = problem
+        self.status = problem.status
+        self.code = problem.code
+        #: How long the node asked the client to wait, in seconds.
+        self.retry_after = retry_after
+
+
+class CursorUnavailableError(ApiError):
+    """No node can resume the event stream: the cursor was pruned, lies in the future, or is of another chain."""
+
+
+class IncompleteHistoryError(SyndicError):
+    """The node has pruned part of the requested history."""
+
+    def __init__(self, missing_through: int) -> None:
+        super().__init__(f"this node lacks the bookings up to block {missing_through}")
+        self.missing_through = missing_through
+
+
+class KeyFileError(SyndicError):
+    """A key file is invalid, or cannot be opened without its passphrase or token."""
+
+
+class SigningError(SyndicError):
+    """A signer returned a signature that is not valid for its public key."""
+
+
+class ProofError(SyndicError):
+    """A proof, checkpoint or genesis file failed verification."""

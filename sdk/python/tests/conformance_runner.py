@@ -1,0 +1,136 @@
+"""Performs the steps of sdk/conformance/README.md through the SDK's public API."""
+
+import json
+import sys
+from collections.abc import Callable
+from itertools import islice
+from pathlib import Path
+from typing import Any
+
+import syndic
+from syndic import AccountId, Client, wire
+from syndic.proofs import Proven, ProvenBalance, ProvenReceipt, Verifier
+
+Json = dict[str, Any]
+
+
+def connect(settings: Json) -> Client:
+    token, certificate = settings.get("token"), settings.get("certificate")
+    return Client(settings["nodes"], token=token, ca=settings.get("ca"), client_certificate=certificate)
+
+
+def instruction(fields: Json) -> wire.Instruction:
+    asset, amount = fields["asset"], int(fields["amount"])
+    if fields["kind"] == "transfer":
+        return syndic.transfer(fields["from"], fields["to"], asset, amount, remittance=fields.get("remittance"))
+    payer, payee = AccountId.parse(fields["payer"]), AccountId.parse(fields["payee"])
+    terms = wire.HoldTerms(
+        asset=asset,
+        expires=int(fields["expires"]),
+        multiple_captures=False,
+        allow_increase=False,
+        payer_may_release=False,
+        remittance="",
+    )
+    hold = wire.HoldId(payer=payer, payee=payee, reference=fields["reference"])
+    action = wire.HoldActionReserve(amount=amount, terms=terms)
+    return wire.InstructionHold(wire.HoldInstruction(hold=hold, action=action))
+
+
+def describe_outcome(outcome: syndic.Outcome) -> Json:
+    fields: Json = {"state": outcome.state}
+    if isinstance(outcome, syndic.Applied | syndic.Refused) and outcome.height is not None:
+        fields["height"] = str(outcome.height)
+    if isinstance(outcome, syndic.Refused):
+        fields |= {"code": outcome.code, "first": outcome.earlier_transaction}
+    return fields
+
+
+def describe_proven(proven: Proven) -> Json:
+    height = {"height": str(proven.height)}
+    if isinstance(proven, ProvenBalance):
+        amounts = {"available": str(proven.available), "held": str(proven.held)}
+        return height | {"account": str(proven.account), "asset": proven.asset} | amounts
+    assert isinstance(proven, ProvenReceipt)
+    return height | {"transaction": proven.transaction, "state": proven.state}
+
+
+def verifier(step: Json) -> Verifier:
+    return Verifier.from_genesis(step["genesis"]) if "genesis" in step else Verifier.from_checkpoint(step["checkpoint"])
+
+
+def submit(client: Client, step: Json) -> Json:
+    instructions = [instruction(each) for each in step["instructions"]]
+    if key := step.get("idempotency_key"):
+        instructions.insert(0, syndic.idempotency_key(key["by"], key["key"]))
+    valid_until = int(step["valid_until"]) if "valid_until" in step else None
+    signed = client.sign(instructions, [syndic.Key.load(step["key_file"])], valid_until=valid_until)
+    outcomes = []
+    for index, submission in enumerate(step["submissions"]):
+        with connect(submission["client"]) as submitter:
+            outcomes.append(submitter.submit(signed, timeout=submission["timeout_ms"] / 1000, is_repeat=index > 0))
+    return {"transaction": syndic.transaction_id(signed), "outcomes": [describe_outcome(each) for each in outcomes]}
+
+
+def batch(client: Client, step: Json) -> Json:
+    key = syndic.Key.load(step["key_file"])
+    signed = [
+        client.sign([instruction(each)], [key], valid_until=int(each["valid_until"]) if "valid_until" in each else None)
+        for each in step["instructions"]
+    ]
+    outcomes = client.submit_batch(signed, timeout=step["timeout_ms"] / 1000)
+    return {"transaction": outcomes[0].transaction, "outcomes": [describe_outcome(each) for each in outcomes]}
+
+
+def balance(client: Client, step: Json) -> Json:
+    found = client.balance(step["account"], step["asset"])
+    return {"available": str(found.available), "held": str(found.held)}
+
+
+def bookings(client: Client, step: Json) -> Json:
+    listed = [
+        {"transaction": each.transaction, "direction": each.direction}
+        | {"amount": str(each.amount), "remittance": each.remittance}
+        for each in client.bookings(step["account"], page_size=step["page_size"])
+    ]
+    return {"bookings": listed}
+
+
+def events(client: Client, step: Json) -> Json:
+    with client.events(step["account"], after=step["after"]) as stream:
+        wanted = islice((each for each in stream if isinstance(each, syndic.TransactionEvent)), step["count"])
+        return {"events": [{"cursor": each.cursor, "transaction": each.transaction} for each in wanted]}
+
+
+def prove(client: Client, step: Json) -> Json:
+    trusted = verifier(step).advance(client) if step.get("advance") else verifier(step)
+    if "transaction" in step:
+        return describe_proven(trusted.prove_receipt(client, step["transaction"]))
+    proven = trusted.prove_balance(client, step["account"], step["asset"])
+    return describe_proven(proven) | {"has_advanced": trusted.epoch > verifier(step).epoch}
+
+
+OPERATIONS: dict[str, Callable[[Client, Json], Json]] = {
+    operation.__name__: operation for operation in (submit, batch, balance, bookings, events, prove)
+}
+
+
+def observe(step: Json) -> Json:
+    try:
+        if step["op"] == "verify":
+            return describe_proven(verifier(step).verify(Path(step["proof"]).read_bytes()))
+        with connect(step["client"]) as client:
+            return OPERATIONS[step["op"]](client, step)
+    except syndic.ApiError as error:
+        return {"error": str(error), "status": error.status, "code": error.code}
+    except syndic.SyndicError as error:
+        return {"error": str(error)}
+
+
+def main(setup: Path) -> None:
+    for step in json.loads(setup.read_bytes())["steps"]:
+        print(json.dumps({"name": step["name"]} | observe(step)), flush=True)
+
+
+if __name__ == "__main__":
+    main(Path(sys.argv[1]))
