@@ -28,7 +28,11 @@ export function parseAccount(text: string): AccountParts {
 
 /** Checks an account that a person typed. Spaces, case, full-width characters and the kind of dash do not matter. */
 export function normalizeAccount(text: string): string {
-  const account = text.normalize('NFKC').replace(/\s/g, '').replace(/\p{Pd}/gu, '-').toUpperCase();
+  const account = text
+    .normalize('NFKC')
+    .replace(/\s/g, '')
+    .replace(/\p{Pd}/gu, '-')
+    .toUpperCase();
   parseAccount(account);
   return account;
 }

@@ -3,8 +3,8 @@ import { InputError } from './errors.js';
 const AMOUNT_MAX = 0xffff_ffff_ffff_ffffn;
 
 /**
- * Converts a decimal amount to minor units, without rounding. The separator is a point or a comma. A comma before exactly
- * three digits is refused, because it may be a thousands separator.
+ * Converts a decimal amount to minor units, without rounding. The separator is a point or a comma. A comma before
+ * exactly three digits is refused, because it may be a thousands separator.
  */
 export function parseAmount(text: string, decimals: number): bigint {
   // Only full-width forms are folded: NFKC would also turn a superscript or circled digit into a plain one.

@@ -92,12 +92,20 @@ export class Client {
   ): AsyncGenerator<ListItem<Path, Name>, void, undefined> {
     type Page = Partial<Record<Name, ListItem<Path, Name>[]>> & { next?: string | number };
     const first = options as UntypedOptions | undefined;
-    for (let query = first?.query; ; ) {
+    for (let query = first?.query; ;) {
       const page: Page = await this.read(path, { ...first, query });
       yield* page[name] ?? [];
       if (page.next === undefined) return;
       query = { ...query, [CURSOR_PARAMETERS[path] ?? 'after']: page.next };
     }
+  }
+
+  /** An account's holding of one asset, in minor units. Both amounts are 0 if it has none. */
+  async balance(account: string, asset: string): Promise<{ available: bigint; held: bigint }> {
+    for await (const each of this.list('/v1/accounts/{account}/balances', 'balances', { path: { account } })) {
+      if (each.asset === asset) return { available: BigInt(each.available), held: BigInt(each.held) };
+    }
+    return { available: 0n, held: 0n };
   }
 
   /** Builds and signs a transaction without submitting it, so that the caller can store it first. */

@@ -27,7 +27,7 @@ export class InputError extends Error {
 
 /** A node answered with a problem document (RFC 9457). */
 export class ProblemError extends Error {
-  override readonly name = 'ProblemError';
+  override readonly name: string = 'ProblemError';
   readonly problem: Api['Problem'];
   readonly status: number;
   readonly code: Api['ProblemKind'];
@@ -61,15 +61,9 @@ export class ConnectionError extends Error {
   }
 }
 
-/** An event stream cannot continue from its cursor, because that was pruned or belongs to another chain. */
-export class CursorError extends Error {
+/** An event stream cannot continue, because the nodes have pruned its cursor or serve another chain. */
+export class CursorError extends ProblemError {
   override readonly name = 'CursorError';
-  readonly cursor: string | undefined;
-
-  constructor(cursor: string | undefined, reason: string) {
-    super(`cannot continue the event stream after ${cursor ?? 'its start'}: ${reason}`);
-    this.cursor = cursor;
-  }
 }
 
 /** The message of anything that was thrown. */

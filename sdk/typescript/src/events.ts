@@ -98,17 +98,21 @@ export class EventStream implements AsyncIterable<Api['Event']> {
     const { headers, body } = await watchdog
       .limit(transport.timeout, () => transport.open(node, { route, reader }, watchdog.signal))
       .catch((error: unknown) => {
-        throw error instanceof ProblemError && error.status === 404 ? new CursorError(this.cursor, error.message) : error;
+        throw error instanceof ProblemError && error.status === 404 ? new CursorError(error.problem) : error;
       });
     const chain = headers.get('Syndic-Chain');
     if (!body || chain === null) throw new ConnectionError(node, 'the response is not an event stream');
-    if ((this.chain ??= chain) !== chain) throw new CursorError(this.cursor, `${node} serves another chain`);
+    if ((this.chain ??= chain) !== chain) throw new ConnectionError(node, 'it serves another chain');
     this.cursor ??= headers.get('Syndic-Cursor') ?? undefined;
     this.report(true);
     return body;
   }
 
-  private async *read(node: string, body: ReadableStream<Uint8Array>, watchdog: Watchdog): AsyncGenerator<Api['Event']> {
+  private async *read(
+    node: string,
+    body: ReadableStream<Uint8Array>,
+    watchdog: Watchdog,
+  ): AsyncGenerator<Api['Event']> {
     const chunks = body.getReader();
     const parser = new EventParser();
     try {

@@ -19,6 +19,12 @@ export type { TrustAnchor } from './proofs/validators.js';
 export type { Reader } from './signed-read.js';
 export { type LocalSigner, type Signer, generateSigner, signerFromSeed } from './signer.js';
 export type { SubmitOptions, SubmitOutcome } from './submission.js';
-export { type Signed, type TransactionDraft, decodeTransaction, signTransaction, transactionId } from './transaction.js';
+export {
+  type Signed,
+  type TransactionDraft,
+  decodeTransaction,
+  signTransaction,
+  transactionId,
+} from './transaction.js';
 export type { Fetch } from './transport.js';
 export { paymentId } from './well-known.js';

@@ -58,6 +58,10 @@ export function mandateInstruction(mandateId: wire.MandateId, action: wire.Manda
   return { type: 'Mandate', value: { type: 'Mandate', mandateId, action } };
 }
 
-export function grantMandate(id: wire.MandateId, terms: wire.MandateTerms, limits: wire.MandateLimits): wire.Instruction {
+export function grantMandate(
+  id: wire.MandateId,
+  terms: wire.MandateTerms,
+  limits: wire.MandateLimits,
+): wire.Instruction {
   return mandateInstruction(id, { type: 'Grant', terms, limits });
 }

@@ -22,7 +22,10 @@ export function tlsFetch(tls: TlsOptions): Fetch {
       outgoing.on('error', reject);
       outgoing.on('response', (incoming) => {
         try {
-          const fields = Object.entries(incoming.headers).map(([name, value]): [string, string] => [name, String(value)]);
+          const fields = Object.entries(incoming.headers).map(([name, value]): [string, string] => [
+            name,
+            String(value),
+          ]);
           const body = Readable.toWeb(incoming) as ReadableStream<Uint8Array>;
           resolve(new Response(body, { status: incoming.statusCode ?? 0, headers: fields }));
         } catch (error) {

@@ -139,7 +139,8 @@ export class Submission {
     }
     // The refusal shows that the first transaction was applied, even if the node no longer has its details.
     const found = await this.lookUp(node, first, 0);
-    const status: Status = found?.state === 'applied' ? found : { id: first, state: 'applied', is_safe_to_repeat: true };
+    const status: Status =
+      found?.state === 'applied' ? found : { id: first, state: 'applied', is_safe_to_repeat: true };
     if (status.height) this.transport.requireHeight(BigInt(status.height));
     return { state: 'applied', id: first, status, isRepeat: true };
   }

@@ -29,19 +29,46 @@ export function addPending({ paths, components: { schemas } }) {
   extend('ShownVoucher', { shops, name: text, decimals: integer }, { spend: text });
   extend('Gift', { is_paused: { type: 'boolean' } });
   extend('ClaimedShare', {}, { label: text });
-  extend('Event', {}, { kinds: list(text), accounts: list(text), bookings: list(ref('Booking')), refusal: ref('Refusal') });
+  extend(
+    'Event',
+    {},
+    { kinds: list(text), accounts: list(text), bookings: list(ref('Booking')), refusal: ref('Refusal') },
+  );
   schemas.RefusalCode.enum.push('campaign_paused', 'campaign_not_paused');
   const texts = (names) => Object.fromEntries(names.split(' ').map((name) => [name, text]));
   const status = { type: 'string', enum: ['redeemed', 'reversed'] };
-  const redemption = object({ status, ...texts('code asset name currency holder merchant spend paid at reversible_until') }, { sale: text });
-  route('/v1/redemptions', 'RedemptionPage', object({ redemptions: list(redemption) }, { next: text }), { account: text }, { ...texts('sale asset from before'), limit: integer });
+  const redemption = object(
+    { status, ...texts('code asset name currency holder merchant spend paid at reversible_until') },
+    { sale: text },
+  );
+  route(
+    '/v1/redemptions',
+    'RedemptionPage',
+    object({ redemptions: list(redemption) }, { next: text }),
+    { account: text },
+    { ...texts('sale asset from before'), limit: integer },
+  );
   const reservation = object({ name: text, until: text, release: ref('Instruction') });
-  route('/v1/reservations', 'ReservationPage', object({ reservations: list(reservation) }, { next: text }), { account: text }, { after: text });
+  route(
+    '/v1/reservations',
+    'ReservationPage',
+    object({ reservations: list(reservation) }, { next: text }),
+    { account: text },
+    { after: text },
+  );
   const grant = object(texts('key asset_prefix until'));
-  route('/v1/campaigns', 'Campaigns', object({ paused: list(text), accounts_sponsored: integer }, { grant }), { account: text });
+  route('/v1/campaigns', 'Campaigns', object({ paused: list(text), accounts_sponsored: integer }, { grant }), {
+    account: text,
+  });
   route('/v1/wallets/{key}', 'Wallet', object({ accounts: list(text) }), { key: text });
   const holder = object(texts('account balance'), { label: text });
-  route('/v1/assets/{asset}/holders', 'AssetHolders', object({ holders: list(holder), count: text }), { asset: text }, { limit: integer });
+  route(
+    '/v1/assets/{asset}/holders',
+    'AssetHolders',
+    object({ holders: list(holder), count: text }),
+    { asset: text },
+    { limit: integer },
+  );
   paths['/v1/accounts'].get.parameters.push(...parameters('query', false, { label: text }));
   paths['/v1/events'].get.parameters.push(...parameters('query', false, { details: { type: 'boolean' } }));
 }

@@ -37,7 +37,11 @@ const institution = ({ candidate, ...entry }: Api['InstitutionEntry']): GenesisI
   nodeKey: entry.node_key,
   candidate: candidate && {
     voteKey: candidate.vote_key,
-    reveal: { anchor: candidate.reveal_anchor, links: candidate.reveal_links, epoch: BigInt(candidate.reveal_epoch ?? 0) },
+    reveal: {
+      anchor: candidate.reveal_anchor,
+      links: candidate.reveal_links,
+      epoch: BigInt(candidate.reveal_epoch ?? 0),
+    },
   },
   stake: BigInt(entry.stake),
   approvals: entry.approvals,

@@ -30,7 +30,8 @@ export function stateRoot({ key, value, bucket, siblings }: StateProof): string 
     fail('path', 'the value is not the one in the state');
   }
   return siblings.reduce(
-    (node, sibling, level) => treeHash('syndic state node v1:', (index >> level) & 1 ? [sibling, node] : [node, sibling]),
+    (node, sibling, level) =>
+      treeHash('syndic state node v1:', (index >> level) & 1 ? [sibling, node] : [node, sibling]),
     treeHash('syndic state bucket v1:', bucket.flat()),
   );
 }

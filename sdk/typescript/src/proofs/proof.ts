@@ -1,4 +1,4 @@
-/** Verifies proof files offline. Every result comes from the file's encoded bytes, and not from the JSON around them. */
+/** Verifies proof files offline. Every result comes from the encoded bytes, and not from the JSON around them. */
 
 import type { Api } from '../api.js';
 import { fromHex, toHex } from '../bytes.js';
@@ -103,7 +103,7 @@ function formatOf({ type, outcome }: wire.Receipt): 1 | 2 {
   return isOld ? 1 : 2;
 }
 
-/** The fields that the file must have for its facts. Those in `unchecked` are expected to be as they are in the file. */
+/** The fields that the file must have for its facts. Those in `unchecked` are copied from the file. */
 function expectedFields(facts: BalanceFacts | ReceiptFacts, file: JsonObject): [JsonObject, unchecked: string[]] {
   if (facts.subject === 'balance') {
     return [{ ...facts, format: 'syndic proof 1', available: String(facts.available), held: String(facts.held) }, []];
@@ -117,7 +117,10 @@ function expectedFields(facts: BalanceFacts | ReceiptFacts, file: JsonObject): [
     return [{ ...fields, refusal }, ['refusal']];
   }
   if (receipt.type === 'Version1') return [{ ...fields, postings }, []];
-  const events = receipt.events.map(({ instruction }, index) => ({ ...copy(copy(file['events'])[index]), instruction }));
+  const events = receipt.events.map(({ instruction }, index) => ({
+    ...copy(copy(file['events'])[index]),
+    instruction,
+  }));
   return [{ ...fields, postings, events }, ['events']];
 }
 

@@ -37,7 +37,8 @@ export function readTrustAnchor(file: FileContent): TrustAnchor {
       const chain = digestOf('syndic 2026 genesis v1', codecs.Genesis, genesis);
       return trustAnchorOf({ chain, epoch: 0n, validators: electFounders(genesis) });
     }
-    if (document['format'] !== CHECKPOINT_FORMAT) fail('format', 'this is neither a genesis file nor a checkpoint file');
+    if (document['format'] !== CHECKPOINT_FORMAT)
+      fail('format', 'this is neither a genesis file nor a checkpoint file');
     const anchor = trustAnchorOf(decode(codecs.ValidatorSetContent, fromHex(String(document['set']))));
     requireSame(document, checkpointOf(anchor));
     return anchor;

@@ -25,7 +25,9 @@ export function trustAnchorOf(set: ValidatorSetContent): TrustAnchor {
   const { validators } = set;
   const isValid =
     validators.length > 0 &&
-    validators.every((each, index) => each.weight > 0n && each.institution > (validators[index - 1]?.institution ?? '')) &&
+    validators.every(
+      (each, index) => each.weight > 0n && each.institution > (validators[index - 1]?.institution ?? ''),
+    ) &&
     new Set(validators.map(({ voteKey }) => voteKey)).size === validators.length &&
     weightOf(validators) <= U64_MAX;
   if (!isValid) fail('format', `the validator set of epoch ${set.epoch} is invalid`);
@@ -35,14 +37,19 @@ export function trustAnchorOf(set: ValidatorSetContent): TrustAnchor {
 function requireQuorum(signers: readonly Validator[], set: TrustAnchor): void {
   const [weight, total] = [weightOf(signers), weightOf(set.validators)];
   if (3n * weight <= 2n * total) {
-    fail('signatures', `the signers have ${weight} of ${total} of the weight of epoch ${set.epoch}: more than 2/3 is needed`);
+    fail(
+      'signatures',
+      `the signers have ${weight} of ${total} of the weight of epoch ${set.epoch}: more than 2/3 is needed`,
+    );
   }
 }
 
 /** The positions of the signers in their validator set. */
 export function signerIndices({ signatures }: AttestationCertificate): number[] {
   const bits = [0, 1, 2, 3, 4, 5, 6, 7];
-  return signatures.signers.flatMap((byte, index) => bits.filter((bit) => (byte >> bit) & 1).map((bit) => 8 * index + bit));
+  return signatures.signers.flatMap((byte, index) =>
+    bits.filter((bit) => (byte >> bit) & 1).map((bit) => 8 * index + bit),
+  );
 }
 
 /** Checks that a quorum of the set signed the attestation, and returns the signers. */
@@ -50,14 +57,20 @@ export function verifyCertificate(certificate: AttestationCertificate, set: Trus
   const { attestation, signatures } = certificate;
   if (attestation.chain !== set.chain) fail('chain', 'an attestation is from another chain');
   if (attestation.epoch !== set.epoch) {
-    fail('signatures', `the attestation is from epoch ${attestation.epoch}, but the validators are of epoch ${set.epoch}`);
+    fail(
+      'signatures',
+      `the attestation is from epoch ${attestation.epoch}, but the validators are of epoch ${set.epoch}`,
+    );
   }
   const badBitmap = (): never => fail('signatures', 'the list of signers does not fit the validator set');
   const signers = signerIndices(certificate).map((index) => set.validators[index] ?? badBitmap());
   if (signatures.signers.length !== Math.ceil(set.validators.length / 8)) badBitmap();
   if (signatures.signatures.length !== signers.length) badBitmap();
   requireQuorum(signers, set);
-  const message = digestOf('syndic 2026 attestation v1', tuple(digest, codecs.Attestation), [set.fingerprint, attestation]);
+  const message = digestOf('syndic 2026 attestation v1', tuple(digest, codecs.Attestation), [
+    set.fingerprint,
+    attestation,
+  ]);
   signers.forEach(({ institution, voteKey }, index) => {
     const signature = ed25519Bytes(signatures.signatures[index] ?? badBitmap());
     if (!ed25519.verify(signature, fromHex(message), ed25519Bytes(voteKey), { zip215: true })) {

@@ -1,0 +1,129 @@
+/** The runner of the scenario in sdk/conformance. It reports what the SDK returns, and has no expectations. */
+
+import { readFileSync } from 'node:fs';
+import * as sdk from '@syndic/sdk';
+import { tlsFetch } from '@syndic/sdk/node';
+
+interface ClientSetup {
+  nodes: string[];
+  token?: string;
+  ca?: string;
+}
+
+type InstructionSetup = { asset: string; amount: string } & (
+  | { kind: 'transfer'; from: string; to: string; remittance?: string }
+  | { kind: 'hold-reserve'; payer: string; payee: string; reference: string; expires: string }
+);
+
+interface SubmitStep {
+  op: 'submit';
+  client: ClientSetup;
+  key_file: string;
+  instructions: InstructionSetup[];
+  idempotency_key?: { by: string; key: string };
+  valid_until?: string;
+  submissions: { client: ClientSetup; timeout_ms: number }[];
+}
+
+type Step = { name: string } & (
+  | SubmitStep
+  | { op: 'balance'; client: ClientSetup; account: string; asset: string }
+  | { op: 'bookings'; client: ClientSetup; account: string; page_size: number }
+  | { op: 'events'; client: ClientSetup; account: string; after: string; count: number }
+  | { op: 'prove'; client: ClientSetup; checkpoint: string; account: string; asset: string; transaction?: string }
+  | { op: 'verify'; proof: string; checkpoint?: string; genesis: string }
+);
+
+const connect = ({ nodes, token, ca }: ClientSetup): sdk.Client =>
+  new sdk.Client({ nodes, token, fetch: ca ? tlsFetch({ ca: readFileSync(ca) }) : undefined });
+
+function instructionOf(setup: InstructionSetup): sdk.Instruction {
+  const amount = BigInt(setup.amount);
+  if (setup.kind === 'transfer') return sdk.transfer({ ...setup, amount });
+  const flags = { multipleCaptures: false, allowIncrease: false, payerMayRelease: false };
+  const terms = { asset: setup.asset, expires: BigInt(setup.expires), remittance: '', ...flags };
+  return { type: 'Hold', hold: setup, action: { type: 'Reserve', amount, terms } };
+}
+
+function describeOutcome(outcome: sdk.SubmitOutcome): object {
+  const { state, id } = outcome;
+  if (state === 'applied') return { state, height: outcome.status.height, first: outcome.isRepeat ? id : undefined };
+  if (state === 'refused') return { state, code: outcome.refusal.code, first: outcome.refusal.payment_transaction };
+  return { state };
+}
+
+async function submit(step: SubmitStep): Promise<object> {
+  const client = connect(step.client);
+  const signers = [await sdk.readKeyFile(readFileSync(step.key_file, 'utf8'))];
+  const instructions = step.instructions.map(instructionOf);
+  if (step.idempotency_key) instructions.unshift(sdk.idempotencyKey(step.idempotency_key));
+  const { chain } = await client.status();
+  const signed = await (step.valid_until
+    ? sdk.signTransaction({ chain, validUntil: BigInt(step.valid_until), instructions }, signers)
+    : client.sign(instructions, signers));
+  const outcomes: object[] = [];
+  for (const submission of step.submissions) {
+    const method = outcomes.length === 0 ? 'submit' : 'resubmit';
+    outcomes.push(
+      describeOutcome(await connect(submission.client)[method](signed, { patience: submission.timeout_ms })),
+    );
+  }
+  return { transaction: signed.id, outcomes };
+}
+
+function verify(proof: Uint8Array | sdk.Api['ProofDocument'], anchorFile: string): object {
+  const fact = sdk.verifyProof(proof, sdk.readTrustAnchor(readFileSync(anchorFile)));
+  const { height } = fact;
+  return fact.subject === 'balance'
+    ? { height, account: fact.account, asset: fact.asset, available: fact.available, held: fact.held }
+    : { height, transaction: fact.transaction, state: fact.state };
+}
+
+async function observe(step: Step): Promise<object> {
+  if (step.op === 'verify') return verify(readFileSync(step.proof), step.checkpoint ?? step.genesis);
+  if (step.op === 'submit') return submit(step);
+  const client = connect(step.client);
+  const { account } = step;
+  switch (step.op) {
+    case 'balance':
+      return client.balance(account, step.asset);
+    case 'bookings': {
+      const bookings = [];
+      const query = { account, limit: step.page_size };
+      for await (const booking of client.list('/v1/bookings', 'bookings', { query })) {
+        const { payment, direction, amount, remittance } = booking;
+        bookings.push({ transaction: payment.split(':')[0], direction, amount, remittance });
+      }
+      return { bookings };
+    }
+    case 'events': {
+      const events = [];
+      for await (const { kind, cursor, transaction } of client.events({ account, after: step.after })) {
+        if (kind === 'transaction') events.push({ cursor, transaction });
+        if (events.length === step.count) break;
+      }
+      return { events };
+    }
+    case 'prove': {
+      const { asset, transaction } = step;
+      const since = String(sdk.readTrustAnchor(readFileSync(step.checkpoint)).epoch);
+      const proof = transaction
+        ? await client.get('/v1/proofs/receipt', { query: { transaction, since } })
+        : await client.get('/v1/proofs/balance', { query: { account, asset, since } });
+      return verify(proof, step.checkpoint);
+    }
+  }
+}
+
+function describeError(error: unknown): object {
+  if (error instanceof sdk.ProblemError) return { error: error.message, status: error.status, code: error.code };
+  const isFromSdk = [sdk.ConnectionError, sdk.InputError, sdk.ProofError].some((type) => error instanceof type);
+  if (!isFromSdk) throw error;
+  return { error: String(error) };
+}
+
+const { steps } = JSON.parse(readFileSync(process.argv[2] ?? '', 'utf8')) as { steps: Step[] };
+for (const step of steps) {
+  const observation = { ...(await observe(step).catch(describeError)), name: step.name };
+  console.log(JSON.stringify(observation, (_, value: unknown) => (typeof value === 'bigint' ? String(value) : value)));
+}
