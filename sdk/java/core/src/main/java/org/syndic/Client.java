@@ -1,0 +1,219 @@
+package org.syndic;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.syndic.api.Account;
+import org.syndic.api.Asset;
+import org.syndic.api.Balance;
+import org.syndic.api.Booking;
+import org.syndic.api.Hold;
+import org.syndic.api.Status;
+import org.syndic.api.TransactionStatus;
+import org.syndic.proof.ProofException;
+import org.syndic.proof.Proofs;
+import org.syndic.proof.Proven;
+import org.syndic.proof.Validators;
+import org.syndic.wire.AccountId;
+import org.syndic.wire.Amount;
+import org.syndic.wire.AssetCode;
+import org.syndic.wire.Digest;
+import org.syndic.wire.Unsigned;
+import org.syndic.wire.Wire;
+
+/**
+ * A client of one or several nodes of one chain. It is thread-safe, and its methods block. A read sees the client's own
+ * earlier transactions, even if it goes to another node. Failures are {@link SyndicException}s.
+ */
+public final class Client {
+    private static final Duration SUBMIT_TIMEOUT = Duration.ofSeconds(60);
+
+    private final Transport transport;
+    private volatile Digest chain;
+
+    Client(Transport transport, Digest chain) {
+        this.transport = transport;
+        this.chain = chain;
+    }
+
+    /** Returns a client of nodes that need no credential. It uses the next node when one fails. */
+    public static Client of(String... urls) {
+        return builder().nodes(List.of(urls)).build();
+    }
+
+    /** Returns a builder for a client with credentials, a private CA or other settings. */
+    public static ClientBuilder builder() {
+        return new ClientBuilder();
+    }
+
+    /** Returns the chain id. Unless the builder was given one, the first call asks a node. */
+    public Digest chain() {
+        if (chain == null) {
+            chain = status().chain();
+        }
+        return chain;
+    }
+
+    /** Builds a transaction that is valid for five minutes, and signs it locally. See also {@link Transactions}. */
+    public Wire.SignedTransaction sign(List<? extends Wire.Instruction> instructions, Signer... signers) {
+        Instant validUntil = Instant.now().plus(Transactions.DEFAULT_VALIDITY);
+        return Transactions.sign(chain(), validUntil, instructions, List.of(signers));
+    }
+
+    /** Submits a new transaction, and waits up to 60 seconds for its outcome. */
+    public Outcome submit(Wire.SignedTransaction transaction) {
+        return submit(transaction, SUBMIT_TIMEOUT);
+    }
+
+    /**
+     * Submits a new transaction, and sends the same bytes again until the outcome is known or the timeout passes. If
+     * the thread is interrupted, the outcome is unknown.
+     *
+     * @throws UnreachableException if no node could be reached, so that nothing was sent
+     */
+    public Outcome submit(Wire.SignedTransaction transaction, Duration timeout) {
+        return submitAll(List.of(transaction), timeout).get(0);
+    }
+
+    /**
+     * Submits a transaction that may have been submitted before, such as after a crash or an unknown outcome. A node's
+     * rejection is then no outcome, because the earlier attempt may still be applied.
+     */
+    public Outcome resubmit(Wire.SignedTransaction transaction, Duration timeout) {
+        return resubmitAll(List.of(transaction), timeout).get(0);
+    }
+
+    /** Submits any number of new transactions in batches. They execute independently and in any order. */
+    public List<Outcome> submitAll(List<Wire.SignedTransaction> transactions, Duration timeout) {
+        return new Submitter(transport, timeout).submit(transactions, false);
+    }
+
+    /** Is like {@link #submitAll}, for transactions that may have been submitted before. */
+    public List<Outcome> resubmitAll(List<Wire.SignedTransaction> transactions, Duration timeout) {
+        return new Submitter(transport, timeout).submit(transactions, true);
+    }
+
+    /** Makes later requests wait until the node has executed this block, such as that of another process's payment. */
+    public void requireHeight(long height) {
+        transport.requireHeight(height);
+    }
+
+    /** Returns the state of a node. */
+    public Status status() {
+        return read(Request.get("/v1/status"), Status.class);
+    }
+
+    /** Returns the status of a transaction without submitting it. The expiry time tells expired from unknown. */
+    public TransactionStatus transaction(Digest id, Instant validUntil) {
+        String millis = Long.toUnsignedString(Unsigned.toMillis(validUntil));
+        return read(Request.get("/v1/transactions/" + id).with("valid_until", millis), TransactionStatus.class);
+    }
+
+    /** Returns an account. */
+    public Account account(AccountId account) {
+        return read(Request.get("/v1/accounts/" + account), Account.class);
+    }
+
+    /** Lists the accounts within the credential's scope. */
+    public Pages<Account> accounts() {
+        return new Pages<>(transport, Request.get("/v1/accounts"), "accounts", Account.class);
+    }
+
+    /** Returns an asset. */
+    public Asset asset(AssetCode asset) {
+        return read(Request.get("/v1/assets/" + asset), Asset.class);
+    }
+
+    /** Lists the balances of an account. */
+    public Pages<Balance> balances(AccountId account) {
+        return new Pages<>(transport, Request.get("/v1/accounts/" + account + "/balances"), "balances", Balance.class);
+    }
+
+    /** Returns one balance, which is zero if the account does not hold the asset. */
+    public Balance balance(AccountId account, AssetCode asset) {
+        return balances(account).stream().filter(balance -> balance.asset().equals(asset)).findFirst().orElseGet(
+                () -> new Balance(asset, asset(asset).decimals(), Amount.ZERO, Amount.ZERO, Optional.empty()));
+    }
+
+    /** Lists or searches bookings. */
+    public Pages<Booking> bookings(BookingQuery query) {
+        return new Pages<>(transport, query.request(), "bookings", Booking.class);
+    }
+
+    /** Returns a hold or a fence, if there is one. */
+    public Optional<Hold> hold(Wire.HoldId id) {
+        Request request = Request.get("/v1/holds/lookup")
+                .with("payer", id.payer()).with("payee", id.payee()).with("reference", id.reference());
+        try {
+            return Optional.of(read(request, Hold.class));
+        } catch (ProblemException e) {
+            if (e.problem().status() == 404) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    /**
+     * Opens an event stream.
+     *
+     * @throws CursorUnavailableException if no node has the events after the query's cursor
+     */
+    public EventStream events(EventQuery query) {
+        return new EventStream(transport, query);
+    }
+
+    /** Fetches the proof of a balance and verifies it, so that the node need not be trusted. */
+    public Proven.Balance proveBalance(AccountId account, AssetCode asset, Validators trusted) {
+        Proven proven = prove(Request.get("/v1/proofs/balance").with("account", account).with("asset", asset), trusted);
+        if (proven instanceof Proven.Balance balance
+                && balance.account().equals(account) && balance.asset().equals(asset)) {
+            return balance;
+        }
+        throw new ProofException("the proof is not about the requested balance");
+    }
+
+    /** Fetches the proof of a transaction's receipt and verifies it, so that the node need not be trusted. */
+    public Proven.Receipt proveReceipt(Digest transaction, Validators trusted) {
+        Proven proven = prove(Request.get("/v1/proofs/receipt").with("transaction", transaction), trusted);
+        if (proven instanceof Proven.Receipt receipt && receipt.transaction().equals(transaction)) {
+            return receipt;
+        }
+        throw new ProofException("the proof is not about the requested transaction");
+    }
+
+    /** Follows and verifies the changes of the validator set, and returns the latest set that a node can prove. */
+    public Validators follow(Validators trusted) {
+        Validators latest = trusted;
+        while (true) {
+            JsonNode steps = get("/v1/proofs/steps", Map.of("since", latest.epoch())).path("steps");
+            if (steps.isEmpty()) {
+                return latest;
+            }
+            for (JsonNode step : steps) {
+                latest = latest.follow(Wire.EpochStep.CODEC.decode(HexFormat.of().parseHex(step.asText())));
+            }
+        }
+    }
+
+    /** Reads any other route of the HTTP API, such as {@code /v1/mandates}, with the same failover and credentials. */
+    public JsonNode get(String path, Map<String, ?> parameters) {
+        if (!path.startsWith("/")) {
+            throw new IllegalArgumentException("a path starts with a slash");
+        }
+        return transport.read(Request.get(path).with(parameters), Function.identity());
+    }
+
+    private Proven prove(Request request, Validators trusted) {
+        return Proofs.verify(transport.read(request.with("since", trusted.epoch()), JsonNode::toString), trusted);
+    }
+
+    private <T> T read(Request request, Class<T> type) {
+        return transport.read(request, json -> Json.convert(json, type));
+    }
+}
