@@ -1,0 +1,69 @@
+// Recent blocks and transactions. The API lists transactions only by block.
+import type { Api, Client } from '@syndic/sdk';
+import { cached } from './cache.ts';
+
+const WINDOW_BLOCKS = 240;
+/** The most blocks that one page of transactions searches, and the most that it opens. */
+const SEARCHED_BLOCKS = 1000;
+const OPENED_BLOCKS = 50;
+
+const windows = new WeakMap<Client, Api['Block'][]>();
+
+/** The newest blocks, newest first. It requests only those that it has not seen. */
+export async function recentBlocks(client: Client, height: string): Promise<Api['Block'][]> {
+  const known = windows.get(client) ?? [];
+  const missing = known[0] === undefined ? WINDOW_BLOCKS : Number(height) - Number(known[0].height);
+  if (missing <= 0) return known;
+  const query = { before: String(Number(height) + 1), limit: Math.min(missing, WINDOW_BLOCKS) };
+  const { blocks } = await client.get('/v1/blocks', { query });
+  const recent = [...blocks, ...known].slice(0, WINDOW_BLOCKS);
+  windows.set(client, recent);
+  return recent;
+}
+
+/** Only for transactions that are in a block, whose outcome cannot change. */
+export const executedTransaction = cached(Infinity, (client, transaction) =>
+  client.get('/v1/transactions/{transaction}', { path: { transaction } }),
+);
+
+export interface TransactionPage {
+  transactions: Api['TransactionStatus'][];
+  /** `HEIGHT:POSITION`: the following page has the transactions before that place. */
+  next: string | undefined;
+}
+
+/** Up to `limit` transactions of `blocks` (newest first) that come before `cursor` and that the credential may see. */
+export async function transactionsOf(
+  client: Client,
+  blocks: Api['Block'][],
+  limit: number,
+  cursor?: string,
+): Promise<TransactionPage> {
+  const [cursorHeight, cursorPosition] = cursor?.split(':') ?? [];
+  const ids: string[] = [];
+  let next: string | undefined;
+  let opened = 0;
+  for (const { height, transactions } of blocks) {
+    let end = height === cursorHeight ? Math.min(Number(cursorPosition ?? 0), transactions) : transactions;
+    while (end > 0 && ids.length < limit && opened < OPENED_BLOCKS) {
+      const from = Math.max(0, end - (limit - ids.length));
+      const page = await client.get('/v1/blocks/{height}', { path: { height }, query: { from, limit: end - from } });
+      ids.push(...page.transactions.map(({ id }) => id).reverse());
+      end = from;
+      opened += 1;
+    }
+    if (end > 0) {
+      next = `${height}:${end}`;
+      break;
+    }
+  }
+  return { transactions: await Promise.all(ids.map((id) => executedTransaction(client, id))), next };
+}
+
+/** A page of the chain's transactions, newest first. It can be empty while older ones follow. */
+export async function transactionPage(client: Client, limit: number, cursor?: string): Promise<TransactionPage> {
+  const before = cursor === undefined ? undefined : String(Number(cursor.split(':')[0]) + 1);
+  const { blocks, next } = await client.get('/v1/blocks', { query: { before, limit: SEARCHED_BLOCKS } });
+  const page = await transactionsOf(client, blocks, limit, cursor);
+  return { ...page, next: page.next ?? (next === undefined ? undefined : `${next}:0`) };
+}

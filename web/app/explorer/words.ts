@@ -1,0 +1,41 @@
+// The words that several screens of the explorer use. Each screen defines its own sentences.
+import { defineMessages } from '../shared/i18n.ts';
+
+export const w = defineMessages(
+  {
+    explorer: 'Explorer', overview: 'Overview', blocks: 'Blocks', transactions: 'Transactions', payments: 'Payments',
+    accounts: 'Accounts', assets: 'Assets', vouchers: 'Vouchers', market: 'Market', validators: 'Validators',
+    proposals: 'Proposals', settlement: 'Settlement', node: 'This node', verify: 'Verify a proof',
+    wallet: 'Wallet', till: 'Till', desk: 'Merchant desk',
+    block: 'Block', transaction: 'Transaction', account: 'Account', asset: 'Asset', institution: 'Institution',
+    height: 'Height', time: 'Time', epoch: 'Epoch', leader: 'Proposer', name: 'Name', status: 'Status', kind: 'Type',
+    amount: 'Amount', balance: 'Balance', from: 'From', to: 'To', reference: 'Reference', counterparty: 'Counterparty',
+    available: 'Available', reserved: 'Reserved', supply: 'Supply', issuer: 'Issuer', stake: 'Stake',
+    chain: 'Chain id', protocol: 'Protocol version', proof: 'Proof', postings: 'Postings',
+    yes: 'Yes', no: 'No', older: 'Older', newest: 'Newest', nextPage: 'Next page', firstPage: 'First page',
+    pages: 'Pages', viewAll: 'View all', issuance: 'Issuer', justNow: 'just now',
+    applied: 'Applied', refused: 'Refused', expired: 'Expired', unknown: 'Unknown',
+    active: 'Active', frozen: 'Frozen', closed: 'Closed', suspended: 'Suspended', removed: 'Removed',
+    minorUnits: (units: string, asset: string) => `${units} minor units of ${asset}`,
+    blockNumber: (height: string) => `Block ${height}`,
+    pruned: (height: string) => `This node has no history up to block ${height}, so earlier entries may be missing.`,
+  },
+  {
+    explorer: '区块浏览器', overview: '总览', blocks: '区块', transactions: '交易', payments: '支付流水',
+    accounts: '账户', assets: '资产', vouchers: '优惠券', market: '市场', validators: '验证节点',
+    proposals: '治理提案', settlement: '清算', node: '本节点', verify: '验证凭证',
+    wallet: '卡包', till: '收银台', desk: '商家后台',
+    block: '区块', transaction: '交易', account: '账户', asset: '资产', institution: '机构',
+    height: '高度', time: '时间', epoch: '纪元', leader: '出块机构', name: '名称', status: '状态', kind: '类型',
+    amount: '金额', balance: '余额', from: '付款方', to: '收款方', reference: '参考号', counterparty: '对方账户',
+    available: '可用余额', reserved: '预留金额', supply: '发行量', issuer: '发行机构', stake: '权益',
+    chain: '链 ID', protocol: '协议版本', proof: '凭证', postings: '记账分录',
+    yes: '是', no: '否', older: '更早', newest: '回到最新', nextPage: '下一页', firstPage: '第一页',
+    pages: '分页', viewAll: '查看全部', issuance: '发行机构', justNow: '刚刚',
+    applied: '成功', refused: '已拒绝', expired: '已过期', unknown: '未知',
+    active: '正常', frozen: '已冻结', closed: '已销户', suspended: '已暂停', removed: '已除名',
+    minorUnits: (units, asset) => `${units} ${asset}（最小单位）`,
+    blockNumber: (height) => `区块 ${height}`,
+    pruned: (height) => `本节点未保存区块 ${height} 及之前的历史，更早的记录可能不全。`,
+  },
+);

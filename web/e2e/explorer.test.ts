@@ -1,0 +1,181 @@
+// The explorer on the loopback API, which shows everything.
+import assert from 'node:assert/strict';
+import type { Api } from '@syndic/sdk';
+import {
+  FORMULA, LONG, MARKUP, payment, RIGHT_TO_LEFT, save, scene, search, shows, unique, visit,
+} from './explorer-steps.ts';
+import { browserTest, checkScreen, eventually, network, newAccount, send } from './harness/index.ts';
+
+const LOOPBACK = { listener: 'loopback' } as const;
+
+/** Each screen's name and fragment, and what it must show in English and in Chinese. */
+async function screens(): Promise<[string, string, (string | RegExp)[], (string | RegExp)[]][]> {
+  const { alice, shop, references, paid, refused, voucher, clearing, proposal } = await scene();
+  const { endToEndId } = references;
+  return [
+    ['overview', '', ['Latest blocks', 'Seconds between blocks', '4 / 4'], ['最新区块', '出块间隔']],
+    ['blocks', `blocks/${Number(paid.height) + 1}`, ['Proposer', 'Bank AB'], ['出块机构']],
+    ['block', `block/${paid.height}`, [paid.block ?? '', paid.id.slice(0, 8)], ['区块哈希', '转账']],
+    ['transactions', `transactions/${paid.height}:${(paid.position ?? 0) + 1}`, [paid.id.slice(0, 8), '€42.50'], ['成功']],
+    ['transaction', `transaction/${paid.id}`, [endToEndId, 'Catering', '−€42.50 €1,207.50', '+€42.50'], ['记账分录']],
+    ['refusal', `transaction/${refused}`, ['Refused', 'insufficient funds', 'No funds moved'], ['余额不足']],
+    ['payments', 'payments', ['Reference', '€'], ['付款方']],
+    ['accounts', 'accounts', ['Assets held', 'Active'], ['持有资产数']],
+    ['account', `account/${alice.account}`, [alice.label, 'EUR €1,207.50', endToEndId, 'Corner Café'], ['交易记录', '转账']],
+    ['statement', `statement/${alice.account}`, ['Closing balance €1,207.50'], ['期末余额 €1,207.50']],
+    ['assets', 'assets', ['EUR Euro Currency'], ['货币']],
+    ['asset', `asset/${voucher}`, ['Coffee voucher', `${shop.account} Corner Café 100 ${voucher} 100%`], ['持有人', '适用门店']],
+    ['vouchers', 'vouchers', [`${voucher} Coffee voucher €5`], ['核销次数']],
+    ['market', 'market', [`2 ${voucher} €8.00`, `3 ${voucher} Ascending €9.00`], ['增价拍']],
+    ['settlement', 'settlement', [`AB Bank AB 70.00 ${clearing}`, `430.00 ${clearing}`], ['资金缺口']],
+    ['report', `report/${clearing}@1`, [`−30.00 ${clearing}`, `+30.00 ${clearing}`], ['第 1 场清算报告']],
+    ['validators', 'validators', ['CD Bank CD Voting', 'a quorum needs 3'], ['投票中']],
+    ['institution', 'institution/CD', ['Bank CD', 'Vote key'], ['投票公钥']],
+    ['proposals', 'proposals', ['Set the stake of GH to 2 Open'], ['将 GH 的权益调整为 2']],
+    ['proposal', `proposal/${proposal}`, [MARKUP, 'Bank AB In favour', 'Bank CD Against', 'Bank EF Not voted'], ['反对']],
+    ['node', 'node', [network.chain, '127.0.0.1:', 'Run audit'], ['对等节点']],
+    ['search', `search/${endToEndId}`, [alice.account, '€42.50'], ['搜索结果', endToEndId]],
+  ];
+}
+
+browserTest('shows every screen in English on a desktop', async ({ open }) => {
+  const all = await screens();
+  const { page } = await open('', { ...LOOPBACK, desktop: true });
+  for (const [name, fragment, texts] of all) {
+    await visit(page, fragment, ...texts);
+    await checkScreen(page, `explorer-en-${name}`);
+  }
+  await page.getByRole('link', { name: 'This node' }).click();
+  await page.getByRole('button', { name: 'Run audit' }).click();
+  await shows(page, 'No inconsistency found');
+  assert.equal(await page.title(), 'This node · Example consortium');
+});
+
+browserTest('shows every screen in Chinese on a phone', async ({ open }) => {
+  const all = await screens();
+  const { page } = await open('', { ...LOOPBACK, language: 'zh' });
+  for (const [name, fragment, , texts] of all) {
+    await visit(page, fragment, ...texts);
+    await checkScreen(page, `explorer-zh-${name}`);
+  }
+  await page.getByRole('button', { name: 'English' }).click();
+  await shows(page, 'Search results');
+});
+
+browserTest('keeps markup, right-to-left and long names as text, in the dark', async ({ open }) => {
+  const { hostile, hostilePaid, hostileVoucher } = await scene();
+  const { page } = await open('', { ...LOOPBACK, dark: true });
+  for (const [name, fragment, ...texts] of [
+    ['account', `account/${hostile.account}`, MARKUP, RIGHT_TO_LEFT, '€9,000,000,000,000.00'],
+    ['transaction', `transaction/${hostilePaid.id}`, LONG + MARKUP],
+    ['asset', `asset/${hostileVoucher}`, LONG, MARKUP],
+    ['search', `search/${encodeURIComponent(MARKUP)}`, hostile.account],
+  ] as const) {
+    await visit(page, fragment, ...texts);
+    await checkScreen(page, `explorer-dark-${name}`);
+    assert.equal(await page.locator('img').count(), 0);
+  }
+});
+
+browserTest('searches for everything in one box, and repairs or explains damaged links', async ({ open }) => {
+  const { alice, shop, references, paid, voucher } = await scene();
+  const { page } = await open('', LOOPBACK);
+  await search(page, ` ${alice.account.toLowerCase()}。`, `Account ${alice.account}`);
+  await search(page, `${paid.id.toUpperCase()}:0`, paid.id);
+  await search(page, voucher.toLowerCase(), `Asset ${voucher}`);
+  await search(page, references.order.id, 'Search results', shop.account, '€42.50');
+  await search(page, alice.label.slice(2).toUpperCase(), 'Search results', alice.label);
+  await search(page, 'AB12-1001', 'check digits do not match');
+  await search(page, '? 100% /', 'Nothing found');
+  await search(page, `#${paid.height}`, `Block ${paid.height}`);
+
+  await visit(page, `/Account/${alice.account.toLowerCase()}?from=groupmessage`, alice.label);
+  await visit(page, `transaction/${paid.id}).`, 'Catering');
+  await visit(page, `transaction/${paid.id.slice(0, 40)}`, 'This address is not valid');
+  await visit(page, 'block/99999999', 'does not have this block');
+  await visit(page, 'account/%E0%A4', 'This address is not valid');
+  await visit(page, `transaction/${'0'.repeat(64)}`, 'has not executed a transaction');
+  await visit(page, 'constructor', 'This address is not valid');
+});
+
+browserTest('makes a statement from all pages, with balances and without formulas', async ({ open }) => {
+  const [payer, payee] = await Promise.all([newAccount({ funds: 100_000n }), newAccount()]);
+  const batch = Array.from({ length: 60 }, () => payment(payer, payee, 101n));
+  await Promise.all(Array.from({ length: 10 }, () => send(batch, [payer.signer])));
+  await send([payment(payee, payer, 5n, { remittance: FORMULA, endToEndId: '@SUM(A1)' })], [payee.signer]);
+  const { page } = await open(`#account/${payee.account}`, { ...LOOPBACK, desktop: true });
+  await shows(page, '€605.95');
+  await page.getByRole('link', { name: 'Statement' }).click();
+  const choose = async (first: number, last: number): Promise<void> => {
+    const day = (offset: number): string => new Date(Date.now() + offset * 86_400_000).toISOString().slice(0, 10);
+    await page.getByLabel('First day').fill(day(first));
+    await page.getByLabel('Last day').fill(day(last));
+    await page.getByRole('button', { name: 'Show statement' }).click();
+  };
+  await choose(3, 4);
+  await shows(page, 'Opening balance €605.95 Credits €0.00 Debits €0.00 Closing balance €605.95');
+  await choose(-4, -3);
+  await shows(page, 'no balance and no bookings');
+  await choose(1, -1);
+  await shows(page, 'must not be before the first day');
+  await choose(-2, 2);
+  await shows(page, 'Opening balance €0.00 Credits €606.00 Debits €0.05 Closing balance €605.95', '50 of 601');
+
+  const rows = (await save(page, 'Download CSV')).trim().split('\r\n');
+  assert.equal(rows.length, 604);
+  assert.match(rows[0] ?? '', /^date,time,account,debit,credit,asset,balance,kind,/);
+  assert.match(rows[1] ?? '', /,,,EUR,0\.00,opening-balance,/);
+  assert.match(rows[601] ?? '', /,,1\.01,EUR,606\.00,transfer,/);
+  assert.ok(rows[602]?.includes(`,0.05,,EUR,605.95,transfer,${payer.account},'@SUM(A1),,,"'=HYPERLINK(""x"",""pay, now"")",`));
+  assert.match(rows[603] ?? '', /,,,EUR,605\.95,closing-balance,/);
+
+  await page.evaluate(() => {
+    addEventListener('beforeprint', () => (document.body.dataset.printed = `${document.querySelectorAll('tbody tr').length}`));
+  });
+  await page.getByRole('button', { name: 'Print' }).click();
+  await page.locator('body[data-printed="601"]').waitFor();
+  await page.emulateMedia({ media: 'print' });
+  assert.equal(await page.locator('nav:visible, button:visible, input:visible').count(), 0);
+});
+
+browserTest('follows the chain, and survives a lost connection', async ({ open }) => {
+  const [payer, payee] = await Promise.all([newAccount({ funds: 1000n }), newAccount()]);
+  const { page, setOffline } = await open('', LOOPBACK);
+  await shows(page, 'Latest blocks');
+  await setOffline(true);
+  await page.getByText('Connection lost').waitFor();
+  await shows(page, 'Latest blocks');
+  await checkScreen(page, 'explorer-offline');
+  const remittance = unique('while offline ');
+  const { height } = await send([payment(payer, payee, 250n, { remittance })], [payer.signer]);
+  await setOffline(false);
+  await page.getByText('Connection lost').waitFor({ state: 'hidden' });
+  await eventually(async () => {
+    const newest = await page.locator('.feed a').first().innerText();
+    assert.ok(Number(newest.replace(/,/g, '')) >= Number(height));
+  });
+
+  await setOffline(true);
+  await visit(page, `account/${payee.account}`, 'No connection');
+  await setOffline(false);
+  await shows(page, remittance);
+  await send([payment(payer, payee, 100n)], [payer.signer]);
+  await shows(page, '€3.50');
+});
+
+browserTest('shows the problems and warnings of a node', async ({ open }) => {
+  const { page } = await open('', { ...LOOPBACK, desktop: true });
+  // Other tests need the validators, so this one edits the status instead of stopping them.
+  await page.route('**/v1/status', async (route) => {
+    const status = (await (await fetch(route.request().url())).json()) as Api['Status'];
+    const peers = status.peers.map((peer) => ({ ...peer, is_connected: peer.institution === 'CD' }));
+    const voting = { ...status.voting, weight_heard: '2' };
+    const faults = { is_synced: false, problem: 'no connected quorum', warnings: ['the disk is nearly full'] };
+    await route.fulfill({ json: { ...status, ...faults, peers, voting } }).catch(() => undefined);
+  });
+  await page.reload();
+  await shows(page, 'no connected quorum', 'The node has 1 warning', '2 / 4');
+  await visit(page, 'validators', 'Too few validators are online', 'GH Bank GH Unreachable');
+  await visit(page, 'node', 'Not following the chain', 'the disk is nearly full');
+  await checkScreen(page, 'explorer-node-problem');
+});
