@@ -1,0 +1,29 @@
+// A keyboard scanner types the 64 hexadecimal digits of a code, and Enter, wherever the focus happens to be.
+import { useEffect, useRef } from 'preact/hooks';
+
+/** Separates a scanned code from what the cashier had typed before it. */
+export function splitScan(text: string): { before: string; code: string } | undefined {
+  const [, before, code] = /^(.*)([0-9a-f]{64})$/i.exec(text.trim()) ?? [];
+  return code ? { before: before ?? '', code } : undefined;
+}
+
+/** Reports scans that are typed outside any text field, and keeps their Enter from pressing the focused button. */
+export function useKeyboardScanner(onScan: (code: string) => void): void {
+  const handler = useRef(onScan);
+  handler.current = onScan;
+  useEffect(() => {
+    let typed = '';
+    const listen = (event: KeyboardEvent): void => {
+      if (event.target instanceof HTMLInputElement) return;
+      if (event.key.length === 1) typed = (typed + event.key).slice(-64);
+      if (event.key !== 'Enter') return;
+      const scan = splitScan(typed);
+      typed = '';
+      if (!scan) return;
+      event.preventDefault();
+      handler.current(scan.code);
+    };
+    document.addEventListener('keydown', listen, true);
+    return () => document.removeEventListener('keydown', listen, true);
+  }, []);
+}

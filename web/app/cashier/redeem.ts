@@ -1,0 +1,90 @@
+// Redeems a code for a sale. Repeating a call gives the same result and never redeems twice.
+import type { Api } from '@syndic/sdk';
+import { errorCode, errorText } from '../shared/errors.ts';
+import { ledger, ledgerNow } from '../shared/ledger.ts';
+import { acknowledge, submitOnce } from '../shared/once.ts';
+import { fromHex, signerOf } from '../shared/secrets.ts';
+import { type RedeemingStep, type Refusal, type Sale, totalOf } from './sale.ts';
+import type { Till } from './session.ts';
+
+type Shown = Api['ShownVoucher'];
+
+function shopName(shown: Shown, account = ''): string {
+  return shown.shops.find((shop) => shop.account === account)?.label ?? account;
+}
+
+/** The refusals that the till can explain better than their codes do, because it has the values at hand. */
+function refusalOf(till: Till, sale: Sale, shown: Shown): Refusal | undefined {
+  const { terms } = shown;
+  if (shown.status === 'redeemed') {
+    if (sale.vouchers.some(({ code }) => code === shown.code)) return { reason: 'in-this-sale' };
+    return { reason: 'reused', shop: shopName(shown, shown.redeemed_by), at: shown.redeemed_at ?? '', sale: shown.sale };
+  }
+  if (shown.status !== 'open' || Number(shown.until) <= ledgerNow()) return { reason: 'code-expired' };
+  if (!terms.redeemers.includes(till.account)) {
+    return { reason: 'other-shop', shops: terms.redeemers.map((account) => shopName(shown, account)) };
+  }
+  if (terms.currency !== sale.unit.asset) return { reason: 'currency', currency: terms.currency };
+  if (totalOf(sale) < BigInt(terms.spend_min)) return { reason: 'minimum', minimum: terms.spend_min };
+  return undefined;
+}
+
+function refuse(till: Till, sale: Sale, shown: Shown | undefined): Sale | undefined {
+  const refusal: Refusal | undefined = shown ? refusalOf(till, sale, shown) : { reason: 'unknown-code' };
+  return refusal && { ...sale, step: { name: 'refused', refusal, voucher: shown?.name } };
+}
+
+function accept(till: Till, sale: Sale, shown: Shown | undefined): Sale | undefined {
+  if (shown?.status !== 'redeemed' || shown.redeemed_by !== till.account || shown.sale !== sale.number) return undefined;
+  const fund = shown.terms.fund === till.account ? undefined : shopName(shown, shown.terms.fund);
+  const voucher = { code: shown.code, name: shown.name, paid: shown.paid ?? '0', fund };
+  return { ...sale, vouchers: [...sale.vouchers, voucher], step: { name: 'accepted', voucher } };
+}
+
+/**
+ * Returns the sale at its next step. The first call only checks the code and records that it was open, which later
+ * tells this till's own redemption from a reuse. The second call redeems it.
+ */
+export async function redeem(till: Till, sale: Sale, { secret, wasOpen }: RedeemingStep): Promise<Sale> {
+  const codeSigner = await signerOf(fromHex(secret));
+  const code = codeSigner.publicKey;
+  const look = () => ledger.find('/v1/shown/{code}', { path: { code } });
+  const before = await look();
+  const known = (wasOpen ? accept(till, sale, before) : undefined) ?? refuse(till, sale, before);
+  if (known) return known;
+  if (!wasOpen) return { ...sale, step: { name: 'redeeming', secret, wasOpen: true } };
+
+  const id = `redeem:${code}:${sale.number}`;
+  const { error } = await submitOnce({
+    scope: 'cashier',
+    id,
+    build: () => ({
+      instructions: [{ type: 'VoucherAccept', code, by: till.account, spend: totalOf(sale), sale: sale.number }],
+      signers: [till.signer, codeSigner],
+    }),
+  });
+  // The ledger's record decides, whatever became of this submission: another till may have been faster.
+  const shown = await look();
+  await acknowledge('cashier', id);
+  const refusal: Refusal = { reason: 'ledger', code: errorCode(error) ?? '', message: errorText(error) };
+  const failed: Sale = { ...sale, step: { name: 'refused', refusal, voucher: shown?.name } };
+  return accept(till, sale, shown) ?? refuse(till, sale, shown) ?? failed;
+}
+
+/** Reverses redemptions in one transaction. Those that were already reversed, by any till, are left out. */
+export async function reverse(till: Till, codes: string[]): Promise<void> {
+  const stillRedeemed = async (): Promise<string[]> => {
+    const all = await Promise.all(codes.map((code) => ledger.get('/v1/shown/{code}', { path: { code } })));
+    return all.filter(({ status }) => status === 'redeemed').map(({ code }) => code);
+  };
+  const open = await stillRedeemed();
+  if (open.length === 0) return;
+  const id = `reverse:${open.join()}`;
+  const { state, error } = await submitOnce({
+    scope: 'cashier',
+    id,
+    build: () => ({ instructions: open.map((code) => ({ type: 'VoucherReverse', code })), signers: [till.signer] }),
+  });
+  await acknowledge('cashier', id);
+  if (state !== 'applied' && (await stillRedeemed()).length > 0) throw error;
+}

@@ -1,0 +1,128 @@
+// The screens between scanning a voucher and returning to the bill: checking, accepted and refused.
+import { refusalText } from '../shared/errors.ts';
+import { dateTime, money, relativeTime } from '../shared/format.ts';
+import { useLoad } from '../shared/hooks.ts';
+import { defineMessages } from '../shared/i18n.ts';
+import { ledgerNow } from '../shared/ledger.ts';
+import { Button, ErrorNotice, Facts, ResultScreen, Text } from '../shared/ui/index.ts';
+import { FinishButtons, Receipt, type SaleProps } from './bill.tsx';
+import { redeem } from './redeem.ts';
+import { type AppliedVoucher, atBill, dueOf, newSale, type RedeemingStep, type Refusal, type Sale, totalOf } from './sale.ts';
+
+const t = defineMessages(
+  {
+    checking: 'Checking the voucher…',
+    wait: 'Do not give the discount yet. The till continues by itself after a reload or a lost connection.',
+    accepted: 'Accepted',
+    fund: (shop: string) => `${shop} reimburses this discount.`,
+    sale: 'Sale',
+    another: 'Add another voucher',
+    refused: 'Refused',
+    noDiscount: 'Do not give this discount.',
+    back: 'Back to the sale',
+    next: 'Start a new sale',
+    voucher: 'Voucher',
+    where: 'Redeemed at',
+    when: 'When',
+    inSale: 'In sale',
+    validAt: 'Valid at',
+    reused: 'Already used',
+    'in-this-sale': 'This voucher is already on this bill',
+    'unknown-code': 'No voucher has this code. Check it, or ask the customer to show the voucher again.',
+    'code-expired': 'This code has expired. Ask the customer to show the voucher again.',
+    'other-shop': 'Not valid in this shop',
+    minimum: (minimum: string, more: string) => `The minimum spend is ${minimum}: ${more} more is needed.`,
+    currency: (voucher: string, sale: string) => `This voucher is for bills in ${voucher}, but this bill is in ${sale}.`,
+    short: 'The issuer’s account cannot cover this voucher. The customer keeps it and can use it later.',
+  },
+  {
+    checking: '正在核销…',
+    wait: '请先不要给予优惠。即使刷新页面或网络中断，收银台也会自动继续。',
+    accepted: '核销成功',
+    fund: (shop) => `本次优惠由${shop}补贴。`,
+    sale: '单号',
+    another: '再核销一张',
+    refused: '核销失败',
+    noDiscount: '请勿给予本次优惠。',
+    back: '返回本单',
+    next: '开始下一单',
+    voucher: '卡券',
+    where: '核销门店',
+    when: '核销时间',
+    inSale: '核销单号',
+    validAt: '适用门店',
+    reused: '该券已被使用',
+    'in-this-sale': '该券已计入本单',
+    'unknown-code': '券码不存在。请核对，或请顾客重新出示。',
+    'code-expired': '券码已失效，请顾客重新出示。',
+    'other-shop': '本店不适用该券',
+    minimum: (minimum, more) => `未达到使用门槛：满 ${minimum} 可用，还差 ${more}。`,
+    currency: (voucher, sale) => `该券仅限 ${voucher} 订单使用，本单币种为 ${sale}。`,
+    short: '发券商家余额不足，暂时无法核销。该券仍归顾客所有，可稍后再用。',
+  },
+);
+
+export function Redeeming({ till, sale, advance, step }: SaleProps & { step: RedeemingStep }) {
+  const work = useLoad(async () => advance(await redeem(till, sale, step)), [step.secret, step.wasOpen]);
+  return (
+    <ResultScreen tone="pending" title={t.checking}>
+      <p>{t.wait}</p>
+      <ErrorNotice error={work.error} onRetry={work.reload} />
+      {work.error !== undefined && !step.wasOpen && (
+        <Button kind="secondary" block onClick={() => void advance(atBill(sale))}>{t.back}</Button>
+      )}
+    </ResultScreen>
+  );
+}
+
+export function Accepted({ voucher, ...props }: SaleProps & { voucher: AppliedVoucher }) {
+  const { sale, advance } = props;
+  return (
+    <ResultScreen tone="success" solid title={t.accepted} amount={`−${money(voucher.paid, sale.unit)}`}>
+      <Receipt sale={sale} />
+      <p class="muted small">
+        {t.sale} <span class="mono sale-number"><Text>{sale.number}</Text></span>
+      </p>
+      {voucher.fund && <p class="muted small"><Text>{t.fund(voucher.fund)}</Text></p>}
+      <FinishButtons {...props} />
+      {dueOf(sale) > 0n && (
+        <Button kind="quiet" icon="plus" block onClick={() => void advance(atBill(sale))}>{t.another}</Button>
+      )}
+    </ResultScreen>
+  );
+}
+
+function reasonText(refusal: Refusal, sale: Sale): string {
+  switch (refusal.reason) {
+    case 'minimum':
+      return t.minimum(money(refusal.minimum, sale.unit), money(BigInt(refusal.minimum) - totalOf(sale), sale.unit));
+    case 'currency':
+      return t.currency(refusal.currency, sale.unit.asset);
+    case 'ledger':
+      return refusal.code === 'short' ? t.short : refusalText(refusal);
+    default:
+      return t[refusal.reason];
+  }
+}
+
+export function Refused({ sale, advance, refusal, voucher }: SaleProps & { refusal: Refusal; voucher?: string }) {
+  const reuse = refusal.reason === 'reused' && refusal;
+  return (
+    <ResultScreen tone="danger" solid title={t.refused}>
+      <p class="verdict-reason">{reasonText(refusal, sale)}</p>
+      {refusal.reason !== 'in-this-sale' && <p>{t.noDiscount}</p>}
+      <Facts
+        items={[
+          voucher !== undefined && [t.voucher, <Text key="name">{voucher}</Text>],
+          reuse && [t.where, <Text key="shop">{reuse.shop}</Text>],
+          reuse && [t.when, `${dateTime(reuse.at)} (${relativeTime(reuse.at, ledgerNow())})`],
+          reuse && reuse.sale !== undefined && [t.inSale, <Text key="sale">{reuse.sale}</Text>],
+          refusal.reason === 'other-shop' && [t.validAt, <Text key="shops">{refusal.shops.join(', ')}</Text>],
+        ]}
+      />
+      <Receipt sale={sale} />
+      <Button kind="primary" block onClick={() => void advance(atBill(sale))}>{t.back}</Button>
+      <Button kind="quiet" block onClick={() => void advance(newSale(sale.unit))}>{t.next}</Button>
+    </ResultScreen>
+  );
+}

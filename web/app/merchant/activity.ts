@@ -1,0 +1,44 @@
+// What happened in a campaign, event by event.
+import { loadBookings, loadRedemptions } from '../cashier/takings.ts';
+import type { Campaign } from './campaigns.ts';
+import type { Shop } from './session.ts';
+
+export interface Activity {
+  /** `returned` is a redemption that was later reversed. */
+  kind: 'issued' | 'claimed' | 'redeemed' | 'returned';
+  time: number;
+  /** In the campaign's units. */
+  units: bigint;
+  customer?: string;
+  shop?: string;
+  sale?: string;
+  /** In the voucher's currency. */
+  bill?: string;
+  discount?: string;
+}
+
+/** Newest first. */
+export async function loadActivity(shop: Shop, campaign: Campaign, from?: number): Promise<Activity[]> {
+  const filter = { asset: campaign.asset, from };
+  const [bookings, redemptions] = await Promise.all([
+    loadBookings(shop, filter),
+    campaign.voucher ? loadRedemptions(shop, filter) : [],
+  ]);
+  const booked = bookings.flatMap(({ kind, direction, time, amount, counterparty, end_to_end_id }): Activity[] => {
+    const event = { time: Number(time), units: BigInt(amount), customer: counterparty };
+    if (kind === 'issuance') return direction === 'credit' ? [{ ...event, kind: 'issued' }] : [];
+    if (direction === 'debit') return counterparty ? [{ ...event, kind: 'claimed' }] : [];
+    return campaign.kind === 'points' ? [{ ...event, kind: 'redeemed', shop: shop.account, sale: end_to_end_id }] : [];
+  });
+  const redeemed = redemptions.map(({ status, at, paid, spend, holder, merchant, sale }): Activity => ({
+    kind: status === 'redeemed' ? 'redeemed' : 'returned',
+    time: Number(at),
+    units: campaign.kind === 'card' ? BigInt(paid) : 1n,
+    customer: holder,
+    shop: merchant,
+    sale,
+    bill: spend,
+    discount: paid,
+  }));
+  return [...booked, ...redeemed].sort((left, right) => right.time - left.time);
+}

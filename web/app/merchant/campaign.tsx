@@ -1,0 +1,223 @@
+// One campaign: its figures, its links and printed codes, its daily chart, and the actions on it.
+import { pauseCampaign, resumeCampaign } from '@syndic/sdk';
+import { useState } from 'preact/hooks';
+import { startOfDay, sum } from '../cashier/takings.ts';
+import { decimalText, money } from '../shared/format.ts';
+import { useAction, useLoad } from '../shared/hooks.ts';
+import { defineMessages, language } from '../shared/i18n.ts';
+import { BarChart } from '../shared/ui/charts.tsx';
+import { Button, ConfirmSheet, ErrorNotice, Loaded, Notice, Row, Stat, toast } from '../shared/ui/index.ts';
+import { loadActivity } from './activity.ts';
+import { type Campaign, hasEnded, quantityText, quantityUnit } from './campaigns.ts';
+import { CustomerCard } from './customer-card.tsx';
+import type { Desk } from './desk.ts';
+import { exportActivity } from './export.ts';
+import { figures, FUNNEL, StatusBadges } from './figures.tsx';
+import { FundingNotice, fundingOf, hasPartners } from './funding.tsx';
+import { HandoutSheet, TopUpSheet } from './handout.tsx';
+import { allOpenKeys, type Issue, loadIssues, serialText, type Series, shareOf, takeBack } from './links.ts';
+import { apply } from './session.ts';
+
+const t = defineMessages(
+  {
+    newLink: 'New share link',
+    print: 'Print codes',
+    topUp: 'Top up',
+    pause: 'Pause',
+    resume: 'Resume',
+    export: 'Export CSV',
+    paused: 'Paused: nobody can claim the links and printed codes. What customers already hold stays valid.',
+    issues: 'Links and printed codes',
+    noIssues: 'No links or printed codes yet.',
+    link: (number: number) => `Share link ${number}`,
+    batch: (number: number) => `Printed batch ${number}`,
+    claimedOf: (claimed: number, shares: number) => `${claimed} of ${shares} claimed`,
+    unclaimed: (codes: number) => `${codes} unclaimed`,
+    closed: 'closed',
+    share: 'Share',
+    reprint: 'Reprint',
+    takeBack: 'Take back',
+    takeBackAll: 'Take back all unclaimed',
+    takeBackTitle: 'Take back what is unclaimed?',
+    takeBackText: 'The links and printed codes stop working, and what was not claimed returns to your stock. '
+      + 'Customers keep what they have claimed.',
+    takenBack: 'Taken back',
+    chart: 'The last 14 days',
+  },
+  {
+    newLink: '生成领取链接',
+    print: '打印纸质券',
+    topUp: '追加库存',
+    pause: '暂停发放',
+    resume: '恢复发放',
+    export: '导出 CSV',
+    paused: '已暂停发放：链接和纸质券暂时无法领取，顾客已领到的不受影响。',
+    issues: '领取链接与纸质券',
+    noIssues: '还没有领取链接或纸质券。',
+    link: (number) => `领取链接 ${number}`,
+    batch: (number) => `纸质券第 ${number} 批`,
+    claimedOf: (claimed, shares) => `已领 ${claimed}/${shares} 份`,
+    unclaimed: (codes) => `${codes} 张待领取`,
+    closed: '已结束',
+    share: '分享',
+    reprint: '补打',
+    takeBack: '收回',
+    takeBackAll: '收回全部未领取的',
+    takeBackTitle: '收回未领取的部分？',
+    takeBackText: '相应的链接和纸质券将失效，未领取的部分退回库存。顾客已领到的不受影响。',
+    takenBack: '已收回',
+    chart: '近 14 天',
+  },
+);
+
+const CHART_DAYS = 14;
+
+export type CampaignProps = Desk & { campaign: Campaign };
+
+/** Changes whenever the campaign's figures do, which is when its details are worth reading again. */
+const versionOf = ({ asset, issued, stock, offered, redeemed }: Campaign): string =>
+  [asset, issued, stock, offered, redeemed].join();
+
+function DailyChart({ shop, campaign }: CampaignProps) {
+  const activity = useLoad(() => loadActivity(shop, campaign, startOfDay(CHART_DAYS - 1)), [versionOf(campaign)]);
+  const daysAgo = Array.from({ length: CHART_DAYS }, (_, index) => CHART_DAYS - 1 - index);
+  const dayFormat = new Intl.DateTimeFormat(language(), { month: 'numeric', day: 'numeric' });
+  const { decimals } = quantityUnit(campaign);
+  return (
+    <section class="card">
+      <Loaded of={activity}>
+        {(events) => {
+          const onDay = (figure: string, ago: number): number => {
+            const [from, until] = [startOfDay(ago), startOfDay(ago - 1)];
+            const own = events.filter(({ kind, time }) => kind === figure && time >= from && time < until);
+            return Number(decimalText(sum(own.map(({ units }) => units)), decimals));
+          };
+          return (
+            <BarChart
+              title={t.chart}
+              labels={daysAgo.map((ago) => dayFormat.format(startOfDay(ago)))}
+              series={FUNNEL.map((figure) => ({ name: figures[figure], values: daysAgo.map((ago) => onDay(figure, ago)) }))}
+            />
+          );
+        }}
+      </Loaded>
+    </section>
+  );
+}
+
+function IssueList({ shop, campaign, refresh, go, issues }: CampaignProps & { issues: Issue[] }) {
+  const [target, setTarget] = useState<Issue | 'all'>();
+  const confirm = useAction(async (chosen: Issue | 'all') => {
+    const keys = chosen === 'all' ? await allOpenKeys(shop, campaign, issues) : chosen.open.map(({ key }) => key);
+    await takeBack(shop, campaign.asset, keys).finally(refresh);
+    setTarget(undefined);
+    toast(t.takenBack);
+  });
+  const titleOf = ({ series, number }: Issue): string => (series === 'link' ? t.link(number) : t.batch(number));
+  const detailOf = ({ series, gift, open }: Issue): string => {
+    if (series === 'sheet') return open.length > 0 ? t.unclaimed(open.length) : t.closed;
+    const claimed = t.claimedOf(gift.claimed.length, gift.shares);
+    return open.length > 0 ? claimed : `${claimed} · ${t.closed}`;
+  };
+  return (
+    <>
+      {issues.length === 0 && <p class="muted">{t.noIssues}</p>}
+      <ul class="list desk-list">
+        {issues.map((issue) => (
+          <Row key={issue.gift.gift} icon={issue.series === 'link' ? 'link' : 'print'} title={titleOf(issue)} detail={detailOf(issue)}>
+            {issue.open.length > 0 && (
+              <>
+                <Button kind="secondary" small onClick={() => go(`campaign/${campaign.asset}/${issue.series}/${serialText(issue)}`)}>
+                  {issue.series === 'link' ? t.share : t.reprint}
+                </Button>
+                <Button kind="quiet" small onClick={() => setTarget(issue)}>{t.takeBack}</Button>
+              </>
+            )}
+          </Row>
+        ))}
+      </ul>
+      {campaign.offered > 0n && (
+        <Button kind="quiet" icon="undo" onClick={() => setTarget('all')}>{t.takeBackAll}</Button>
+      )}
+      {target && (
+        <ConfirmSheet
+          title={t.takeBackTitle}
+          facts={[target === 'all' ? [figures.offered, quantityText(campaign, campaign.offered)] : [titleOf(target), detailOf(target)]]}
+          confirm={t.takeBack}
+          danger
+          busy={confirm.busy}
+          error={confirm.error}
+          onConfirm={() => confirm.run(target)}
+          onClose={() => {
+            confirm.clear();
+            setTarget(undefined);
+          }}
+        >
+          <p>{t.takeBackText}</p>
+        </ConfirmSheet>
+      )}
+    </>
+  );
+}
+
+export function CampaignScreen(props: CampaignProps) {
+  const { shop, campaign, portfolio, refresh } = props;
+  const { asset, voucher, isPaused } = campaign;
+  const [sheet, setSheet] = useState<Series | 'top-up'>();
+  const issues = useLoad(async () => (shop.isOwner ? loadIssues(shop, asset) : []), [versionOf(campaign)]);
+  const toggle = useAction(async () => {
+    const instruction = (isPaused ? resumeCampaign : pauseCampaign)({ by: shop.account, asset });
+    const id = `${isPaused ? 'resume' : 'pause'}:${asset}`;
+    await apply(shop, { id, since: Date.now(), route: `campaign/${asset}`, instructions: [instruction] }).finally(refresh);
+  });
+  const save = useAction(async () => exportActivity(campaign, await loadActivity(shop, campaign)));
+
+  const canChange = shop.isOwner && !hasEnded(campaign);
+  const canTopUp = canChange && shop.prefix !== undefined && asset.startsWith(shop.prefix);
+  const usual = issues.data?.[0] && shareOf(issues.data[0].gift);
+  const error = toggle.error ?? save.error;
+  const close = (): void => setSheet(undefined);
+  return (
+    <div class="stack">
+      <StatusBadges campaign={campaign} portfolio={portfolio} />
+      {isPaused && <Notice tone="warning">{t.paused}</Notice>}
+      <div class="desk-columns">
+        <div class="stack">
+          <CustomerCard name={campaign.name} shop={shop.name} voucher={voucher} each={usual} />
+          <div class="desk-actions">
+            {canChange && <Button kind="primary" icon="link" onClick={() => setSheet('link')}>{t.newLink}</Button>}
+            {canChange && <Button kind="secondary" icon="print" onClick={() => setSheet('sheet')}>{t.print}</Button>}
+            {canTopUp && <Button kind="secondary" icon="plus" onClick={() => setSheet('top-up')}>{t.topUp}</Button>}
+            {canChange && (
+              <Button kind="secondary" icon={isPaused ? 'play' : 'pause'} busy={toggle.busy} onClick={() => toggle.run()}>
+                {isPaused ? t.resume : t.pause}
+              </Button>
+            )}
+          </div>
+          {voucher && hasPartners(voucher.terms) && !hasEnded(campaign) && (
+            <FundingNotice funding={fundingOf(portfolio, voucher.currency)} />
+          )}
+        </div>
+        <div class="stack">
+          <div class="card desk-stats">
+            {([...FUNNEL, 'stock', 'offered'] as const).map((figure) => (
+              <Stat key={figure} label={figures[figure]} value={quantityText(campaign, campaign[figure])} />
+            ))}
+            {voucher && <Stat label={figures.discounts} value={money(campaign.discounts, voucher.currency)} />}
+          </div>
+          <Button kind="quiet" icon="download" busy={save.busy} onClick={() => save.run()}>{t.export}</Button>
+        </div>
+      </div>
+      <ErrorNotice error={error} />
+      {shop.isOwner && (
+        <section class="card stack">
+          <h2>{t.issues}</h2>
+          <Loaded of={issues}>{(all) => <IssueList {...props} issues={all} />}</Loaded>
+        </section>
+      )}
+      <DailyChart {...props} />
+      {sheet === 'top-up' && <TopUpSheet {...props} onClose={close} />}
+      {(sheet === 'link' || sheet === 'sheet') && <HandoutSheet {...props} series={sheet} usual={usual} onClose={close} />}
+    </div>
+  );
+}

@@ -1,0 +1,105 @@
+// The desk's home screen: what needs attention, the templates, and all campaigns with their figures.
+import { date } from '../shared/format.ts';
+import { defineMessages } from '../shared/i18n.ts';
+import { BarChart } from '../shared/ui/charts.tsx';
+import { Button, Empty, Icon, Notice, Text } from '../shared/ui/index.ts';
+import { GrantNeeded, SponsorNeeded } from './bank-notices.tsx';
+import { type Campaign, hasEnded, type Portfolio, quantityText } from './campaigns.ts';
+import type { Desk } from './desk.ts';
+import { exportCampaigns } from './export.ts';
+import { figures, FUNNEL, StatusBadges } from './figures.tsx';
+import { FundingNotice, fundingOf } from './funding.tsx';
+import { TEMPLATE_ICONS, templateExamples, templateNames, TEMPLATES } from './templates.ts';
+
+const t = defineMessages(
+  {
+    readOnly: 'This key can view and export, but cannot change anything.',
+    create: 'New campaign',
+    campaigns: 'Your campaigns',
+    none: 'No campaigns yet',
+    noneHint: 'Choose a template to make your first voucher.',
+    until: (day: string) => `until ${day}`,
+    chart: 'Vouchers of running campaigns',
+    export: 'Export CSV',
+  },
+  {
+    readOnly: '当前密钥只能查看和导出，不能修改。',
+    create: '新建活动',
+    campaigns: '我的活动',
+    none: '还没有活动',
+    noneHint: '选择一个模板，发出第一张券。',
+    until: (day) => `有效期至 ${day}`,
+    chart: '进行中活动的发券情况',
+    export: '导出 CSV',
+  },
+);
+
+function CampaignTile({ campaign, portfolio }: { campaign: Campaign; portfolio: Portfolio }) {
+  const { asset, name, voucher, issued } = campaign;
+  const percent = (units: bigint): number => (issued === 0n ? 0 : Math.min(100, Number((units * 100n) / issued)));
+  return (
+    <a class="card stack campaign-tile" href={`#/campaign/${asset}`}>
+      <div class="spread">
+        <h3><Text>{name}</Text></h3>
+        <StatusBadges campaign={campaign} portfolio={portfolio} />
+      </div>
+      <p class="muted small">{voucher ? `${asset} · ${t.until(date(voucher.terms.until))}` : asset}</p>
+      <div class="funnel">
+        {FUNNEL.map((figure) => (
+          <div key={figure}>
+            <span class="muted small">{figures[figure]}</span>
+            <span class="funnel-bar"><span style={{ width: `${percent(campaign[figure])}%` }} /></span>
+            <strong class="number">{quantityText(campaign, campaign[figure])}</strong>
+          </div>
+        ))}
+      </div>
+    </a>
+  );
+}
+
+export function Dashboard({ shop, portfolio }: Desk) {
+  const { campaigns, currencies } = portfolio;
+  const fundings = currencies.map((currency) => fundingOf(portfolio, currency)).filter(({ needed }) => needed > 0n);
+  const charted = campaigns.filter((campaign) => campaign.kind === 'coupon' && !hasEnded(campaign)).slice(0, 8);
+  return (
+    <div class="stack">
+      {!shop.isOwner && <Notice>{t.readOnly}</Notice>}
+      {shop.isOwner && !shop.prefix && <GrantNeeded shop={shop} portfolio={portfolio} />}
+      {fundings.map((funding) => <FundingNotice key={funding.currency.asset} funding={funding} />)}
+      {shop.isOwner && shop.prefix && (
+        <>
+          <h2>{t.create}</h2>
+          <div class="templates">
+            {TEMPLATES.map((template) => (
+              <a key={template} class="card template" href={`#/new/${template}`}>
+                <Icon name={TEMPLATE_ICONS[template]} />
+                <strong>{templateNames[template]}</strong>
+                <span class="muted small">{templateExamples[template]}</span>
+              </a>
+            ))}
+          </div>
+        </>
+      )}
+      <div class="spread">
+        <h2>{t.campaigns}</h2>
+        {campaigns.length > 0 && (
+          <Button kind="quiet" small icon="download" onClick={() => exportCampaigns(campaigns)}>{t.export}</Button>
+        )}
+      </div>
+      {campaigns.length === 0 && <Empty icon="tag" title={t.none}>{shop.prefix && t.noneHint}</Empty>}
+      <div class="campaign-tiles">
+        {campaigns.map((campaign) => <CampaignTile key={campaign.asset} campaign={campaign} portfolio={portfolio} />)}
+      </div>
+      {charted.length > 1 && (
+        <section class="card">
+          <BarChart
+            title={t.chart}
+            labels={charted.map(({ asset }) => asset)}
+            series={FUNNEL.map((figure) => ({ name: figures[figure], values: charted.map((each) => Number(each[figure])) }))}
+          />
+        </section>
+      )}
+      {shop.isOwner && campaigns.length > 0 && <SponsorNeeded shop={shop} />}
+    </div>
+  );
+}

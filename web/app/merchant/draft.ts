@@ -1,0 +1,260 @@
+// A campaign as typed into the form, what it means, and the instructions that create it.
+import { type Api, type Instruction, sortAccounts, type Worth } from '@syndic/sdk';
+import { DAY } from '../cashier/takings.ts';
+import { UserError } from '../shared/errors.ts';
+import { money, percentOff, type Unit } from '../shared/format.ts';
+import { defineMessages, language } from '../shared/i18n.ts';
+import { ledgerNow } from '../shared/ledger.ts';
+import type { VoucherInfo } from '../shared/voucher.ts';
+import type { Portfolio } from './campaigns.ts';
+import {
+  checkSize, FieldErrors, FULL_PRICE, type RateStyle, rateText, readAccount, readAmount, readName, readRate, readWhole,
+} from './inputs.ts';
+import { firstSerial, handoutInstructions, SHARES_MAX } from './links.ts';
+import type { Shop } from './session.ts';
+import { type Template, TEMPLATE_DEFAULTS } from './templates.ts';
+
+const t = defineMessages(
+  {
+    amount: (value: string) => `${value} voucher`,
+    percent: (rate: string) => `${rate} voucher`,
+    minimum: (minimum: string, value: string) => `Spend ${minimum}, get ${value} off`,
+    card: 'Gift card',
+    points: 'Loyalty points',
+    noShop: 'Choose at least one shop.',
+    tooManyShops: 'A voucher can name at most 64 shops.',
+    belowValue: 'The minimum spend must be at least the amount off.',
+    code: (prefix: string) => `Enter 2 to 12 capital letters or digits, beginning with ${prefix}.`,
+    codeTaken: 'Another asset has this code.',
+    noCurrency: 'This ledger has no currency yet.',
+  },
+  {
+    amount: (value) => `${value} 代金券`,
+    percent: (rate) => `${rate}优惠券`,
+    minimum: (minimum, value) => `满 ${minimum} 减 ${value}`,
+    card: '礼品卡',
+    points: '会员积分',
+    noShop: '请至少选择一家适用门店。',
+    tooManyShops: '适用门店最多 64 家。',
+    belowValue: '使用门槛不能低于优惠金额。',
+    code: (prefix) => `请输入以 ${prefix} 开头的 2 到 12 位大写字母或数字。`,
+    codeTaken: '该编号已被占用。',
+    noCurrency: '账本上还没有任何币种。',
+  },
+);
+
+/** A sale accepts one voucher of a group, whichever shop issued it. */
+const EXCLUSIVE_GROUP = 'exclusive';
+const SHOPS_MAX = 64;
+
+export interface Draft {
+  template: Template;
+  /** The amount off, the most that a percentage takes off, a card's balance, or the points for each customer. */
+  value: string;
+  rate: string;
+  /** How `rate` was meant when it was typed, in case the language has changed since. */
+  rateStyle: RateStyle;
+  minimum: string;
+  count: string;
+  /** Empty for the default. */
+  firstLink: string;
+  days: string;
+  /** Empty for a name that follows the value. */
+  name: string;
+  currency: string;
+  isOwnShop: boolean;
+  partners: string;
+  perHolder: string;
+  returnDays: string;
+  isExclusive: boolean;
+  code: string;
+}
+
+export type DraftField = Exclude<keyof Draft, 'template' | 'rateStyle' | 'isOwnShop' | 'isExclusive'>;
+
+export interface Plan {
+  asset: string;
+  name: string;
+  /** Absent for points. */
+  voucher?: VoucherInfo;
+  /** The units that one customer gets. */
+  each: bigint;
+  count: number;
+  firstLink: number;
+}
+
+export const currentRateStyle = (): RateStyle => (language() === 'zh' ? 'zhe' : 'percent');
+
+function freeCode(prefix: string, codes: string[]): string {
+  for (let number = 1; ; number++) {
+    const code = `${prefix}${number}`;
+    if (code.length > 12) return prefix;
+    if (!codes.includes(code)) return code;
+  }
+}
+
+export function newDraft(template: Template, prefix: string, { currencies, codes }: Portfolio): Draft {
+  return {
+    template,
+    ...TEMPLATE_DEFAULTS[template],
+    rate: rateText(2000, currentRateStyle()),
+    rateStyle: currentRateStyle(),
+    count: '100',
+    firstLink: '',
+    name: '',
+    currency: currencies[0]?.asset ?? '',
+    isOwnShop: true,
+    partners: '',
+    perHolder: '',
+    returnDays: '14',
+    isExclusive: false,
+    code: freeCode(prefix, codes),
+  };
+}
+
+/** The draft with its rate written as the current language expects, and meaning the same. */
+export function inCurrentStyle(draft: Draft): Draft {
+  const rateStyle = currentRateStyle();
+  if (draft.rateStyle === rateStyle) return draft;
+  const basisPoints = new FieldErrors().read('rate', () => readRate(draft.rate, draft.rateStyle));
+  return { ...draft, rateStyle, rate: basisPoints === undefined ? '' : rateText(basisPoints, rateStyle) };
+}
+
+function readShops(draft: Draft, shop: Shop): string[] {
+  const partners = draft.partners.split(/[\s,;，；、]+/).filter(Boolean).map(readAccount);
+  const shops = sortAccounts(draft.isOwnShop ? [shop.account, ...partners] : partners);
+  if (shops.length === 0) throw new UserError(t.noShop);
+  if (shops.length > SHOPS_MAX) throw new UserError(t.tooManyShops);
+  return shops;
+}
+
+function readCode(text: string, prefix: string, codes: string[]): string {
+  const code = text.trim().toUpperCase();
+  if (!/^[A-Z][A-Z0-9]{1,11}$/.test(code) || !code.startsWith(prefix)) throw new UserError(t.code(prefix));
+  if (codes.includes(code)) throw new UserError(t.codeTaken);
+  return code;
+}
+
+/** The terms, or undefined if a field that they need is faulty. */
+function readTerms(draft: Draft, shop: Shop, currency: Unit, value: bigint, errors: FieldErrors<DraftField>) {
+  const { template } = draft;
+  const basis_points = template === 'percent' ? errors.read('rate', () => readRate(draft.rate, draft.rateStyle)) : undefined;
+  const minimum = errors.read('minimum', () => {
+    if (template !== 'minimum' && /^0*$/.test(draft.minimum.trim())) return 0n;
+    const amount = readAmount(draft.minimum, currency.decimals);
+    if (template === 'minimum' && amount < value) throw new UserError(t.belowValue);
+    return amount;
+  });
+  const days = errors.read('days', () => readWhole(draft.days, 1, 3650));
+  const redeemers = errors.read('partners', () => readShops(draft, shop));
+  const returnDays = errors.read('returnDays', () => readWhole(draft.returnDays, 0, 365));
+  const per_holder = draft.perHolder.trim() ? errors.read('perHolder', () => readWhole(draft.perHolder, 1, 1000)) : undefined;
+  if (minimum === undefined || !days || !redeemers || returnDays === undefined || errors.of.rate) return undefined;
+
+  const now = new Date(ledgerNow());
+  const terms: Api['VoucherTerms'] = {
+    currency: currency.asset,
+    worth: template === 'card' ? undefined : value.toString(),
+    basis_points,
+    spend_min: minimum.toString(),
+    // A minute early, because a block's time can be slightly behind this clock.
+    from: String(now.getTime() - 60_000),
+    until: String(new Date(now.getFullYear(), now.getMonth(), now.getDate() + days, 23, 59, 59, 999).getTime()),
+    redeemers,
+    fund: shop.account,
+    reversible: String(returnDays * DAY),
+    per_holder,
+    group: draft.isExclusive ? EXCLUSIVE_GROUP : undefined,
+  };
+  return terms;
+}
+
+function defaultName({ template }: Draft, currency: Unit, terms: Api['VoucherTerms'] | undefined): string {
+  if (template === 'card' || template === 'points') return t[template];
+  if (!terms) return '';
+  if (template === 'percent') return t.percent(percentOff(terms.basis_points ?? 0));
+  const short = (units = '0'): string => money(units, currency, { trim: true });
+  return template === 'amount' ? t.amount(short(terms.worth)) : t.minimum(short(terms.spend_min), short(terms.worth));
+}
+
+export function readDraft(draft: Draft, shop: Shop, portfolio: Portfolio) {
+  const errors = new FieldErrors<DraftField>();
+  const isPoints = draft.template === 'points';
+  const currency = portfolio.currencies.find(({ asset }) => asset === draft.currency) ?? { asset: '', decimals: 0 };
+  if (!isPoints && !currency.asset) errors.of.currency = t.noCurrency;
+
+  const count = errors.read('count', () => readWhole(draft.count, 1, 1_000_000));
+  const value = errors.read('value', () => {
+    const amount = readAmount(draft.value, isPoints ? 0 : currency.decimals);
+    checkSize(amount * BigInt(count ?? 1));
+    return amount;
+  });
+  const linkMax = Math.min(count ?? SHARES_MAX, SHARES_MAX);
+  const defaultLink = Math.min(linkMax, 20);
+  const firstLink = draft.firstLink.trim() ? errors.read('firstLink', () => readWhole(draft.firstLink, 0, linkMax)) : defaultLink;
+  const terms = isPoints ? undefined : readTerms(draft, shop, currency, value ?? 0n, errors);
+  const suggestedName = defaultName(draft, currency, value ? terms : undefined);
+  const name = draft.name.trim() ? errors.read('name', () => readName(draft.name)) : suggestedName;
+  const asset = errors.read('code', () => readCode(draft.code, shop.prefix ?? '', portfolio.codes));
+
+  let plan: Plan | undefined;
+  if (errors.isEmpty && asset && name && count && value && firstLink !== undefined) {
+    const isCard = draft.template === 'card';
+    const shops = terms?.redeemers.map((account) => ({ account, label: account === shop.account ? shop.name : undefined }));
+    const voucher = terms && shops && { asset, name, decimals: isCard ? currency.decimals : 0, currency, terms, shops };
+    plan = { asset, name, voucher, each: isCard || isPoints ? value : 1n, count, firstLink };
+  }
+  return { plan, errors: errors.of, suggestedName, defaultLink };
+}
+
+/** What the voucher takes off a bill, as the ledger computes it. */
+export function discountOn(bill: bigint, terms: Api['VoucherTerms'], units: bigint): bigint {
+  if (bill < BigInt(terms.spend_min)) return 0n;
+  const most = terms.worth === undefined ? units : BigInt(terms.worth);
+  const share = (bill * BigInt(terms.basis_points ?? FULL_PRICE)) / BigInt(FULL_PRICE);
+  return share < most ? share : most;
+}
+
+function worthOf({ worth, basis_points }: Api['VoucherTerms']): Worth {
+  if (worth === undefined) return { type: 'Balance' };
+  if (basis_points === undefined) return { type: 'Face', value: BigInt(worth) };
+  return { type: 'Share', basisPoints: basis_points, most: BigInt(worth) };
+}
+
+/** One transaction creates the asset, fixes its terms, issues the stock and makes the first share link. */
+export function planInstructions(shop: Shop, { asset, name, voucher, each, count, firstLink }: Plan): Instruction[] {
+  const instructions: Instruction[] = [
+    {
+      type: 'AssetCreate',
+      asset,
+      issuer: shop.institution,
+      kind: voucher ? 'Voucher' : 'Points',
+      decimals: voucher?.decimals ?? 0,
+      name,
+      powers: { freeze: 'Never' },
+    },
+  ];
+  if (voucher) {
+    const { terms } = voucher;
+    instructions.push({
+      type: 'VoucherTerms',
+      asset,
+      terms: {
+        currency: terms.currency,
+        worth: worthOf(terms),
+        spendMin: BigInt(terms.spend_min),
+        from: BigInt(terms.from),
+        until: BigInt(terms.until),
+        redeemers: terms.redeemers,
+        fund: terms.fund,
+        reversible: BigInt(terms.reversible),
+        perHolder: terms.per_holder,
+        group: terms.group ?? '',
+      },
+    });
+  }
+  instructions.push({ type: 'AssetMint', asset, to: shop.account, amount: each * BigInt(count) });
+  if (firstLink === 0) return instructions;
+  const handout = { asset, until: voucher?.terms.until, each, count: firstLink, note: '' };
+  return [...instructions, ...handoutInstructions(shop, firstSerial('link'), handout)];
+}

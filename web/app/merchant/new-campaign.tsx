@@ -1,0 +1,274 @@
+// The form for a new campaign, beside a live preview of the customer's card, an example bill and the funding check.
+import { useState } from 'preact/hooks';
+import { errorCode, UserError } from '../shared/errors.ts';
+import { decimalText, money, parseAmount } from '../shared/format.ts';
+import { useAction } from '../shared/hooks.ts';
+import { defineMessages } from '../shared/i18n.ts';
+import { Button, Checkbox, ErrorNotice, Facts, Field, Form, Notice, Select } from '../shared/ui/index.ts';
+import type { VoucherInfo } from '../shared/voucher.ts';
+import { CustomerCard } from './customer-card.tsx';
+import type { Desk } from './desk.ts';
+import { discountOn, type Draft, type DraftField, inCurrentStyle, newDraft, planInstructions, readDraft } from './draft.ts';
+import { exposureOf, FundingNotice, fundingOf, hasPartners, isShort } from './funding.tsx';
+import { FULL_PRICE, rateText } from './inputs.ts';
+import { firstSerial, serialText } from './links.ts';
+import { apply } from './session.ts';
+import type { Template } from './templates.ts';
+
+const values = defineMessages(
+  { amount: 'Amount off', percent: 'At most', minimum: 'Amount off', card: 'Value of each card', points: 'Points for each customer' },
+  { amount: '面额', percent: '最高优惠', minimum: '减', card: '每张面值', points: '每人可领积分' },
+);
+
+const t = defineMessages(
+  {
+    rate: 'Discount',
+    rateSuffix: '% off',
+    rateHint: (off: string, paid: string) => `${off}% off: the customer pays ${paid}% of the bill.`,
+    minimum: 'Minimum spend',
+    optionalMinimum: 'Minimum spend (optional)',
+    count: 'How many to issue',
+    customers: 'For how many customers',
+    days: 'Valid for',
+    daysSuffix: 'days',
+    name: 'Name on the card',
+    currency: 'Currency',
+    shops: 'Where it can be used',
+    own: 'My own shop',
+    partners: 'Partner shops (optional)',
+    partnersHint: 'Their account numbers, separated by commas. You reimburse each discount that they give.',
+    more: 'More options',
+    firstLink: 'Customers who can claim the first share link',
+    firstLinkHint: 'The rest stays in stock for more links and printed codes. Enter 0 for no link.',
+    perHolder: 'Uses for each customer (optional)',
+    returnDays: 'Returns accepted for',
+    exclusive: 'Cannot be combined with other vouchers that have this option',
+    code: 'Campaign code',
+    preview: 'What your customer sees',
+    incomplete: 'Correct the marked fields to see the card.',
+    bill: 'Example bill',
+    discount: 'Discount',
+    pays: 'The customer pays',
+    belowMinimum: 'This bill is below the minimum spend.',
+    confirmDeep: (off: string) => `Yes, I mean to take ${off}% off`,
+    confirmShort: 'Create it anyway: I will pay money into the account',
+    needsConfirmation: 'Tick the box above to confirm, or change the campaign.',
+    permanent: 'The terms cannot be changed afterwards.',
+    noPartner: 'One of the partner shops has no account on this ledger. Check their account numbers.',
+    create: 'Create campaign',
+  },
+  {
+    rate: '折扣',
+    rateSuffix: '折',
+    rateHint: (off, paid) => `顾客支付原价的 ${paid}%，即优惠 ${off}%。`,
+    minimum: '满',
+    optionalMinimum: '使用门槛（选填）',
+    count: '发行数量',
+    customers: '可领取人数',
+    days: '有效期',
+    daysSuffix: '天',
+    name: '卡券名称',
+    currency: '币种',
+    shops: '适用门店',
+    own: '本店',
+    partners: '合作门店（选填）',
+    partnersHint: '填写对方账号，用逗号分隔。合作门店核销的优惠由本店补贴。',
+    more: '更多设置',
+    firstLink: '首个领取链接的份数',
+    firstLinkHint: '其余留作库存，可再生成链接或打印。填 0 则暂不生成链接。',
+    perHolder: '每人限用次数（选填）',
+    returnDays: '退货期限',
+    exclusive: '不可与同样勾选此项的券叠加使用',
+    code: '活动编号',
+    preview: '顾客看到的样子',
+    incomplete: '请先修改标红的内容，再查看预览。',
+    bill: '试算消费金额',
+    discount: '优惠',
+    pays: '顾客实付',
+    belowMinimum: '未达到使用门槛。',
+    confirmDeep: (off) => `确认无误，就是要减免 ${off}%`,
+    confirmShort: '仍然创建，我会尽快向账户充值',
+    needsConfirmation: '请勾选上方的确认项，或修改活动内容。',
+    permanent: '创建后，使用规则不能修改。',
+    noPartner: '有合作门店的账号不存在，请核对。',
+    create: '创建活动',
+  },
+);
+
+/** A deeper discount is more often a slip than a plan, so it needs a confirmation. */
+const DEEP_DISCOUNT = 5000;
+const ADVANCED: DraftField[] = ['firstLink', 'perHolder', 'returnDays', 'code'];
+
+function ExampleBill({ voucher, each }: { voucher: VoucherInfo; each: bigint }) {
+  const { currency, terms } = voucher;
+  const [typed, setTyped] = useState<string>();
+  const hundred = 100n * 10n ** BigInt(currency.decimals);
+  const text = typed ?? decimalText(BigInt(terms.spend_min) > hundred ? terms.spend_min : hundred, currency.decimals);
+  const bill = parseAmount(text, currency.decimals) ?? 0n;
+  const discount = discountOn(bill, terms, each);
+  return (
+    <div class="card stack example-bill">
+      <Field
+        label={t.bill}
+        inputMode="decimal"
+        suffix={currency.asset}
+        hint={bill < BigInt(terms.spend_min) ? t.belowMinimum : undefined}
+        value={text}
+        onValue={setTyped}
+        onKeyDown={(event: KeyboardEvent) => event.key === 'Enter' && event.preventDefault()}
+      />
+      <Facts
+        items={[
+          [t.discount, `−${money(discount, currency)}`],
+          [t.pays, <strong key="pays">{money(bill - discount, currency)}</strong>],
+        ]}
+      />
+    </div>
+  );
+}
+
+export function NewCampaign({ shop, portfolio: latest, refresh, go, template }: Desk & { template: Template }) {
+  const [since] = useState(Date.now);
+  const [typed, setDraft] = useState(() => newDraft(template, shop.prefix ?? '', latest));
+  const [confirmed, setConfirmed] = useState({ deep: false, short: false });
+  // While the campaign is being created, the portfolio may already contain it.
+  const [frozen, setFrozen] = useState<typeof latest>();
+  const portfolio = frozen ?? latest;
+  const draft = inCurrentStyle(typed);
+  const { plan, errors, suggestedName, defaultLink } = readDraft(draft, shop, portfolio);
+
+  const voucher = plan?.voucher;
+  const basisPoints = voucher?.terms.basis_points ?? 0;
+  const planned = plan && voucher ? exposureOf(voucher.terms, plan.each * BigInt(plan.count)) : 0n;
+  const funding = voucher && hasPartners(voucher.terms) ? fundingOf(portfolio, voucher.currency, planned) : undefined;
+  const isDeep = basisPoints > DEEP_DISCOUNT;
+  const isUnderfunded = funding !== undefined && isShort(funding);
+
+  const create = useAction(async () => {
+    if (!plan) {
+      document.querySelector<HTMLElement>('[aria-invalid=true]')?.focus();
+      return;
+    }
+    if ((isDeep && !confirmed.deep) || (isUnderfunded && !confirmed.short)) throw new UserError(t.needsConfirmation);
+    const home = `campaign/${plan.asset}`;
+    const route = plan.firstLink > 0 ? `${home}/link/${serialText(firstSerial('link'))}` : home;
+    setFrozen(portfolio);
+    try {
+      await apply(shop, { id: `create:${plan.asset}`, since, route, instructions: planInstructions(shop, plan) });
+    } catch (error) {
+      setFrozen(undefined);
+      throw errorCode(error) === 'no_account' ? new UserError(t.noPartner) : error;
+    }
+    await refresh();
+    go(route, { replace: true });
+  });
+
+  const change = (changes: Partial<Draft>): void => {
+    create.clear();
+    setConfirmed({ deep: confirmed.deep && changes.rate === undefined, short: confirmed.short });
+    setDraft((before) => ({ ...inCurrentStyle(before), ...changes }));
+  };
+  const bind = (name: DraftField) => ({
+    value: draft[name],
+    error: errors[name],
+    onValue: (text: string) => change({ [name]: text }),
+  });
+  const isPoints = template === 'points';
+  const amount = { inputMode: 'decimal', suffix: isPoints ? undefined : draft.currency } as const;
+  const off = rateText(basisPoints, 'percent');
+
+  return (
+    <Form onSubmit={() => create.run()}>
+      <div class="desk-columns">
+        <section class="card stack">
+          <div class="desk-pair">
+            {template === 'percent' && (
+              <Field
+                label={t.rate}
+                inputMode="decimal"
+                suffix={t.rateSuffix}
+                hint={voucher && t.rateHint(off, rateText(FULL_PRICE - basisPoints, 'percent'))}
+                {...bind('rate')}
+              />
+            )}
+            {template === 'minimum' && <Field label={t.minimum} {...amount} {...bind('minimum')} />}
+            <Field label={values[template]} {...amount} {...bind('value')} />
+            {(template === 'amount' || template === 'percent') && (
+              <Field label={t.optionalMinimum} {...amount} {...bind('minimum')} />
+            )}
+            <Field label={isPoints ? t.customers : t.count} inputMode="numeric" {...bind('count')} />
+            {!isPoints && <Field label={t.days} inputMode="numeric" suffix={t.daysSuffix} {...bind('days')} />}
+          </div>
+          <Field label={t.name} placeholder={suggestedName} {...bind('name')} />
+          {!isPoints && portfolio.currencies.length > 1 && (
+            <Select
+              label={t.currency}
+              value={draft.currency}
+              options={portfolio.currencies.map(({ asset }) => ({ value: asset, label: asset }))}
+              onValue={(currency) => change({ currency })}
+            />
+          )}
+          {errors.currency && <Notice tone="danger">{errors.currency}</Notice>}
+          {!isPoints && (
+            <>
+              <h2>{t.shops}</h2>
+              <Checkbox label={t.own} checked={draft.isOwnShop} onValue={(isOwnShop) => change({ isOwnShop })} />
+              <Field label={t.partners} hint={t.partnersHint} spellcheck={false} {...bind('partners')} />
+            </>
+          )}
+          <details ref={(details) => { if (details && ADVANCED.some((name) => errors[name])) details.open = true; }}>
+            <summary>{t.more}</summary>
+            <div class="stack">
+              <Field
+                label={t.firstLink}
+                hint={t.firstLinkHint}
+                inputMode="numeric"
+                placeholder={String(defaultLink)}
+                {...bind('firstLink')}
+              />
+              {!isPoints && (
+                <>
+                  <Field label={t.perHolder} inputMode="numeric" {...bind('perHolder')} />
+                  <Field label={t.returnDays} inputMode="numeric" suffix={t.daysSuffix} {...bind('returnDays')} />
+                  <Checkbox
+                    label={t.exclusive}
+                    checked={draft.isExclusive}
+                    onValue={(isExclusive) => change({ isExclusive })}
+                  />
+                </>
+              )}
+              <Field label={t.code} autocapitalize="characters" spellcheck={false} {...bind('code')} />
+            </div>
+          </details>
+        </section>
+        <section class="stack desk-preview" aria-label={t.preview}>
+          <h2>{t.preview}</h2>
+          {plan ? (
+            <CustomerCard name={plan.name} shop={shop.name} voucher={voucher} each={plan.each} />
+          ) : (
+            <Notice tone="warning">{t.incomplete}</Notice>
+          )}
+          {plan && voucher && <ExampleBill voucher={voucher} each={plan.each} />}
+          {voucher && <FundingNotice funding={funding} />}
+          {isDeep && (
+            <Checkbox
+              label={t.confirmDeep(off)}
+              checked={confirmed.deep}
+              onValue={(deep) => setConfirmed({ ...confirmed, deep })}
+            />
+          )}
+          {isUnderfunded && (
+            <Checkbox
+              label={t.confirmShort}
+              checked={confirmed.short}
+              onValue={(short) => setConfirmed({ ...confirmed, short })}
+            />
+          )}
+          <ErrorNotice error={create.error} />
+          <Button type="submit" kind="primary" block busy={create.busy}>{t.create}</Button>
+          {!isPoints && <p class="muted small center">{t.permanent}</p>}
+        </section>
+      </div>
+    </Form>
+  );
+}

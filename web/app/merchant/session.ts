@@ -1,0 +1,81 @@
+// The signed-in shop, and how the desk signs for it.
+import { type Instruction, parseAccount, type Signer } from '@syndic/sdk';
+import { isKeyRejected, type Reader } from '../cashier/takings.ts';
+import { UserError } from '../shared/errors.ts';
+import { defineMessages } from '../shared/i18n.ts';
+import { chainId, ledgerAs, ledgerNow } from '../shared/ledger.ts';
+import { submitNow } from '../shared/once.ts';
+import { deriveSecret, signerOf } from '../shared/secrets.ts';
+
+const t = defineMessages(
+  {
+    rejected: (account: string) =>
+      `This key has no access to ${account}. Check the account number, and use the shop’s own key file, `
+      + 'not the bank’s operator key. A staff key may have been revoked or have expired.',
+  },
+  {
+    rejected: (account) =>
+      `该密钥无权访问 ${account}。请核对账号，并使用店铺自己的密钥文件，而不是银行的操作员密钥。员工密钥可能已停用或已过期。`,
+  },
+);
+
+export interface Shop extends Reader {
+  name: string;
+  institution: string;
+  signer: Signer;
+  /** Whether the key can sign for the account alone. With any other key, the desk is read-only. */
+  isOwner: boolean;
+  /** The prefix of the asset codes that the bank allows this key to create, if it does. */
+  prefix?: string;
+  /** The prefix granted to any of the account's keys, which identifies the shop's points. */
+  pointsPrefix?: string;
+  accountsSponsored: number;
+  /** A secret that any device with the shop's key derives again, for this account on this chain. */
+  derive: (purpose: string, ...parts: (string | number)[]) => Uint8Array;
+}
+
+export async function openShop(account: string, seed: Uint8Array): Promise<Shop> {
+  const signer = await signerOf(seed);
+  const client = ledgerAs(account, signer);
+  const [{ label, keys, threshold }, { grant, accounts_sponsored }, chain] = await Promise.all([
+    client.get('/v1/accounts/{account}', { path: { account } }),
+    client.get('/v1/campaigns', { query: { account } }),
+    chainId(),
+  ]).catch((error: unknown) => {
+    throw isKeyRejected(error) ? new UserError(t.rejected(account)) : error;
+  });
+  const isGranted = grant?.key === signer.publicKey && Number(grant.until) > ledgerNow();
+  return {
+    account,
+    client,
+    signer,
+    name: label || account,
+    institution: parseAccount(account).institution,
+    isOwner: keys.some(({ key, weight }) => key === signer.publicKey && weight >= threshold),
+    prefix: isGranted ? grant.asset_prefix : undefined,
+    pointsPrefix: grant?.asset_prefix,
+    accountsSponsored: Number(accounts_sponsored),
+    derive: (purpose, ...parts) => deriveSecret(seed, purpose, chain, account, ...parts),
+  };
+}
+
+export interface Change {
+  /** Names the change by its content, so that a second tap or tab does not repeat it. */
+  id: string;
+  /** When the user began this change. The same change made earlier than that is a different one. */
+  since: number;
+  /** The screen that shows the result, if a reload interrupts the change. */
+  route: string;
+  instructions: Instruction[];
+}
+
+/** Signs a change with the shop's key, and throws unless the ledger applies it. */
+export async function apply(shop: Shop, { id, since, route, instructions }: Change): Promise<void> {
+  await submitNow({
+    scope: 'merchant',
+    id: `${shop.account}:${id}`,
+    since,
+    note: { route },
+    build: () => ({ instructions, signers: [shop.signer] }),
+  });
+}

@@ -1,0 +1,37 @@
+// The campaign templates, and the form values with which each starts.
+import { defineMessages } from '../shared/i18n.ts';
+
+export const TEMPLATES = ['amount', 'percent', 'minimum', 'card', 'points'] as const;
+export type Template = (typeof TEMPLATES)[number];
+
+export const TEMPLATE_ICONS = { amount: 'tag', percent: 'chart', minimum: 'shop', card: 'card', points: 'gift' } as const;
+
+export const templateNames = defineMessages(
+  { amount: 'Amount off', percent: 'Percentage off', minimum: 'Minimum spend', card: 'Gift card', points: 'Points' },
+  { amount: '代金券', percent: '折扣券', minimum: '满减券', card: '礼品卡', points: '积分' },
+);
+
+export const templateExamples = defineMessages(
+  {
+    amount: '5 off any bill',
+    percent: '20% off, up to a limit',
+    minimum: 'Spend 100, get 20 off',
+    card: 'A balance to use over several visits',
+    points: 'Collected, then spent at your till',
+  },
+  {
+    amount: '无门槛立减，如减 5',
+    percent: '按比例优惠，如 8 折',
+    minimum: '满额立减，如满 100 减 20',
+    card: '储值余额，可分次使用',
+    points: '顾客领取积分，到店兑换',
+  },
+);
+
+export const TEMPLATE_DEFAULTS: Record<Template, { value: string; minimum: string; days: string }> = {
+  amount: { value: '5', minimum: '', days: '30' },
+  percent: { value: '50', minimum: '', days: '30' },
+  minimum: { value: '20', minimum: '100', days: '30' },
+  card: { value: '50', minimum: '', days: '1095' },
+  points: { value: '100', minimum: '', days: '30' },
+};

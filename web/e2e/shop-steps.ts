@@ -1,0 +1,69 @@
+// Steps that the tests of the till and the merchant desk share.
+import assert from 'node:assert/strict';
+import { generateSigner, grantRestrictedKey, type LocalSigner, type Permission, toHex } from '@syndic/sdk';
+import type { Page } from 'playwright-core';
+import { checkScreen, type Device, eventually, type Holder, type Open, type OpenOptions, send } from './harness/index.ts';
+
+export const SUBMISSIONS = /\/v1\/transactions(\?|$)/;
+
+export const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
+export const press = (page: Page, name: string | RegExp): Promise<void> => button(page, name).last().click();
+export const fill = (page: Page, label: string, text: string): Promise<void> =>
+  page.getByLabel(label, { exact: true }).fill(text);
+
+/** Waits until the open dialog, or else the page, shows all the texts. White space does not count. */
+export async function shows(page: Page, ...texts: (string | RegExp)[]): Promise<void> {
+  await eventually(async () => {
+    const shown = await page.evaluate(() =>
+      (document.querySelector<HTMLElement>('dialog[open]') ?? document.body).innerText.replace(/\s+/g, ' '),
+    );
+    for (const text of texts) {
+      assert.ok(typeof text === 'string' ? shown.includes(text) : text.test(shown), `no ${String(text)} in: ${shown}`);
+    }
+  }, Number(process.env.SYNDIC_TIMEOUT ?? 60_000));
+}
+
+/** Checks a screen. When screenshots are taken, also checks it in the other language, and in the dark on a desktop. */
+export async function review(page: Page, name: string): Promise<void> {
+  await checkScreen(page, name);
+  const size = page.viewportSize();
+  if (!process.env.SYNDIC_SCREENSHOTS || !size) return;
+  const switchLanguage = () => page.locator('.language-switch').dispatchEvent('click');
+  await switchLanguage();
+  await checkScreen(page, `${name}-translated`);
+  await switchLanguage();
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await page.setViewportSize({ width: 1280, height: 800 });
+  await checkScreen(page, `${name}-desktop-dark`);
+  await page.emulateMedia({ colorScheme: 'light' });
+  await page.setViewportSize(size);
+}
+
+interface TillKeyOptions {
+  permissions?: Permission[];
+  until?: number;
+  /** An existing key, whose terms are replaced. */
+  key?: LocalSigner;
+}
+
+/** Grants a till key as the desk would, and returns it with the path of its pairing link. */
+export async function newTillKey(shop: Holder, options: TillKeyOptions = {}): Promise<{ key: LocalSigner; link: string }> {
+  const { permissions = ['Read', 'Request', 'Redeem', 'Reverse'], until = Date.now() + 30 * 86_400_000 } = options;
+  const key = options.key ?? (await generateSigner());
+  const terms = { owner: shop.account, key: key.publicKey, permissions, until: BigInt(until), label: 'Front counter' };
+  await send([grantRestrictedKey(terms)], [shop.signer]);
+  return { key, link: `cashier#pair=${shop.account}.${toHex(key.seed)}` };
+}
+
+export async function openTill(open: Open, shop: Holder, options?: OpenOptions): Promise<Device> {
+  const device = await open((await newTillKey(shop)).link, options);
+  await device.page.locator('[name=total]').waitFor();
+  return device;
+}
+
+/** Types a code, after the bill total if there is one, and presses Enter. */
+export async function enterCode(page: Page, code: string, total?: string): Promise<void> {
+  if (total !== undefined) await page.locator('[name=total]').fill(total);
+  await page.locator('[name=code]').fill(code);
+  await page.keyboard.press('Enter');
+}
