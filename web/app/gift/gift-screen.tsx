@@ -1,0 +1,150 @@
+import { normalizeAccount } from '@syndic/sdk';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { dateTime, money } from '../shared/format.ts';
+import { type Action, useAction } from '../shared/hooks.ts';
+import { giftUrl } from '../shared/ledger.ts';
+import { Button, ErrorNotice, Field, Form, Icon, Notice, RedPacket, Sheet, Text, VoucherCard } from '../shared/ui/index.ts';
+import { ShareButtons } from '../shared/ui/share.tsx';
+import { Claims } from './claims.tsx';
+import { claim, type GiftView, loadGift } from './gift.ts';
+import { t } from './messages.ts';
+
+type Claiming = Action<[typedAccount?: string]>;
+
+const canUseWallet = ({ gift, accounts }: GiftView): boolean => accounts.length > 0 || gift.accounts_sponsored > 0;
+
+function Voucher({ view: { gift, voucher, share, state } }: { view: GiftView }) {
+  if (!voucher) return null;
+  const equalShare = gift.is_random && gift.shares > 1 ? undefined : BigInt(gift.amount) / BigInt(gift.shares);
+  const units = share?.amount ?? equalShare;
+  const stamps: Partial<Record<string, string>> = { paused: t.pausedStamp, empty: t.emptyStamp, over: t.overStamp };
+  return (
+    <>
+      <div class="gift-sender">
+        <span class="gift-avatar"><Icon name="gift" /></span>
+        <div>
+          <p class="muted">{t.fromBefore}<strong><Text>{gift.from_label || gift.from}</Text></strong>{t.fromAfter}</p>
+          {gift.note && <p class="gift-note"><Text>{gift.note}</Text></p>}
+        </div>
+      </div>
+      <VoucherCard voucher={voucher} quantity={units} balance={units} stamp={stamps[state]} />
+    </>
+  );
+}
+
+function Packet({ view, claiming }: { view: GiftView; claiming: Claiming }) {
+  const { gift, share, state } = view;
+  const canOpen = state === 'open' && canUseWallet(view);
+  const amount = share?.amount ?? (gift.shares === 1 ? gift.amount : undefined);
+  return (
+    <RedPacket from={gift.from_label || gift.from} greeting={gift.note}>
+      {canOpen && (
+        <button type="button" class="gift-seal" aria-disabled={claiming.busy} onClick={() => claiming.run()}>{t.open}</button>
+      )}
+      {amount !== undefined && <p class="amount">{money(amount, gift)}</p>}
+      <p><Text>{gift.asset_name}</Text>{gift.is_random && gift.shares > 1 && !share && ` · ${t.lucky}`}</p>
+    </RedPacket>
+  );
+}
+
+function OtherAccount({ claiming, onClose }: { claiming: Claiming; onClose: () => void }) {
+  const [account, setAccount] = useState('');
+  return (
+    <Sheet title={t.otherAccount} onClose={onClose}>
+      <Form onSubmit={() => claiming.run(account)}>
+        <Field
+          label={t.account}
+          placeholder={t.accountHint}
+          hint={t.checkAccount}
+          value={account}
+          onValue={setAccount}
+          autocapitalize="characters"
+        />
+        <ErrorNotice error={claiming.error} />
+        <Button type="submit" busy={claiming.busy}>{t.claimInto}</Button>
+      </Form>
+    </Sheet>
+  );
+}
+
+function Offer({ view, claiming }: { view: GiftView; claiming: Claiming }) {
+  const { gift, voucher, accounts: [account] } = view;
+  const [isTyping, setTyping] = useState(false);
+  const toggle = (): void => {
+    claiming.clear();
+    setTyping(!isTyping);
+  };
+  return (
+    <>
+      {!isTyping && <ErrorNotice error={claiming.error} />}
+      {!canUseWallet(view) && <Notice>{t.notSponsored}</Notice>}
+      {voucher && canUseWallet(view) && (
+        <Button class="gift-claim" block busy={claiming.busy} onClick={() => claiming.run()}>{t.claim}</Button>
+      )}
+      <div class="muted small center">
+        <p>{gift.shares > 1 && `${t.left(gift.shares_left, gift.shares)} · `}{t.claimBy(dateTime(gift.until))}</p>
+        {canUseWallet(view) && <p>{account ? t.intoWallet(account) : t.intoNew}</p>}
+      </div>
+      <Button kind={canUseWallet(view) ? 'quiet' : 'primary'} onClick={toggle}>{t.otherAccount}</Button>
+      {isTyping && <OtherAccount claiming={claiming} onClose={toggle} />}
+    </>
+  );
+}
+
+function Received({ view: { gift, voucher, accounts }, account }: { view: GiftView; account: string }) {
+  const heading = useRef<HTMLHeadingElement>(null);
+  // The button that had the focus is gone.
+  useLayoutEffect(() => heading.current?.focus(), []);
+  const isInWallet = accounts.includes(account);
+  return (
+    <section class="card stack center">
+      <h2 ref={heading} class="gift-received" tabIndex={-1}>
+        <Icon name="check" />
+        {isInWallet ? t.inWallet : t.inAccount(account)}
+      </h2>
+      {isInWallet && (
+        <>
+          <a class="button button-primary" href={voucher ? `wallet#/card/${gift.asset}` : 'wallet'}>
+            {voucher ? t.useIt : t.openWallet}
+          </a>
+          <p class="muted small">{t.backup} <a href="wallet#/backup">{t.backupLink}</a></p>
+        </>
+      )}
+    </section>
+  );
+}
+
+export function GiftScreen(props: { secret: Uint8Array; view: GiftView; reload: () => void }) {
+  const { secret, reload } = props;
+  // The button stays busy until the claimed share can be shown.
+  const [claimed, setClaimed] = useState<GiftView | null>(null);
+  const view = props.view.share ? props.view : (claimed ?? props.view);
+  const { gift, state, share } = view;
+  const claiming: Claiming = useAction(async (typed?: string) => {
+    try {
+      await claim(secret, gift, typed === undefined ? undefined : normalizeAccount(typed));
+      const after = await loadGift(secret);
+      if (after?.share) setClaimed(after);
+    } finally {
+      reload();
+    }
+  });
+  return (
+    <>
+      {view.voucher ? <Voucher view={view} /> : <Packet view={view} claiming={claiming} />}
+      {state === 'open' && <Offer view={view} claiming={claiming} />}
+      {share && <Received view={view} account={share.by} />}
+      {state === 'own' && <Notice>{t.own}</Notice>}
+      {state === 'paused' && <Notice tone="warning">{t.paused}</Notice>}
+      {state === 'empty' && <Notice tone="warning">{t.empty(gift.shares)}</Notice>}
+      {state === 'over' && <Notice tone="warning">{t.over}</Notice>}
+      {(state === 'open' || state === 'own' || state === 'paused') && (
+        <div class="gift-forward stack">
+          {state === 'open' && <p class="muted small center">{t.forward}</p>}
+          <ShareButtons url={giftUrl(secret)} title={view.voucher?.name ?? t.title} text={gift.note} />
+        </div>
+      )}
+      {gift.claimed.length > 0 && (gift.shares > 1 || !share) && <Claims view={view} />}
+    </>
+  );
+}

@@ -1,0 +1,63 @@
+import { useState } from 'preact/hooks';
+import { useLoad } from '../shared/hooks.ts';
+import { type LinkFault, readGiftLink } from '../shared/links.ts';
+import { mount } from '../shared/mount.tsx';
+import { toHex } from '../shared/secrets.ts';
+import { Button, Empty, Field, Form, Loaded, Page } from '../shared/ui/index.ts';
+import { GiftScreen } from './gift-screen.tsx';
+import { loadGift } from './gift.ts';
+import { useGiftLink } from './link.ts';
+import { t } from './messages.ts';
+import './gift.css';
+
+const REFRESH_INTERVAL = 4000;
+
+const faultText = ({ fault, length }: LinkFault): string =>
+  fault === 'short' || fault === 'long' ? t[fault](length) : t[fault];
+
+function BadLink({ title, reason, onLink }: { title: string; reason: string; onLink: (link: string) => void }) {
+  const [pasted, setPasted] = useState('');
+  return (
+    <>
+      <div role="alert">
+        <Empty icon="link" title={title}>{reason}</Empty>
+      </div>
+      <Form class="card" onSubmit={() => onLink(pasted)}>
+        <Field label={t.paste} multiline value={pasted} onValue={setPasted} />
+        <Button type="submit" disabled={!pasted.trim()}>{t.openLink}</Button>
+      </Form>
+    </>
+  );
+}
+
+function Gift({ secret, onLink }: { secret: Uint8Array; onLink: (link: string) => void }) {
+  const load = useLoad(() => loadGift(secret), [], { every: REFRESH_INTERVAL });
+  return (
+    <Loaded of={load}>
+      {(view) =>
+        view ? (
+          <GiftScreen secret={secret} view={view} reload={load.reload} />
+        ) : (
+          <BadLink title={t.notFound} reason={t.notFoundWhy} onLink={onLink} />
+        )
+      }
+    </Loaded>
+  );
+}
+
+function App() {
+  const [link, open] = useGiftLink();
+  const read = readGiftLink(link);
+  return (
+    <Page title={t.title}>
+      {'secret' in read ? (
+        // Another link gets a new component, so nothing of the previous gift remains.
+        <Gift key={toHex(read.secret)} secret={read.secret} onLink={open} />
+      ) : (
+        <BadLink title={t.brokenLink} reason={faultText(read)} onLink={open} />
+      )}
+    </Page>
+  );
+}
+
+mount(App, () => t.title);

@@ -1,0 +1,90 @@
+import { language, locale } from './i18n.ts';
+
+/** An integer as the API or the codec gives it. */
+export type Whole = bigint | string | number;
+
+/** What is needed to show an amount of an asset. */
+export interface Unit {
+  asset: string;
+  decimals: number;
+  name?: string;
+}
+
+const AMOUNT_MAX = 2n ** 64n - 1n;
+
+export function decimalText(units: Whole, decimals: number): string {
+  const value = BigInt(units);
+  const digits = (value < 0n ? -value : value).toString().padStart(decimals + 1, '0');
+  const point = digits.length - decimals;
+  return `${value < 0n ? '-' : ''}${digits.slice(0, point)}${decimals > 0 ? '.' : ''}${digits.slice(point)}`;
+}
+
+const currencyNames = new Intl.DisplayNames('en', { type: 'currency' });
+const isCurrency = (asset: string): boolean => /^[A-Z]{3}$/.test(asset) && currencyNames.of(asset) !== asset;
+
+const numberFormats = new Map<string, Intl.NumberFormat>();
+
+function numberFormat(options: Intl.NumberFormatOptions): Intl.NumberFormat {
+  const key = locale() + JSON.stringify(options);
+  const format = numberFormats.get(key) ?? new Intl.NumberFormat(locale(), options);
+  numberFormats.set(key, format);
+  return format;
+}
+
+/** Formats an amount exactly. With `trim`, a whole amount has no decimals, as on a price tag. */
+export function money(units: Whole, { asset, decimals }: Unit, { trim = false } = {}): string {
+  const [whole = '0', digits = ''] = decimalText(units, decimals).split('.');
+  const fraction = trim && /^0*$/.test(digits) ? '' : digits;
+  const places = fraction ? 1 : 0;
+  const style = isCurrency(asset) ? ({ style: 'currency', currency: asset } as const) : undefined;
+  // Older browsers convert decimal strings to floats, so Intl gets only the whole part.
+  const text = numberFormat({ ...style, minimumFractionDigits: places, maximumFractionDigits: places })
+    .formatToParts(whole === '-0' ? -0 : BigInt(whole))
+    .map((part) => (part.type === 'fraction' ? fraction : part.value))
+    .join('');
+  return style ? text : `${text} ${asset}`;
+}
+
+/** Reads a typed amount. A comma is a decimal mark, unless it could be a thousands separator. */
+export function parseAmount(text: string, decimals: number): bigint | undefined {
+  const typed = text.normalize('NFKC').replace('。', '.').trim();
+  const match = /^(?=.*\d)(\d*)(?:(?!,\d{3}$)[.,](\d*))?$/.exec(typed);
+  const [, whole = '', fraction = ''] = match ?? [];
+  if (!match || fraction.length > decimals) return undefined;
+  const units = BigInt(whole + fraction.padEnd(decimals, '0'));
+  return units <= AMOUNT_MAX ? units : undefined;
+}
+
+export const count = (value: Whole): string => numberFormat({}).format(BigInt(value));
+
+/** The last time that a `Date` can hold. Deadlines on the ledger can be later. */
+const TIME_MAX = 8.64e15;
+
+const timeText = (milliseconds: Whole, options: Intl.DateTimeFormatOptions): string =>
+  new Date(Math.min(Number(milliseconds), TIME_MAX)).toLocaleString(locale(), options);
+
+export const dateTime = (milliseconds: Whole): string =>
+  timeText(milliseconds, { dateStyle: 'medium', timeStyle: 'short' });
+export const date = (milliseconds: Whole): string => timeText(milliseconds, { dateStyle: 'medium' });
+export const time = (milliseconds: Whole): string => timeText(milliseconds, { timeStyle: 'short' });
+
+const SPANS = [
+  ['day', 86_400_000],
+  ['hour', 3_600_000],
+  ['minute', 60_000],
+] as const;
+
+/** For example "in 3 days" or "5 minutes ago". */
+export function relativeTime(milliseconds: Whole, now: number = Date.now()): string {
+  const distance = Number(milliseconds) - now;
+  const [unit, span] = SPANS.find(([, length]) => Math.abs(distance) >= length) ?? (['second', 1000] as const);
+  return new Intl.RelativeTimeFormat(locale()).format(Math.round(distance / span), unit);
+}
+
+const trimmed = (units: number, decimals: number): string => decimalText(units, decimals).replace(/\.?0*$/, '');
+
+/** English names the share that is taken off. Chinese names the tenths that are paid: 20% off is 8折. */
+export function percentOff(basisPoints: number): string {
+  if (language() === 'en') return `${trimmed(basisPoints, 2)}% off`;
+  return basisPoints >= 10_000 ? '免单' : `${trimmed(10_000 - basisPoints, 3)}折`;
+}

@@ -1,0 +1,77 @@
+// The connection to the node that served the page.
+import { Client, type Signer, toHex } from '@syndic/sdk';
+import type { Unit } from './format.ts';
+import { Observable } from './observable.ts';
+
+/** The listener may be under a path prefix. */
+const nodeUrl = new URL('.', location.href).href.replace(/\/$/, '');
+
+export const isConnected = new Observable(true);
+
+const watchedFetch: typeof fetch = async (input, init) => {
+  try {
+    const response = await fetch(input, init);
+    // These come from a proxy that cannot reach the node.
+    isConnected.set(response.status !== 502 && response.status !== 504);
+    return response;
+  } catch (error) {
+    if (error instanceof TypeError) isConnected.set(false);
+    throw error;
+  }
+};
+
+export const ledger = new Client({ nodes: [nodeUrl], fetch: watchedFetch });
+
+export const ledgerAs = (account: string, signer: Signer): Client => ledger.readAs(account, signer);
+
+export const ledgerWithToken = (token: string): Client => new Client({ nodes: [nodeUrl], token, fetch: watchedFetch });
+
+/** Notices a lost connection at once, and its return even if the page makes no request. */
+export function watchConnection(): void {
+  const probe = (): void => {
+    if (!isConnected.value) watchedFetch(`${nodeUrl}/v1/status`).catch(() => undefined);
+  };
+  addEventListener('offline', () => isConnected.set(false));
+  addEventListener('online', probe);
+  setInterval(probe, 2000);
+}
+
+/** Remembers successful results by key. */
+export function cached<T>(cache: Map<string, Promise<T>>, key: string, load: () => Promise<T>): Promise<T> {
+  const known = cache.get(key);
+  if (known) return known;
+  const loading = load();
+  cache.set(key, loading);
+  loading.catch(() => cache.delete(key));
+  return loading;
+}
+
+const chains = new Map<string, Promise<string>>();
+let publicUrl = nodeUrl;
+let clockOffset = 0;
+
+export const chainId = (): Promise<string> =>
+  cached(chains, nodeUrl, async () => {
+    const status = await ledger.status();
+    publicUrl = status.public_url?.replace(/\/$/, '') ?? nodeUrl;
+    clockOffset = Number(status.node_time) - Date.now();
+    return status.chain;
+  });
+
+/** The time by the node's clock. A phone's own clock can be minutes off. */
+export const ledgerNow = (): number => Date.now() + clockOffset;
+
+const units = new Map<string, Promise<Unit>>();
+
+export const unitOf = (asset: string, client: Client = ledger): Promise<Unit> =>
+  cached(units, asset, async () => {
+    const { decimals, name } = await client.get('/v1/assets/{asset}', { path: { asset } });
+    return { asset, decimals, name };
+  });
+
+/** A link for another device: it leads to the public listener, if the node has one. Use relative links otherwise. */
+export function pageUrl(page: 'gift' | 'wallet' | 'cashier' | 'merchant' | 'explorer', fragment?: string): string {
+  return `${publicUrl}/${page === 'explorer' ? '' : page}${fragment ? `#${fragment}` : ''}`;
+}
+
+export const giftUrl = (secret: Uint8Array): string => pageUrl('gift', toHex(secret));

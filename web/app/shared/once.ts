@@ -1,0 +1,200 @@
+// Submits each intent once. The signed transaction is stored before it is sent, and the ledger executes the same bytes
+// only once, so sending them again after a reload, from another tab or after a lost answer is always safe.
+import { type Api, type Instruction, ProblemError, type Signed, type Signer } from '@syndic/sdk';
+import { CodedError, RefusalError, UserError } from './errors.ts';
+import { defineMessages } from './i18n.ts';
+import { chainId, ledger, ledgerNow } from './ledger.ts';
+import { legacyTransaction } from './legacy-submission.ts';
+import type { Refusal } from './refusals.ts';
+import { store, withLock } from './store.ts';
+
+const t = defineMessages(
+  { unknown: 'It is no longer possible to tell whether this went through. Check the history before you try again.' },
+  { unknown: '暂时无法确认该操作是否成功，请先查看账单再重试。' },
+);
+
+export interface Draft {
+  instructions: Instruction[];
+  signers: Signer[];
+}
+
+export interface Submission<Note = unknown> {
+  /** The page. */
+  scope: string;
+  /** Names the intent by its content, so that the same intent has the same id in every tab. */
+  id: string;
+  /** When the user began to confirm. The same intent that was applied later than this is not repeated. */
+  since?: number;
+  /** JSON that the result screen needs after a reload. */
+  note?: Note;
+  build: () => Draft | Promise<Draft>;
+}
+
+export interface Outcome<Note = unknown> {
+  scope: string;
+  id: string;
+  note: Note;
+  transaction: string;
+  /** Whether this is the outcome of a transaction that was signed by an earlier call. */
+  isRepeat: boolean;
+  state: 'applied' | 'refused' | 'unknown';
+  status?: Api['TransactionStatus'];
+  error?: unknown;
+}
+
+type Result =
+  | { state: 'applied'; status: Api['TransactionStatus'] }
+  | { state: 'refused'; refusal: Refusal }
+  | { state: 'failed'; code: string }
+  | { state: 'unknown' };
+
+interface Entry {
+  id: string;
+  note: unknown;
+  signed: Signed;
+  /** How many times a tab has begun to send it. */
+  senders: number;
+  result?: Result;
+  finishedAt?: number;
+  isAcknowledged?: boolean;
+}
+
+/** A short validity bounds how long the outcome of a transaction that never arrived stays open. */
+const VALID_FOR = 90_000;
+/** Every node remembers a transaction for at least this long. */
+const NODE_MEMORY = 3 * 3_600_000;
+const KEEP_ACKNOWLEDGED = 24 * 3_600_000;
+
+const prefixOf = async (scope: string): Promise<string> => `once.${await chainId()}.${scope}.`;
+const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 1000));
+
+/** Whether an entry answers a new call for its id, so that nothing may be signed. */
+function answers(entry: Entry | undefined, since: number): entry is Entry {
+  if (!entry) return false;
+  if (!entry.result) return true;
+  const mayHavePaid = entry.result.state === 'applied' || entry.result.state === 'unknown';
+  return mayHavePaid && (!entry.isAcknowledged || (entry.finishedAt ?? 0) >= since);
+}
+
+/** Edits the stored entry, unless another transaction has taken its place. */
+async function edit(key: string, entry: Entry, change: (stored: Entry) => Entry): Promise<Entry> {
+  const isSame = (stored: Entry | undefined): stored is Entry => stored?.signed.id === entry.signed.id;
+  const stored = await store.update<Entry | undefined>(key, (old) => (isSame(old) ? change(old) : old));
+  return isSame(stored) ? stored : change(entry);
+}
+
+/** One round of sending. A result that is not final holds only if no other copy of the transaction was sent. */
+async function attempt(signed: Signed, isFirst: boolean): Promise<{ result?: Result; isFinal?: boolean }> {
+  try {
+    const outcome = await (isFirst ? ledger.submit(signed) : ledger.resubmit(signed));
+    switch (outcome.state) {
+      case 'applied':
+        return { result: { state: 'applied', status: outcome.status }, isFinal: true };
+      case 'refused':
+        return { result: { state: 'refused', refusal: outcome.refusal }, isFinal: outcome.isFinal };
+      case 'expired':
+        return { result: { state: 'failed', code: 'expired' }, isFinal: true };
+      case 'unknown':
+        break;
+    }
+  } catch (error) {
+    if (isFirst && error instanceof ProblemError) return { result: { state: 'failed', code: error.code } };
+  }
+  const isForgotten = ledgerNow() > signed.validUntil + NODE_MEMORY && (await ledger.status().then(Boolean, () => false));
+  return isForgotten ? { result: { state: 'unknown' }, isFinal: true } : {};
+}
+
+/** Sends the transaction until it has a result. The lock only saves requests; `senders` keeps this safe without it. */
+function settle(key: string, pending: Entry): Promise<Entry> {
+  return withLock(key, async () => {
+    let entry = await edit(key, pending, (stored) => ({ ...stored, senders: stored.senders + 1 }));
+    for (let isFirst = entry.senders === 1; !entry.result; isFirst = false) {
+      const { result, isFinal } = await attempt(entry.signed, isFirst);
+      const finish = (stored: Entry): Entry =>
+        result && !stored.result && (isFinal || (isFirst && stored.senders === 1))
+          ? { ...stored, result, finishedAt: Date.now() }
+          : stored;
+      // If the result cannot be stored, the next visit asks for it again.
+      entry = await edit(key, entry, finish).catch(() => (isFinal ? finish(entry) : entry));
+      if (!entry.result) await pause();
+    }
+    return entry;
+  });
+}
+
+/** What this tab is sending, by transaction id. */
+const settling = new Map<string, Promise<Entry>>();
+
+async function outcomeOf<Note>(scope: string, key: string, entry: Entry, isRepeat: boolean): Promise<Outcome<Note>> {
+  const transaction = entry.signed.id;
+  let { result } = entry;
+  if (!result) {
+    const running = settling.get(transaction) ?? settle(key, entry).finally(() => settling.delete(transaction));
+    settling.set(transaction, running);
+    ({ result } = await running);
+  }
+  const known = { scope, id: entry.id, note: entry.note as Note, transaction, isRepeat };
+  switch (result?.state) {
+    case 'applied':
+      return { ...known, state: 'applied', status: result.status };
+    case 'refused':
+      return { ...known, state: 'refused', error: new RefusalError(result.refusal) };
+    case 'failed':
+      return { ...known, state: 'refused', error: new CodedError(result.code) };
+    default:
+      return { ...known, state: 'unknown', error: new UserError(t.unknown) };
+  }
+}
+
+/** Signs the intent unless it is already pending or done, and waits for its outcome. Rejects only if nothing was sent. */
+export async function submitOnce<Note = unknown>(submission: Submission<Note>): Promise<Outcome<Note>> {
+  const { scope, id, note, since = Date.now() } = submission;
+  const key = (await prefixOf(scope)) + id;
+  const earlier = await store.get<Entry>(key);
+  if (answers(earlier, since)) return outcomeOf(scope, key, earlier, true);
+  const { instructions, signers } = await submission.build();
+  const signed = await ledger.sign(instructions, signers, { validFor: VALID_FOR });
+  // If another call has stored its transaction in the meantime, this one is dropped without ever being sent.
+  const entry = await store.update<Entry>(key, (old) => (answers(old, since) ? old : { id, note, signed, senders: 0 }));
+  return outcomeOf(scope, key, entry, entry.signed.id !== signed.id);
+}
+
+/** Records that the user has seen the result. The same intent can then be submitted again. */
+export async function acknowledge(scope: string, id: string): Promise<void> {
+  await store.update<Entry | undefined>((await prefixOf(scope)) + id, (entry) =>
+    entry?.result ? { ...entry, isAcknowledged: true } : entry,
+  );
+}
+
+/** Submits an action that has no result screen. Throws unless it was applied. */
+export async function submitNow(submission: Submission): Promise<Api['TransactionStatus']> {
+  const { status, error } = await submitOnce(submission);
+  await acknowledge(submission.scope, submission.id);
+  if (!status) throw error;
+  return status;
+}
+
+export interface Unfinished<Note = unknown> {
+  id: string;
+  note: Note;
+  outcome: Promise<Outcome<Note>>;
+}
+
+/** Resumes every submission of a page whose result the user has not seen. */
+export async function unfinished<Note = unknown>(scope: string): Promise<Unfinished<Note>[]> {
+  const prefix = await prefixOf(scope);
+  const legacy = legacyTransaction(scope, await chainId());
+  if (legacy) {
+    await store.set(`${prefix}legacy`, { id: 'legacy', note: undefined, signed: legacy.signed, senders: 1 });
+    legacy.remove();
+  }
+  const found: Unfinished<Note>[] = [];
+  const isStale = (entry?: Entry): boolean =>
+    entry?.isAcknowledged === true && (entry.finishedAt ?? 0) < Date.now() - KEEP_ACKNOWLEDGED;
+  for (const [key, entry] of await store.entries<Entry>(prefix)) {
+    if (isStale(entry)) await store.update<Entry | undefined>(key, (old) => (isStale(old) ? undefined : old));
+    if (entry.isAcknowledged) continue;
+    found.push({ id: entry.id, note: entry.note as Note, outcome: outcomeOf(scope, key, entry, true) });
+  }
+  return found;
+}

@@ -1,0 +1,81 @@
+import type { ComponentChildren } from 'preact';
+import { useLayoutEffect, useState } from 'preact/hooks';
+import { errorText } from '../errors.ts';
+import { type Load, useObservable } from '../hooks.ts';
+import { common, defineMessages } from '../i18n.ts';
+import { isConnected } from '../ledger.ts';
+import { Observable } from '../observable.ts';
+import { Button } from './button.tsx';
+import type { Tone } from './content.tsx';
+import { Icon } from './icon.tsx';
+
+const t = defineMessages({ offline: 'Connection lost. Reconnecting…' }, { offline: '网络已断开，正在重新连接…' });
+
+const ICONS = { info: 'info', success: 'check', warning: 'alert', danger: 'alert' } as const;
+
+export function Notice({ tone = 'info', children }: { tone?: Tone; children: ComponentChildren }) {
+  return (
+    <div class={`notice tone-${tone}`} role={tone === 'danger' ? 'alert' : 'status'}>
+      <Icon name={ICONS[tone]} />
+      <div>{children}</div>
+    </div>
+  );
+}
+
+/** Shows nothing if there is no error. */
+export function ErrorNotice({ error, onRetry }: { error: unknown; onRetry?: () => void }) {
+  if (!error) return null;
+  return (
+    <Notice tone="danger">
+      <p>{errorText(error)}</p>
+      {onRetry && <Button kind="secondary" small onClick={() => onRetry()}>{common.retry}</Button>}
+    </Notice>
+  );
+}
+
+export function Loading() {
+  return (
+    <div class="loading" role="status">
+      <span class="spinner" />
+      {common.loading}
+    </div>
+  );
+}
+
+export function Loaded<T>({ of, children }: { of: Load<T>; children: (data: T) => ComponentChildren }) {
+  if (of.loading) return <Loading />;
+  return (
+    <>
+      <ErrorNotice error={of.error} onRetry={of.reload} />
+      {(of.data !== undefined || !of.error) && children(of.data as T)}
+    </>
+  );
+}
+
+const toastText = new Observable('');
+let toastTimer: ReturnType<typeof setTimeout> | undefined;
+
+export function toast(text: string): void {
+  toastText.set(text);
+  clearTimeout(toastTimer);
+  toastTimer = setTimeout(() => toastText.set(''), 4000);
+}
+
+/** A modal dialog covers the page, so the page and each dialog are hosts, and the newest host shows the messages. */
+const hosts = new Observable<object[]>([]);
+
+/** The offline banner and the toast. */
+export function Messages() {
+  const [host] = useState({});
+  useLayoutEffect(() => {
+    hosts.set([host, ...hosts.value]);
+    return () => hosts.set(hosts.value.filter((other) => other !== host));
+  }, [host]);
+  const [[top], connected, text] = [useObservable(hosts), useObservable(isConnected), useObservable(toastText)];
+  return (
+    <div class="messages no-print" aria-live="polite">
+      {top === host && !connected && <div class="offline-banner">{t.offline}</div>}
+      {top === host && text && <div class="toast">{text}</div>}
+    </div>
+  );
+}

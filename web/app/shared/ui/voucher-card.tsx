@@ -1,0 +1,91 @@
+import type { ComponentChildren } from 'preact';
+import { count, type Whole } from '../format.ts';
+import { defineMessages } from '../i18n.ts';
+import { isExpired, voucherConditions, type VoucherInfo, voucherKind, voucherValidity, voucherValue } from '../voucher.ts';
+import { classes } from './button.tsx';
+import { Text } from './content.tsx';
+import { Icon } from './icon.tsx';
+
+const t = defineMessages(
+  { shops: 'Use at', more: (others: number) => ` and ${others} more`, separator: ', ', expired: 'Expired' },
+  { shops: '适用门店', more: (others) => ` 及其他${others}家门店`, separator: '、', expired: '已过期' },
+);
+
+const COLOURS = 6;
+
+/** A voucher has the same colour on every page. */
+const colourOf = (asset: string): number => [...asset].reduce((sum, letter) => sum + letter.charCodeAt(0), 0) % COLOURS;
+
+function Shops({ shops, most }: { shops: VoucherInfo['shops']; most: number }) {
+  return (
+    <>
+      {shops.slice(0, most).map(({ account, label }, index) => (
+        <span key={account}>
+          {index > 0 && t.separator}
+          <Text>{label || account}</Text>
+        </span>
+      ))}
+      {shops.length > most && t.more(shops.length - most)}
+    </>
+  );
+}
+
+interface VoucherCardProps {
+  voucher: VoucherInfo;
+  /** How many vouchers the card stands for. */
+  quantity?: Whole;
+  /** The balance of a gift card, in minor units. */
+  balance?: Whole;
+  /** Shows only the main condition and the first shop, for lists. */
+  compact?: boolean;
+  /** Greys the card out, with a word such as "Used". */
+  stamp?: string;
+  onClick?: () => void;
+  children?: ComponentChildren;
+}
+
+export function VoucherCard({ voucher, quantity, balance, compact, stamp, onClick, children }: VoucherCardProps) {
+  const [mainCondition, ...conditions] = voucherConditions(voucher);
+  const mark = stamp ?? (isExpired(voucher) ? t.expired : undefined);
+  const isSeveral = voucher.terms.worth !== undefined && quantity !== undefined && BigInt(quantity) > 1n;
+  const name = <Text>{voucher.name}</Text>;
+  return (
+    <article class={classes('voucher', `voucher-${mark ? 'spent' : colourOf(voucher.asset)}`, compact && 'voucher-compact')}>
+      <div class="voucher-face">
+        <div class="voucher-heading">
+          {onClick ? (
+            <button type="button" class="voucher-name" onClick={() => onClick()}>{name}</button>
+          ) : (
+            <p class="voucher-name">{name}</p>
+          )}
+          <span class="voucher-tag">
+            {mark ?? voucherKind(voucher)}
+            {isSeveral && ` ×${count(quantity)}`}
+          </span>
+        </div>
+        <p class="voucher-value">{voucherValue(voucher, balance)}</p>
+        <p>{mainCondition}</p>
+      </div>
+      <ul class="voucher-terms">
+        <li>
+          <Icon name="shop" />
+          <span>
+            <span class="visually-hidden">{t.shops} </span>
+            <Shops shops={voucher.shops} most={compact ? 1 : voucher.shops.length} />
+          </span>
+        </li>
+        <li>
+          <Icon name="clock" />
+          <span>{voucherValidity(voucher)}</span>
+        </li>
+        {!compact && conditions.map((condition) => (
+          <li key={condition}>
+            <Icon name="info" />
+            <span>{condition}</span>
+          </li>
+        ))}
+      </ul>
+      {children && <div class="voucher-footer">{children}</div>}
+    </article>
+  );
+}

@@ -1,0 +1,170 @@
+import assert from 'node:assert/strict';
+import { existsSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+import { after, test } from 'node:test';
+import { toHex } from '@syndic/sdk';
+import { type Browser, type BrowserContext, chromium, type Page, type Route } from 'playwright-core';
+import encodeQR from 'qr';
+import { type CameraWindow, installCamera, removeModernFeatures, reportPolicyViolations } from './in-browser.ts';
+import { network } from './network.ts';
+import { saveScreenshot } from './screen.ts';
+
+const STEP_TIMEOUT = Number(process.env.SYNDIC_TIMEOUT ?? 60_000);
+const TEST_TIMEOUT = 600_000;
+
+export interface OpenOptions {
+  language?: 'en' | 'zh';
+  /** Removes WebCrypto Ed25519, BarcodeDetector, Web Locks and the asynchronous clipboard. */
+  legacyBrowser?: boolean;
+  dark?: boolean;
+  desktop?: boolean;
+  listener?: 'public' | 'protected' | 'loopback';
+  /** Uses the public listener that is under a path prefix. */
+  prefix?: boolean;
+  /** Stores a key as the pages of release 0.1 did. */
+  identity?: { account: string; seed: Uint8Array };
+  localStorage?: Record<string, string>;
+  /** Runs in every tab before the page's own scripts. */
+  initScript?: () => void;
+}
+
+export interface Device {
+  page: Page;
+  context: BrowserContext;
+  newTab: (pathOrUrl: string) => Promise<Page>;
+  /** Holds a QR code in front of the camera. An empty text takes it away. */
+  showToCamera: (text: string, page?: Page) => Promise<void>;
+  setOffline: (isOffline: boolean) => Promise<void>;
+  /** Matching requests reach the node, but their responses are lost. Returns the function that ends this. */
+  loseAnswers: (url: string | RegExp) => Promise<() => Promise<void>>;
+}
+
+export type Open = (pathOrUrl: string, options?: OpenOptions) => Promise<Device>;
+
+function chromiumPath(): string {
+  const directories = process.env.PATH?.split(delimiter) ?? [];
+  const candidates = ['chromium', 'chromium-browser'].flatMap((name) => directories.map((path) => join(path, name)));
+  return process.env.CHROMIUM ?? candidates.find(existsSync) ?? assert.fail('install Chromium, or set CHROMIUM');
+}
+
+let launching: Promise<Browser> | undefined;
+
+const browser = (): Promise<Browser> =>
+  (launching ??= chromium.launch({
+    executablePath: chromiumPath(),
+    args: ['--disable-gpu', '--disable-quic', '--disable-background-networking', '--disable-component-update'],
+  }));
+
+after(async () => (await launching)?.close());
+
+/** Serves the pages from a directory, with the Content Security Policy that the node sends. */
+async function servePages(context: BrowserContext, directory: string): Promise<void> {
+  const policy = (await fetch(`${network.loopbackUrl}/gift`)).headers.get('content-security-policy') ?? '';
+  const pattern = /^https?:\/\/[^/]+(?:\/ledger)?\/(|gift|wallet|cashier|merchant|pages\/[\w.-]+)(?:[?#].*)?$/;
+  await context.route(pattern, async (route) => {
+    const name = pattern.exec(route.request().url())?.[1] || 'explorer';
+    const path = join(directory, name.startsWith('pages/') ? name : `${name}.html`);
+    const contentType = name.endsWith('.js') ? 'text/javascript' : undefined;
+    await route.fulfill({ path, contentType, headers: { 'content-security-policy': policy } });
+  });
+}
+
+function storedItems(url: URL, { identity, localStorage }: OpenOptions): { name: string; value: string }[] {
+  const suffix = /\/(merchant|cashier)$/.exec(url.pathname)?.[0].replace('/', '.') ?? '';
+  const key = identity && { [`syndic.key${suffix}`]: toHex(identity.seed), [`syndic.account${suffix}`]: identity.account };
+  return Object.entries({ ...key, ...localStorage }).map(([name, value]) => ({ name, value }));
+}
+
+function watch(context: BrowserContext, faults: string[]): void {
+  context.on('weberror', (event) => faults.push(`page error: ${event.error().stack ?? event.error().message}`));
+  context.on('console', (message) => {
+    // Chromium logs every failed request, such as a 404 that the page expects.
+    const isFault = message.type() === 'error' && !message.text().startsWith('Failed to load resource');
+    if (isFault) faults.push(`console error: ${message.text()}`);
+  });
+  context.on('request', (request) => {
+    if (request.isNavigationRequest()) return;
+    const isForeign = new URL(request.url()).origin !== new URL(request.frame().url()).origin;
+    if (isForeign) faults.push(`request to another origin: ${request.url()}`);
+  });
+}
+
+async function newContext(url: URL, options: OpenOptions): Promise<BrowserContext> {
+  const context = await (await browser()).newContext({
+    viewport: options.desktop ? { width: 1280, height: 800 } : { width: 390, height: 844 },
+    deviceScaleFactor: process.env.SYNDIC_SCREENSHOTS && !options.desktop ? 1.5 : 1,
+    hasTouch: !options.desktop,
+    locale: options.language === 'zh' ? 'zh-CN' : 'en-GB',
+    timezoneId: options.language === 'zh' ? 'Asia/Shanghai' : 'Europe/Dublin',
+    colorScheme: options.dark ? 'dark' : 'light',
+    reducedMotion: 'reduce',
+    // The test network has its own certificate authority.
+    ignoreHTTPSErrors: true,
+    permissions: ['clipboard-read', 'clipboard-write', ...(process.env.SYNDIC_PAGES ? ['local-network-access'] : [])],
+    storageState: { cookies: [], origins: [{ origin: url.origin, localStorage: storedItems(url, options) }] },
+  });
+  context.setDefaultTimeout(STEP_TIMEOUT);
+  await context.addInitScript(reportPolicyViolations);
+  await context.addInitScript(installCamera);
+  if (options.legacyBrowser) await context.addInitScript(removeModernFeatures);
+  if (options.initScript) await context.addInitScript(options.initScript);
+  if (process.env.SYNDIC_PAGES) await servePages(context, process.env.SYNDIC_PAGES);
+  return context;
+}
+
+async function loseAnswer(route: Route): Promise<void> {
+  // The tab may be closed or reloaded in the meantime.
+  await route.fetch().catch(() => undefined);
+  await route.abort('connectionreset').catch(() => undefined);
+}
+
+async function openDevice(address: string, options: OpenOptions, started: (context: BrowserContext) => void): Promise<Device> {
+  const base = options.prefix ? network.prefixedUrl : network[`${options.listener ?? 'public'}Url`];
+  const urlOf = (path: string): URL => new URL(path.replace(/^\/|^explorer\b/, ''), `${base}/`);
+  const context = await newContext(urlOf(address), options);
+  started(context);
+  const newTab = async (path: string): Promise<Page> => {
+    const tab = await context.newPage();
+    await tab.goto(urlOf(path).href);
+    return tab;
+  };
+  const page = await newTab(address);
+  return {
+    page,
+    context,
+    newTab,
+    showToCamera: (text, tab = page) =>
+      tab.evaluate((rows) => void ((window as CameraWindow).cameraPicture = rows), text ? encodeQR(text, 'raw') : []),
+    setOffline: (isOffline) => context.setOffline(isOffline),
+    loseAnswers: async (url) => {
+      await context.route(url, loseAnswer);
+      return () => context.unroute(url, loseAnswer);
+    },
+  };
+}
+
+/** A test with browsers. It also fails on a page error, a violation of the policy or a request to another origin. */
+export function browserTest(name: string, body: (tools: { open: Open }) => Promise<void>): void {
+  test(name, { timeout: TEST_TIMEOUT }, async (report) => {
+    const contexts: BrowserContext[] = [];
+    const faults: string[] = [];
+    const started = (context: BrowserContext): void => {
+      contexts.push(context);
+      watch(context, faults);
+    };
+    try {
+      await body({ open: (address, options = {}) => openDevice(address, options, started) });
+      assert.deepEqual(faults, []);
+    } catch (error) {
+      for (const fault of faults) report.diagnostic(fault);
+      for (const [index, page] of contexts.flatMap((context) => context.pages()).entries()) {
+        const text = await page.innerText('body', { timeout: 5000 }).catch(() => '');
+        report.diagnostic(`${page.url()} shows: ${text.replace(/\s*\n\s*/g, ' | ').slice(0, 1500)}`);
+        await saveScreenshot(page, `failed-${name.replace(/\W+/g, '-').slice(0, 40)}-${index}`).catch(() => undefined);
+      }
+      throw error;
+    } finally {
+      await Promise.all(contexts.map((context) => context.close()));
+    }
+  });
+}

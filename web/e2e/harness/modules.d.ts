@@ -1,0 +1,7 @@
+declare module 'emvqr' {
+  interface Field {
+    data: string | Record<string, Field>;
+  }
+  /** Throws if the CRC is wrong. */
+  export function decode(payload: string): Record<string, Field>;
+}

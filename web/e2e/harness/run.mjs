@@ -1,0 +1,69 @@
+// Runs the browser tests against one network: `node run.mjs SCRATCH [FILE...]`, in the directory `web`.
+import { build } from 'esbuild';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync } from 'node:fs';
+import { mkdtemp, readdir, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { basename, join, resolve } from 'node:path';
+import { startNetwork } from './start-network.mjs';
+
+const [scratch, ...chosen] = process.argv.slice(2);
+const programs = resolve(process.env.SYNDIC_BIN ?? '../target/debug');
+if (!existsSync(join(programs, 'syndic-node'))) {
+  console.error(`${programs} has no syndic-node: set SYNDIC_BIN to the directory of the programs`);
+  process.exit(2);
+}
+
+const children = [];
+const directory = await mkdtemp(join(tmpdir(), 'syndic-pages-'));
+
+async function cleanUp() {
+  const running = children.filter((child) => child.exitCode === null && child.signalCode === null);
+  const exits = running.map((child) => once(child, 'exit'));
+  // The test runner closes its browsers. The nodes have nothing worth a clean stop.
+  for (const child of running) child.kill(child.spawnfile === process.execPath ? 'SIGTERM' : 'SIGKILL');
+  await Promise.all(exits);
+  await rm(directory, { recursive: true, force: true, maxRetries: 3 });
+}
+
+async function runNode(parameters, environment = {}) {
+  const child = spawn(process.execPath, parameters, { stdio: 'inherit', env: { ...process.env, ...environment } });
+  children.push(child);
+  const [code] = await once(child, 'exit');
+  return code ?? 1;
+}
+
+/** Node.js 20 cannot run TypeScript, so each test file is bundled first. */
+async function bundleTests() {
+  const all = (await readdir('e2e')).filter((name) => name.endsWith('.test.ts'));
+  const names = chosen.length > 0 ? chosen.map((file) => basename(file)) : all;
+  await build({
+    entryPoints: names.map((name) => join('e2e', name)),
+    outdir: scratch,
+    bundle: true,
+    packages: 'external',
+    platform: 'node',
+    format: 'esm',
+    sourcemap: 'inline',
+    logLevel: 'warning',
+  });
+  return names.map((name) => join(scratch, name.replace(/\.ts$/, '.js')));
+}
+
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
+  process.once(signal, () => void cleanUp().finally(() => process.exit(130)));
+}
+try {
+  const files = await bundleTests();
+  // A page that does not build fails only the tests that open it.
+  if (process.env.SYNDIC_PAGES) await runNode(['build.mjs', '--out', process.env.SYNDIC_PAGES]);
+  const network = await startNetwork(programs, directory, children);
+  const filter = process.env.SYNDIC_TEST ? [`--test-name-pattern=${process.env.SYNDIC_TEST}`] : [];
+  process.exitCode = await runNode(
+    ['--enable-source-maps', '--test', '--test-reporter=spec', '--test-concurrency=2', ...filter, ...files],
+    { SYNDIC_NETWORK: JSON.stringify(network) },
+  );
+} finally {
+  await cleanUp();
+}
