@@ -150,7 +150,7 @@ func NewClient(urls []string, options ...Option) (*Client, error) {
 		parsed, err := url.Parse(text)
 		if err != nil || parsed.Host == "" || parsed.Scheme != "http" && parsed.Scheme != "https" ||
 			parsed.RawQuery != "" || parsed.Fragment != "" {
-			return nil, fmt.Errorf("node URL %d is invalid: expected a form such as https://ledger.example:7443", index+1)
+			return nil, fmt.Errorf("node URL %d is not of the form https://ledger.example:7443", index+1)
 		}
 		user := parsed.User
 		parsed.User = nil
