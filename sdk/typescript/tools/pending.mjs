@@ -27,6 +27,7 @@ export function addPending({ paths, components: { schemas } }) {
   const shops = list(object({ account: text }, { label: text }));
   extend('Voucher', { shops });
   extend('ShownVoucher', { shops, name: text, decimals: integer }, { spend: text });
+  extend('Status', {}, { credential: object({ role: text, scope: text }) });
   extend('Gift', { is_paused: { type: 'boolean' } });
   extend('ClaimedShare', {}, { label: text });
   extend(

@@ -7413,6 +7413,10 @@ export interface components {
             voting: components["schemas"]["Voting"];
             /** @description Conditions that need an operator's attention but do not stop the node yet. */
             warnings?: string[];
+            credential?: {
+                role: string;
+                scope: string;
+            };
         };
         /**
          * @description The outcomes, in request order. A response holds about 20,000 postings at most, and outcomes that do not fit are
