@@ -1,0 +1,220 @@
+// The account's history, newest first.
+import type { Api, Client } from '@syndic/sdk';
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { dateTime } from '../shared/format.ts';
+import { useLoad } from '../shared/hooks.ts';
+import { common, defineMessages } from '../shared/i18n.ts';
+import { cached, ledger } from '../shared/ledger.ts';
+import { Button, Empty, Facts, Loaded, Row, Sheet, Text } from '../shared/ui/index.ts';
+import { loadSum, shortSumText, type Sum, sumText } from './assets.ts';
+import { DAY, useWallet } from './context.ts';
+import { refundIntent } from './mandates.tsx';
+import { Tab } from './screen.tsx';
+import { words } from './words.ts';
+
+const t = defineMessages(
+  {
+    title: 'Activity',
+    none: 'No activity yet',
+    incomplete: 'Older activity is no longer available here. Ask your institution for a statement.',
+    otherAccount: 'Other account',
+    balance: 'Balance afterwards',
+    claims: 'Who got what',
+    refund: 'Get this debit refunded',
+  },
+  {
+    title: '账单',
+    none: '暂无账单',
+    incomplete: '更早的账单已无法在此查询，请向开户机构索取对账单。',
+    otherAccount: '对方账号',
+    balance: '交易后余额',
+    claims: '查看领取记录',
+    refund: '申请退回这笔扣款',
+  },
+);
+
+/** What a credit and a debit are called, by the kind of booking or, for the kind `other`, of instruction. */
+const titles = defineMessages<Record<string, [credit: string, debit: string]>>(
+  {
+    transfer: ['Received', 'Payment'],
+    'request-pay': ['Request paid', 'Payment'],
+    'gift-claim': ['Gift received', 'Your gift was claimed'],
+    'voucher-accept': ['Voucher payment', 'Voucher redeemed'],
+    'voucher-reverse': ['Purchase returned', 'Purchase returned'],
+    offer: ['Swap', 'Swap'],
+    auction: ['Auction', 'Auction'],
+    'direct-debit': ['Direct debit', 'Direct debit'],
+    'direct-debit-refund': ['Direct debit refunded', 'Direct debit refunded'],
+    'standing-order': ['Standing order', 'Standing order'],
+    return: ['Refund', 'Refund'],
+    refund: ['Refund', 'Refund'],
+    issuance: ['Issued to you', 'Paid out by the issuer'],
+    agreement: ['Agreement', 'Agreement'],
+    fx: ['Currency exchange', 'Currency exchange'],
+  },
+  {
+    transfer: ['收到转账', '付款'],
+    'request-pay': ['收款', '付款'],
+    'gift-claim': ['领取红包/转赠', '好友已领取'],
+    'voucher-accept': ['核销收款', '卡券核销'],
+    'voucher-reverse': ['退货退券', '退货退券'],
+    offer: ['交换', '交换'],
+    auction: ['拍卖', '拍卖'],
+    'direct-debit': ['代扣收款', '自动扣款'],
+    'direct-debit-refund': ['扣款退回', '扣款退回'],
+    'standing-order': ['定期转账', '定期转账'],
+    return: ['退款', '退款'],
+    refund: ['退款', '退款'],
+    issuance: ['发行入账', '发行方赎回'],
+    agreement: ['协议收款', '协议付款'],
+    fx: ['货币兑换', '货币兑换'],
+  },
+);
+
+const PAGE_SIZE = 15;
+const REFUNDABLE_FOR = 56 * DAY;
+
+interface Entry {
+  booking: Api['Booking'];
+  sum: Sum;
+  kind: string;
+  gift?: string | undefined;
+}
+
+type Instruction = { kind?: string; gift?: string } | undefined;
+const instructions = new Map<string, Promise<Instruction>>();
+
+function instructionOf(payment: string): Promise<Instruction> {
+  return cached(instructions, payment, async () => {
+    const [transaction = '', index] = payment.split(':');
+    const status = await ledger.find('/v1/transactions/{transaction}', { path: { transaction } });
+    return status?.content?.instructions[Number(index)] as Instruction;
+  });
+}
+
+async function describe(booking: Api['Booking']): Promise<Entry> {
+  const isGeneral = booking.kind === 'other' || booking.kind === 'transfer';
+  const instruction = isGeneral ? await instructionOf(booking.payment) : undefined;
+  return { booking, sum: await loadSum(booking), kind: instruction?.kind ?? booking.kind, gift: instruction?.gift };
+}
+
+async function loadPage(client: Client, account: string, after: string | undefined) {
+  const page = await client.get('/v1/bookings', { query: { account, newest_first: true, limit: PAGE_SIZE, after } });
+  return { ...page, entries: await Promise.all(page.bookings.map(describe)) };
+}
+
+function titleOf({ kind, booking }: Entry): string {
+  const pair = titles[kind] ?? titles[kind.split('-')[0] ?? ''] ?? titles.transfer;
+  return pair?.[booking.direction === 'credit' ? 0 : 1] ?? kind;
+}
+
+const signOf = ({ booking }: Entry) => (booking.direction === 'credit' ? '+' : '−');
+
+export function Activity(): JSX.Element {
+  const { holdings } = useWallet();
+  const totals = holdings.map(({ asset, available, held }) => `${asset}:${available + held}`).join();
+  return (
+    <Tab id="activity" title={t.title}>
+      <Bookings key={totals} />
+    </Tab>
+  );
+}
+
+/** One page of bookings, followed on request by the next. */
+function Bookings({ after }: { after?: string }): JSX.Element {
+  const { account, client } = useWallet();
+  const page = useLoad(() => loadPage(client, account, after), [after]);
+  const [hasMore, setHasMore] = useState(false);
+  const [opened, setOpened] = useState<Entry>();
+  return (
+    <Loaded of={page}>
+      {({ entries, next, missing_through: missing }) => (
+        <>
+          {entries.length === 0 && !after && !next && <Empty icon="history" title={t.none} />}
+          <ul class="list">
+            {entries.map((entry, index) => (
+              <BookingRow key={index} entry={entry} onClick={() => setOpened(entry)} />
+            ))}
+          </ul>
+          {opened && <Details entry={opened} onClose={() => setOpened(undefined)} />}
+          {next && (hasMore || entries.length === 0) ? (
+            <Bookings after={next} />
+          ) : (
+            next && (
+              <Button kind="quiet" block onClick={() => setHasMore(true)}>
+                {common.more}
+              </Button>
+            )
+          )}
+          {!next && missing && <p class="muted small center">{t.incomplete}</p>}
+        </>
+      )}
+    </Loaded>
+  );
+}
+
+function BookingRow({ entry, onClick }: { entry: Entry; onClick: () => void }): JSX.Element {
+  const { booking, sum } = entry;
+  const about = sum.of.voucher ? sum.of.name : (booking.remittance ?? booking.counterparty);
+  return (
+    <Row
+      title={titleOf(entry)}
+      detail={
+        <>
+          {about && (
+            <span class="wallet-one-line">
+              <Text>{about}</Text>
+            </span>
+          )}
+          {dateTime(booking.time)}
+        </>
+      }
+      value={
+        <span class={`wallet-${booking.direction}`}>{signOf(entry) + shortSumText(sum).replace('× ', '')}</span>
+      }
+      onClick={onClick}
+    />
+  );
+}
+
+function Details({ entry, onClose }: { entry: Entry; onClose: () => void }): JSX.Element {
+  const { account, client, go, review } = useWallet();
+  const { booking, sum, gift } = entry;
+  const { counterparty, remittance, end_to_end_id: reference } = booking;
+  const isDebit = booking.kind === 'direct-debit' && booking.direction === 'debit';
+  const isRefundable = isDebit && Date.now() - Number(booking.time) < REFUNDABLE_FOR;
+  const refund = () => {
+    onClose();
+    review(refundIntent(client, account, booking, sum));
+  };
+  return (
+    <Sheet title={titleOf(entry)} onClose={onClose}>
+      <div class="stack">
+        <p class="amount center">
+          <Text>{signOf(entry) + sumText(sum)}</Text>
+        </p>
+        <Facts
+          items={[
+            [words.time, dateTime(booking.time)],
+            counterparty !== undefined && [t.otherAccount, counterparty],
+            remittance !== undefined && [words.note, <Text key="note">{remittance}</Text>],
+            reference !== undefined && [words.reference, <Text key="reference">{reference}</Text>],
+            [t.balance, shortSumText({ amount: BigInt(booking.balance), of: sum.of })],
+            [words.transaction, <Text key="payment">{booking.payment}</Text>],
+          ]}
+        />
+        {gift && (
+          <Button kind="secondary" block onClick={() => go(`gift/${gift}`)}>
+            {t.claims}
+          </Button>
+        )}
+        {isRefundable && (
+          <Button kind="secondary" block onClick={refund}>
+            {t.refund}
+          </Button>
+        )}
+      </div>
+    </Sheet>
+  );
+}

@@ -1,0 +1,123 @@
+// One card, with what its holder can do with it.
+import type { JSX } from 'preact';
+import { dateTime } from '../shared/format.ts';
+import { defineMessages } from '../shared/i18n.ts';
+import { ledgerNow } from '../shared/ledger.ts';
+import { Button, Empty, Notice, Row, VoucherCard } from '../shared/ui/index.ts';
+import { cardSize, type Holding, shortSumText } from './assets.ts';
+import { presentIntent } from './code.tsx';
+import { useWallet } from './context.ts';
+import { codeFor } from './reservations.ts';
+import { hrefOf, Screen } from './screen.tsx';
+
+const t = defineMessages(
+  {
+    title: 'Card details',
+    gone: 'This card is not in your wallet',
+    expired: 'Expired',
+    frozen: 'Frozen',
+    reserved: 'Reserved',
+    showing: 'In use',
+    notYet: (time: string) => `You can use it from ${time}.`,
+    use: 'Use at the till',
+    showAgain: 'Show the code again',
+    give: 'Forward as a gift',
+    packet: 'Share in a red packet',
+    transfer: 'Send to an account',
+    swap: 'Offer a swap',
+    auction: 'Sell by auction',
+    notTransferable: 'This card cannot be passed on.',
+  },
+  {
+    title: '卡券详情',
+    gone: '卡包里没有这张卡券',
+    expired: '已过期',
+    frozen: '已冻结',
+    reserved: '占用中',
+    showing: '待核销',
+    notYet: (time) => `${time} 起可用。`,
+    use: '立即使用',
+    showAgain: '查看券码',
+    give: '转赠好友',
+    packet: '装进红包',
+    transfer: '转到指定账户',
+    swap: '发布交换',
+    auction: '发起拍卖',
+    notTransferable: '此卡券不可转赠。',
+  },
+);
+
+interface CardProps {
+  holding: Holding;
+  compact?: boolean;
+  onClick?: () => void;
+}
+
+export function HeldCard({ holding, compact, onClick }: CardProps): JSX.Element | null {
+  const { reservations } = useWallet();
+  const { voucher, available, held } = holding;
+  if (!voucher) return null;
+  let stamp: string | undefined;
+  if (Number(voucher.terms.until) <= ledgerNow()) stamp = t.expired;
+  else if (holding.isFrozen) stamp = t.frozen;
+  else if (available === 0n) stamp = codeFor(reservations, holding.asset, ledgerNow()) ? t.showing : t.reserved;
+  const size = cardSize({ amount: available === 0n ? held : available, of: holding });
+  return <VoucherCard voucher={voucher} {...size} compact={compact} stamp={stamp} onClick={onClick} />;
+}
+
+export function CardScreen({ asset }: { asset: string }): JSX.Element {
+  const { holdings } = useWallet();
+  const holding = holdings.find((each) => each.asset === asset);
+  return (
+    <Screen title={t.title}>
+      {holding ? <HeldCard holding={holding} /> : <Empty icon="card" title={t.gone} />}
+      {holding && <CardActions holding={holding} />}
+    </Screen>
+  );
+}
+
+function CardActions({ holding }: { holding: Holding }): JSX.Element | null {
+  const wallet = useWallet();
+  const { asset, available, held, voucher } = holding;
+  const now = ledgerNow();
+  if (!voucher || Number(voucher.terms.until) <= now) return null;
+  const code = codeFor(wallet.reservations, asset, now);
+  const isEarly = now < Number(voucher.terms.from);
+  const isTransferable = voucher.terms.passes !== 0 || voucher.terms.fund === wallet.account;
+  const canPass = available > 0n && isTransferable;
+  const use = () => {
+    if (code) wallet.go(`code/${code.until}`);
+    else wallet.perform(presentIntent(wallet, holding));
+  };
+  const give = () => {
+    wallet.go(`give/${asset}`);
+  };
+  return (
+    <>
+      {isEarly && <Notice>{t.notYet(dateTime(voucher.terms.from))}</Notice>}
+      <Button kind="primary" icon="qr" block disabled={!code && (isEarly || available === 0n)} onClick={use}>
+        {code ? t.showAgain : t.use}
+      </Button>
+      {canPass && (
+        <Button kind="secondary" icon="gift" block onClick={give}>
+          {t.give}
+        </Button>
+      )}
+      {!isTransferable && <p class="muted center">{t.notTransferable}</p>}
+      <ul class="list">
+        {held > 0n && (
+          <Row
+            icon="clock"
+            title={t.reserved}
+            value={shortSumText({ amount: held, of: holding })}
+            href={hrefOf('reserved')}
+          />
+        )}
+        {canPass && available > 1n && <Row icon="packet" title={t.packet} href={hrefOf(`packet/${asset}`)} />}
+        {canPass && <Row icon="send" title={t.transfer} href={hrefOf(`pay/${asset}`)} />}
+        {canPass && <Row icon="swap" title={t.swap} href={hrefOf(`new-offer/${asset}`)} />}
+        {canPass && <Row icon="tag" title={t.auction} href={hrefOf(`new-auction/${asset}`)} />}
+      </ul>
+    </>
+  );
+}

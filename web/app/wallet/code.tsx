@@ -1,0 +1,176 @@
+// A voucher's redemption code at the till, and what became of it.
+import type { Api } from '@syndic/sdk';
+import type { JSX } from 'preact';
+import { dateTime, money } from '../shared/format.ts';
+import { useLoad, useNow } from '../shared/hooks.ts';
+import { defineMessages } from '../shared/i18n.ts';
+import { chainId, ledger, ledgerNow } from '../shared/ledger.ts';
+import { publicKeyOf, toHex } from '../shared/secrets.ts';
+import { Button, Empty, Loaded, ResultScreen, Text, VoucherCard } from '../shared/ui/index.ts';
+import { QrCode } from '../shared/ui/qr.tsx';
+import type { VoucherInfo } from '../shared/voucher.ts';
+import { type Holding, isCounted, loadAsset } from './assets.ts';
+import { MINUTE, type Session, useWallet } from './context.ts';
+import { redemptionCode } from './derived.ts';
+import type { Fact, Intent } from './flow.tsx';
+import { Screen } from './screen.tsx';
+import { words } from './words.ts';
+
+const t = defineMessages(
+  {
+    title: 'Show this to the cashier',
+    picture: 'Redemption code',
+    typed: 'If it does not scan, the cashier can type this code.',
+    left: (time: string) => `Valid for ${time}`,
+    private: 'Whoever has this code can redeem the voucher. Do not send it to anyone.',
+    withdraw: 'Do not use it now',
+    ended: 'This code is no longer valid',
+    endedHint: 'The voucher was not used. It returns to your wallet.',
+    again: 'Show a new code',
+    unknown: 'This code was not made by this wallet',
+    redeemed: 'Redeemed',
+    reversed: 'The purchase was returned',
+    reversedHint: 'The voucher is back in your wallet.',
+    saved: (sum: string) => `You saved ${sum}`,
+    used: (sum: string) => `${sum} used`,
+    voucher: 'Voucher',
+    shop: 'Shop',
+    purchase: 'Purchase',
+  },
+  {
+    title: '请向收银员出示',
+    picture: '券码',
+    typed: '无法扫码时，可请收银员输入以上券码。',
+    left: (time) => `${time} 后失效`,
+    private: '凭券码即可核销，请勿截图发给他人。',
+    withdraw: '暂不使用',
+    ended: '券码已失效',
+    endedHint: '卡券未被核销，将退回卡包。',
+    again: '刷新券码',
+    unknown: '此券码不是由本卡包生成的',
+    redeemed: '核销成功',
+    reversed: '该笔消费已退货',
+    reversedHint: '卡券已退回卡包。',
+    saved: (sum) => `已优惠 ${sum}`,
+    used: (sum) => `已抵扣 ${sum}`,
+    voucher: '卡券',
+    shop: '门店',
+    purchase: '消费金额',
+  },
+);
+
+const SHOWN_FOR = 5 * MINUTE;
+
+/** Presents one voucher, or all of a stored balance: the purchase then takes what it needs. */
+export function presentIntent({ account, identity }: Session, holding: Holding): Intent {
+  const until = Math.round(ledgerNow()) + SHOWN_FOR;
+  const { asset } = holding;
+  const amount = isCounted(holding) ? 1n : holding.available;
+  return {
+    id: `present:${asset}`,
+    receipt: { result: 'presented', next: `code/${until}`, isShownByNext: true },
+    instructions: async () => {
+      const code = publicKeyOf(redemptionCode(identity.seed, account, until, await chainId()).seed);
+      return [{ type: 'VoucherShow', from: account, asset, amount, code, until: BigInt(until) }];
+    },
+  };
+}
+
+interface Presented {
+  short: string;
+  hex: string;
+  shown: Api['ShownVoucher'];
+  voucher: VoucherInfo;
+}
+
+async function loadPresented({ account, identity }: Session, until: string): Promise<Presented | null> {
+  const { short, seed } = redemptionCode(identity.seed, account, until, await chainId());
+  const shown = await ledger.find('/v1/shown/{code}', { path: { code: publicKeyOf(seed) } });
+  const voucher = shown && (await loadAsset(shown.asset)).voucher;
+  return shown && voucher ? { short, hex: toHex(seed), shown, voucher } : null;
+}
+
+export function CodeScreen({ until }: { until: string }): JSX.Element {
+  const wallet = useWallet();
+  const presented = useLoad(() => loadPresented(wallet, until), [until], { every: 1000 });
+  const status = presented.data?.shown.status;
+  if (presented.data && (status === 'redeemed' || status === 'reversed')) return <Redeemed {...presented.data} />;
+  return (
+    <Screen title={t.title}>
+      <Loaded of={presented}>{(data) => (data ? <Code {...data} /> : <Empty icon="qr" title={t.unknown} />)}</Loaded>
+    </Screen>
+  );
+}
+
+function Code({ short, hex, shown, voucher }: Presented): JSX.Element {
+  const wallet = useWallet();
+  useNow();
+  const seconds = Math.ceil((Number(shown.until) - ledgerNow()) / 1000);
+  if (shown.status !== 'open' || seconds <= 0) {
+    const holding = wallet.holdings.find(({ asset, available }) => asset === shown.asset && available > 0n);
+    const again = () => {
+      if (holding) wallet.perform(presentIntent(wallet, holding));
+    };
+    return (
+      <>
+        <Empty icon="clock" title={t.ended}>
+          {t.endedHint}
+        </Empty>
+        <Button kind="primary" icon="refresh" block disabled={!holding} onClick={again}>
+          {t.again}
+        </Button>
+      </>
+    );
+  }
+  const withdraw = () => {
+    wallet.perform({
+      id: `withdraw:${shown.code}`,
+      receipt: { result: 'takenBack', next: `card/${shown.asset}`, isShownByNext: true },
+      instructions: [{ type: 'VoucherWithdraw', code: shown.code }],
+    });
+  };
+  const size = voucher.terms.worth === undefined ? { balance: BigInt(shown.amount) } : {};
+  return (
+    <>
+      <VoucherCard voucher={voucher} {...size} compact />
+      <section class="card stack center">
+        <QrCode text={hex} label={t.picture} />
+        <p class="wallet-short-code mono" data-testid="short-code">
+          {short}
+        </p>
+        <p class="muted small">{t.typed}</p>
+        <p role="timer" class="wallet-timer">
+          {t.left(`${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`)}
+        </p>
+      </section>
+      <p class="muted small center">{t.private}</p>
+      <Button kind="quiet" block onClick={withdraw}>
+        {t.withdraw}
+      </Button>
+    </>
+  );
+}
+
+function Redeemed({ shown, voucher }: Presented): JSX.Element {
+  const { go } = useWallet();
+  const done = () => {
+    go('', { replace: true });
+  };
+  if (shown.status === 'reversed') {
+    return (
+      <ResultScreen tone="warning" title={t.reversed} onDone={done}>
+        <p>{t.reversedHint}</p>
+      </ResultScreen>
+    );
+  }
+  const { redeemed_by: merchant = '', redeemed_at: time, paid = '0', spend } = shown;
+  const shop = voucher.shops.find(({ account }) => account === merchant)?.label ?? merchant;
+  const facts: Fact[] = [
+    [t.voucher, <Text key="name">{voucher.name}</Text>],
+    [t.shop, <Text key="shop">{shop}</Text>],
+    spend !== undefined && [t.purchase, money(spend, voucher.currency)],
+    time !== undefined && [words.time, dateTime(time)],
+  ];
+  const amount = (voucher.terms.worth === undefined ? t.used : t.saved)(money(paid, voucher.currency));
+  return <ResultScreen tone="success" title={t.redeemed} amount={amount} facts={facts} onDone={done} />;
+}

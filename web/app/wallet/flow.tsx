@@ -1,0 +1,228 @@
+// The way of every transaction: confirmation, one submission, and a result that stays until the user has seen it.
+import type { Instruction } from '@syndic/sdk';
+import type { ComponentChildren, JSX } from 'preact';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { errorText } from '../shared/errors.ts';
+import { dateTime } from '../shared/format.ts';
+import { common, defineMessages } from '../shared/i18n.ts';
+import { acknowledge, type Outcome, submitOnce, unfinished } from '../shared/once.ts';
+import { ConfirmSheet, Notice, ResultScreen, Text } from '../shared/ui/index.ts';
+import type { Sum } from './assets.ts';
+import type { Session, Wallet } from './context.ts';
+import { type ResultKind, results } from './results.ts';
+import { forgetBid } from './sealed-bids.ts';
+import { words } from './words.ts';
+
+const t = defineMessages(
+  {
+    pending: 'Waiting for confirmation…',
+    pendingHint: 'Do not send it again. If you close this page, the result appears when you come back.',
+    refused: 'This did not go through',
+    unchanged: 'Nothing has left your wallet.',
+    unknown: 'The result is unknown',
+    unknownHint: 'The network no longer remembers this transaction. Check your activity before you try again.',
+    repeat: 'You had already sent this, so it was not sent a second time.',
+    uncovers: 'After this you could not pay your sealed bid. Top up before it is revealed, or you lose its deposit.',
+  },
+  {
+    pending: '正在处理…',
+    pendingHint: '请勿重复操作。即使关闭页面，再次打开时也能看到结果。',
+    refused: '操作未成功',
+    unchanged: '你的余额和卡券没有变动。',
+    unknown: '暂时无法确认结果',
+    unknownHint: '已查询不到这笔交易。请先查看账单，再决定是否重试。',
+    repeat: '这笔操作此前已提交，本次没有重复执行。',
+    uncovers: '此操作后，余额将不足以支付你的密封出价。请在揭标前补足，否则保证金将被没收。',
+  },
+);
+
+const SCOPE = 'wallet';
+
+export type Fact = [string, ComponentChildren] | false | undefined;
+
+/** What the result screen needs. It is stored, so that a reload shows the same result. */
+export interface Receipt {
+  result: ResultKind;
+  amount?: string;
+  to?: string;
+  /** The route to continue at. `{id}` stands for the id of what the first instruction created. */
+  next: string;
+  /** The screen at `next` is itself the result, such as a gift with its link. */
+  isShownByNext?: boolean;
+  /** A sealed bid that was stored before it was sent, and must be forgotten if it is refused. */
+  bid?: { auction: string; salt: string };
+}
+
+export interface Intent {
+  /** Names the intent by its content. The same intent is never submitted twice from screens that were open together. */
+  id: string;
+  receipt: Receipt;
+  instructions: Instruction[] | (() => Promise<Instruction[]>);
+  title?: string;
+  confirm?: string;
+  facts?: Fact[];
+  /** Explanations and warnings above the button. */
+  details?: ComponentChildren;
+  isDangerous?: boolean;
+  /** What leaves the available balance. */
+  spends?: Sum[];
+}
+
+type Stage =
+  | { name: 'idle' }
+  | { name: 'review'; intent: Intent }
+  | { name: 'pending'; receipt: Receipt | undefined }
+  | { name: 'ended'; outcome: Outcome }
+  | { name: 'unsent'; error: unknown };
+
+export interface Flow {
+  stage: Stage;
+  /** Counts successful transactions; screens start afresh after each. */
+  round: number;
+  review: (intent: Intent) => void;
+  perform: (intent: Intent) => void;
+  dismiss: () => void;
+}
+
+const receiptOf = (note: unknown) => (note ?? undefined) as Receipt | undefined;
+
+export function useFlow({ account, identity }: Session, route: string, go: Wallet['go']): Flow {
+  const [stage, setStage] = useState<Stage>({ name: 'idle' });
+  const [round, setRound] = useState(0);
+  const isBusy = useRef(false);
+  const openedAt = useRef(Date.now());
+  useEffect(() => {
+    openedAt.current = Date.now();
+    setStage((current) => (current.name === 'review' ? { name: 'idle' } : current));
+  }, [route, round]);
+
+  async function leave(outcome: Outcome): Promise<void> {
+    const receipt = receiptOf(outcome.note);
+    if (outcome.state === 'refused' && receipt?.bid) await forgetBid(receipt.bid.auction, account, receipt.bid.salt);
+    await acknowledge(SCOPE, outcome.id);
+    if (outcome.state !== 'refused') {
+      const next = outcome.state === 'applied' ? receipt?.next.replace('{id}', `${outcome.transaction}:0`) : 'activity';
+      if (next !== undefined) go(next, { replace: true });
+      setRound((count) => count + 1);
+    }
+    setStage({ name: 'idle' });
+    await resume();
+  }
+
+  async function follow(receipt: Receipt | undefined, submit: () => Promise<Outcome>): Promise<void> {
+    if (isBusy.current) return;
+    isBusy.current = true;
+    setStage({ name: 'pending', receipt });
+    const outcome = await submit().finally(() => (isBusy.current = false));
+    if (outcome.state === 'applied' && receiptOf(outcome.note)?.isShownByNext) await leave(outcome);
+    else setStage({ name: 'ended', outcome });
+  }
+
+  /** Shows what an earlier visit sent, if the user has not seen its result. */
+  async function resume(): Promise<void> {
+    const [first] = await unfinished(SCOPE);
+    if (first) await follow(receiptOf(first.note), () => first.outcome);
+  }
+
+  const fail = (error: unknown) => {
+    setStage({ name: 'unsent', error });
+  };
+  useEffect(() => {
+    resume().catch(fail);
+  }, []);
+
+  function perform({ id, receipt, instructions }: Intent): void {
+    const build = async () => ({
+      instructions: Array.isArray(instructions) ? instructions : await instructions(),
+      signers: [identity.signer],
+    });
+    const request = { scope: SCOPE, id: `${account}:${id}`, since: openedAt.current, note: receipt, build };
+    follow(receipt, () => submitOnce(request)).catch(fail);
+  }
+
+  function review(intent: Intent): void {
+    if (!isBusy.current) setStage({ name: 'review', intent });
+  }
+
+  function dismiss(): void {
+    if (stage.name === 'ended') leave(stage.outcome).catch(fail);
+    else setStage({ name: 'idle' });
+  }
+
+  return { stage, round, review, perform, dismiss };
+}
+
+/** Whether a result covers the screen. The screen stays mounted, so a refused form keeps its input. */
+export const coversScreen = ({ stage }: Flow): boolean => stage.name !== 'idle' && stage.name !== 'review';
+
+export function FlowView({ flow, uncovers }: { flow: Flow; uncovers: (spends: Sum[]) => boolean }): JSX.Element | null {
+  const { stage, dismiss } = flow;
+  switch (stage.name) {
+    case 'idle':
+      return null;
+    case 'review': {
+      const { intent } = stage;
+      return (
+        <ConfirmSheet
+          title={intent.title ?? common.confirm}
+          amount={intent.receipt.amount}
+          facts={intent.facts}
+          confirm={intent.confirm ?? common.confirm}
+          danger={intent.isDangerous}
+          onConfirm={() => {
+            flow.perform(intent);
+          }}
+          onClose={dismiss}
+        >
+          {intent.details}
+          {uncovers(intent.spends ?? []) && <Notice tone="danger">{t.uncovers}</Notice>}
+        </ConfirmSheet>
+      );
+    }
+    case 'pending':
+      return (
+        <ResultScreen tone="pending" title={t.pending} amount={stage.receipt?.amount}>
+          <p class="muted">{t.pendingHint}</p>
+        </ResultScreen>
+      );
+    case 'unsent':
+      return <Refused error={stage.error} onDone={dismiss} />;
+    case 'ended':
+      return <Ended outcome={stage.outcome} onDone={dismiss} />;
+  }
+}
+
+function Refused({ error, onDone }: { error: unknown; onDone: () => void }): JSX.Element {
+  return (
+    <ResultScreen tone="danger" title={t.refused} done={common.back} onDone={onDone}>
+      <p>
+        <Text>{errorText(error)}</Text>
+      </p>
+      <p class="muted">{t.unchanged}</p>
+    </ResultScreen>
+  );
+}
+
+function Ended({ outcome, onDone }: { outcome: Outcome; onDone: () => void }): JSX.Element {
+  const receipt = receiptOf(outcome.note);
+  if (outcome.state === 'refused') return <Refused error={outcome.error} onDone={onDone} />;
+  if (outcome.state === 'unknown') {
+    return (
+      <ResultScreen tone="warning" title={t.unknown} amount={receipt?.amount} onDone={onDone}>
+        <p>{t.unknownHint}</p>
+      </ResultScreen>
+    );
+  }
+  const time = outcome.status?.time;
+  const facts: Fact[] = [
+    receipt?.to !== undefined && [words.to, <Text key="to">{receipt.to}</Text>],
+    time !== undefined && [words.time, dateTime(time)],
+    [words.transaction, outcome.transaction.slice(0, 16)],
+  ];
+  const title = results[receipt?.result ?? 'done'];
+  return (
+    <ResultScreen tone="success" title={title} amount={receipt?.amount} facts={facts} onDone={onDone}>
+      {outcome.isRepeat && <Notice>{t.repeat}</Notice>}
+    </ResultScreen>
+  );
+}

@@ -1,0 +1,136 @@
+// The first tab: balances, the main actions and the cards.
+import type { JSX } from 'preact';
+import { money } from '../shared/format.ts';
+import { useLoad } from '../shared/hooks.ts';
+import { defineMessages } from '../shared/i18n.ts';
+import { ledgerNow } from '../shared/ledger.ts';
+import { Empty, Icon, Row, Text } from '../shared/ui/index.ts';
+import type { Holding } from './assets.ts';
+import { isBackedUp } from './backup.tsx';
+import { HeldCard } from './card.tsx';
+import { useWallet } from './context.ts';
+import { hrefOf, Tab } from './screen.tsx';
+import { words } from './words.ts';
+
+const t = defineMessages(
+  {
+    overview: 'Balances',
+    noMoney: 'No balance yet',
+    reservedPart: (sum: string) => `${sum} reserved`,
+    frozen: 'frozen',
+    scan: 'Scan',
+    pay: 'Pay',
+    receive: 'Receive',
+    packet: 'Red packet',
+    reserved: 'Reserved',
+    reservedHint: 'Unclaimed gifts, codes, offers and bids',
+    backup: 'Back up your wallet',
+    backupHint: 'Without a backup, it is lost with this browser.',
+    cards: 'Cards and vouchers',
+    noCards: 'No cards yet',
+    noCardsHint: 'Vouchers that you claim from a shop or a friend appear here.',
+    expired: (count: number) => `Expired (${count})`,
+  },
+  {
+    overview: '余额',
+    noMoney: '暂无余额',
+    reservedPart: (sum) => `另有 ${sum} 占用中`,
+    frozen: '已冻结',
+    scan: '扫一扫',
+    pay: '转账',
+    receive: '收款',
+    packet: '发红包',
+    reserved: '进行中',
+    reservedHint: '待领取的红包和转赠、券码、交换、出价',
+    backup: '备份卡包',
+    backupHint: '未备份时，换手机或清理浏览器后将无法找回。',
+    cards: '我的卡券',
+    noCards: '还没有卡券',
+    noCardsHint: '从商家或好友那里领到的卡券会放在这里。',
+    expired: (count) => `已过期（${count}）`,
+  },
+);
+
+const expiryOf = (holding: Holding) => Number(holding.voucher?.terms.until);
+
+export function Home(): JSX.Element {
+  const { account, identity, label, holdings, reservations, go } = useWallet();
+  const backedUp = useLoad(() => isBackedUp(identity.publicKey), []);
+  const balances = holdings.filter((holding) => !holding.voucher);
+  const cards = holdings.filter((holding) => holding.voucher).sort((left, right) => expiryOf(left) - expiryOf(right));
+  const expired = cards.filter((card) => expiryOf(card) <= ledgerNow());
+  const usable = cards.filter((card) => !expired.includes(card));
+  const actions = [
+    ['scan', 'scan', t.scan],
+    ['pay', 'send', t.pay],
+    ['receive', 'qr', t.receive],
+    ['packet', 'packet', t.packet],
+  ] as const;
+  const cardOf = (holding: Holding) => (
+    <HeldCard
+      key={holding.asset}
+      holding={holding}
+      compact
+      onClick={() => {
+        go(`card/${holding.asset}`);
+      }}
+    />
+  );
+
+  return (
+    <Tab id="" title={words.wallet}>
+      <section class="wallet-hero" aria-label={t.overview}>
+        <p class="wallet-owner">
+          {label && <Text>{label}</Text>}
+          <span>{account}</span>
+        </p>
+        {balances.length === 0 && <p>{t.noMoney}</p>}
+        {balances.map((holding) => (
+          <p key={holding.asset} class="wallet-balance">
+            <strong>{money(holding.available, holding)}</strong>
+            <span>
+              <Text>{holding.name}</Text>
+              {holding.held > 0n && ` · ${t.reservedPart(money(holding.held, holding))}`}
+              {holding.isFrozen && ` · ${t.frozen}`}
+            </span>
+          </p>
+        ))}
+        <div class="wallet-actions">
+          {actions.map(([route, icon, text]) => (
+            <a key={route} href={hrefOf(route)}>
+              <Icon name={icon} />
+              {text}
+            </a>
+          ))}
+        </div>
+      </section>
+      {(reservations.length > 0 || backedUp.data === false) && (
+        <ul class="list">
+          {reservations.length > 0 && (
+            <Row
+              icon="clock"
+              title={t.reserved}
+              detail={t.reservedHint}
+              value={String(reservations.length)}
+              href={hrefOf('reserved')}
+            />
+          )}
+          {backedUp.data === false && <Row icon="key" title={t.backup} detail={t.backupHint} href={hrefOf('backup')} />}
+        </ul>
+      )}
+      <h2>{t.cards}</h2>
+      {usable.map(cardOf)}
+      {usable.length === 0 && (
+        <Empty icon="card" title={t.noCards}>
+          {t.noCardsHint}
+        </Empty>
+      )}
+      {expired.length > 0 && (
+        <details>
+          <summary>{t.expired(expired.length)}</summary>
+          <div class="stack">{expired.map(cardOf)}</div>
+        </details>
+      )}
+    </Tab>
+  );
+}

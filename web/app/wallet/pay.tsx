@@ -1,0 +1,178 @@
+// Paying an account: typed in, or from a payment code.
+import { transfer } from '@syndic/sdk';
+import type { JSX } from 'preact';
+import { type PaymentCode, readPaymentCode } from '../shared/emv.ts';
+import { UserError } from '../shared/errors.ts';
+import { parseAmount, time } from '../shared/format.ts';
+import { useLoad } from '../shared/hooks.ts';
+import { defineMessages } from '../shared/i18n.ts';
+import { ledgerNow } from '../shared/ledger.ts';
+import { Button, Empty, Facts, Field, Form, Loaded, Notice, Text } from '../shared/ui/index.ts';
+import { type Asset, availableOf, loadAsset, type Sum, sumText } from './assets.ts';
+import { MINUTE, useWallet } from './context.ts';
+import {
+  AccountField,
+  AmountField,
+  bind,
+  readAccount,
+  readAmount,
+  readText,
+  useHoldingChoice,
+  useInput,
+} from './fields.tsx';
+import type { Intent } from './flow.tsx';
+import { RequestScreen } from './request.tsx';
+import { Screen } from './screen.tsx';
+import { words } from './words.ts';
+
+const t = defineMessages(
+  {
+    title: 'Pay',
+    payee: 'Account to pay',
+    with: 'Pay with',
+    self: 'This is your own account.',
+    confirmTitle: 'Confirm the payment',
+    confirm: 'Pay now',
+    final: 'The payment arrives at once, and you cannot take it back.',
+    similar: (at: string) => `You already paid this account the same amount at ${at}. Pay only if you mean to again.`,
+    name: 'Name in the code',
+    unverified: 'Anyone can put a name into a code. Check the account number if you are unsure.',
+    damaged: 'This payment code is damaged. Scan it again.',
+  },
+  {
+    title: '转账',
+    payee: '对方账号',
+    with: '付款方式',
+    self: '不能转给自己。',
+    confirmTitle: '确认付款',
+    confirm: '立即支付',
+    final: '实时到账，付款后无法撤回。',
+    similar: (at) => `你在 ${at} 已向该账户支付过相同金额，请确认不是重复付款。`,
+    name: '收款码上的名称',
+    unverified: '收款码上的名称未经核实，如有疑问请核对账号。',
+    damaged: '收款码已损坏，请重新扫描。',
+  },
+);
+
+const SIMILAR_WITHIN = 10 * MINUTE;
+const NOTE_BYTES = 560;
+
+/** Warns of an equal payment in the last minutes, which may have come from another device. */
+function SimilarPayment({ to, sum }: { to: string; sum: Sum }): JSX.Element | null {
+  const { account, client } = useWallet();
+  const similar = useLoad(async () => {
+    const from = String(Math.round(ledgerNow()) - SIMILAR_WITHIN);
+    const { bookings } = await client.get('/v1/bookings', { query: { account, from, newest_first: true } });
+    return bookings.find(
+      ({ direction, counterparty, asset, amount }) =>
+        direction === 'debit' && counterparty === to && asset === sum.of.asset && BigInt(amount) === sum.amount,
+    );
+  }, []);
+  return similar.data ? <Notice tone="warning">{t.similar(time(similar.data.time))}</Notice> : null;
+}
+
+function paymentIntent(from: string, to: string, sum: Sum, note: string, code?: PaymentCode): Intent {
+  const { amount, of } = sum;
+  const references = { ...(note && { remittance: note }), ...(code?.reference && { endToEndId: code.reference }) };
+  const payee = code?.name && code.name !== to ? `${code.name} (${to})` : to;
+  return {
+    id: `pay:${to}:${of.asset}:${amount}`,
+    title: t.confirmTitle,
+    confirm: t.confirm,
+    facts: [[words.to, <Text key="to">{payee}</Text>], note !== '' && [words.note, <Text key="note">{note}</Text>]],
+    details: (
+      <>
+        <SimilarPayment to={to} sum={sum} />
+        <p class="muted small">{t.final}</p>
+      </>
+    ),
+    spends: [sum],
+    receipt: { result: 'paid', amount: sumText(sum), to: payee, next: '' },
+    instructions: [transfer({ from, to, asset: of.asset, amount, ...references })],
+  };
+}
+
+export function Pay({ asset, to }: { asset?: string; to?: string }): JSX.Element {
+  const { account, review } = useWallet();
+  const { holding, field: choice } = useHoldingChoice(t.with, asset);
+  const [payee, amount, note] = [useInput(to), useInput(), useInput()];
+  if (!holding) {
+    return (
+      <Screen title={t.title}>
+        <Empty icon="wallet" title={words.nothingToSpend} />
+      </Screen>
+    );
+  }
+  const submit = () => {
+    const [recipient, units] = [readAccount(payee), readAmount(amount, holding, holding.available)];
+    const text = readText(note, NOTE_BYTES);
+    if (recipient === account) payee.fail(t.self);
+    else if (recipient && units && text !== undefined) {
+      review(paymentIntent(account, recipient, { amount: units, of: holding }, text));
+    }
+  };
+  return (
+    <Screen title={t.title}>
+      <Form onSubmit={submit}>
+        <AccountField label={t.payee} input={payee} />
+        {choice}
+        <AmountField input={amount} of={holding} available={holding.available} />
+        <Field label={words.optionalNote} autocomplete="off" {...bind(note)} />
+        <Button type="submit" kind="primary" block>
+          {words.review}
+        </Button>
+      </Form>
+    </Screen>
+  );
+}
+
+async function loadCode(text: string): Promise<{ code: PaymentCode; of: Asset }> {
+  const code = readPaymentCode(text);
+  if (!code) throw new UserError(t.damaged);
+  const of = await loadAsset(code.asset);
+  if (code.amount !== undefined && !parseAmount(code.amount, of.decimals)) throw new UserError(t.damaged);
+  return { code, of };
+}
+
+export function PayCode({ text }: { text: string }): JSX.Element {
+  const loaded = useLoad(() => loadCode(text), [text]);
+  // The ledger's request says who is paid how much, whatever else the code claims.
+  const request = loaded.data?.code.request;
+  if (request) return <RequestScreen id={request} />;
+  return (
+    <Screen title={t.title}>
+      <Loaded of={loaded}>{(data) => <CodeForm {...data} />}</Loaded>
+    </Screen>
+  );
+}
+
+function CodeForm({ code, of }: { code: PaymentCode; of: Asset }): JSX.Element {
+  const { account, holdings, review } = useWallet();
+  const [amount, note] = [useInput(code.amount), useInput()];
+  const available = availableOf(holdings, of.asset);
+  const submit = () => {
+    const [units, text] = [readAmount(amount, of, available), readText(note, NOTE_BYTES)];
+    if (units && text !== undefined) review(paymentIntent(account, code.account, { amount: units, of }, text, code));
+  };
+  const name = code.name === code.account ? undefined : code.name;
+  if (code.account === account) return <Notice>{t.self}</Notice>;
+  return (
+    <Form onSubmit={submit}>
+      <div class="card">
+        <Facts
+          items={[
+            name !== undefined && [t.name, <Text key="name">{name}</Text>],
+            [words.account, code.account],
+            code.reference !== undefined && [words.reference, <Text key="reference">{code.reference}</Text>],
+          ]}
+        />
+        {name !== undefined && <p class="muted small">{t.unverified}</p>}
+      </div>
+      <AmountField input={amount} of={of} available={available} isFixed={code.amount !== undefined} />
+      <Field label={words.optionalNote} autocomplete="off" {...bind(note)} />
+      <Button type="submit" kind="primary" block>
+        {words.review}
+      </Button>
+    </Form>
+  );
+}

@@ -1,0 +1,56 @@
+// What the account has reserved or takes part in, with the details that the wallet shows.
+import type { Api, Client } from '@syndic/sdk';
+import { loadSum, type Sum } from './assets.ts';
+
+export interface Reservation {
+  kind: 'gift' | 'code' | 'offer' | 'auction' | 'agreement' | 'other';
+  id: string;
+  until: string;
+  /** Whether this account made it. */
+  isOwn: boolean;
+  sums: Sum[];
+  note?: string | undefined;
+  auction?: Api['Auction'];
+}
+
+type Listed = Api['ReservationPage']['reservations'][number];
+
+async function describe(client: Client, account: string, listed: Listed): Promise<Reservation> {
+  const { until, name } = listed;
+  const { kind, gift, code, offer, auction, agreement } = listed.release as Record<string, string | undefined>;
+  if (kind === 'gift-return' && gift) {
+    const found = await client.get('/v1/gifts/{gift}', { path: { gift } });
+    const left = found.claimed.reduce((rest, share) => rest - BigInt(share.amount), BigInt(found.amount));
+    const sums = [await loadSum({ asset: found.asset, amount: left })];
+    return { kind: 'gift', id: gift, until, isOwn: found.from === account, sums, note: found.note };
+  }
+  if (kind === 'voucher-withdraw' && code) {
+    const found = await client.get('/v1/shown/{code}', { path: { code } });
+    return { kind: 'code', id: code, until, isOwn: found.from === account, sums: [await loadSum(found)] };
+  }
+  if (kind === 'offer-return' && offer) {
+    const found = await client.get('/v1/offers/{offer}', { path: { offer } });
+    const sums = await Promise.all(found.left.map(loadSum));
+    return { kind: 'offer', id: offer, until, isOwn: found.from === account, sums, note: found.note };
+  }
+  if (kind === 'auction-settle' && auction) {
+    const found = await client.get('/v1/auctions/{auction}', { path: { auction } });
+    const sums = [await loadSum(found.lot)];
+    return { kind: 'auction', id: auction, until, isOwn: found.from === account, sums, auction: found };
+  }
+  if (agreement) return { kind: 'agreement', id: agreement, until, isOwn: false, sums: [] };
+  return { kind: 'other', id: name, until, isOwn: false, sums: [], note: name };
+}
+
+export async function loadReservations(client: Client, account: string): Promise<Reservation[]> {
+  const listed: Listed[] = [];
+  for await (const entry of client.list('/v1/reservations', 'reservations', { query: { account } })) listed.push(entry);
+  const all = await Promise.all(listed.map((entry) => describe(client, account, entry)));
+  // Gifts that the account has only claimed from reserve nothing of its own.
+  return all.filter(({ kind, isOwn }) => isOwn || (kind !== 'gift' && kind !== 'code'));
+}
+
+/** The open redemption code for a voucher, if there is one. */
+export function codeFor(reservations: Reservation[], asset: string, now: number): Reservation | undefined {
+  return reservations.find(({ kind, sums, until }) => kind === 'code' && sums[0]?.of.asset === asset && +until > now);
+}

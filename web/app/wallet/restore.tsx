@@ -1,0 +1,156 @@
+// Opening a wallet on this device, from its recovery phrase or a key file.
+import { ProblemError } from '@syndic/sdk';
+import type { ComponentChildren, JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { errorText, UserError } from '../shared/errors.ts';
+import { useAction } from '../shared/hooks.ts';
+import { defineMessages } from '../shared/i18n.ts';
+import { type Identity, importKey } from '../shared/keystore.ts';
+import { ledger, ledgerAs } from '../shared/ledger.ts';
+import { publicKeyOf, signerOf } from '../shared/secrets.ts';
+import { Button, Empty, ErrorNotice, Field, Form, Notice, Page, Segmented } from '../shared/ui/index.ts';
+import { KeyFileField } from '../shared/ui/key-file-field.tsx';
+import { markBackedUp } from './backup.tsx';
+import { AccountField, readAccount, useInput } from './fields.tsx';
+import { words } from './words.ts';
+
+const t = defineMessages(
+  {
+    none: 'No wallet on this device yet',
+    noneHint: 'Claim a gift or voucher that somebody sent you, and a wallet is made for you.',
+    restore: 'Already have one?',
+    phrase: 'Recovery phrase',
+    file: 'Key file',
+    phraseLabel: 'Your 24 words',
+    phraseHint: 'In their order, separated by spaces.',
+    fileLabel: 'Backup file or key file',
+    open: 'Open the wallet',
+    needsAccount: 'No account was found for this key alone. If an institution opened your account, enter its number.',
+    otherKey: (account: string) => `This key does not belong to account ${account}.`,
+  },
+  {
+    none: '本机还没有卡包',
+    noneHint: '打开好友或商家发来的链接，领取红包或卡券，即可自动开通。',
+    restore: '已有卡包？',
+    phrase: '助记词',
+    file: '密钥文件',
+    phraseLabel: '24 个助记词',
+    phraseHint: '按顺序输入，用空格分隔。',
+    fileLabel: '备份文件或密钥文件',
+    open: '打开卡包',
+    needsAccount: '仅凭此密钥未找到账户。如果账户是机构为你开立的，请输入账号。',
+    otherKey: (account) => `此密钥不属于账户 ${account}。`,
+  },
+);
+
+/** The accounts that gift claims have opened for a key. */
+export async function accountsOfKey(key: string): Promise<string[]> {
+  return (await ledger.get('/v1/wallets/{key}', { path: { key } })).accounts;
+}
+
+async function controls(seed: Uint8Array, account: string): Promise<boolean> {
+  const signer = await signerOf(seed);
+  try {
+    const { keys } = await ledgerAs(account, signer).get('/v1/accounts/{account}', { path: { account } });
+    return keys.some(({ key }) => key === signer.publicKey);
+  } catch (error) {
+    if (error instanceof ProblemError && [401, 403, 404].includes(error.status)) return false;
+    throw error;
+  }
+}
+
+interface Props {
+  onRestored: (identity: Identity) => void;
+}
+
+export function RestoreForm({ onRestored }: Props): JSX.Element {
+  const [method, setMethod] = useState<'phrase' | 'file'>('phrase');
+  const [phrase, setPhrase] = useState('');
+  const [seed, setSeed] = useState<Uint8Array>();
+  const typed = useInput();
+
+  const keep = async (found: Uint8Array, accounts: string[]) => {
+    const identity = await importKey('wallet', found, accounts);
+    await markBackedUp(identity.publicKey);
+    onRestored(identity);
+  };
+  const open = useAction(async (read: () => Promise<{ seed: Uint8Array; accounts: string[] }>) => {
+    setSeed(undefined);
+    const key = await read();
+    const accounts: string[] = [];
+    for (const account of new Set([...key.accounts, ...(await accountsOfKey(publicKeyOf(key.seed)))])) {
+      if (await controls(key.seed, account)) accounts.push(account);
+    }
+    if (accounts.length > 0) await keep(key.seed, accounts);
+    else setSeed(key.seed);
+  });
+  const openAccount = useAction(async () => {
+    const account = readAccount(typed);
+    if (!seed || !account) return;
+    if (await controls(seed, account)) await keep(seed, [account]);
+    else typed.fail(t.otherKey(account));
+  });
+  const readPhrase = async () => ({ seed: (await import('../shared/phrase.ts')).seedOfPhrase(phrase), accounts: [] });
+  const choose = (chosen: 'phrase' | 'file') => {
+    setMethod(chosen);
+    setSeed(undefined);
+    open.clear();
+  };
+  const methods = [
+    { id: 'phrase' as const, label: t.phrase },
+    { id: 'file' as const, label: t.file },
+  ];
+  const isPhraseWrong = method === 'phrase' && open.error instanceof UserError;
+
+  return (
+    <>
+      <Segmented label={t.restore} items={methods} current={method} onSelect={choose} />
+      {method === 'file' && <KeyFileField label={t.fileLabel} onKey={(key) => open.run(() => Promise.resolve(key))} />}
+      {method === 'phrase' && !seed && (
+        <Form onSubmit={() => open.run(readPhrase)}>
+          <Field
+            label={t.phraseLabel}
+            hint={t.phraseHint}
+            multiline
+            autocomplete="off"
+            autocapitalize="off"
+            spellcheck={false}
+            value={phrase}
+            onValue={setPhrase}
+            error={isPhraseWrong ? errorText(open.error) : undefined}
+          />
+          <Button type="submit" kind="primary" block busy={open.busy}>
+            {t.open}
+          </Button>
+        </Form>
+      )}
+      {open.error !== undefined && !isPhraseWrong && <ErrorNotice error={open.error} />}
+      {seed && (
+        <Form onSubmit={openAccount.run}>
+          <Notice>{t.needsAccount}</Notice>
+          <AccountField label={words.account} input={typed} />
+          {openAccount.error !== undefined && <ErrorNotice error={openAccount.error} />}
+          <Button type="submit" kind="primary" block busy={openAccount.busy}>
+            {t.open}
+          </Button>
+        </Form>
+      )}
+    </>
+  );
+}
+
+export function Restore({ onRestored, notice }: Props & { notice?: ComponentChildren }): JSX.Element {
+  return (
+    <Page title={words.wallet}>
+      <div class="stack">
+        {notice ?? (
+          <Empty icon="wallet" title={t.none}>
+            {t.noneHint}
+          </Empty>
+        )}
+        <h2>{t.restore}</h2>
+        <RestoreForm onRestored={onRestored} />
+      </div>
+    </Page>
+  );
+}

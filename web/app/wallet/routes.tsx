@@ -1,0 +1,60 @@
+// The wallet's routes: `#/NAME` or `#/NAME/ARGUMENT`.
+import type { JSX } from 'preact';
+import { Activity } from './activity.tsx';
+import { AgreementScreen, Agreements } from './agreements.tsx';
+import { AuctionScreen } from './auction.tsx';
+import { Backup } from './backup.tsx';
+import { CardScreen } from './card.tsx';
+import { CodeScreen } from './code.tsx';
+import { SentGift } from './gift.tsx';
+import { Give } from './give.tsx';
+import { Home } from './home.tsx';
+import { textOfRoutePart } from './links.ts';
+import { MandateLink, Mandates } from './mandates.tsx';
+import { Market } from './market.tsx';
+import { Me, NameScreen, OtherWallet } from './me.tsx';
+import { OfferScreen } from './offer.tsx';
+import { Pay, PayCode } from './pay.tsx';
+import { PinScreen } from './pin.tsx';
+import { NewRequest, Receive } from './receive.tsx';
+import { RequestScreen } from './request.tsx';
+import { Reserved } from './reserved.tsx';
+import { DamagedLink, Scan } from './scan.tsx';
+import { NewAuction, NewOffer } from './sell.tsx';
+
+const SCREENS = new Map<string, (argument: string) => JSX.Element>([
+  ['card', (asset) => <CardScreen asset={asset} />],
+  ['code', (until) => <CodeScreen until={until} />],
+  ['give', (asset) => <Give asset={asset} isPacket={false} />],
+  ['packet', (asset) => <Give asset={asset} isPacket />],
+  ['gift', (key) => <SentGift giftKey={key} />],
+  ['scan', () => <Scan />],
+  ['damaged', (length) => <DamagedLink length={Number(length)} />],
+  ['pay', (asset) => <Pay asset={asset} />],
+  ['pay-to', (account) => <Pay to={account} />],
+  ['pay-code', (code) => <PayCode text={textOfRoutePart(code)} />],
+  ['receive', () => <Receive />],
+  ['new-request', (asset) => <NewRequest asset={asset} />],
+  ['request', (id) => <RequestScreen id={id} />],
+  ['reserved', () => <Reserved />],
+  ['activity', () => <Activity />],
+  ['market', (section) => <Market section={section === 'auctions' ? section : 'offers'} />],
+  ['offer', (id) => <OfferScreen id={id} />],
+  ['auction', (id) => <AuctionScreen id={id} />],
+  ['new-offer', (asset) => <NewOffer asset={asset} />],
+  ['new-auction', (asset) => <NewAuction asset={asset} />],
+  ['me', () => <Me />],
+  ['name', () => <NameScreen />],
+  ['backup', () => <Backup />],
+  ['pin', () => <PinScreen />],
+  ['restore', () => <OtherWallet />],
+  ['mandates', () => <Mandates />],
+  ['mandate-link', (query) => <MandateLink query={textOfRoutePart(query)} />],
+  ['agreements', () => <Agreements />],
+  ['agreement', (id) => <AgreementScreen id={id} />],
+]);
+
+export function screenOf(route: string): JSX.Element {
+  const [name = '', argument = ''] = route.split('/');
+  return SCREENS.get(name)?.(argument) ?? <Home />;
+}

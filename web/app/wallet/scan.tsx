@@ -1,0 +1,75 @@
+// Scan to pay: reads a payment code or a link with the camera, or as pasted text.
+import type { JSX } from 'preact';
+import { errorText } from '../shared/errors.ts';
+import { defineMessages } from '../shared/i18n.ts';
+import { giftUrl } from '../shared/ledger.ts';
+import { readGiftLink } from '../shared/links.ts';
+import { Button, Field, Form, Notice } from '../shared/ui/index.ts';
+import { Scanner } from '../shared/ui/scanner.tsx';
+import { useWallet } from './context.ts';
+import { bind, useInput } from './fields.tsx';
+import { routeOfText } from './links.ts';
+import { Screen } from './screen.tsx';
+
+const t = defineMessages(
+  {
+    title: 'Scan',
+    hint: 'Point the camera at a payment code or a gift.',
+    paste: 'Or paste a link, code or account number',
+    open: 'Open',
+    unknown: 'This is not a payment code, gift link or account number of this network.',
+    damaged: 'Damaged link',
+    length: (length: number) =>
+      `The id in this link has ${length} characters instead of 64. Copy the whole link, or ask for it again.`,
+  },
+  {
+    title: '扫一扫',
+    hint: '将收款码或礼物二维码对准摄像头。',
+    paste: '也可粘贴链接、收款码或账号',
+    open: '打开',
+    unknown: '无法识别：这不是本网络的收款码、礼物链接或账号。',
+    damaged: '链接不完整',
+    length: (length) => `链接中的编号应有 64 位，现在是 ${length} 位。请复制完整链接，或请对方重新发送。`,
+  },
+);
+
+export function Scan(): JSX.Element {
+  const { go } = useWallet();
+  const pasted = useInput();
+  const open = (text: string) => {
+    try {
+      const route = routeOfText(text.trim());
+      const gift = !route && /\/gift\b/i.test(text) ? readGiftLink(text) : undefined;
+      // A gift opens on this network's own page, never at an address that the code names.
+      if (gift && 'secret' in gift) location.assign(giftUrl(gift.secret));
+      else if (gift) go(`damaged/${gift.length}`);
+      else if (route) go(route, { replace: true });
+      else pasted.fail(t.unknown);
+    } catch (error) {
+      pasted.fail(errorText(error));
+    }
+  };
+  const submit = () => {
+    open(pasted.text);
+  };
+  return (
+    <Screen title={t.title}>
+      <Scanner onScan={open} />
+      <p class="muted center">{t.hint}</p>
+      <Form onSubmit={submit}>
+        <Field label={t.paste} autocomplete="off" autocapitalize="off" {...bind(pasted)} />
+        <Button type="submit" kind="secondary" block>
+          {t.open}
+        </Button>
+      </Form>
+    </Screen>
+  );
+}
+
+export function DamagedLink({ length }: { length: number }): JSX.Element {
+  return (
+    <Screen title={t.damaged}>
+      <Notice tone="warning">{t.length(length)}</Notice>
+    </Screen>
+  );
+}

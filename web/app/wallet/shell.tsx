@@ -1,0 +1,76 @@
+// An open wallet: keeps its balances current, and shows the screen of the route.
+import { ProblemError } from '@syndic/sdk';
+import type { JSX } from 'preact';
+import { useMemo, useRef } from 'preact/hooks';
+import { useLoad, useRoute } from '../shared/hooks.ts';
+import { defineMessages } from '../shared/i18n.ts';
+import { ledgerAs } from '../shared/ledger.ts';
+import { ErrorNotice, Loading, Notice, Page } from '../shared/ui/index.ts';
+import { availableOf, loadHoldings, type Sum } from './assets.ts';
+import { type Session, WalletContext } from './context.ts';
+import { coversScreen, FlowView, useFlow } from './flow.tsx';
+import { useAutoLock } from './pin.tsx';
+import { loadReservations } from './reservations.ts';
+import { Restore } from './restore.tsx';
+import { screenOf } from './routes.tsx';
+import { neededToReveal, type SealedBid } from './sealed-bids.ts';
+import { words } from './words.ts';
+
+const t = defineMessages(
+  { lostAccess: (account: string) => `The key on this device no longer opens ${account}. Restore the current key.` },
+  { lostAccess: (account) => `本机的密钥已无法打开账户 ${account}，请用现在的密钥恢复。` },
+);
+
+const REFRESH_EVERY = 3000;
+
+export function Shell(props: Omit<Session, 'client'> & { bids: SealedBid[] }): JSX.Element {
+  const { account, identity, reopen } = props;
+  const client = useMemo(() => ledgerAs(account, identity.signer), [account, identity.signer]);
+  const session = { account, identity, reopen, client };
+  const [route, go] = useRoute();
+  const flow = useFlow(session, route, go);
+  useAutoLock(session);
+
+  const { round } = flow;
+  const owner = useLoad(() => client.get('/v1/accounts/{account}', { path: { account } }), [round]);
+  const balances = useLoad(() => loadHoldings(client, account), [round], { every: REFRESH_EVERY });
+  const reserved = balances.data?.map(({ asset, held }) => `${asset}:${held}`).join();
+  const reservations = useLoad(async () => (reserved ? loadReservations(client, account) : []), [reserved]);
+  const holdings = useLatest(balances.data);
+  const label = useLatest(owner.data)?.label ?? '';
+  const listed = useLatest(reservations.data) ?? [];
+
+  if (!holdings) {
+    if (balances.error instanceof ProblemError && balances.error.status === 401) {
+      return <Restore onRestored={reopen} notice={<Notice tone="warning">{t.lostAccess(account)}</Notice>} />;
+    }
+    return (
+      <Page title={words.wallet}>
+        {balances.error ? <ErrorNotice error={balances.error} onRetry={balances.reload} /> : <Loading />}
+      </Page>
+    );
+  }
+
+  const bids = props.bids.filter((bid) => bid.by === account);
+  const uncovers = (spends: Sum[]) =>
+    spends.some(({ amount, of }) => {
+      const needed = neededToReveal(bids, of.asset);
+      return needed > 0n && availableOf(holdings, of.asset) - amount < needed;
+    });
+  const { review, perform } = flow;
+  return (
+    <WalletContext.Provider value={{ ...session, label, holdings, reservations: listed, bids, go, review, perform }}>
+      <div key={`${round} ${route}`} hidden={coversScreen(flow)}>
+        {screenOf(route)}
+      </div>
+      <FlowView flow={flow} uncovers={uncovers} />
+    </WalletContext.Provider>
+  );
+}
+
+/** The last value that was defined, so that a refresh does not empty the screen. */
+function useLatest<T>(value: T | undefined): T | undefined {
+  const latest = useRef(value);
+  if (value !== undefined) latest.current = value;
+  return latest.current;
+}
