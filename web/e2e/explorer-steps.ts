@@ -104,11 +104,11 @@ async function buildScene() {
   ]);
   const references = { endToEndId: unique('INV-'), order: { run: 'may', id: unique('order/') }, remittance: 'Catering' };
   const market = async (): Promise<string> => {
-    const asset = await newVoucher(shop, { spendMin: 2000n });
+    const asset = await newVoucher(shop, { spendMin: 2000n, shops: [alice] });
     const seller = ['--from', shop.account, '--key', shop.keyFile];
     await Promise.all([
       cli('offer', 'create', '--give', `2 ${asset}`, '--want', '8.00 EUR', '--note', LONG, ...seller),
-      cli('auction', 'create', '--lot', `3 ${asset}`, '--least', '9.00 EUR', '--note', MARKUP, ...seller),
+      cli('auction', 'create', '--lot', `3 ${asset}`, '--least', '9.00 EUR', '--step', '1.00', '--note', MARKUP, ...seller),
     ]);
     return asset;
   };
@@ -117,7 +117,7 @@ async function buildScene() {
     send([payment(hostile, shop, 10n ** 14n, { remittance: `${LONG}${MARKUP}${RIGHT_TO_LEFT}` })], [hostile.signer]),
     refusedPayment(shop),
     market(),
-    newVoucher(hostile, { name: LONG }),
+    newVoucher(hostile, { name: LONG, shops: [shop] }),
     newClearing(alice, shop),
     newProposal(),
   ]);

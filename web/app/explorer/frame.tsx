@@ -1,7 +1,9 @@
 // What surrounds every screen: the network's name, the search box, the credential and the menu.
 import type { ComponentChildren, VNode } from 'preact';
 import { useContext, useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useObservable } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
+import { isConnected } from '../shared/ledger.ts';
 import { Button, Icon, LanguageSwitch } from '../shared/ui/index.ts';
 import { SyncBadge } from './parts/health.tsx';
 import { MENU, PLACES } from './places.ts';
@@ -11,13 +13,13 @@ import { w } from './words.ts';
 
 const t = defineMessages(
   {
-    search: 'Search', placeholder: 'Height, id, account, asset, name or reference', publicPlaceholder: 'Transaction id or asset',
+    search: 'Search', placeholder: 'Block, id, name or reference', publicPlaceholder: 'Transaction id or asset',
     menu: 'Sections', skip: 'Skip to content', signOut: 'Sign out', otherPages: 'Other pages',
     reader: 'Reader', auditor: 'Auditor', submitter: 'Submitter', operator: 'Operator',
     all: 'all accounts', accounts: (number: number) => `${number} accounts`,
   },
   {
-    search: '搜索', placeholder: '高度、哈希、账号、资产、名称或订单号', publicPlaceholder: '交易哈希或资产',
+    search: '搜索', placeholder: '高度、哈希、账号、名称或订单号', publicPlaceholder: '交易哈希或资产',
     menu: '栏目', skip: '跳到正文', signOut: '退出登录', otherPages: '其他页面',
     reader: '只读', auditor: '审计员', submitter: '交易提交', operator: '运维',
     all: '全部账户', accounts: (number) => `${number} 个账户`,
@@ -80,6 +82,8 @@ interface FrameProps {
 
 export function Frame({ route: { place, argument }, onSignOut, children }: FrameProps): VNode {
   const session = useContext(SessionContext);
+  // The status is not refreshed without a connection, or on the verifier's screen.
+  const isOnline = useObservable(isConnected);
   const main = useRef<HTMLElement>(null);
   const focusHeading = (): void => main.current?.querySelector('h1')?.focus({ preventScroll: true });
   const isFirstScreen = useRef(true);
@@ -100,7 +104,7 @@ export function Frame({ route: { place, argument }, onSignOut, children }: Frame
           {session?.credential !== undefined && (
             <>
               <span class="credential muted small">{credentialText(session.credential)}</span>
-              <a class="sync" href="#node"><SyncBadge status={session.status} /></a>
+              {isOnline && place !== 'verify' && <a href="#node"><SyncBadge status={session.status} /></a>}
             </>
           )}
           {onSignOut !== undefined && <Button kind="quiet" small onClick={onSignOut}>{t.signOut}</Button>}

@@ -58,6 +58,8 @@ const NAMES: Record<string, [english: string, chinese: string] | undefined> = {
   'mandate-grant': ['Grant mandate', '代扣签约'],
   'mandate-collect': ['Direct debit', '代扣'],
   'mandate-revoke': ['Revoke mandate', '代扣解约'],
+  'settlement-open': ['Schedule clearing', '设置清算场次'],
+  'settlement-join': ['Join clearing', '加入清算'],
   'settlement-owe': ['Queue obligation', '提交待清算款项'],
   'settlement-close': ['Close settlement cycle', '场次清算'],
   hold: ['Hold', '预授权'],

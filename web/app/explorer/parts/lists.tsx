@@ -114,7 +114,7 @@ export function PaymentTable({ items, isOneTransaction }: { items: Api['Booking'
     <Table label={w.payments} items={items} empty={t.noPayments} columns={[
       !isOneTransaction && {
         head: w.transaction,
-        cell: ({ payment, time }) => <><TransactionLink id={payment} /><div class="small muted">{dateTime(time)}</div></>,
+        cell: ({ payment, time }) => <><TransactionLink id={payment} /><div class="small muted unbroken">{dateTime(time)}</div></>,
       },
       { head: w.kind, cell: ({ kind }) => kindName(kind) },
       { head: w.from, cell: (booking) => side(booking, 'debit') },

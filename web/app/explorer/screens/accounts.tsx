@@ -151,7 +151,7 @@ function History({ page, before }: { page: Api['HistoryPage']; before: string | 
         {
           head: w.transaction,
           cell: ({ transaction, time }) => (
-            <><TransactionLink id={transaction} /><div class="small muted">{dateTime(time)}</div></>
+            <><TransactionLink id={transaction} /><div class="small muted unbroken">{dateTime(time)}</div></>
           ),
         },
         { head: t.description, cell: (entry) => <Description key={entry.transaction} entry={entry} /> },

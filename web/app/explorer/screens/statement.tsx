@@ -100,7 +100,9 @@ function Section({ section, isComplete, onComplete }: SectionProps): VNode {
       <Table label={unit.asset} items={shown} empty={t.noBookings} columns={[
         {
           head: w.time,
-          cell: ({ time, payment }) => <>{dateTime(time)}<div class="small"><TransactionLink id={payment} /></div></>,
+          cell: ({ time, payment }) => (
+            <><div class="unbroken">{dateTime(time)}</div><span class="small"><TransactionLink id={payment} /></span></>
+          ),
         },
         { head: w.kind, cell: ({ kind }) => kindName(kind) },
         { head: w.counterparty, cell: ({ counterparty: other }) => other !== undefined && <AccountLink account={other} /> },
