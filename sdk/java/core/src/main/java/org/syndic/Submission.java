@@ -18,7 +18,7 @@ final class Submission {
     private final boolean isRepeat;
     /** Whether one of our own attempts may have queued it. */
     private boolean mayBeQueued;
-    private String reason = "it is queued, but not yet in a block";
+    private String reason = "the timeout passed before it could be sent";
     private Outcome outcome;
 
     Submission(Wire.SignedTransaction transaction, boolean isRepeat) {
@@ -103,7 +103,7 @@ final class Submission {
         return switch (refusal.code()) {
             // Another transaction has used the key, so this one can never be applied.
             case "order_repeated", "idempotency_key_repeated", "idempotency_key_conflict" ->
-                    refusal.paymentTransaction().filter(first -> !first.equals(id)).isPresent();
+                refusal.paymentTransaction().filter(first -> !first.equals(id)).isPresent();
             // What the caller submitted before is the other transaction.
             case "reference_reused" -> !mayBeQueued;
             default -> false;

@@ -58,13 +58,14 @@ public final class Runner {
     private static void perform(Step step, ObjectNode out) throws IOException {
         switch (step.text("op")) {
             case "submit" -> submit(step, out);
+            case "batch" -> batch(step, out.putArray("outcomes"));
             case "balance" -> {
                 Balance balance = step.client("client").balance(step.account("account"), step.asset());
                 out.put("available", balance.available().toString()).put("held", balance.held().toString());
             }
             case "bookings" -> bookings(step, out.putArray("bookings"));
             case "events" -> events(step, out.putArray("events"));
-            case "prove" -> describe(prove(step), out);
+            case "prove" -> prove(step, out);
             case "verify" -> describe(Proofs.verify(step.path("proof"), trusted(step)), out);
             case "seata" -> new SeataScenario(step).run().forEach(out.putArray("passed")::add);
             default -> throw new IllegalArgumentException("unknown op " + step.text("op"));
@@ -80,9 +81,7 @@ public final class Runner {
         step.children("instructions").forEach(each -> instructions.add(instruction(each)));
         Client client = step.client("client");
         Signer signer = KeyFile.read(step.path("key_file"));
-        Wire.SignedTransaction signed = step.has("valid_until")
-                ? Transactions.sign(client.chain(), step.time("valid_until"), instructions, List.of(signer))
-                : client.sign(instructions, signer);
+        Wire.SignedTransaction signed = sign(client, step, instructions, signer);
         ArrayNode outcomes = out.put("transaction", Transactions.id(signed.content()).toString()).putArray("outcomes");
         for (Step submission : step.children("submissions")) {
             Client target = submission.client("client");
@@ -90,6 +89,22 @@ public final class Runner {
             Outcome outcome = outcomes.isEmpty() ? target.submit(signed, timeout) : target.resubmit(signed, timeout);
             describe(outcome, outcomes.addObject());
         }
+    }
+
+    private static void batch(Step step, ArrayNode out) throws IOException {
+        Client client = step.client("client");
+        Signer signer = KeyFile.read(step.path("key_file"));
+        List<Wire.SignedTransaction> transactions = step.children("instructions").stream()
+                .map(each -> sign(client, each, List.of(instruction(each)), signer)).toList();
+        client.submitAll(transactions, Duration.ofMillis(step.number("timeout_ms")))
+                .forEach(outcome -> describe(outcome, out.addObject()));
+    }
+
+    private static Wire.SignedTransaction sign(
+            Client client, Step fields, List<Wire.Instruction> instructions, Signer signer) {
+        return fields.has("valid_until")
+                ? Transactions.sign(client.chain(), fields.time("valid_until"), instructions, List.of(signer))
+                : client.sign(instructions, signer);
     }
 
     private static Wire.Instruction instruction(Step fields) {
@@ -109,6 +124,9 @@ public final class Runner {
         } else if (outcome.refusal().isPresent()) {
             Refusal refusal = outcome.refusal().get();
             out.put("state", "refused").put("code", refusal.code());
+            if (outcome instanceof Outcome.Refused refused) {
+                out.put("height", refused.status().height().orElseThrow().toString());
+            }
             refusal.paymentTransaction().ifPresent(first -> out.put("first", first.toString()));
         } else if (outcome instanceof Outcome.Rejected rejected) {
             throw new ProblemException(rejected.problem());
@@ -139,11 +157,14 @@ public final class Runner {
         }
     }
 
-    private static Proven prove(Step step) throws IOException {
+    private static void prove(Step step, ObjectNode out) throws IOException {
         Client client = step.client("client");
-        return step.has("transaction")
-                ? client.proveReceipt(Digest.parse(step.text("transaction")), trusted(step))
-                : client.proveBalance(step.account("account"), step.asset(), trusted(step));
+        Validators given = trusted(step);
+        Validators trusted = step.has("advance") ? client.follow(given) : given;
+        out.put("has_advanced", trusted.epoch() > given.epoch());
+        describe(step.has("transaction")
+                ? client.proveReceipt(Digest.parse(step.text("transaction")), trusted)
+                : client.proveBalance(step.account("account"), step.asset(), trusted), out);
     }
 
     private static Validators trusted(Step step) throws IOException {

@@ -1,0 +1,149 @@
+package org.syndic;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.syndic.wire.AccountId;
+import org.syndic.wire.Bytes;
+import org.syndic.wire.Hash;
+import org.syndic.wire.Wire;
+
+@Timeout(120)
+class SubmissionTest {
+    private static final Duration PATIENT = Duration.ofSeconds(60);
+    private static final Signer SIGNER = Signer.fromSeed(new byte[32]);
+    private static final String OTHER = "22".repeat(32);
+
+    private final ScriptedNode node = new ScriptedNode();
+    private final Client client = Client.of(node.url());
+    private final Wire.SignedTransaction transaction = newTransaction();
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    @Test
+    void sendsTheSameBytesAfterEveryKindOfLostResponse() {
+        node.drop().reply(502, "<html>").reply(200, status(newTransaction(), "applied"));
+        node.reply(200, status(transaction, "applied"));
+        assertInstanceOf(Outcome.Applied.class, client.submit(transaction));
+        assertEquals(Collections.nCopies(4, Bytes.of(transaction.encode())),
+                node.received().stream().map(ScriptedNode.Received::body).toList());
+    }
+
+    @Test
+    void aRefusalIsARejectionIfNothingCanBeQueued() {
+        node.problem(429, "try-later").problem(503, "not-ready").reply(422, dryRun("short", OTHER));
+        Outcome outcome = assertInstanceOf(Outcome.Rejected.class, client.submit(transaction));
+        assertEquals("short", outcome.refusal().orElseThrow().code());
+        assertEquals(outcome, assertThrows(NotAppliedException.class, outcome::orThrow).outcome());
+    }
+
+    @Test
+    void aRefusalIsNotFinalIfAnAttemptMayBeQueued() {
+        List<Runnable> attempts = List.of(
+                node::drop, () -> node.problem(500, "failed"), () -> node.reply(202, status(transaction, "unknown")));
+        for (Runnable attempt : attempts) {
+            attempt.run();
+            node.reply(422, dryRun("short", OTHER)).reply(200, status(transaction, "applied"));
+            assertInstanceOf(Outcome.Applied.class, client.submit(transaction));
+        }
+    }
+
+    @Test
+    void aRefusalOfARepeatIsNotFinal() {
+        node.reply(422, dryRun("short", OTHER)).reply(202, status(transaction, "unknown"));
+        node.problem(410, "expired").reply(200, status(transaction, "expired"));
+        assertInstanceOf(Outcome.Expired.class, client.resubmit(transaction, PATIENT));
+        long validUntil = transaction.content().validUntil().toEpochMilli();
+        assertTrue(node.received().get(1).target().endsWith("valid_until=" + validUntil));
+    }
+
+    @Test
+    void aUsedOrderKeyIsFinalOnlyIfAnotherTransactionUsedIt() {
+        node.reply(422, dryRun("order_repeated", OTHER));
+        assertInstanceOf(Outcome.Rejected.class, client.resubmit(transaction, PATIENT));
+        node.reply(422, dryRun("order_repeated", Transactions.id(transaction.content()).toString()));
+        node.reply(200, status(transaction, "applied"));
+        assertInstanceOf(Outcome.Applied.class, client.resubmit(transaction, PATIENT));
+    }
+
+    @Test
+    void anUnreachableNodeIsAnErrorOnlyIfNothingWasEverSent() throws IOException {
+        // A port that is bound, but not listening, refuses connections.
+        try (Socket reserved = new Socket()) {
+            reserved.bind(new InetSocketAddress("127.0.0.1", 0));
+            Client unreachable = Client.of("http://127.0.0.1:" + reserved.getLocalPort());
+            assertThrows(UnreachableException.class, () -> unreachable.submit(transaction, Duration.ZERO));
+            assertInstanceOf(Outcome.Unknown.class, unreachable.resubmit(transaction, Duration.ZERO));
+        }
+    }
+
+    @Test
+    void anInterruptedSubmissionIsUnknown() {
+        Thread.currentThread().interrupt();
+        Outcome outcome = client.submit(transaction);
+        assertTrue(Thread.interrupted());
+        assertInstanceOf(Outcome.Unknown.class, outcome);
+    }
+
+    @Test
+    void laterReadsWaitForTheBlockOfTheOutcome() {
+        node.reply(200, status(transaction, "applied")).reply(200, "{}");
+        client.submit(transaction);
+        client.get("/v1/parameters", Map.of());
+        assertEquals("9", node.received().get(1).minHeight());
+    }
+
+    @Test
+    void aBatchRepeatsOnlyTheOpenTransactions() {
+        List<Wire.SignedTransaction> batch = List.of(newTransaction(), newTransaction(), transaction);
+        String refused = "{'is_accepted': false, 'problem': " + dryRun("short", OTHER) + "}";
+        node.reply(200, "{'items': [{'is_accepted': true}, " + refused + ", {'is_accepted': true}]}");
+        node.reply(200, "{'transactions': [%s, %s]}".formatted(
+                status(batch.get(0), "applied"), status(transaction, "unknown")));
+        node.reply(200, status(transaction, "refused"));
+        assertEquals(List.of(Outcome.Applied.class, Outcome.Rejected.class, Outcome.Refused.class),
+                client.submitAll(batch, PATIENT).stream().map(Object::getClass).toList());
+        assertEquals(Bytes.of(transaction.encode()), node.received().get(2).body());
+    }
+
+    @Test
+    void aLongListIsSplitIntoBatchesOfAThousand() {
+        node.problem(403, "not-allowed").problem(403, "not-allowed");
+        List<Outcome> outcomes = client.submitAll(Collections.nCopies(1002, transaction), PATIENT);
+        assertEquals(1002, outcomes.stream().filter(Outcome.Rejected.class::isInstance).count());
+        int size = 4 + transaction.encode().length;
+        assertEquals(List.of(1000 * size, 2 * size),
+                node.received().stream().map(each -> each.body().length()).toList());
+    }
+
+    private static Wire.SignedTransaction newTransaction() {
+        Wire.Instruction instruction = Instructions.idempotencyKey(AccountId.parse("AB11-1001"), "key");
+        return Transactions.sign(Hash.plain("chain"), Instant.now(), List.of(instruction), List.of(SIGNER));
+    }
+
+    private static String status(Wire.SignedTransaction signed, String state) {
+        return "{'id': '%s', 'state': '%s', 'height': '9'}".formatted(Transactions.id(signed.content()), state);
+    }
+
+    private static String dryRun(String code, String first) {
+        return ("{'status': 422, 'code': 'refused-dry-run', 'detail': 'scripted', 'refusal': "
+                + "{'code': '%s', 'instruction': 0, 'message': 'scripted', 'payment_transaction': '%s'}}")
+                .formatted(code, first);
+    }
+}
