@@ -18,8 +18,6 @@ from network import Network, ScenarioError, clean_environment
 
 SDK = Path(__file__).resolve().parent.parent
 LANGUAGES = ("go", "java", "python", "typescript")
-#: The languages whose runners also support the extensions of README.md.
-EXTENDED = frozenset({"python"})
 RUNNER_TIMEOUT_SECONDS = 300
 BUILD_TIMEOUT_SECONDS = 1200
 EXAMPLE_AMOUNT = "1250"
@@ -69,7 +67,7 @@ def check_language(language: str, network: Network, customer: Customer, files: P
     started = time.monotonic()
     failures: list[str] = []
     with ExitStack() as resources:
-        run = scenario.build(network, customer, files, resources, extended=language in EXTENDED)
+        run = scenario.build(language, network, customer, files, resources)
         setup = directory / f"{language}-setup.json"
         setup.write_text(json.dumps({"steps": [step.fields for step in run.steps.values()]}, indent=2))
         try:

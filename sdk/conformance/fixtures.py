@@ -17,12 +17,14 @@ SIGNATURE_BYTES = 65
 
 @dataclass(frozen=True)
 class Customer:
-    """What one language's runner may use. The token's scope is the payer and the payee."""
+    """What one language's runner may use. The token's scope has all accounts but those of the example."""
 
     payer: str
     payee: str
     example_payer: str
     example_payee: str
+    seata_payer: str
+    seata_payee: str
     #: An asset of which the payer holds the largest possible amount.
     large_asset: str
     key_file: Path
@@ -61,20 +63,20 @@ def create_customer(network: Network, language: str, index: int) -> Customer:
     payer, example_payer = account_id("AB", 1000 + index), account_id("AB", 3000 + index)
     # An account number can exceed 64 bits.
     payee, example_payee = account_id("CD", 10**20 - 1 - index), account_id("CD", 4000 + index)
+    seata_payer, seata_payee = account_id("AB", 5000 + index), account_id("CD", 6000 + index)
+    accounts = (payer, payee, example_payer, example_payee, seata_payer, seata_payee)
     key_file, large_asset = _new_key(network, language), f"BIG{index}"
     operators = [network.operator_key("AB"), network.operator_key("CD")]
-    opening = [_open(account, key_file) for account in (payer, payee, example_payer, example_payee)]
-    network.apply([*opening, _create(large_asset), _mint(ASSET, example_payer, FUNDS)], operators)
+    setup = [*(_open(account, key_file) for account in accounts), _create(large_asset)]
+    network.apply([*setup, _mint(ASSET, example_payer, FUNDS), _mint(ASSET, seata_payer, FUNDS)], operators)
     funding = network.apply([_mint(ASSET, payer, FUNDS), _mint(large_asset, payer, LARGEST_AMOUNT)], operators[:1])
 
-    access = ("--role=submitter", f"--scope={payer},{payee}")
+    access = ("--role=submitter", f"--scope={payer},{payee},{seata_payer},{seata_payee}")
     token = network.administer("token", "create", language, *access)
     certificate = network.directory / f"{language}.pem"
     network.administer("certificate", "client", f"{language}-certificate", *access, f"--out={certificate}")
     cursor = f"{funding['height']}:{funding['position']}"
-    return Customer(
-        payer, payee, example_payer, example_payee, large_asset, key_file, token, certificate, funding, cursor
-    )
+    return Customer(*accounts, large_asset, key_file, token, certificate, funding, cursor)
 
 
 @dataclass(frozen=True)

@@ -25,7 +25,7 @@ DRY_RUN_REFUSAL = {
 
 
 class Fault(Enum):
-    #: Forwards the first submission, and closes the connection instead of answering.
+    #: Forwards the first submission of each transaction or batch, and closes the connection instead of answering.
     LOSE_ANSWER = auto()
     #: Forwards the first submission, and answers 502 with HTML.
     BAD_GATEWAY = auto()
@@ -86,7 +86,7 @@ class Handler(BaseHTTPRequestHandler):
             proxy.submissions += [body] * is_submission
             proxy.streams += is_stream
             submissions, streams = len(proxy.submissions), proxy.streams
-        is_first_submission = is_submission and submissions == 1
+            is_first_submission = is_submission and proxy.submissions.count(body) == 1
 
         if proxy.fault is Fault.LOSE_THEN_REFUSE and is_submission and not is_first_submission:
             self.answer(422, [("Content-Type", "application/problem+json")], json.dumps(DRY_RUN_REFUSAL).encode())

@@ -15,6 +15,8 @@ TIMEOUT_MS = 60_000
 #: For the steps that must time out.
 SHORT_TIMEOUT_MS = 3_000
 HOLD_AMOUNT = 700
+#: The sum of the branches that the Java runner commits.
+SEATA_AMOUNT = 3700
 APPLIED = {"state": "applied", "height": Present()}
 ERROR = {"error": Present()}
 
@@ -44,6 +46,8 @@ class Scenario:
         self.resources = resources
         self.steps: dict[str, Step] = {}
         self.payments: list[Payment] = []
+        #: The balances in `ASSET` that the ledger must have afterwards, by account.
+        self.final_balances: dict[str, Json] = {}
         #: The runner's observations by step, once it has run.
         self.observed: dict[str, Json] = {}
         self.dead = resources.enter_context(dead_url())
@@ -150,8 +154,7 @@ class Scenario:
         without_ca = {name: value for name, value in self.client.items() if name != "ca"}
         self.add("untrusted-ca", "balance", ERROR, client=without_ca, **balance)
 
-    def add_extensions(self) -> None:
-        """The steps that not every runner supports."""
+    def add_python_steps(self) -> None:
         with_certificate = {name: value for name, value in self.client.items() if name != "token"}
         with_certificate["certificate"] = str(self.customer.certificate)
         self.submit("certificate", self.payment("certificate", 600), outcomes(APPLIED), client=with_certificate)
@@ -168,6 +171,16 @@ class Scenario:
         proven = balance | {"available": str(LARGEST_AMOUNT), "has_advanced": True}
         self.add("advance", "prove", proven, checkpoint=str(self.network.checkpoint), advance=True, **balance)
 
+    def add_seata(self) -> None:
+        """The Java runner drives its TCC participant through commits, rollbacks and their repeats."""
+        lossy, key_file = self.proxy(Fault.LOSE_ANSWER), str(self.customer.key_file)
+        payer, payee = self.customer.seata_payer, self.customer.seata_payee
+        fields: Json = {"payer": payer, "payer_key_file": key_file, "payee": payee, "payee_key_file": key_file}
+        fields |= {"asset": ASSET, "client": self.client, "lossy_client": self.client_of(lossy.url)}
+        self.add("seata", "seata", {"passed": Present()}, lossy, **fields)
+        self.final_balances[payer] = {"available": str(FUNDS - SEATA_AMOUNT), "held": "0"}
+        self.final_balances[payee] = {"available": str(SEATA_AMOUNT), "held": "0"}
+
     def add_hold(self) -> None:
         parties = {"payer": self.customer.payer, "payee": self.customer.payee, "reference": "booking-1"}
         terms = {"asset": ASSET, "amount": str(HOLD_AMOUNT), "expires": minutes_from_now(60)}
@@ -183,6 +196,7 @@ class Scenario:
 
     def add_reads(self) -> None:
         payer, payee, large_asset = self.customer.payer, self.customer.payee, self.customer.large_asset
+        self.final_balances[payer] = self.payer_balance()
         self.add("balance", "balance", self.payer_balance(), account=payer, asset=ASSET)
         received = {"available": str(LARGEST_AMOUNT - self.available(large_asset)), "held": "0"}
         failover = self.client_of(self.dead, self.network.tls_url)
@@ -252,9 +266,9 @@ class Scenario:
         if not matches(self.expected_bookings(), bookings):
             made = [(each.get("remittance"), each["amount"], each["transaction"]) for each in bookings]
             failures.append(f"ledger: expected the payments {self.expected_bookings()}\n    but found {made}")
-        balance = self.network.balance(self.customer.payer, ASSET)
-        if not matches(self.payer_balance(), balance):
-            failures.append(f"ledger: expected the payer's balance {self.payer_balance()}, but found {balance}")
+        for account, expected in self.final_balances.items():
+            if not matches(expected, balance := self.network.balance(account, ASSET)):
+                failures.append(f"ledger: expected {account} to have {expected}, but found {balance}")
         return failures
 
 
@@ -270,13 +284,15 @@ def outcomes(*patterns: object) -> Json:
     return {"transaction": Present(), "outcomes": list(patterns)}
 
 
-def build(network: Network, customer: Customer, files: ProofFiles, resources: ExitStack, *, extended: bool) -> Scenario:
+def build(language: str, network: Network, customer: Customer, files: ProofFiles, resources: ExitStack) -> Scenario:
     scenario = Scenario(network, customer, resources)
     scenario.add_payments()
     scenario.add_faults()
     scenario.add_access()
-    if extended:
-        scenario.add_extensions()
+    if language == "python":
+        scenario.add_python_steps()
+    if language == "java":
+        scenario.add_seata()
     scenario.add_hold()
     scenario.add_reads()
     scenario.add_events()

@@ -15,6 +15,8 @@ from syndic.models import BlockEvent, Event, TransactionEvent
 EVENT_BYTES_MAX = 4 * 1024 * 1024
 #: Nodes send a keep-alive every 15 seconds, so a longer silence is a broken connection.
 SILENCE_MAX = 60.0
+#: An idle connection that delivers a keep-alive after this many seconds counts as working.
+HEALTHY_AFTER = 10.0
 _EVENT_KINDS: dict[str, type[BlockEvent] | type[TransactionEvent]] = {
     "block": BlockEvent,
     "transaction": TransactionEvent,
@@ -123,11 +125,12 @@ class EventStream:
 
     def _receive(self) -> Generator[Event, None, None]:
         while True:
+            connected = time.monotonic()
             try:
                 with closing(self._response), node_errors(self._node):
                     for cursor, data in _messages(self._response.iter_bytes()):
                         event = _parse_event(data) if data.strip() else None
-                        if cursor is None or cursor != self.cursor:
+                        if cursor not in (None, self.cursor) or time.monotonic() - connected > HEALTHY_AFTER:
                             self._note_progress()
                         self.cursor = cursor or self.cursor
                         if event is not None:

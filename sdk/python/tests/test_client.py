@@ -1,0 +1,198 @@
+"""Responses that a healthy node cannot be made to give. sdk/conformance tests the client against real nodes."""
+
+import json
+import threading
+from collections.abc import Iterator
+from http.server import BaseHTTPRequestHandler, HTTPServer
+from typing import Any
+
+import pytest
+
+import syndic
+from syndic import Applied, Client, Refused, Unknown
+
+CHAIN = "11" * 32
+KEY = syndic.Key(bytes(32))
+PAYMENT = syndic.transfer("AB11-1001", "CD23-2002", "DEM", 1)
+SIGNED = syndic.sign_transaction(syndic.build_transaction(CHAIN, [PAYMENT], [KEY.public_key]), [KEY])
+ID = syndic.transaction_id(SIGNED)
+
+Response = tuple[int, object]
+APPLIED: Response = (200, {"id": ID, "state": "applied", "height": "7"})
+QUEUED: Response = (202, {"id": ID, "state": "unknown"})
+
+
+def problem(status: int, code: str, **refusal: object) -> Response:
+    details = (
+        {"refusal": {"instruction": 0, "message": "no", "code": refusal.pop("reason")} | refusal} if refusal else {}
+    )
+    return status, {"status": status, "code": code, "detail": "no"} | details
+
+
+SHORT = problem(422, "refused-dry-run", reason="short")
+
+
+class ScriptedNode(HTTPServer):
+    """Gives its responses in order, and then repeats the last one. Text is sent as an event stream."""
+
+    def __init__(self) -> None:
+        super().__init__(("127.0.0.1", 0), Handler)
+        self.url = f"http://127.0.0.1:{self.server_port}"
+        self.responses: list[Response] = []
+        self.requests: list[Handler] = []
+
+
+class Handler(BaseHTTPRequestHandler):
+    server: ScriptedNode
+
+    def do_GET(self) -> None:
+        self.body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        self.server.requests.append(self)
+        status, content = self.server.responses.pop(0) if self.server.responses[1:] else self.server.responses[0]
+        self.send_response_only(status)
+        self.send_header("Content-Type", "text/event-stream" if isinstance(content, str) else "application/json")
+        self.send_header("Syndic-Chain", CHAIN)
+        self.send_header("Syndic-Cursor", "4:0")
+        self.end_headers()
+        self.wfile.write((content if isinstance(content, str) else json.dumps(content)).encode())
+
+    def do_POST(self) -> None:
+        self.do_GET()
+
+
+@pytest.fixture
+def node() -> Iterator[ScriptedNode]:
+    with ScriptedNode() as server:
+        threading.Thread(target=server.serve_forever, args=(0.005,), daemon=True).start()
+        yield server
+        server.shutdown()
+
+
+@pytest.fixture
+def client(node: ScriptedNode) -> Iterator[Client]:
+    with Client(node.url) as connected:
+        yield connected
+
+
+@pytest.mark.parametrize(
+    "first",
+    [
+        problem(429, "try-later"),
+        problem(503, "not-ready"),
+        problem(500, "failed"),
+        QUEUED,
+        (200, "<html>"),
+        (200, {"id": "22" * 32, "state": "expired"}),
+        (200, {"id": ID, "state": "refused"}),
+    ],
+)
+def test_an_inconclusive_response_leads_to_a_repeat(node: ScriptedNode, client: Client, first: Response) -> None:
+    node.responses = [first, APPLIED]
+    assert client.submit(SIGNED) == Applied(transaction=ID, height=7)
+    assert [each.body for each in node.requests] == [syndic.wire.SIGNED_TRANSACTION.encode(SIGNED)] * 2
+
+
+@pytest.mark.parametrize("rejection", [SHORT, problem(401, "not-allowed"), problem(422, "too-far-ahead")])
+def test_a_rejection_after_an_unknown_outcome_is_no_outcome(
+    node: ScriptedNode, client: Client, rejection: Response
+) -> None:
+    node.responses = [QUEUED, rejection, QUEUED]
+    assert isinstance(client.submit(SIGNED, timeout=0), Unknown)
+    assert isinstance(client.submit(SIGNED, timeout=0), Unknown)
+    assert [each.command for each in node.requests] == ["POST", "POST", "GET"]
+
+
+def test_a_dry_run_refusal_of_the_first_attempt_is_not_final(node: ScriptedNode, client: Client) -> None:
+    node.responses = [SHORT]
+    outcome = client.submit(SIGNED)
+    assert isinstance(outcome, Refused)
+    assert (outcome.code, outcome.is_final, outcome.is_already_done) == ("short", False, False)
+
+
+@pytest.mark.parametrize(("differs", "is_already_done"), [([], True), (["amount"], False), (None, False)])
+def test_an_order_paid_by_another_transaction_ends_a_repeat(
+    node: ScriptedNode, client: Client, differs: list[str] | None, is_already_done: bool
+) -> None:
+    node.responses = [
+        problem(422, "refused-dry-run", reason="order_repeated", payment_transaction="22", differs=differs)
+    ]
+    outcome = client.submit(SIGNED, is_repeat=True)
+    assert isinstance(outcome, Refused)
+    assert (outcome.earlier_transaction, outcome.is_already_done) == ("22", is_already_done)
+
+
+def test_an_order_paid_by_the_same_transaction_is_applied(node: ScriptedNode, client: Client) -> None:
+    node.responses = [problem(422, "refused-dry-run", reason="order_repeated", payment_transaction=ID), APPLIED]
+    assert isinstance(client.submit(SIGNED), Applied)
+
+
+def test_a_large_batch_is_split_and_a_repeated_entry_is_sent_once(node: ScriptedNode, client: Client) -> None:
+    contents = [syndic.build_transaction(CHAIN, [PAYMENT], [KEY.public_key]) for _ in range(1001)]
+    signed = [syndic.wire.SignedTransaction(content=each, signatures=SIGNED.signatures) for each in contents]
+    ids = [syndic.transaction_id(each) for each in contents]
+    node.responses = [
+        (200, {"items": [{"is_accepted": True}] * 1000}),
+        problem(403, "not-allowed"),
+        (200, {"transactions": [{"id": each, "state": "applied", "height": "7"} for each in ids[:1000]]}),
+    ]
+    outcomes = client.submit_batch([*signed, signed[0]])
+    assert [each.transaction for each in outcomes] == [*ids, ids[0]]
+    assert [each.state for each in outcomes] == ["applied"] * 1000 + ["refused", "applied"]
+
+
+def test_reads_wait_for_the_clients_own_transactions(node: ScriptedNode, client: Client) -> None:
+    node.responses = [APPLIED, problem(503, "not-ready"), (200, {"height": "7"})]
+    client.submit(SIGNED)
+    assert client.get("/v1/status") == {"height": "7"}
+    assert node.requests[-1].headers["Syndic-Min-Height"] == "7"
+
+
+def test_pruned_bookings_are_an_error_unless_allowed(node: ScriptedNode, client: Client) -> None:
+    node.responses = [(200, {"bookings": [], "missing_through": "90"})]
+    with pytest.raises(syndic.IncompleteHistoryError, match="block 90"):
+        list(client.bookings("AB11-1001"))
+    assert list(client.bookings("AB11-1001", allow_gaps=True)) == []
+
+
+def test_an_empty_page_is_not_the_last(node: ScriptedNode, client: Client) -> None:
+    balance = {"asset": "DEM", "decimals": 2, "available": "5", "held": "0"}
+    node.responses = [(200, {"balances": [], "next": "CZK"}), (200, {"balances": [balance]})]
+    assert client.balance("AB11-1001", "DEM").available == 5
+    assert node.requests[-1].path.endswith("?after=CZK")
+
+
+def test_a_stream_that_breaks_before_its_first_event_resumes_at_its_start(node: ScriptedNode, client: Client) -> None:
+    block = {"kind": "block", "cursor": "5:0", "height": "5", "time": "1", "block": "33"}
+    node.responses = [(200, ""), (200, f"id: 5:0\r\ndata: {json.dumps(block)}\r\n\r\n"), problem(404, "not-found")]
+    with client.events() as stream:
+        assert next(stream) == syndic.BlockEvent(cursor="5:0", height=5, time=1, block="33")
+        with pytest.raises(syndic.CursorUnavailableError):
+            next(stream)
+    queries = [each.path.partition("?")[2] for each in node.requests]
+    assert queries == ["", f"after=4%3A0&chain={CHAIN}", f"after=5%3A0&chain={CHAIN}"]
+
+
+def test_a_stream_gives_up_on_unreadable_events(node: ScriptedNode, client: Client) -> None:
+    node.responses = [(200, ": keep-alive\n\nid: 5:0\ndata: {}\n\n")]
+    with client.events(retry_for=0.1) as stream, pytest.raises(syndic.NodeError, match="unreadable"):
+        next(stream)
+    assert stream.cursor == "4:0"
+
+
+def test_a_password_in_the_url_is_sent_but_never_shown(node: ScriptedNode) -> None:
+    node.responses = [(200, "<html>")]
+    url = node.url.replace("//", "//user:secret@") + "/prefix/"
+    with Client(url) as client:
+        outcome = client.submit(SIGNED, timeout=0)
+    assert node.url in repr(outcome)
+    assert "secret" not in repr(outcome)
+    assert node.requests[0].path.startswith("/prefix/v1/transactions?")
+    assert node.requests[0].headers["Authorization"] == "Basic dXNlcjpzZWNyZXQ="
+
+
+@pytest.mark.parametrize(
+    ("nodes", "options"), [([], {}), ("ledger.example:7443", {}), ("http://ledger.example", {"token": "a"})]
+)
+def test_invalid_settings_are_refused_before_any_request(nodes: list[str] | str, options: dict[str, Any]) -> None:
+    with pytest.raises(ValueError, match=r"node URL|needs https"):
+        Client(nodes, **options)
