@@ -5,7 +5,7 @@ import { useState } from 'preact/hooks';
 import { dateTime } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { common, defineMessages } from '../shared/i18n.ts';
-import { cached, ledger } from '../shared/ledger.ts';
+import { cached } from '../shared/ledger.ts';
 import { Button, Empty, Facts, Loaded, Row, Sheet, Text } from '../shared/ui/index.ts';
 import { loadSum, shortSumText, type Sum, sumText } from './assets.ts';
 import { DAY, useWallet } from './context.ts';
@@ -85,23 +85,23 @@ interface Entry {
 type Instruction = { kind?: string; gift?: string } | undefined;
 const instructions = new Map<string, Promise<Instruction>>();
 
-function instructionOf(payment: string): Promise<Instruction> {
+function instructionOf(client: Client, payment: string): Promise<Instruction> {
   return cached(instructions, payment, async () => {
     const [transaction = '', index] = payment.split(':');
-    const status = await ledger.find('/v1/transactions/{transaction}', { path: { transaction } });
+    const status = await client.find('/v1/transactions/{transaction}', { path: { transaction } });
     return status?.content?.instructions[Number(index)] as Instruction;
   });
 }
 
-async function describe(booking: Api['Booking']): Promise<Entry> {
+async function describe(client: Client, booking: Api['Booking']): Promise<Entry> {
   const isGeneral = booking.kind === 'other' || booking.kind === 'transfer';
-  const instruction = isGeneral ? await instructionOf(booking.payment) : undefined;
+  const instruction = isGeneral ? await instructionOf(client, booking.payment) : undefined;
   return { booking, sum: await loadSum(booking), kind: instruction?.kind ?? booking.kind, gift: instruction?.gift };
 }
 
 async function loadPage(client: Client, account: string, after: string | undefined) {
   const page = await client.get('/v1/bookings', { query: { account, newest_first: true, limit: PAGE_SIZE, after } });
-  return { ...page, entries: await Promise.all(page.bookings.map(describe)) };
+  return { ...page, entries: await Promise.all(page.bookings.map((booking) => describe(client, booking))) };
 }
 
 function titleOf({ kind, booking }: Entry): string {
@@ -170,9 +170,7 @@ function BookingRow({ entry, onClick }: { entry: Entry; onClick: () => void }): 
           {dateTime(booking.time)}
         </>
       }
-      value={
-        <span class={`wallet-${booking.direction}`}>{signOf(entry) + shortSumText(sum).replace('× ', '')}</span>
-      }
+      value={<span class={`wallet-${booking.direction}`}>{signOf(entry) + shortSumText(sum)}</span>}
       onClick={onClick}
     />
   );

@@ -1,8 +1,11 @@
 // What the wallet knows about assets and balances, and how it writes an amount of any kind of asset.
 import type { Api, Client } from '@syndic/sdk';
 import { count, money, type Unit } from '../shared/format.ts';
+import { defineMessages } from '../shared/i18n.ts';
 import { ledger } from '../shared/ledger.ts';
 import { loadVoucher, type VoucherInfo } from '../shared/voucher.ts';
+
+const t = defineMessages({ pieces: (number: string) => number }, { pieces: (number) => `${number} 张` });
 
 export interface Asset extends Unit {
   name: string;
@@ -76,7 +79,7 @@ export function sumText({ amount, of }: Sum): string {
 
 /** The same without the voucher's name, for places that show the name already. */
 export function shortSumText({ amount, of }: Sum): string {
-  return isCounted(of) ? `× ${count(amount)}` : money(amount, of.voucher?.currency ?? of);
+  return isCounted(of) ? t.pieces(count(amount)) : money(amount, of.voucher?.currency ?? of);
 }
 
 export const sumsText = (sums: Sum[]): string => sums.map(sumText).join(' + ');

@@ -41,7 +41,7 @@ const t = defineMessages(
     title: '请向收银员出示',
     picture: '券码',
     typed: '无法扫码时，可请收银员输入以上券码。',
-    left: (time) => `${time} 后失效`,
+    left: (time) => `剩余有效时间 ${time}`,
     private: '凭券码即可核销，请勿截图发给他人。',
     withdraw: '暂不使用',
     ended: '券码已失效',

@@ -6,7 +6,7 @@ import { errorText } from '../shared/errors.ts';
 import { dateTime } from '../shared/format.ts';
 import { common, defineMessages } from '../shared/i18n.ts';
 import { acknowledge, type Outcome, submitOnce, unfinished } from '../shared/once.ts';
-import { ConfirmSheet, Notice, ResultScreen, Text } from '../shared/ui/index.ts';
+import { ConfirmSheet, Notice, ResultScreen, Text, toast } from '../shared/ui/index.ts';
 import type { Sum } from './assets.ts';
 import type { Session, Wallet } from './context.ts';
 import { type ResultKind, results } from './results.ts';
@@ -86,6 +86,9 @@ export interface Flow {
 
 const receiptOf = (note: unknown) => (note ?? undefined) as Receipt | undefined;
 
+/** For failures of the browser's storage, which say nothing about a transaction's outcome. */
+const report = (error: unknown): void => toast(errorText(error));
+
 export function useFlow({ account, identity }: Session, route: string, go: Wallet['go']): Flow {
   const [stage, setStage] = useState<Stage>({ name: 'idle' });
   const [round, setRound] = useState(0);
@@ -96,17 +99,22 @@ export function useFlow({ account, identity }: Session, route: string, go: Walle
     setStage((current) => (current.name === 'review' ? { name: 'idle' } : current));
   }, [route, round]);
 
+  async function undoBid(receipt: Receipt | undefined): Promise<void> {
+    if (receipt?.bid) await forgetBid(receipt.bid.auction, account, receipt.bid.salt).catch(report);
+  }
+
   async function leave(outcome: Outcome): Promise<void> {
     const receipt = receiptOf(outcome.note);
-    if (outcome.state === 'refused' && receipt?.bid) await forgetBid(receipt.bid.auction, account, receipt.bid.salt);
-    await acknowledge(SCOPE, outcome.id);
+    if (outcome.state === 'refused') await undoBid(receipt);
+    // If this cannot be stored, the next visit shows the result again.
+    const isAcknowledged = await acknowledge(SCOPE, outcome.id).then(() => true, report);
     if (outcome.state !== 'refused') {
       const next = outcome.state === 'applied' ? receipt?.next.replace('{id}', `${outcome.transaction}:0`) : 'activity';
       if (next !== undefined) go(next, { replace: true });
       setRound((count) => count + 1);
     }
     setStage({ name: 'idle' });
-    await resume();
+    if (isAcknowledged) resume().catch(report);
   }
 
   async function follow(receipt: Receipt | undefined, submit: () => Promise<Outcome>): Promise<void> {
@@ -124,11 +132,8 @@ export function useFlow({ account, identity }: Session, route: string, go: Walle
     if (first) await follow(receiptOf(first.note), () => first.outcome);
   }
 
-  const fail = (error: unknown) => {
-    setStage({ name: 'unsent', error });
-  };
   useEffect(() => {
-    resume().catch(fail);
+    resume().catch(report);
   }, []);
 
   function perform({ id, receipt, instructions }: Intent): void {
@@ -137,7 +142,10 @@ export function useFlow({ account, identity }: Session, route: string, go: Walle
       signers: [identity.signer],
     });
     const request = { scope: SCOPE, id: `${account}:${id}`, since: openedAt.current, note: receipt, build };
-    follow(receipt, () => submitOnce(request)).catch(fail);
+    follow(receipt, () => submitOnce(request)).catch(async (error: unknown) => {
+      await undoBid(receipt);
+      setStage({ name: 'unsent', error });
+    });
   }
 
   function review(intent: Intent): void {
@@ -145,7 +153,7 @@ export function useFlow({ account, identity }: Session, route: string, go: Walle
   }
 
   function dismiss(): void {
-    if (stage.name === 'ended') leave(stage.outcome).catch(fail);
+    if (stage.name === 'ended') void leave(stage.outcome);
     else setStage({ name: 'idle' });
   }
 

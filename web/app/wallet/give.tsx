@@ -118,6 +118,7 @@ export function Give({ asset, isPacket }: { asset: string; isPacket: boolean }):
       instructions,
     });
   };
+  const isOnlyOne = !isPacket && holding.available === 1n && total.text === '1';
   const divisions = [
     { id: 'Random' as const, label: t.random },
     { id: 'Equal' as const, label: t.equal },
@@ -129,7 +130,9 @@ export function Give({ asset, isPacket }: { asset: string; isPacket: boolean }):
       {isPacket && <Segmented label={t.division} items={divisions} current={division} onSelect={setDivision} />}
       <Form onSubmit={submit}>
         {(isPacket || !holding.voucher) && choice}
-        <AmountField input={total} of={holding} available={holding.available} {...(isPacket && { label: t.total })} />
+        {!isOnlyOne && (
+          <AmountField input={total} of={holding} available={holding.available} label={isPacket ? t.total : undefined} />
+        )}
         {isPacket && <Field label={t.shares} inputMode="numeric" autocomplete="off" {...bind(people)} />}
         <Field label={t.greeting} placeholder={usualGreeting} autocomplete="off" {...bind(greeting)} />
         {!label && <Field label={t.name} hint={t.nameHint} {...bind(name)} />}

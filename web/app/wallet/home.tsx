@@ -25,7 +25,7 @@ const t = defineMessages(
     reserved: 'Reserved',
     reservedHint: 'Unclaimed gifts, codes, offers and bids',
     backup: 'Back up your wallet',
-    backupHint: 'Without a backup, it is lost with this browser.',
+    backupHint: 'Or lose it with this browser',
     cards: 'Cards and vouchers',
     noCards: 'No cards yet',
     noCardsHint: 'Vouchers that you claim from a shop or a friend appear here.',
@@ -43,7 +43,7 @@ const t = defineMessages(
     reserved: '进行中',
     reservedHint: '待领取的红包和转赠、券码、交换、出价',
     backup: '备份卡包',
-    backupHint: '未备份时，换手机或清理浏览器后将无法找回。',
+    backupHint: '未备份，换手机后将无法找回',
     cards: '我的卡券',
     noCards: '还没有卡券',
     noCardsHint: '从商家或好友那里领到的卡券会放在这里。',
@@ -81,7 +81,11 @@ export function Home(): JSX.Element {
     <Tab id="" title={words.wallet}>
       <section class="wallet-hero" aria-label={t.overview}>
         <p class="wallet-owner">
-          {label && <Text>{label}</Text>}
+          {label && (
+            <span class="wallet-one-line">
+              <Text>{label}</Text>
+            </span>
+          )}
           <span>{account}</span>
         </p>
         {balances.length === 0 && <p>{t.noMoney}</p>}

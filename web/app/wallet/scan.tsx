@@ -14,7 +14,6 @@ import { Screen } from './screen.tsx';
 const t = defineMessages(
   {
     title: 'Scan',
-    hint: 'Point the camera at a payment code or a gift.',
     paste: 'Or paste a link, code or account number',
     open: 'Open',
     unknown: 'This is not a payment code, gift link or account number of this network.',
@@ -24,7 +23,6 @@ const t = defineMessages(
   },
   {
     title: '扫一扫',
-    hint: '将收款码或礼物二维码对准摄像头。',
     paste: '也可粘贴链接、收款码或账号',
     open: '打开',
     unknown: '无法识别：这不是本网络的收款码、礼物链接或账号。',
@@ -55,7 +53,6 @@ export function Scan(): JSX.Element {
   return (
     <Screen title={t.title}>
       <Scanner onScan={open} />
-      <p class="muted center">{t.hint}</p>
       <Form onSubmit={submit}>
         <Field label={t.paste} autocomplete="off" autocapitalize="off" {...bind(pasted)} />
         <Button type="submit" kind="secondary" block>

@@ -67,7 +67,7 @@ function BidState({ auction, least, bid }: Described & { bid: SealedBid }): JSX.
 }
 
 function SealForm({ auction, lot, least, hasDeposit }: Described & { hasDeposit: boolean }): JSX.Element {
-  const { account, identity, holdings, review } = useWallet();
+  const { account, identity, holdings, bids, review } = useWallet();
   const typed = useInput();
   const { of } = least;
   const id = auction.auction;
@@ -81,6 +81,8 @@ function SealForm({ auction, lot, least, hasDeposit }: Described & { hasDeposit:
     if (available < deposit.amount) return typed.fail(t.shortOfDeposit(sumText(deposit)));
     const salt = bidSalt(identity.seed, account, id, amount);
     const price = sumText({ amount, of });
+    const placed = bids.find((bid) => bid.auction === id)?.candidates[0];
+    if (hasDeposit && placed?.salt === toHex(salt)) return typed.fail(t.placed(price));
     review({
       id: `seal:${id}:${amount}`,
       title: t.confirmTitle,

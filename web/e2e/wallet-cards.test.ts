@@ -1,0 +1,160 @@
+// Cards: showing them, presenting them at a till, and giving them away.
+import assert from 'node:assert/strict';
+import { fromHex, parseGiftLink, signerFromSeed, toHex } from '@syndic/sdk';
+import type { Page } from 'playwright-core';
+import { readRedemptionCode } from '../app/shared/redemption-code.ts';
+import { balanceOf, browserTest, type Holder, network, newAccount, newVoucher } from './harness/index.ts';
+import { readQr, send, transfer } from './harness/index.ts';
+import { button, check, closeResult, confirm, customerWithVouchers, fill, follow, press } from './wallet-steps.ts';
+import { see, twoAccounts, visit } from './wallet-steps.ts';
+
+async function redeem(seed: Uint8Array, shop: Holder, spend: bigint): Promise<void> {
+  const code = await signerFromSeed(seed);
+  await send([{ type: 'VoucherAccept', code: code.publicKey, by: shop.account, spend, sale: '' }], [shop.signer, code]);
+}
+
+async function claim(link: string, account: string): Promise<void> {
+  const gift = await signerFromSeed(parseGiftLink(link));
+  await send([{ type: 'GiftClaim', gift: gift.publicKey, to: { type: 'Account', value: account } }], [gift]);
+}
+
+const linkOn = (page: Page, label = 'Link'): Promise<string> => page.getByLabel(label, { exact: true }).inputValue();
+
+browserTest('a card shows its terms, and its code survives a reload and reports the redemption', async ({ open }) => {
+  const { issuer, shop, customer, asset } = await customerWithVouchers(2n, { name: 'Winter coffee', spendMin: 2000n });
+  const giftCard = await newVoucher(issuer, { name: 'Bookshop card', storedBalance: true, shops: [shop] });
+  await transfer(issuer, customer.account, giftCard, 2500n);
+  const { page } = await open('wallet', { identity: customer });
+  const card = page.getByRole('article').filter({ hasText: 'Winter coffee' });
+  await card.waitFor();
+  for (const text of ['€5 off', '×2', 'Spend €20 or more', 'Station Kiosk', 'Valid until']) {
+    assert.ok((await card.innerText()).includes(text), text);
+  }
+  await see(page, '€50.00');
+  await check(page, 'home');
+  await press(page, 'Winter coffee');
+  await button(page, 'Use at the till').waitFor();
+  await check(page, 'card');
+
+  await button(page, 'Use at the till').dblclick();
+  const short = await page.getByTestId('short-code').innerText();
+  assert.match(await page.getByRole('timer').innerText(), /^Valid for [0-5]:\d\d$/);
+  await check(page, 'code');
+  await page.reload();
+  assert.equal(await page.getByTestId('short-code').innerText(), short);
+  const scanned = await readQr(page.getByRole('img', { name: 'Redemption code' }));
+  assert.equal(scanned, toHex(readRedemptionCode(short, network.chain)));
+  assert.equal(await balanceOf(customer.account, asset), 1n);
+  await redeem(fromHex(scanned), shop, 2400n);
+  await see(page, 'You saved €5.00');
+  await see(page, 'Station Kiosk');
+  await check(page, 'code-redeemed');
+  await closeResult(page);
+
+  // A code that is not used can be put back, and then redeems nothing.
+  await press(page, 'Bookshop card');
+  await press(page, 'Use at the till');
+  const unused = await page.getByTestId('short-code').innerText();
+  assert.equal(await balanceOf(customer.account, giftCard), 0n);
+  await press(page, 'Do not use it now');
+  await see(page, 'Card details');
+  assert.equal(await balanceOf(customer.account, giftCard), 2500n);
+  await assert.rejects(redeem(readRedemptionCode(unused, network.chain), shop, 100n), /code_over/);
+});
+
+browserTest('in Chinese and without WebCrypto, a forwarded voucher keeps its link on any device', async ({ open }) => {
+  const [{ customer, asset }, friend] = await Promise.all([
+    customerWithVouchers(1n, { name: '冬日咖啡券', spendMin: 2000n }, ''),
+    newAccount({ label: '小红' }),
+  ]);
+  const options = { identity: customer, language: 'zh', legacyBrowser: true } as const;
+  const { page } = await open('wallet', options);
+  await press(page, '冬日咖啡券');
+  await press(page, '转赠好友');
+  await fill(page, '祝福语', '好'.repeat(47));
+  await press(page, '下一步');
+  await see(page, '内容太长');
+  await fill(page, '祝福语', '请你喝咖啡');
+  await fill(page, '你的昵称（选填）', '小明');
+  await check(page, 'zh-give');
+  await press(page, '下一步');
+  await see(page, '链接先到先得');
+  await check(page, 'zh-give-confirm');
+  await button(page, '确认转赠').dblclick();
+  const link = await linkOn(page, '链接');
+  assert.equal(await readQr(page.getByRole('img', { name: '链接二维码' })), link);
+  await check(page, 'zh-gift');
+  await page.reload();
+  assert.equal(await linkOn(page, '链接'), link);
+
+  // This browser has only the key.
+  const other = await open('wallet', options);
+  await follow(other.page, /进行中/);
+  await see(other.page, '请你喝咖啡');
+  await check(other.page, 'zh-reserved');
+  await follow(other.page, /冬日咖啡券/);
+  assert.equal(await linkOn(other.page, '链接'), link);
+
+  await claim(link, friend.account);
+  assert.equal(await balanceOf(friend.account, asset), 1n);
+  await see(page, '小红');
+  assert.equal(await page.getByLabel('链接', { exact: true }).count(), 0);
+});
+
+browserTest('a red packet shows who got what, and the rest can be taken back', async ({ open }) => {
+  const [alice, bob] = await twoAccounts();
+  const { page } = await open('wallet', { identity: alice });
+  await follow(page, 'Red packet');
+  await fill(page, 'Total', '0.02');
+  await fill(page, 'Number of people', '3');
+  await press(page, 'Continue');
+  await see(page, 'It needs at least €0.03');
+  await fill(page, 'Total', '8.88');
+  await fill(page, 'Greeting', 'Happy New Year!');
+  await check(page, 'packet-form');
+  await press(page, 'Continue');
+  await press(page, 'Fill the red packet');
+  const link = await linkOn(page);
+  await press(page, 'Copy link');
+  await button(page, 'Copied').waitFor();
+  assert.equal(await page.evaluate(() => navigator.clipboard.readText()), link);
+
+  await claim(link, bob.account);
+  const share = (await balanceOf(bob.account)) - 5000n;
+  const shareText = `€${share / 100n}.${String(share % 100n).padStart(2, '0')}`;
+  await page.getByRole('listitem').filter({ hasText: 'Bob' }).filter({ hasText: shareText }).waitFor();
+  await see(page, '1 of 3 claimed');
+  await check(page, 'packet');
+  await press(page, 'Take back what is unclaimed');
+  await confirm(page, 'Take back', 'Back in your wallet');
+  assert.equal(await balanceOf(alice.account), 5000n - share);
+
+  // The history leads back to a red packet that has ended.
+  await press(page, 'Activity');
+  await see(page, `−${shareText}`);
+  await check(page, 'activity');
+  await page.getByRole('button', { name: /Your gift was claimed/ }).click();
+  await check(page, 'activity-details');
+  await press(page, 'Who got what');
+  await see(page, 'went back to the giver');
+});
+
+browserTest('a refused gift shows its reason and no link, and hostile text stays text', async ({ open }) => {
+  const name = '<img src=x onerror=alert(1)>\u202Eقسيمة';
+  const { customer, asset } = await customerWithVouchers(1n, { name, terms: { passes: 1 } }, 'W'.repeat(70));
+  const holder = await newAccount({ label: 'W'.repeat(70) });
+  await transfer(customer, holder.account, asset, 1n);
+  const { page } = await open('wallet', { identity: holder, language: 'zh' });
+  await see(page, '<img src=x');
+  assert.equal(await page.locator('img').count(), 0);
+  await check(page, 'zh-hostile-text');
+  await visit(page, `/give/${asset}`);
+  await press(page, '下一步');
+  await press(page, '确认转赠');
+  await see(page, '转赠次数');
+  await check(page, 'zh-refused');
+  assert.doesNotMatch(await page.content(), /gift#|qr-code/);
+  await closeResult(page, '返回');
+  assert.doesNotMatch(await page.content(), /gift#|qr-code/);
+  assert.equal(await balanceOf(holder.account, asset), 1n);
+});

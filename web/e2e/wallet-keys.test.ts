@@ -1,0 +1,101 @@
+// The wallet's key: backup, recovery and the PIN.
+import assert from 'node:assert/strict';
+import { derivedAccount, formatKeyFile, fromHex, generateSigner, signerFromSeed, singleKey, toHex } from '@syndic/sdk';
+import type { Page } from 'playwright-core';
+import { browserTest, network, newAccount, newGift, send } from './harness/index.ts';
+import { check, fill, follow, press, see, twoAccounts } from './wallet-steps.ts';
+
+type File = Parameters<Page['setInputFiles']>[1];
+
+async function chooseKeyFile(page: Page, file: File): Promise<void> {
+  await press(page, 'Key file');
+  await page.getByLabel('Backup file or key file').setInputFiles(file);
+}
+
+const fileOf = (text: string): File => ({ name: 'syndic.key', mimeType: 'text/plain', buffer: Buffer.from(text) });
+
+browserTest('the phrase alone, or the key that the earlier page saved, restores a wallet', async ({ open }) => {
+  const gift = await newGift(await newAccount({ funds: 900n }), { amount: 888n });
+  const own = await generateSigner();
+  const to = { type: 'New', institution: network.institution, keys: singleKey(own.publicKey) } as const;
+  await send([{ type: 'GiftClaim', gift: gift.key, to }], [await signerFromSeed(fromHex(gift.secret))]);
+
+  // The earlier page has stored the key, but never learnt the account.
+  const { page } = await open('wallet', { localStorage: { 'syndic.key': toHex(own.seed) } });
+  await see(page, derivedAccount(network.institution, own.publicKey));
+  await follow(page, /Back up your wallet/);
+  await press(page, 'Show the words');
+  await page.getByRole('listitem').first().waitFor();
+  const words = await page.getByRole('listitem').allInnerTexts();
+  assert.equal(words.length, 24);
+  await check(page, 'backup');
+  await press(page, 'I have written them down');
+  await press(page, 'Check');
+  await see(page, 'That is not the word');
+  for (const label of await page.getByText(/^Word \d+$/).allInnerTexts()) {
+    await fill(page, label, words[Number(label.slice(5)) - 1] ?? '');
+  }
+  await press(page, 'Check');
+  await see(page, 'Your copy is correct');
+
+  const { page: fresh } = await open('wallet');
+  await see(fresh, 'No wallet on this device yet');
+  await check(fresh, 'restore');
+  await fill(fresh, 'Your 24 words', ['bananna', ...words.slice(1)].join(' '));
+  await press(fresh, 'Open the wallet');
+  await fresh.getByRole('alert').filter({ hasText: 'bananna' }).waitFor();
+  await fill(fresh, 'Your 24 words', words.join('\n').toUpperCase());
+  await press(fresh, 'Open the wallet');
+  await see(fresh, '€8.88');
+
+  await press(fresh, 'Me');
+  await see(fresh, 'Done');
+  await check(fresh, 'me');
+  await press(fresh, 'Remove from this device');
+  await press(fresh, 'Delete the key');
+  await see(fresh, 'No wallet on this device yet');
+  await chooseKeyFile(fresh, fileOf(formatKeyFile(own)));
+  await see(fresh, '€8.88');
+});
+
+browserTest("a bank's account opens with its key file, locks with a PIN, and returns from its backup", async ({ open }) => {
+  const [alice, bob] = await twoAccounts();
+  const { page } = await open('wallet');
+  await chooseKeyFile(page, fileOf('not a key'));
+  await see(page, 'This is not a Syndic key file');
+  await chooseKeyFile(page, alice.keyFile);
+  await fill(page, 'Account', bob.account);
+  await press(page, 'Open the wallet');
+  await see(page, `This key does not belong to account ${bob.account}`);
+  await check(page, 'restore-account');
+  await fill(page, 'Account', alice.account);
+  await press(page, 'Open the wallet');
+  await see(page, '€50.00');
+
+  await press(page, 'Me');
+  await follow(page, /Backup/);
+  const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Save the file')]);
+  await press(page, 'Back');
+  await follow(page, /PIN/);
+  await fill(page, 'New PIN', '246813');
+  await fill(page, 'Repeat the PIN', '246813');
+  await check(page, 'pin');
+  await press(page, 'Set the PIN');
+  await see(page, 'Lock now');
+  await page.goto(`${network.publicUrl}/wallet`);
+  await fill(page, 'PIN', '111111');
+  await press(page, 'Unlock');
+  await see(page, 'Wrong PIN');
+  await check(page, 'locked');
+  await fill(page, 'PIN', '246813');
+  await press(page, 'Unlock');
+  await see(page, '€50.00');
+
+  // Opening another wallet keeps the first on the device.
+  const { page: other } = await open('wallet#/restore', { identity: bob });
+  await chooseKeyFile(other, await download.path());
+  await see(other, alice.account);
+  await press(other, 'Me');
+  await press(other, `Switch to ${bob.account}`);
+  await other.getByRole('region', { name: 'Balances' }).getByText(bob.account).waitFor();
+});

@@ -1,0 +1,153 @@
+// Swaps and auctions.
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { type AuctionKind, randomBytes, sealBid, toHex } from '@syndic/sdk';
+import { api, balanceOf, browserTest, eventually, type Holder, network, newAccount, send } from './harness/index.ts';
+import { button, check, confirm, customerWithVouchers, fill, follow, inMilliseconds, press } from './wallet-steps.ts';
+import { see, visit } from './wallet-steps.ts';
+
+/** Long enough for a slow machine to place a bid; the test of the reveal has to wait this long. */
+const BIDDING_PERIOD = Number(process.env.SYNDIC_BIDDING_PERIOD ?? 15_000);
+
+async function sell(seller: Holder, asset: string, kind: AuctionKind, until: bigint): Promise<string> {
+  const sides = { lot: { asset, amount: 1n }, least: { asset: network.currency, amount: 100n } };
+  const { id } = await send([{ type: 'AuctionCreate', from: seller.account, ...sides, kind, until, note: '' }], [seller.signer]);
+  return `${id}:0`;
+}
+
+const sealed = (until: bigint): AuctionKind => ({
+  type: 'Sealed',
+  deposit: 200n,
+  revealUntil: until + 3_600_000n,
+  isSecondPrice: false,
+});
+
+const auctionOf = (auction: string) => api.get('/v1/auctions/{auction}', { path: { auction } });
+
+browserTest('a sealed bid states its reveal period, reminds of it and is revealed in time', async ({ open }) => {
+  const [{ issuer, customer, asset }, earlier] = await Promise.all([
+    customerWithVouchers(1n),
+    newAccount({ funds: 5000n }),
+  ]);
+  const { page } = await open('wallet', { identity: customer });
+  await see(page, '€50.00');
+
+  // The screens are checked with a long auction, so that the short one below needs only three steps.
+  const tomorrow = inMilliseconds(86_400_000);
+  const long = await sell(issuer, asset, sealed(tomorrow), tomorrow);
+  await visit(page, `auction=${long}`);
+  await fill(page, 'Your bid', '50.01');
+  await press(page, 'Place a sealed bid');
+  await see(page, 'That is more than you have');
+  await fill(page, 'Your bid', '30');
+  await press(page, 'Place a sealed bid');
+  const warning = await page.getByRole('dialog').innerText();
+  assert.match(warning, /Open this wallet between .+\d\d:\d\d:\d\d and .+\d\d:\d\d:\d\d.+lose the deposit of €2\.00/s);
+  await check(page, 'sealed-confirm');
+  await confirm(page, 'Seal the bid', 'Your bid is sealed');
+  const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Add a reminder to my calendar')]);
+  const calendar = (await readFile(await download.path(), 'utf8')).replace(/\r\n /g, '');
+  const start = new Date(Math.ceil(Number(tomorrow) / 1000) * 1000).toISOString().replace(/[-:]|\.000/g, '');
+  for (const line of [`DTSTART:${start}`, 'BEGIN:VALARM', `wallet#auction=${long}`]) assert.ok(calendar.includes(line), line);
+  await check(page, 'sealed-placed');
+  await visit(page, `/pay-to/${earlier.account}`);
+  await fill(page, 'Amount', '20.01');
+  await press(page, 'Continue');
+  await see(page, 'After this you could not pay your sealed bid');
+  await visit(page, '/');
+  await see(page, 'Open this wallet between');
+  await check(page, 'home-reminder');
+
+  const until = inMilliseconds(BIDDING_PERIOD);
+  const auction = await sell(issuer, asset, sealed(until), until);
+  const salt = randomBytes(32);
+  const seal = sealBid({ auction, by: earlier.account, amount: 300n, salt });
+  await Promise.all([
+    send([{ type: 'AuctionSeal', auction, by: earlier.account, seal }], [earlier.signer]),
+    visit(page, `auction=${auction}`),
+  ]);
+  await fill(page, 'Your bid', '5');
+  await press(page, 'Place a sealed bid');
+  await confirm(page, 'Seal the bid', 'Your bid is sealed');
+  await page.goto('about:blank');
+
+  // A recovered wallet asks for the amount, and a bid that the earlier page stored is revealed too.
+  const recovered = await open('wallet', { identity: customer });
+  await see(recovered.page, 'You have a sealed bid that this device does not know');
+  await visit(recovered.page, `auction=${long}`);
+  await fill(recovered.page, 'The amount that you bid', '30');
+  await press(recovered.page, 'Reveal this amount');
+  await see(recovered.page, 'Your sealed bid is €30.00');
+  await recovered.page.close();
+  const stored = JSON.stringify([{ by: earlier.account, amount: '300', salt: toHex(salt) }]);
+  await open('wallet', { identity: earlier, localStorage: { [`syndic.sealed.${auction}`]: stored } });
+  await eventually(async () => assert.equal((await auctionOf(auction)).revealed, 1), BIDDING_PERIOD + 60_000);
+
+  await page.goto(`${network.publicUrl}/wallet`);
+  await eventually(async () => assert.equal((await auctionOf(auction)).best_by, customer.account));
+  await visit(page, `auction=${auction}`);
+  await see(page, 'Your bid of €5.00 is revealed');
+  // Only the winning bid and the deposit of the long auction are still reserved.
+  assert.deepEqual([await balanceOf(customer.account), await balanceOf(earlier.account)], [4300n, 5000n]);
+});
+
+browserTest('swaps are offered and taken, and bids placed, after a confirmation', async ({ open }) => {
+  const [{ issuer, customer, asset }, buyer] = await Promise.all([
+    customerWithVouchers(3n, { name: 'Cinema ticket' }),
+    newAccount({ funds: 5000n }),
+  ]);
+  const { page: seller } = await open(`wallet#/new-offer/${asset}`, { identity: customer });
+  await fill(seller, 'How much you give', '2');
+  await fill(seller, 'How much you want', '7');
+  await check(seller, 'offer-form');
+  await press(seller, 'Continue');
+  await confirm(seller, 'Publish the offer', 'Your offer is published');
+  await button(seller, 'Take back the offer').waitFor();
+  await visit(seller, `/new-auction/${asset}`);
+  await fill(seller, 'Minimum raise', '1');
+  await fill(seller, 'How much you give', '1');
+  await fill(seller, 'Lowest price', '4');
+  await check(seller, 'auction-form');
+  await press(seller, 'Continue');
+  await confirm(seller, 'Start the auction', 'Your auction has started');
+  const auctionLink = await seller.getByLabel('Link', { exact: true }).inputValue();
+
+  const { page } = await open('wallet#/market', { identity: buyer });
+  await see(page, 'for €7.00');
+  await check(page, 'market');
+  await follow(page, /Cinema ticket × 2/);
+  await see(page, '€5 off');
+  await check(page, 'offer');
+  await press(page, 'Swap');
+  await check(page, 'offer-confirm');
+  await confirm(page, 'Swap now', 'Swapped');
+  assert.deepEqual([await balanceOf(buyer.account, asset), await balanceOf(customer.account)], [2n, 5700n]);
+
+  await visit(page, new URL(auctionLink).hash);
+  await fill(page, 'Your bid', '3.99');
+  await press(page, 'Bid');
+  await see(page, 'Bid at least €4.00');
+  await fill(page, 'Your bid', '4');
+  await check(page, 'auction');
+  await press(page, 'Bid');
+  await confirm(page, 'Place the bid', 'Your bid is the highest');
+  assert.equal(await balanceOf(buyer.account), 3900n);
+
+  // Of 10 tickets for 30.00 EUR, 7.00 EUR buys two, and they cost 6.00 EUR.
+  const until = inMilliseconds(3_600_000);
+  const sides = { give: [{ asset, amount: 10n }], want: [{ asset: network.currency, amount: 3000n }] };
+  const [offer, dutch] = await Promise.all([
+    send([{ type: 'OfferCreate', from: issuer.account, ...sides, isDivisible: true, until, note: '' }], [issuer.signer]),
+    sell(issuer, asset, { type: 'Dutch', start: 900n, drop: 100n, every: 3_000_000n }, until),
+  ]);
+  await visit(page, `offer=${offer.id}:0`);
+  await fill(page, 'Pay up to', '7');
+  await press(page, 'Swap');
+  assert.match(await page.getByRole('dialog').innerText(), /You pay\s+€6\.00\s+You get\s+Cinema ticket × 2/);
+  await confirm(page, 'Swap now', 'Swapped');
+  await visit(page, `auction=${dutch}`);
+  await press(page, 'Buy at this price');
+  await confirm(page, 'Buy now', 'Bought');
+  await see(page, 'You won this auction for €9.00');
+  assert.deepEqual([await balanceOf(buyer.account, asset), await balanceOf(buyer.account)], [5n, 2400n]);
+});

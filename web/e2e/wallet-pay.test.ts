@@ -1,0 +1,146 @@
+// Payments: each is confirmed, has a result, and is made once.
+import assert from 'node:assert/strict';
+import { transfer } from '@syndic/sdk';
+import type { Page } from 'playwright-core';
+import { readPaymentCode, writePaymentCode } from '../app/shared/emv.ts';
+import { api, balanceOf, browserTest, eventually, network, readQr, send } from './harness/index.ts';
+import { button, check, closeResult, confirm, fill, follow, inMilliseconds, press, see } from './wallet-steps.ts';
+import { twoAccounts, visit } from './wallet-steps.ts';
+
+async function fillPayment(page: Page, to: string, amount: string): Promise<void> {
+  await fill(page, 'Account to pay', to);
+  await fill(page, 'Amount', amount);
+  await press(page, 'Continue');
+}
+
+browserTest('a double tap, a reload and a second tab pay once', async ({ open }) => {
+  const [alice, bob] = await twoAccounts();
+  const { page, newTab } = await open('wallet#/pay', { identity: alice });
+  const mistyped = bob.account.slice(0, -1) + ((Number(bob.account.slice(-1)) + 1) % 10);
+  await fillPayment(page, mistyped, '1,000');
+  await see(page, 'The check digits do not match');
+  await see(page, 'without separators');
+  await check(page, 'pay');
+  await fillPayment(page, bob.account, '50.01');
+  await see(page, 'That is more than you have');
+  const second = await newTab('wallet#/pay');
+  await fill(second, 'Amount', '12.50');
+
+  await fillPayment(page, ` ${bob.account.toLowerCase()} `, '12.5');
+  await see(page, '€12.50');
+  await check(page, 'pay-confirm');
+  assert.equal(await balanceOf(bob.account), 5000n);
+  await button(page, 'Pay now').evaluate((element: HTMLElement) => [1, 2, 3].forEach(() => element.click()));
+  const paid = page.getByRole('heading', { name: 'Paid' });
+  const box = await paid.boundingBox();
+  assert.ok(box && box.y >= 0 && box.y + box.height <= 844);
+  await check(page, 'pay-result');
+  await page.reload();
+  await paid.waitFor();
+  await closeResult(page);
+  await see(page, '€37.50');
+
+  await fillPayment(second, bob.account, '12.50');
+  await press(second, 'Pay now');
+  await see(second, 'it was not sent a second time');
+  assert.equal(await balanceOf(bob.account), 6250n);
+  await closeResult(second);
+
+  // A new form is empty. It warns of the equal payment, and makes it on request.
+  await follow(page, 'Pay');
+  assert.equal(await page.getByLabel('Amount').inputValue(), '');
+  await fillPayment(page, bob.account, '12.50');
+  await see(page, 'You already paid this account the same amount');
+  await confirm(page, 'Pay now', 'Paid');
+  assert.equal(await balanceOf(bob.account), 7500n);
+});
+
+browserTest('a lost connection is shown, and a payment whose answer is lost is made once', async ({ open }) => {
+  const [alice, bob] = await twoAccounts();
+  const { page, loseAnswers, setOffline } = await open('wallet#/pay', { identity: alice });
+  await fillPayment(page, bob.account, '7');
+  const restore = await loseAnswers(/\/v1\/transactions/);
+  await press(page, 'Pay now');
+  await eventually(async () => assert.equal(await balanceOf(bob.account), 5700n));
+  await page.reload();
+  await see(page, 'Waiting for confirmation');
+  await setOffline(true);
+  await see(page, 'Connection lost');
+  await check(page, 'pay-pending');
+  await restore();
+  await setOffline(false);
+  await page.getByRole('dialog', { name: 'Paid' }).waitFor();
+  assert.equal(await balanceOf(bob.account), 5700n);
+});
+
+browserTest('a payment that the earlier page left pending is finished, not repeated', async ({ open }) => {
+  const [alice, bob] = await twoAccounts();
+  const payment = transfer({ from: alice.account, to: bob.account, asset: network.currency, amount: 700n });
+  const { hex } = await api.sign([payment], [alice.signer]);
+  const localStorage = { 'syndic.sent': JSON.stringify({ chain: network.chain, begun: Date.now(), bytes: hex }) };
+  const { page } = await open('wallet', { identity: alice, localStorage, prefix: true });
+  await see(page, 'Your last action went through');
+  await closeResult(page);
+  await see(page, '€43.00');
+});
+
+browserTest('a request is paid once by its link, even after a chat has damaged it', async ({ open }) => {
+  const [alice, bob] = await twoAccounts();
+  const { page: payee } = await open('wallet#/receive', { identity: bob });
+  const own = readPaymentCode(await readQr(payee.getByRole('img', { name: 'Your payment code' })));
+  assert.deepEqual([own?.account, own?.asset], [bob.account, network.currency]);
+  await check(payee, 'receive');
+  await press(payee, 'Request an amount');
+  await fill(payee, 'Amount', '12.50');
+  await fill(payee, 'Note (optional)', 'Two cups');
+  await check(payee, 'request-form');
+  await press(payee, 'Create the request link');
+  const link = await payee.getByLabel('Link', { exact: true }).inputValue();
+  await check(payee, 'request-own');
+  const [address = '', fragment = ''] = link.split('#');
+  assert.match(fragment, /^pay=[0-9a-f]{64}:0$/);
+
+  const { page } = await open(`${address}#${fragment.toUpperCase()}?from=chat。`, { identity: alice });
+  await see(page, 'Two cups');
+  await see(page, `Bob (${bob.account})`);
+  await check(page, 'request');
+  await press(page, 'Pay');
+  await confirm(page, 'Pay now', 'Paid');
+  await see(payee, `Paid by ${alice.account}`);
+  assert.equal(await balanceOf(bob.account), 6250n);
+  await visit(page, fragment);
+  await see(page, 'You paid this request');
+  assert.equal(await button(page, 'Pay').count(), 0);
+  await visit(page, fragment.slice(0, 44));
+  await see(page, 'has 40 characters instead of 64');
+  await check(page, 'damaged-link');
+});
+
+browserTest('scanning pays the request of a till, or the account in a printed code', async ({ open }) => {
+  const [alice, shop] = await twoAccounts();
+  const asset = network.currency;
+  const terms = { to: shop.account, asset, amount: 420n, times: 1, until: inMilliseconds(600_000) };
+  const { id } = await send([{ type: 'RequestCreate', ...terms, reference: 'S-17', note: '' }], [shop.signer]);
+  const { page, showToCamera } = await open('wallet#/scan', { identity: alice, legacyBrowser: true });
+  const printed = writePaymentCode({ account: shop.account, asset, name: 'Fruit stall' });
+  await fill(page, 'Or paste a link, code or account number', printed.replace('Fruit', 'Fraud'));
+  await press(page, 'Open');
+  await see(page, 'This payment code is damaged');
+  await check(page, 'scan');
+
+  // The ledger's request counts, not the name and amount that the code claims.
+  await showToCamera(writePaymentCode({ account: shop.account, asset, request: `${id}:0`, amount: '0.01', name: 'X' }));
+  await see(page, '€4.20');
+  await press(page, 'Pay');
+  await confirm(page, 'Pay now', 'Paid');
+  assert.equal(await balanceOf(shop.account), 5420n);
+
+  await showToCamera(printed);
+  await follow(page, 'Scan');
+  await see(page, 'Fruit stall');
+  await fill(page, 'Amount', '3');
+  await check(page, 'pay-code');
+  await press(page, 'Continue');
+  await confirm(page, 'Pay now', 'Paid');
+  assert.equal(await balanceOf(shop.account), 5720n);
+});
