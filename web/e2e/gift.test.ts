@@ -1,6 +1,14 @@
 import assert from 'node:assert/strict';
 import { gzipSync } from 'node:zlib';
-import { derivedAccount, fromHex, generateSigner, pauseCampaign, resumeCampaign, signerFromSeed, toHex } from '@syndic/sdk';
+import {
+  derivedAccount,
+  fromHex,
+  generateSigner,
+  pauseCampaign,
+  resumeCampaign,
+  signerFromSeed,
+  toHex,
+} from '@syndic/sdk';
 import type { Page } from 'playwright-core';
 import { api, balanceOf, browserTest, checkScreen, eventually, network, send } from './harness/index.ts';
 import { newAccount, newGift, newMerchant, newVoucher } from './harness/index.ts';
@@ -23,7 +31,14 @@ browserTest('a voucher shows its terms, is claimed with one tap, and survives a 
   const { page, context } = await open(gift.url);
   const card = page.getByRole('article');
   await card.waitFor();
-  const expected = ['Winter coffee', '€5 off', 'Spend €20 or more', 'Corner Café', 'Station Kiosk', 'One use per customer'];
+  const expected = [
+    'Winter coffee',
+    '€5 off',
+    'Spend €20 or more',
+    'Corner Café',
+    'Station Kiosk',
+    'One use per customer',
+  ];
   for (const text of expected) assert.ok((await card.innerText()).includes(text), text);
   assert.match(await card.innerText(), /Valid until 15 Jan \d{4}, 12:00/);
   assert.equal(page.url(), `${network.publicUrl}/gift`);
@@ -68,7 +83,10 @@ browserTest('the page and all that it loads are under 100 kB compressed', async 
 });
 
 browserTest('a red packet in Chinese, in a browser without Ed25519, shows who got what', async ({ open }) => {
-  const [giver, friend] = await Promise.all([newAccount({ label: '王小明', funds: 8888n }), newAccount({ label: '李娜' })]);
+  const [giver, friend] = await Promise.all([
+    newAccount({ label: '王小明', funds: 8888n }),
+    newAccount({ label: '李娜' }),
+  ]);
   const gift = await newGift(giver, { amount: 8888n, shares: 2, random: true, note: '新年快乐，万事如意' });
   const { page } = await open(gift.url, { language: 'zh', legacyBrowser: true });
   await see(page, '王小明 的红包');
@@ -83,7 +101,8 @@ browserTest('a red packet in Chinese, in a browser without Ed25519, shows who go
   const claims = await claimsOf(gift.key);
   const rows = await page.getByRole('listitem').allInnerTexts();
   const most = Math.max(...claims.map(({ amount }) => Number(amount)));
-  for (const [index, { amount }] of claims.entries()) assert.ok(rows[index]?.includes(`€${(Number(amount) / 100).toFixed(2)}`));
+  for (const [index, { amount }] of claims.entries())
+    assert.ok(rows[index]?.includes(`€${(Number(amount) / 100).toFixed(2)}`));
   assert.ok(rows[claims.findIndex(({ amount }) => Number(amount) === most)]?.includes('手气最佳'));
   assert.match(rows.join(), /^我[^]*李娜/);
   await checkScreen(page, 'gift-packet-opened-zh');
@@ -177,33 +196,43 @@ browserTest('a typed account is checked, and refusals are translated', async ({ 
   assert.equal(await balanceOf(friend.account), 500n);
 });
 
-browserTest('a lost connection is shown, and a claim whose answer is lost still reaches the wallet', async ({ open }) => {
-  const giver = await newAccount({ funds: 900n });
-  const [gift, next] = await Promise.all([newGift(giver, { amount: 600n, shares: 2 }), newGift(giver, { amount: 300n })]);
-  const phone = await open(gift.url);
-  const { page } = phone;
-  await button(page, 'Open').waitFor();
-  await phone.setOffline(true);
-  await see(page, 'Connection lost');
-  await checkScreen(page, 'gift-offline');
-  await phone.setOffline(false);
-  await page.getByText('Connection lost').waitFor({ state: 'hidden' });
+browserTest(
+  'a lost connection is shown, and a claim whose answer is lost still reaches the wallet',
+  async ({ open }) => {
+    const giver = await newAccount({ funds: 900n });
+    const [gift, next] = await Promise.all([
+      newGift(giver, { amount: 600n, shares: 2 }),
+      newGift(giver, { amount: 300n }),
+    ]);
+    const phone = await open(gift.url);
+    const { page } = phone;
+    await button(page, 'Open').waitFor();
+    await phone.setOffline(true);
+    await see(page, 'Connection lost');
+    await checkScreen(page, 'gift-offline');
+    await phone.setOffline(false);
+    await page.getByText('Connection lost').waitFor({ state: 'hidden' });
 
-  const restore = await phone.loseAnswers(/\/v1\//);
-  await button(page, 'Open').click();
-  await eventually(async () => assert.equal((await claimsOf(gift.key)).length, 1));
-  await page.reload();
-  await see(page, 'No connection');
-  await restore();
-  await see(page, 'It is in your wallet');
-  const claims = await claimsOf(gift.key);
-  assert.equal(claims.length, 1);
-  await page.goto(next.url);
-  await see(page, `It goes into your wallet, ${claims[0]?.by}`);
-});
+    const restore = await phone.loseAnswers(/\/v1\//);
+    await button(page, 'Open').click();
+    await eventually(async () => assert.equal((await claimsOf(gift.key)).length, 1));
+    await page.reload();
+    await see(page, 'No connection');
+    await restore();
+    await see(page, 'It is in your wallet');
+    const claims = await claimsOf(gift.key);
+    assert.equal(claims.length, 1);
+    await page.goto(next.url);
+    await see(page, `It goes into your wallet, ${claims[0]?.by}`);
+  },
+);
 
 browserTest('long, right-to-left and marked-up text stays text and keeps the layout', async ({ open }) => {
-  const [label, name, note] = ['\u202eمقهى الزاوية <b>x</b>', `<img src=x>${'W'.repeat(50)}`, `<script>1</script>${'字'.repeat(36)}`];
+  const [label, name, note] = [
+    '\u202eمقهى الزاوية <b>x</b>',
+    `<img src=x>${'W'.repeat(50)}`,
+    `<script>1</script>${'字'.repeat(36)}`,
+  ];
   const shop = await newMerchant({ label });
   const asset = await newVoucher(shop, { name, worth: 9_007_199_254_740_993n });
   const { page } = await open((await newGift(shop, { asset, amount: 1n, note })).url);
@@ -212,51 +241,60 @@ browserTest('long, right-to-left and marked-up text stays text and keeps the lay
   await checkScreen(page, 'gift-hostile-text');
 });
 
-browserTest('the key of an earlier wallet is encrypted, and still receives gifts under a path prefix', async ({ open }) => {
-  const [giver, holder, replaced] = await Promise.all([newAccount({ funds: 250n }), newAccount(), generateSigner()]);
-  const gift = await newGift(giver, { amount: 250n });
-  const localStorage = { 'syndic.key.1790000000000': toHex(replaced.seed) };
-  const { page } = await open(`gift#${gift.secret}`, { identity: holder, localStorage, prefix: true });
-  await button(page, 'Open').click();
-  await see(page, 'It is in your wallet');
-  assert.equal(page.url(), `${network.prefixedUrl}/gift`);
-  await eventually(async () => assert.equal(await balanceOf(holder.account), 250n));
-  const stored = await page.evaluate(async () => {
-    const result = <T>(request: IDBRequest<T>) => new Promise<T>((done) => (request.onsuccess = () => done(request.result)));
-    const values = await result((await result(indexedDB.open('syndic'))).transaction('values').objectStore('values').getAll());
-    return JSON.stringify([values, { ...window.localStorage }], (_, value: unknown) =>
-      value instanceof CryptoKey ? `extractable: ${value.extractable}` : value,
-    );
-  });
-  for (const key of [holder.signer, replaced]) {
-    assert.ok(stored.includes(key.publicKey) && !stored.includes(toHex(key.seed)), stored);
-  }
-  assert.deepEqual(stored.match(/extractable: \w+/g), ['extractable: false', 'extractable: false']);
-});
+browserTest(
+  'the key of an earlier wallet is encrypted, and still receives gifts under a path prefix',
+  async ({ open }) => {
+    const [giver, holder, replaced] = await Promise.all([newAccount({ funds: 250n }), newAccount(), generateSigner()]);
+    const gift = await newGift(giver, { amount: 250n });
+    const localStorage = { 'syndic.key.1790000000000': toHex(replaced.seed) };
+    const { page } = await open(`gift#${gift.secret}`, { identity: holder, localStorage, prefix: true });
+    await button(page, 'Open').click();
+    await see(page, 'It is in your wallet');
+    assert.equal(page.url(), `${network.prefixedUrl}/gift`);
+    await eventually(async () => assert.equal(await balanceOf(holder.account), 250n));
+    const stored = await page.evaluate(async () => {
+      const result = <T>(request: IDBRequest<T>) =>
+        new Promise<T>((done) => (request.onsuccess = () => done(request.result)));
+      const values = await result(
+        (await result(indexedDB.open('syndic'))).transaction('values').objectStore('values').getAll(),
+      );
+      return JSON.stringify([values, { ...window.localStorage }], (_, value: unknown) =>
+        value instanceof CryptoKey ? `extractable: ${value.extractable}` : value,
+      );
+    });
+    for (const key of [holder.signer, replaced]) {
+      assert.ok(stored.includes(key.publicKey) && !stored.includes(toHex(key.seed)), stored);
+    }
+    assert.deepEqual(stored.match(/extractable: \w+/g), ['extractable: false', 'extractable: false']);
+  },
+);
 
-browserTest('a wallet made without IndexedDB is kept, and nothing is claimed if no key can be stored', async ({ open }) => {
-  const giver = await newAccount({ funds: 200n });
-  const gift = await newGift(giver, { amount: 200n, shares: 2 });
-  const initScript = (): void => {
-    if (sessionStorage.getItem('has IndexedDB')) return;
-    Object.defineProperty(window, 'indexedDB', { value: undefined });
-    if (sessionStorage.getItem('has localStorage')) return;
-    Storage.prototype.setItem = () => {
-      throw new DOMException('full', 'QuotaExceededError');
+browserTest(
+  'a wallet made without IndexedDB is kept, and nothing is claimed if no key can be stored',
+  async ({ open }) => {
+    const giver = await newAccount({ funds: 200n });
+    const gift = await newGift(giver, { amount: 200n, shares: 2 });
+    const initScript = (): void => {
+      if (location.protocol === 'about:' || sessionStorage.getItem('has IndexedDB')) return;
+      Object.defineProperty(window, 'indexedDB', { value: undefined });
+      if (sessionStorage.getItem('has localStorage')) return;
+      Storage.prototype.setItem = () => {
+        throw new DOMException('full', 'QuotaExceededError');
+      };
     };
-  };
-  const { page } = await open(gift.url, { initScript });
-  const enable = async (storage: string): Promise<void> => {
-    await page.evaluate((name) => void (sessionStorage[`has ${name}`] = 'yes'), storage);
-    await page.reload();
-  };
-  await button(page, 'Open').click();
-  await see(page, 'This browser cannot save data');
-  assert.deepEqual(await claimsOf(gift.key), []);
-  await enable('localStorage');
-  await button(page, 'Open').click();
-  await see(page, 'It is in your wallet');
-  await enable('IndexedDB');
-  await see(page, 'It is in your wallet');
-  assert.deepEqual(await page.evaluate(() => Object.keys(localStorage)), []);
-});
+    const { page } = await open(gift.url, { initScript });
+    const enable = async (storage: string): Promise<void> => {
+      await page.evaluate((name) => void (sessionStorage[`has ${name}`] = 'yes'), storage);
+      await page.reload();
+    };
+    await button(page, 'Open').click();
+    await see(page, 'This browser cannot save data');
+    assert.deepEqual(await claimsOf(gift.key), []);
+    await enable('localStorage');
+    await button(page, 'Open').click();
+    await see(page, 'It is in your wallet');
+    await enable('IndexedDB');
+    await see(page, 'It is in your wallet');
+    assert.deepEqual(await page.evaluate(() => Object.keys(localStorage)), []);
+  },
+);

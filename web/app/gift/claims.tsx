@@ -1,4 +1,4 @@
-import { count, dateTime, money } from '../shared/format.ts';
+import { count, dateTime, money, shortAccount } from '../shared/format.ts';
 import { Badge, Row, Text } from '../shared/ui/index.ts';
 import type { GiftView } from './gift.ts';
 import { t } from './messages.ts';
@@ -25,7 +25,7 @@ export function Claims({ view }: { view: GiftView }) {
           <Row
             key={by}
             icon="user"
-            title={by === own?.by ? t.you : <Text>{label || by}</Text>}
+            title={by === own?.by ? t.you : <Text>{label || shortAccount(by)}</Text>}
             detail={dateTime(at)}
             value={
               <span class="gift-share">

@@ -1,9 +1,20 @@
 import { normalizeAccount } from '@syndic/sdk';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { dateTime, money } from '../shared/format.ts';
+import { dateTime, money, shortAccount } from '../shared/format.ts';
 import { type Action, useAction } from '../shared/hooks.ts';
 import { giftUrl } from '../shared/ledger.ts';
-import { Button, ErrorNotice, Field, Form, Icon, Notice, RedPacket, Sheet, Text, VoucherCard } from '../shared/ui/index.ts';
+import {
+  Button,
+  ErrorNotice,
+  Field,
+  Form,
+  Icon,
+  Notice,
+  RedPacket,
+  Sheet,
+  Text,
+  VoucherCard,
+} from '../shared/ui/index.ts';
 import { ShareButtons } from '../shared/ui/share.tsx';
 import { Claims } from './claims.tsx';
 import { claim, type GiftView, loadGift } from './gift.ts';
@@ -21,10 +32,22 @@ function Voucher({ view: { gift, voucher, share, state } }: { view: GiftView }) 
   return (
     <>
       <div class="gift-sender">
-        <span class="gift-avatar"><Icon name="gift" /></span>
+        <span class="gift-avatar">
+          <Icon name="gift" />
+        </span>
         <div>
-          <p class="muted">{t.fromBefore}<strong><Text>{gift.from_label || gift.from}</Text></strong>{t.fromAfter}</p>
-          {gift.note && <p class="gift-note"><Text>{gift.note}</Text></p>}
+          <p class="muted">
+            {t.fromBefore}
+            <strong>
+              <Text>{gift.from_label || shortAccount(gift.from)}</Text>
+            </strong>
+            {t.fromAfter}
+          </p>
+          {gift.note && (
+            <p class="gift-note">
+              <Text>{gift.note}</Text>
+            </p>
+          )}
         </div>
       </div>
       <VoucherCard voucher={voucher} quantity={units} balance={units} stamp={stamps[state]} />
@@ -37,12 +60,17 @@ function Packet({ view, claiming }: { view: GiftView; claiming: Claiming }) {
   const canOpen = state === 'open' && canUseWallet(view);
   const amount = share?.amount ?? (gift.shares === 1 ? gift.amount : undefined);
   return (
-    <RedPacket from={gift.from_label || gift.from} greeting={gift.note}>
+    <RedPacket from={gift.from_label || shortAccount(gift.from)} greeting={gift.note}>
       {canOpen && (
-        <button type="button" class="gift-seal" aria-disabled={claiming.busy} onClick={() => claiming.run()}>{t.open}</button>
+        <button type="button" class="gift-seal" aria-disabled={claiming.busy} onClick={() => claiming.run()}>
+          {t.open}
+        </button>
       )}
       {amount !== undefined && <p class="amount">{money(amount, gift)}</p>}
-      <p><Text>{gift.asset_name}</Text>{gift.is_random && gift.shares > 1 && !share && ` · ${t.lucky}`}</p>
+      <p>
+        <Text>{gift.asset_name}</Text>
+        {gift.is_random && gift.shares > 1 && !share && ` · ${t.lucky}`}
+      </p>
     </RedPacket>
   );
 }
@@ -61,14 +89,20 @@ function OtherAccount({ claiming, onClose }: { claiming: Claiming; onClose: () =
           autocapitalize="characters"
         />
         <ErrorNotice error={claiming.error} />
-        <Button type="submit" busy={claiming.busy}>{t.claimInto}</Button>
+        <Button type="submit" busy={claiming.busy}>
+          {t.claimInto}
+        </Button>
       </Form>
     </Sheet>
   );
 }
 
 function Offer({ view, claiming }: { view: GiftView; claiming: Claiming }) {
-  const { gift, voucher, accounts: [account] } = view;
+  const {
+    gift,
+    voucher,
+    accounts: [account],
+  } = view;
   const [isTyping, setTyping] = useState(false);
   const toggle = (): void => {
     claiming.clear();
@@ -79,13 +113,20 @@ function Offer({ view, claiming }: { view: GiftView; claiming: Claiming }) {
       {!isTyping && <ErrorNotice error={claiming.error} />}
       {!canUseWallet(view) && <Notice>{t.notSponsored}</Notice>}
       {voucher && canUseWallet(view) && (
-        <Button class="gift-claim" block busy={claiming.busy} onClick={() => claiming.run()}>{t.claim}</Button>
+        <Button class="gift-claim" block busy={claiming.busy} onClick={() => claiming.run()}>
+          {t.claim}
+        </Button>
       )}
       <div class="muted small center">
-        <p>{gift.shares > 1 && `${t.left(gift.shares_left, gift.shares)} · `}{t.claimBy(dateTime(gift.until))}</p>
+        <p>
+          {gift.shares > 1 && `${t.left(gift.shares_left, gift.shares)} · `}
+          {t.claimBy(dateTime(gift.until))}
+        </p>
         {canUseWallet(view) && <p>{account ? t.intoWallet(account) : t.intoNew}</p>}
       </div>
-      <Button kind={canUseWallet(view) ? 'quiet' : 'primary'} onClick={toggle}>{t.otherAccount}</Button>
+      <Button kind={canUseWallet(view) ? 'quiet' : 'primary'} onClick={toggle}>
+        {t.otherAccount}
+      </Button>
       {isTyping && <OtherAccount claiming={claiming} onClose={toggle} />}
     </>
   );
@@ -107,7 +148,9 @@ function Received({ view: { gift, voucher, accounts }, account }: { view: GiftVi
           <a class="button button-primary" href={voucher ? `wallet#/card/${gift.asset}` : 'wallet'}>
             {voucher ? t.useIt : t.openWallet}
           </a>
-          <p class="muted small">{t.backup} <a href="wallet#/backup">{t.backupLink}</a></p>
+          <p class="muted small">
+            {t.backup} <a href="wallet#/backup">{t.backupLink}</a>
+          </p>
         </>
       )}
     </section>

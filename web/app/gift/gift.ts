@@ -67,7 +67,10 @@ export async function loadGift(secret: Uint8Array): Promise<GiftView | null> {
 
 /** The wallet's account, or a new one. A new key is stored before anything is sent to it. */
 async function walletRecipient(gift: Api['Gift']) {
-  const { publicKey, accounts: [account] } = await ensureKey('wallet');
+  const {
+    publicKey,
+    accounts: [account],
+  } = await ensureKey('wallet');
   return account
     ? ({ type: 'Account', value: account } as const)
     : ({ type: 'New', institution: institutionOf(gift), keys: singleKey(publicKey) } as const);

@@ -20,11 +20,15 @@ function BadLink({ title, reason, onLink }: { title: string; reason: string; onL
   return (
     <>
       <div role="alert">
-        <Empty icon="link" title={title}>{reason}</Empty>
+        <Empty icon="link" title={title}>
+          {reason}
+        </Empty>
       </div>
       <Form class="card" onSubmit={() => onLink(pasted)}>
         <Field label={t.paste} multiline value={pasted} onValue={setPasted} />
-        <Button type="submit" disabled={!pasted.trim()}>{t.openLink}</Button>
+        <Button type="submit" disabled={!pasted.trim()}>
+          {t.openLink}
+        </Button>
       </Form>
     </>
   );

@@ -29,7 +29,8 @@ export const t = defineMessages(
     forward: 'Not for you? Pass it on without claiming.',
     paused: 'This campaign is paused. Keep the link and try again later.',
     pausedStamp: 'Paused',
-    empty: (shares: number): string => (shares > 1 ? 'Too late: every share is claimed.' : 'This gift was already claimed.'),
+    empty: (shares: number): string =>
+      shares > 1 ? 'Too late: every share is claimed.' : 'This gift was already claimed.',
     emptyStamp: 'Claimed',
     over: 'This gift has expired or was taken back.',
     overStamp: 'Ended',

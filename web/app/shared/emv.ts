@@ -27,8 +27,17 @@ const ACCOUNT_TEMPLATE = '26';
 const REQUEST_TEMPLATE = '80';
 /** ISO 4217 numbers. Other assets have 999, "no currency"; the account template always names the asset. */
 const CURRENCY_NUMBERS: Record<string, string> = {
-  AUD: '036', CAD: '124', CHF: '756', CNY: '156', CZK: '203', EUR: '978', GBP: '826', HKD: '344', JPY: '392',
-  SGD: '702', USD: '840',
+  AUD: '036',
+  CAD: '124',
+  CHF: '756',
+  CNY: '156',
+  CZK: '203',
+  EUR: '978',
+  GBP: '826',
+  HKD: '344',
+  JPY: '392',
+  SGD: '702',
+  USD: '840',
 };
 
 /** CRC-16/CCITT-FALSE of the UTF-8 bytes. */
@@ -46,6 +55,11 @@ const field = (id: string, value: string | undefined): string =>
 const cut = (text: string, length: number): string => [...text].slice(0, length).join('');
 const isAscii = (text: string): boolean => /^[ -~]*$/.test(text);
 
+function deviceCountry(): string {
+  const { region = '' } = new Intl.Locale(new Intl.NumberFormat().resolvedOptions().locale).maximize();
+  return /^[A-Z]{2}$/.test(region) ? region : 'ZZ';
+}
+
 export function writePaymentCode({ account, asset, request, amount, name = '', reference = '' }: PaymentCode): string {
   const [transaction, index] = request?.split(':') ?? [];
   const requestId = transaction && field('01', base64urlnopad.encode(fromHex(transaction))) + field('02', index);
@@ -53,15 +67,18 @@ export function writePaymentCode({ account, asset, request, amount, name = '', r
     field('00', '01'),
     field('01', request ? '12' : '11'),
     field(ACCOUNT_TEMPLATE, field('00', NETWORK) + field('01', account) + field('02', asset)),
-    // The ledger knows no merchant category, country or city, but the format requires them.
-    field('52', '0000'),
+    // The format requires a merchant category, country and city, which the ledger does not know. 5999 is other retail.
+    field('52', '5999'),
     field('53', CURRENCY_NUMBERS[asset] ?? '999'),
     field('54', amount && amount.length <= 13 ? amount : undefined),
-    field('58', 'ZZ'),
+    field('58', deviceCountry()),
     field('59', cut(name && isAscii(name) ? name : account, 25)),
     field('60', 'NA'),
     field('62', isAscii(reference) ? field('01', cut(reference, 25)) : undefined),
-    field('64', isAscii(name) ? undefined : field('00', /\p{sc=Han}/u.test(name) ? 'ZH' : 'EN') + field('01', cut(name, 25))),
+    field(
+      '64',
+      isAscii(name) ? undefined : field('00', /\p{sc=Han}/u.test(name) ? 'ZH' : 'EN') + field('01', cut(name, 25)),
+    ),
     field(REQUEST_TEMPLATE, requestId && field('00', NETWORK) + requestId),
     '6304',
   ].join('');
@@ -82,7 +99,9 @@ function fieldsOf(text = ''): Map<string, string> {
 
 /** Our template among those with the ids `first` to `last`. An acquirer may move it to combine several networks. */
 function ownTemplate(fields: Map<string, string>, first: number, last: number): Map<string, string> | undefined {
-  const found = [...fields].find(([id, value]) => +id >= first && +id <= last && value.startsWith(field('00', NETWORK)));
+  const found = [...fields].find(
+    ([id, value]) => +id >= first && +id <= last && value.startsWith(field('00', NETWORK)),
+  );
   return found && fieldsOf(found[1]);
 }
 

@@ -13,4 +13,5 @@ function cell(text: string): string {
 }
 
 /** RFC 4180 text that spreadsheets open as UTF-8, and in which they find no formula. */
-export const csv = (rows: string[][]): string => `\ufeff${rows.map((row) => `${row.map(cell).join(',')}\r\n`).join('')}`;
+export const csv = (rows: string[][]): string =>
+  `\ufeff${rows.map((row) => `${row.map(cell).join(',')}\r\n`).join('')}`;

@@ -57,6 +57,9 @@ export function parseAmount(text: string, decimals: number): bigint | undefined 
 
 export const count = (value: Whole): string => numberFormat({}).format(BigInt(value));
 
+/** Stands in for a missing name. An account that a gift opened has up to 20 digits. */
+export const shortAccount = (account: string): string => account.replace(/-\d{7,}(\d{4})$/, '-…$1');
+
 /** The last time that a `Date` can hold. Deadlines on the ledger can be later. */
 const TIME_MAX = 8.64e15;
 

@@ -37,7 +37,11 @@ async function decrypt(sealed: Uint8Array, passphrase: string): Promise<Uint8Arr
   const { Decrypter } = await import('age-encryption');
   const decrypter = new Decrypter();
   // Release 0.1 encrypted with the Unicode form that was typed.
-  const forms = [passphrase.normalize('NFKC'), passphrase, ...['NFC', 'NFD', 'NFKD'].map((form) => passphrase.normalize(form))];
+  const forms = [
+    passphrase.normalize('NFKC'),
+    passphrase,
+    ...['NFC', 'NFD', 'NFKD'].map((form) => passphrase.normalize(form)),
+  ];
   for (const form of new Set(forms)) decrypter.addPassphrase(form);
   return decrypter.decrypt(sealed).catch(() => {
     throw new UserError(t.wrongPassphrase);

@@ -140,7 +140,9 @@ export async function ensureKey(place: Place): Promise<StoredKey> {
   if (existing) return existing;
   const entry = await newEntry(randomSeed(), []);
   // Another tab may have created one in the meantime.
-  const ring = await change(place, (old) => (old.current ? old : { ...withEntry(old, entry), current: entry.publicKey }));
+  const ring = await change(place, (old) =>
+    old.current ? old : { ...withEntry(old, entry), current: entry.publicKey },
+  );
   askToPersist();
   return describe(requireCurrent(ring));
 }
@@ -187,5 +189,7 @@ export async function restoreKey(place: Place, publicKey: string): Promise<void>
 
 /** Deletes the current key from this browser. */
 export async function forgetKey(place: Place): Promise<void> {
-  await change(place, ({ current, entries }) => ({ entries: entries.filter(({ publicKey }) => publicKey !== current) }));
+  await change(place, ({ current, entries }) => ({
+    entries: entries.filter(({ publicKey }) => publicKey !== current),
+  }));
 }

@@ -17,7 +17,10 @@ function repair(text: string): string {
       return '?';
     }
   });
-  return decoded.normalize('NFKC').replace(/[\p{Cf}\r\n]/gu, '').toLowerCase();
+  return decoded
+    .normalize('NFKC')
+    .replace(/[\p{Cf}\r\n]/gu, '')
+    .toLowerCase();
 }
 
 /** Reads the secret of a gift from a link, a message that contains one, or the link's fragment alone. */

@@ -100,7 +100,8 @@ async function attempt(signed: Signed, isFirst: boolean): Promise<{ result?: Res
   } catch (error) {
     if (isFirst && error instanceof ProblemError) return { result: { state: 'failed', code: error.code } };
   }
-  const isForgotten = ledgerNow() > signed.validUntil + NODE_MEMORY && (await ledger.status().then(Boolean, () => false));
+  const isForgotten =
+    ledgerNow() > signed.validUntil + NODE_MEMORY && (await ledger.status().then(Boolean, () => false));
   return isForgotten ? { result: { state: 'unknown' }, isFinal: true } : {};
 }
 

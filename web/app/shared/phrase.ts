@@ -21,7 +21,12 @@ export const phraseOf = (seed: Uint8Array): string => entropyToMnemonic(seed, wo
 
 /** Ignores case, numbering and punctuation. */
 export function seedOfPhrase(text: string): Uint8Array {
-  const words = [...(text.normalize('NFKC').toLowerCase().match(/\p{L}+/gu) ?? [])];
+  const words = [
+    ...(text
+      .normalize('NFKC')
+      .toLowerCase()
+      .match(/\p{L}+/gu) ?? []),
+  ];
   const unknown = words.find((word) => !wordlist.includes(word));
   if (unknown) throw new UserError(t.unknown(words.indexOf(unknown) + 1, unknown));
   if (words.length !== 24) throw new UserError(t.length(words.length));

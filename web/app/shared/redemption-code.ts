@@ -36,7 +36,11 @@ export function shortCodeFrom(secret: Uint8Array): string {
 
 export const newShortCode = (): string => shortCodeFrom(randomBytes(RANDOM_CHARACTERS));
 
-const compact = (text: string): string => text.normalize('NFKC').replace(/[\s\p{Pd}]/gu, '').toUpperCase();
+const compact = (text: string): string =>
+  text
+    .normalize('NFKC')
+    .replace(/[\s\p{Pd}]/gu, '')
+    .toUpperCase();
 
 export function shortCodeSeed(code: string, chain: string): Uint8Array {
   const characters = compact(code).replace(/O/g, '0').replace(/[IL]/g, '1');

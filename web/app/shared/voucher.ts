@@ -53,7 +53,9 @@ export interface VoucherInfo {
 }
 
 /** Completes a voucher, or a presented one, as the API gives it. */
-export async function voucherInfo(voucher: Omit<VoucherInfo, 'currency' | 'shops'> & { shops?: Shop[] }): Promise<VoucherInfo> {
+export async function voucherInfo(
+  voucher: Omit<VoucherInfo, 'currency' | 'shops'> & { shops?: Shop[] },
+): Promise<VoucherInfo> {
   const { asset, name, decimals, terms, shops = terms.redeemers.map((account) => ({ account })) } = voucher;
   return { asset, name, decimals, terms, shops, currency: await unitOf(terms.currency) };
 }

@@ -3,9 +3,9 @@ import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { after, test } from 'node:test';
 import { toHex } from '@syndic/sdk';
-import { type Browser, type BrowserContext, chromium, type Page, type Route } from 'playwright-core';
+import { type Browser, type BrowserContext, chromium, type Page } from 'playwright-core';
 import encodeQR from 'qr';
-import { type CameraWindow, installCamera, removeModernFeatures, reportPolicyViolations } from './in-browser.ts';
+import { type CameraWindow, installAnswerLoss, installCamera, removeModernFeatures, reportPolicyViolations } from './in-browser.ts';
 import { network } from './network.ts';
 import { saveScreenshot } from './screen.ts';
 
@@ -36,7 +36,7 @@ export interface Device {
   showToCamera: (text: string, page?: Page) => Promise<void>;
   setOffline: (isOffline: boolean) => Promise<void>;
   /** Matching requests reach the node, but their responses are lost. Returns the function that ends this. */
-  loseAnswers: (url: string | RegExp) => Promise<() => Promise<void>>;
+  loseAnswers: (url: RegExp) => Promise<() => Promise<void>>;
 }
 
 export type Open = (pathOrUrl: string, options?: OpenOptions) => Promise<Device>;
@@ -71,7 +71,10 @@ async function servePages(context: BrowserContext, directory: string): Promise<v
 
 function storedItems(url: URL, { identity, localStorage }: OpenOptions): { name: string; value: string }[] {
   const suffix = /\/(merchant|cashier)$/.exec(url.pathname)?.[0].replace('/', '.') ?? '';
-  const key = identity && { [`syndic.key${suffix}`]: toHex(identity.seed), [`syndic.account${suffix}`]: identity.account };
+  const key = identity && {
+    [`syndic.key${suffix}`]: toHex(identity.seed),
+    [`syndic.account${suffix}`]: identity.account,
+  };
   return Object.entries({ ...key, ...localStorage }).map(([name, value]) => ({ name, value }));
 }
 
@@ -90,7 +93,9 @@ function watch(context: BrowserContext, faults: string[]): void {
 }
 
 async function newContext(url: URL, options: OpenOptions): Promise<BrowserContext> {
-  const context = await (await browser()).newContext({
+  const context = await (
+    await browser()
+  ).newContext({
     viewport: options.desktop ? { width: 1280, height: 800 } : { width: 390, height: 844 },
     deviceScaleFactor: process.env.SYNDIC_SCREENSHOTS && !options.desktop ? 1.5 : 1,
     hasTouch: !options.desktop,
@@ -112,13 +117,27 @@ async function newContext(url: URL, options: OpenOptions): Promise<BrowserContex
   return context;
 }
 
-async function loseAnswer(route: Route): Promise<void> {
-  // The tab may be closed or reloaded in the meantime.
-  await route.fetch().catch(() => undefined);
-  await route.abort('connectionreset').catch(() => undefined);
+/** The browser still sends each request itself, so the node sees exactly what it would see otherwise. */
+function answerLoser(context: BrowserContext): Device['loseAnswers'] {
+  const patterns = new Set<RegExp>();
+  let isInstalled = false;
+  return async (pattern) => {
+    patterns.add(pattern);
+    if (!isInstalled) {
+      isInstalled = true;
+      await context.exposeFunction('isAnswerLost', (url: string) => [...patterns].some((lost) => lost.test(url)));
+      await context.addInitScript(installAnswerLoss);
+      await Promise.all(context.pages().map((page) => page.evaluate(installAnswerLoss)));
+    }
+    return () => Promise.resolve(void patterns.delete(pattern));
+  };
 }
 
-async function openDevice(address: string, options: OpenOptions, started: (context: BrowserContext) => void): Promise<Device> {
+async function openDevice(
+  address: string,
+  options: OpenOptions,
+  started: (context: BrowserContext) => void,
+): Promise<Device> {
   const base = options.prefix ? network.prefixedUrl : network[`${options.listener ?? 'public'}Url`];
   const urlOf = (path: string): URL => new URL(path.replace(/^\/|^explorer\b/, ''), `${base}/`);
   const context = await newContext(urlOf(address), options);
@@ -136,10 +155,7 @@ async function openDevice(address: string, options: OpenOptions, started: (conte
     showToCamera: (text, tab = page) =>
       tab.evaluate((rows) => void ((window as CameraWindow).cameraPicture = rows), text ? encodeQR(text, 'raw') : []),
     setOffline: (isOffline) => context.setOffline(isOffline),
-    loseAnswers: async (url) => {
-      await context.route(url, loseAnswer);
-      return () => context.unroute(url, loseAnswer);
-    },
+    loseAnswers: answerLoser(context),
   };
 }
 

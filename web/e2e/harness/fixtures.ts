@@ -23,7 +23,10 @@ export interface Merchant extends Holder {
 }
 
 /** Throws unless the transaction is applied. */
-export async function send(instructions: sdk.Instruction[], signers: sdk.Signer[]): Promise<sdk.Api['TransactionStatus']> {
+export async function send(
+  instructions: sdk.Instruction[],
+  signers: sdk.Signer[],
+): Promise<sdk.Api['TransactionStatus']> {
   const outcome = await api.send(instructions, signers);
   if (outcome.state !== 'applied') throw new Error(`not applied: ${JSON.stringify(outcome)}`);
   return outcome.status;
@@ -66,10 +69,20 @@ async function openAccount(options: AccountOptions, more: (key: string) => sdk.I
 
 export const newAccount = (options: AccountOptions = {}): Promise<Holder> => openAccount(options, () => []);
 
-export async function newMerchant({ label = 'Corner Café', funds, institution = network.institution }: AccountOptions = {}) {
+export async function newMerchant({
+  label = 'Corner Café',
+  funds,
+  institution = network.institution,
+}: AccountOptions = {}) {
   const prefix = letters(5);
   const holder = await openAccount({ label, funds, institution }, (key) => [
-    sdk.grantRestrictedKey({ owner: institution, key, permissions: ['Campaign'], assetPrefix: prefix, until: after(90 * DAY) }),
+    sdk.grantRestrictedKey({
+      owner: institution,
+      key,
+      permissions: ['Campaign'],
+      assetPrefix: prefix,
+      until: after(90 * DAY),
+    }),
   ]);
   return { ...holder, prefix } satisfies Merchant;
 }
@@ -130,7 +143,10 @@ interface GiftOptions {
 }
 
 /** `secret` is the link's fragment, and `key` the gift's public key. */
-export async function newGift(from: Holder, options: GiftOptions): Promise<{ secret: string; key: string; url: string }> {
+export async function newGift(
+  from: Holder,
+  options: GiftOptions,
+): Promise<{ secret: string; key: string; url: string }> {
   const { asset = network.currency, amount, shares = 1, random, note = '', until = after(7 * DAY) } = options;
   const { seed, publicKey: key } = await sdk.generateSigner();
   const division = random ? 'Random' : 'Equal';
@@ -141,14 +157,22 @@ export async function newGift(from: Holder, options: GiftOptions): Promise<{ sec
   return { secret: sdk.toHex(seed), key, url: sdk.giftLink(network.publicUrl, seed) };
 }
 
-export const transfer = (from: Holder, to: string, asset: string, amount: bigint): Promise<sdk.Api['TransactionStatus']> =>
+export const transfer = (
+  from: Holder,
+  to: string,
+  asset: string,
+  amount: bigint,
+): Promise<sdk.Api['TransactionStatus']> =>
   send([sdk.transfer({ from: from.account, to, asset, amount })], [from.signer]);
 
 /** Presents a voucher, and returns its code in both forms with its public key. */
 export async function present(holder: Holder, asset: string, amount = 1n) {
   const shortCode = newShortCode();
   const { seed, publicKey: key } = await sdk.signerFromSeed(shortCodeSeed(shortCode, network.chain));
-  await send([{ type: 'VoucherShow', from: holder.account, asset, amount, code: key, until: after(600_000) }], [holder.signer]);
+  await send(
+    [{ type: 'VoucherShow', from: holder.account, asset, amount, code: key, until: after(600_000) }],
+    [holder.signer],
+  );
   return { shortCode, hex: sdk.toHex(seed), key };
 }
 

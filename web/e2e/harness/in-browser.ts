@@ -7,7 +7,8 @@ export function removeModernFeatures(): void {
   Reflect.deleteProperty(Navigator.prototype, 'clipboard');
   if (typeof SubtleCrypto === 'undefined') return;
   const methods = SubtleCrypto.prototype as unknown as Record<string, (...parameters: unknown[]) => unknown>;
-  const isEd25519 = (value: unknown): boolean => value === 'Ed25519' || (value as { name?: string })?.name === 'Ed25519';
+  const isEd25519 = (value: unknown): boolean =>
+    value === 'Ed25519' || (value as { name?: string })?.name === 'Ed25519';
   for (const name of ['importKey', 'generateKey', 'sign', 'verify']) {
     const original = methods[name];
     methods[name] = function (this: SubtleCrypto, ...parameters) {
@@ -48,6 +49,17 @@ export function installCamera(): void {
   };
 }
 
+/** Makes a request fail after the node has answered it, if the test's `isAnswerLost` says so. */
+export function installAnswerLoss(): void {
+  const send = window.fetch.bind(window);
+  window.fetch = async (input, init) => {
+    const { isAnswerLost } = window as unknown as { isAnswerLost: (url: string) => Promise<boolean> };
+    const response = await send(input, init);
+    if (await isAnswerLost(response.url)) throw new TypeError('Failed to fetch');
+    return response;
+  };
+}
+
 export function reportPolicyViolations(): void {
   addEventListener('securitypolicyviolation', (event) =>
     console.error(`Content Security Policy: ${event.violatedDirective} blocked ${event.blockedURI}`),
@@ -56,6 +68,8 @@ export function reportPolicyViolations(): void {
 
 /** How many pixels the page, or a dialog, can be scrolled sideways. */
 export function horizontalOverflow(width: number): number {
-  const dialogs = [...document.querySelectorAll('dialog[open]')].map((dialog) => dialog.scrollWidth - dialog.clientWidth);
+  const dialogs = [...document.querySelectorAll('dialog[open]')].map(
+    (dialog) => dialog.scrollWidth - dialog.clientWidth,
+  );
   return Math.max(0, document.documentElement.scrollWidth - width, ...dialogs);
 }

@@ -32,7 +32,10 @@ export const api = new Client({ nodes: [network.loopbackUrl], timeout: 60_000 })
 
 async function run(program: string, parameters: string[]): Promise<string> {
   const env = { ...process.env, SYNDIC_NODE: network.loopbackUrl, SYNDIC_CONFIG: network.config };
-  const { stdout } = await promisify(execFile)(join(network.programs, program), parameters, { cwd: network.directory, env });
+  const { stdout } = await promisify(execFile)(join(network.programs, program), parameters, {
+    cwd: network.directory,
+    env,
+  });
   return stdout;
 }
 

@@ -20,7 +20,10 @@ export async function checkScreen(page: Page, name: string): Promise<void> {
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe.source);
   const violations = await page.evaluate(async () => {
     // Preloading would fetch style sheets in a way that the pages' policy forbids.
-    const results = await (window as unknown as { axe: typeof axe }).axe.run({ preload: false, resultTypes: ['violations'] });
+    const results = await (window as unknown as { axe: typeof axe }).axe.run({
+      preload: false,
+      resultTypes: ['violations'],
+    });
     return results.violations
       .filter(({ impact }) => impact === 'serious' || impact === 'critical')
       .flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.html}: ${node.failureSummary ?? ''}`));

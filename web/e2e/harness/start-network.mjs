@@ -32,7 +32,10 @@ async function freePorts(count) {
 
 async function waitUntilSynced(url, node, log) {
   for (const deadline = Date.now() + START_TIMEOUT; Date.now() < deadline && node.exitCode === null; await sleep(200)) {
-    const status = await globalThis.fetch(`${url}/v1/status`).then((response) => response.json(), () => undefined);
+    const status = await globalThis.fetch(`${url}/v1/status`).then(
+      (response) => response.json(),
+      () => undefined,
+    );
     if (status?.is_synced) return status;
   }
   throw new Error(`the node at ${url} did not start:\n${(await readFile(log, 'utf8')).slice(-4000)}`);
@@ -55,11 +58,27 @@ export async function startNetwork(programs, directory, children) {
     const [operatorKey] = /ed25519:\w+/.exec(await readFile(keyFile, 'utf8'));
     const listener = [publicListener, prefixedListener][index];
     await run(
-      'syndic-node', 'init', '--dir', code, '--institution', code, '--name', `Bank ${code}`,
-      '--operator-key', operatorKey, '--reveal-links', '65536', '--listen', addresses[index],
-      '--peers', peers.filter((_, other) => other !== index).join(','),
-      '--api', index === 0 ? `${addresses[4]},https://${protectedApi}` : addresses[4 + index],
-      ...(listener ? ['--tls-host', '127.0.0.1', '--public', `https://${listener}`, '--public-url', publicUrls[index]] : []),
+      'syndic-node',
+      'init',
+      '--dir',
+      code,
+      '--institution',
+      code,
+      '--name',
+      `Bank ${code}`,
+      '--operator-key',
+      operatorKey,
+      '--reveal-links',
+      '65536',
+      '--listen',
+      addresses[index],
+      '--peers',
+      peers.filter((_, other) => other !== index).join(','),
+      '--api',
+      index === 0 ? `${addresses[4]},https://${protectedApi}` : addresses[4 + index],
+      ...(listener
+        ? ['--tls-host', '127.0.0.1', '--public', `https://${listener}`, '--public-url', publicUrls[index]]
+        : []),
     );
     // All browsers come from one address, and would share one visitor's limit.
     if (listener) await appendFile(configOf(code), '\npublic_rate_limit = 0\n');

@@ -30,28 +30,49 @@ function Frame({ chart, top, children }: { chart: ChartProps; top: number; child
     <figure class="chart">
       <figcaption>{title}</figcaption>
       <div class="chart-plot" aria-hidden="true">
-        <div class="chart-y">{[top, top / 2, 0].map((value) => <span key={value}>{format(value)}</span>)}</div>
+        <div class="chart-y">
+          {[top, top / 2, 0].map((value) => (
+            <span key={value}>{format(value)}</span>
+          ))}
+        </div>
         <svg viewBox={`0 0 ${SIZE} ${SIZE}`} preserveAspectRatio="none">
           <path class="chart-grid" d={`M0 0H${SIZE}M0 ${SIZE / 2}H${SIZE}M0 ${SIZE}H${SIZE}`} />
           {children}
         </svg>
-        <div class="chart-x">{marked.map((index) => <span key={index}>{labels[index]}</span>)}</div>
+        <div class="chart-x">
+          {marked.map((index) => (
+            <span key={index}>{labels[index]}</span>
+          ))}
+        </div>
       </div>
       {series.length > 1 && (
         <div class="chart-legend" aria-hidden="true">
-          {series.map(({ name }, index) => <span key={name} class={`series-${index % COLOURS}`}>{name}</span>)}
+          {series.map(({ name }, index) => (
+            <span key={name} class={`series-${index % COLOURS}`}>
+              {name}
+            </span>
+          ))}
         </div>
       )}
       <div class="visually-hidden">
         <table>
           <thead>
-            <tr><td />{series.map(({ name }) => <th key={name} scope="col">{name}</th>)}</tr>
+            <tr>
+              <td />
+              {series.map(({ name }) => (
+                <th key={name} scope="col">
+                  {name}
+                </th>
+              ))}
+            </tr>
           </thead>
           <tbody>
             {labels.map((label, row) => (
               <tr key={row}>
                 <th scope="row">{label}</th>
-                {series.map(({ name, values }) => <td key={name}>{format(values[row] ?? 0)}</td>)}
+                {series.map(({ name, values }) => (
+                  <td key={name}>{format(values[row] ?? 0)}</td>
+                ))}
               </tr>
             ))}
           </tbody>
@@ -71,14 +92,24 @@ export function BarChart(chart: ChartProps) {
       {values.map((value, place) => {
         const height = (Math.max(0, value) / top) * SIZE;
         return (
-          <rect key={place} x={place * slot + margin + index * width} y={SIZE - height} width={width * 0.9} height={height}>
+          <rect
+            key={place}
+            x={place * slot + margin + index * width}
+            y={SIZE - height}
+            width={width * 0.9}
+            height={height}
+          >
             <title>{`${labels[place] ?? ''} · ${name}: ${format(value)}`}</title>
           </rect>
         );
       })}
     </g>
   ));
-  return <Frame chart={chart} top={top}>{bars}</Frame>;
+  return (
+    <Frame chart={chart} top={top}>
+      {bars}
+    </Frame>
+  );
 }
 
 export function LineChart(chart: ChartProps) {
@@ -94,14 +125,25 @@ export function LineChart(chart: ChartProps) {
       </g>
     );
   });
-  return <Frame chart={chart} top={top}>{lines}</Frame>;
+  return (
+    <Frame chart={chart} top={top}>
+      {lines}
+    </Frame>
+  );
 }
 
 /** A bar that shows a share. `label` is its name for screen readers. */
 export function Meter({ label, value, max }: { label: string; value: number; max: number }) {
   const percent = max > 0 ? Math.min(100, Math.max(0, (100 * value) / max)) : 0;
   return (
-    <div class="meter" role="meter" aria-label={label} aria-valuemin={0} aria-valuemax={100} aria-valuenow={Math.round(percent)}>
+    <div
+      class="meter"
+      role="meter"
+      aria-label={label}
+      aria-valuemin={0}
+      aria-valuemax={100}
+      aria-valuenow={Math.round(percent)}
+    >
       <div style={{ width: `${percent}%` }} />
     </div>
   );

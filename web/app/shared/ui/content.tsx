@@ -37,9 +37,13 @@ export function Row({ title, detail, value, icon, href, onClick, children }: Row
   return (
     <li>
       {href ? (
-        <a class="list-row" href={href} onClick={onClick}>{content}</a>
+        <a class="list-row" href={href} onClick={onClick}>
+          {content}
+        </a>
       ) : onClick ? (
-        <button type="button" class="list-row" onClick={onClick}>{content}</button>
+        <button type="button" class="list-row" onClick={onClick}>
+          {content}
+        </button>
       ) : (
         <div class="list-row">{content}</div>
       )}
@@ -66,7 +70,15 @@ export function Facts({ items }: { items: readonly Fact[] }) {
   );
 }
 
-export function Stat({ label, value, detail }: { label: string; value: ComponentChildren; detail?: ComponentChildren }) {
+export function Stat({
+  label,
+  value,
+  detail,
+}: {
+  label: string;
+  value: ComponentChildren;
+  detail?: ComponentChildren;
+}) {
   return (
     <div class="stat">
       <div class="muted small">{label}</div>

@@ -45,12 +45,22 @@ function Modal({ titleId, onClose, children, ...props }: ModalProps) {
   );
 }
 
-export function Sheet({ title, onClose, children }: { title: ComponentChildren; onClose?: () => void; children: ComponentChildren }) {
+export function Sheet({
+  title,
+  onClose,
+  children,
+}: {
+  title: ComponentChildren;
+  onClose?: () => void;
+  children: ComponentChildren;
+}) {
   const titleId = useElementId();
   return (
     <Modal class="sheet" titleId={titleId} onClose={onClose}>
       <div class="sheet-header">
-        <h2 id={titleId} tabIndex={-1}>{title}</h2>
+        <h2 id={titleId} tabIndex={-1}>
+          {title}
+        </h2>
         {onClose && <IconButton icon="close" label={common.close} onClick={() => onClose()} />}
       </div>
       <div class="stack">{children}</div>
@@ -82,7 +92,9 @@ export function ConfirmSheet({ title, amount, facts, confirm, busy, error, dange
       {facts && <Facts items={facts} />}
       {props.children}
       <ErrorNotice error={error} />
-      <Button kind={danger ? 'danger' : 'primary'} block busy={busy} onClick={() => props.onConfirm()}>{confirm}</Button>
+      <Button kind={danger ? 'danger' : 'primary'} block busy={busy} onClick={() => props.onConfirm()}>
+        {confirm}
+      </Button>
     </Sheet>
   );
 }
@@ -117,7 +129,9 @@ export function ResultScreen({ tone, title, amount, facts, done, onDone, solid, 
           <span class="result-icon">
             {tone === 'pending' ? <span class="spinner" /> : <Icon name={RESULT_ICONS[tone]} />}
           </span>
-          <h2 id={titleId} tabIndex={-1}>{title}</h2>
+          <h2 id={titleId} tabIndex={-1}>
+            {title}
+          </h2>
           {amount && <p class="amount">{amount}</p>}
         </div>
         {(facts ?? children) && (
@@ -126,7 +140,11 @@ export function ResultScreen({ tone, title, amount, facts, done, onDone, solid, 
             {children}
           </div>
         )}
-        {onDone && <Button class="result-done" block onClick={finish}>{done ?? common.done}</Button>}
+        {onDone && (
+          <Button class="result-done" block onClick={finish}>
+            {done ?? common.done}
+          </Button>
+        )}
       </div>
     </Modal>
   );

@@ -28,7 +28,11 @@ export function ErrorNotice({ error, onRetry }: { error: unknown; onRetry?: () =
   return (
     <Notice tone="danger">
       <p>{errorText(error)}</p>
-      {onRetry && <Button kind="secondary" small onClick={() => onRetry()}>{common.retry}</Button>}
+      {onRetry && (
+        <Button kind="secondary" small onClick={() => onRetry()}>
+          {common.retry}
+        </Button>
+      )}
     </Notice>
   );
 }

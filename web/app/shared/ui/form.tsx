@@ -8,8 +8,8 @@ import { ErrorNotice } from './feedback.tsx';
 import { Icon } from './icon.tsx';
 
 const t = defineMessages(
-  { choose: 'Choose a file', tooLarge: 'The file is too large.' },
-  { choose: '选择文件', tooLarge: '文件过大。' },
+  { choose: 'Choose a file', tooLarge: 'The file is too large.', unreadable: 'The file cannot be read.' },
+  { choose: '选择文件', tooLarge: '文件过大。', unreadable: '无法读取文件。' },
 );
 
 const FILE_BYTES_MAX = 32 * 1024 * 1024;
@@ -19,7 +19,11 @@ export function Form(props: { onSubmit: () => void; class?: string; children: Co
     event.preventDefault();
     props.onSubmit();
   };
-  return <form class={classes('stack', props.class)} noValidate onSubmit={submit}>{props.children}</form>;
+  return (
+    <form class={classes('stack', props.class)} noValidate onSubmit={submit}>
+      {props.children}
+    </form>
+  );
 }
 
 interface Labelled {
@@ -34,15 +38,28 @@ interface ControlProps {
   'aria-invalid': true | undefined;
 }
 
-function Control({ label, hint, error, children }: Labelled & { children: (props: ControlProps) => ComponentChildren }) {
+function Control({
+  label,
+  hint,
+  error,
+  children,
+}: Labelled & { children: (props: ControlProps) => ComponentChildren }) {
   const id = useElementId();
   const described = [hint && `${id}-hint`, error && `${id}-error`].filter(Boolean).join(' ');
   return (
     <div class="field">
       <label for={id}>{label}</label>
       {children({ id, 'aria-describedby': described || undefined, 'aria-invalid': error ? true : undefined })}
-      {hint && <div id={`${id}-hint`} class="muted small">{hint}</div>}
-      {error && <div id={`${id}-error`} class="field-error" role="alert">{error}</div>}
+      {hint && (
+        <div id={`${id}-hint`} class="muted small">
+          {hint}
+        </div>
+      )}
+      {error && (
+        <div id={`${id}-error`} class="field-error" role="alert">
+          {error}
+        </div>
+      )}
     </div>
   );
 }
@@ -63,7 +80,11 @@ export function Field({ label, hint, error, value, onValue, suffix, multiline, .
     <Control label={label} hint={hint} error={error}>
       {(control) => (
         <div class="input">
-          {multiline ? <textarea rows={3} {...shared} {...control} {...rest} /> : <input {...shared} {...control} {...rest} />}
+          {multiline ? (
+            <textarea rows={3} {...shared} {...control} {...rest} />
+          ) : (
+            <input {...shared} {...control} {...rest} />
+          )}
           {suffix && <span class="input-suffix">{suffix}</span>}
         </div>
       )}
@@ -83,8 +104,17 @@ export function Select<T extends string>({ value, onValue, options, disabled, ..
     <Control {...labelled}>
       {(control) => (
         <div class="input">
-          <select {...control} value={value} disabled={disabled} onChange={(event) => onValue(event.currentTarget.value as T)}>
-            {options.map((option) => <option key={option.value} value={option.value}>{option.label}</option>)}
+          <select
+            {...control}
+            value={value}
+            disabled={disabled}
+            onChange={(event) => onValue(event.currentTarget.value as T)}
+          >
+            {options.map((option) => (
+              <option key={option.value} value={option.value}>
+                {option.label}
+              </option>
+            ))}
           </select>
         </div>
       )}
@@ -113,13 +143,23 @@ interface FileFieldProps extends Labelled {
   accept?: string;
 }
 
+/** Unlike `File.text`, this honours a UTF-16 byte order mark, which PowerShell writes. */
+function textOf(file: File): Promise<string> {
+  return new Promise((resolve, reject) => {
+    const reader = new FileReader();
+    reader.onload = () => resolve(reader.result as string);
+    reader.onerror = () => reject(new UserError(t.unreadable));
+    reader.readAsText(file);
+  });
+}
+
 export function FileField({ onText, accept, ...labelled }: FileFieldProps) {
   const [name, setName] = useState('');
   const read = useAction(async (input: HTMLInputElement) => {
     const file = input.files?.[0];
     if (!file) return;
     setName(file.name);
-    const text = file.size > FILE_BYTES_MAX ? undefined : await file.text();
+    const text = file.size > FILE_BYTES_MAX ? undefined : await textOf(file);
     // The same file can then be chosen again.
     input.value = '';
     if (text === undefined) throw new UserError(t.tooLarge);

@@ -11,7 +11,15 @@ const t = defineMessages(
   { keyFile: '密钥文件', passphrase: '文件密码', unlock: '解锁' },
 );
 
-export function KeyFileField({ label, hint, onKey }: { label?: string; hint?: string; onKey: (key: KeyFile) => unknown }) {
+export function KeyFileField({
+  label,
+  hint,
+  onKey,
+}: {
+  label?: string;
+  hint?: string;
+  onKey: (key: KeyFile) => unknown;
+}) {
   const [locked, setLocked] = useState<string>();
   const [passphrase, setPassphrase] = useState('');
   const open = useAction(async (text: string) => {
@@ -36,8 +44,16 @@ export function KeyFileField({ label, hint, onKey }: { label?: string; hint?: st
       <FileField label={label ?? t.keyFile} hint={hint} onText={choose} />
       {locked && (
         <>
-          <Field label={t.passphrase} type="password" value={passphrase} onValue={setPassphrase} onKeyDown={unlockOnEnter} />
-          <Button icon="lock" busy={open.busy} onClick={() => open.run(locked)}>{t.unlock}</Button>
+          <Field
+            label={t.passphrase}
+            type="password"
+            value={passphrase}
+            onValue={setPassphrase}
+            onKeyDown={unlockOnEnter}
+          />
+          <Button icon="lock" busy={open.busy} onClick={() => open.run(locked)}>
+            {t.unlock}
+          </Button>
         </>
       )}
       <ErrorNotice error={open.error} />

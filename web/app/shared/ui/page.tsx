@@ -69,7 +69,9 @@ export function Segmented<Id extends string>({ label, items, current, onSelect }
   return (
     <div class="segmented" role="group" aria-label={label}>
       {items.map(({ id, label }) => (
-        <button key={id} type="button" aria-pressed={id === current} onClick={() => onSelect(id)}>{label}</button>
+        <button key={id} type="button" aria-pressed={id === current} onClick={() => onSelect(id)}>
+          {label}
+        </button>
       ))}
     </div>
   );

@@ -25,7 +25,13 @@ export function ShareLink(shared: Shared) {
     <div class="stack">
       <QrCode text={shared.url} label={t.code} />
       <div class="input">
-        <input class="mono small" aria-label={t.link} readOnly value={shared.url} onFocus={(event) => event.currentTarget.select()} />
+        <input
+          class="mono small"
+          aria-label={t.link}
+          readOnly
+          value={shared.url}
+          onFocus={(event) => event.currentTarget.select()}
+        />
       </div>
       <ShareButtons {...shared} />
     </div>

@@ -51,7 +51,8 @@ async function libraryReader(): Promise<Reader> {
 }
 
 async function newReader(): Promise<Reader> {
-  const formats = typeof BarcodeDetector === 'undefined' ? [] : await BarcodeDetector.getSupportedFormats().catch(() => ['']);
+  const formats =
+    typeof BarcodeDetector === 'undefined' ? [] : await BarcodeDetector.getSupportedFormats().catch(() => ['']);
   if (!formats.includes('qr_code')) return libraryReader();
   const detector = new BarcodeDetector({ formats: ['qr_code'] });
   let fallback: Reader | undefined;

@@ -15,7 +15,11 @@ export function ShareButtons({ url, title, text }: Shared) {
   const share = (): void => void navigator.share({ url, title, text }).catch(() => undefined);
   return (
     <div class="share-buttons no-print">
-      {'share' in navigator && <Button icon="share" onClick={share}>{common.share}</Button>}
+      {'share' in navigator && (
+        <Button icon="share" onClick={share}>
+          {common.share}
+        </Button>
+      )}
       <CopyButton text={url} label={t.copyLink} />
     </div>
   );

@@ -1,7 +1,14 @@
 import type { ComponentChildren } from 'preact';
 import { count, type Whole } from '../format.ts';
 import { defineMessages } from '../i18n.ts';
-import { isExpired, voucherConditions, type VoucherInfo, voucherKind, voucherValidity, voucherValue } from '../voucher.ts';
+import {
+  isExpired,
+  voucherConditions,
+  type VoucherInfo,
+  voucherKind,
+  voucherValidity,
+  voucherValue,
+} from '../voucher.ts';
 import { classes } from './button.tsx';
 import { Text } from './content.tsx';
 import { Icon } from './icon.tsx';
@@ -50,11 +57,15 @@ export function VoucherCard({ voucher, quantity, balance, compact, stamp, onClic
   const isSeveral = voucher.terms.worth !== undefined && quantity !== undefined && BigInt(quantity) > 1n;
   const name = <Text>{voucher.name}</Text>;
   return (
-    <article class={classes('voucher', `voucher-${mark ? 'spent' : colourOf(voucher.asset)}`, compact && 'voucher-compact')}>
+    <article
+      class={classes('voucher', `voucher-${mark ? 'spent' : colourOf(voucher.asset)}`, compact && 'voucher-compact')}
+    >
       <div class="voucher-face">
         <div class="voucher-heading">
           {onClick ? (
-            <button type="button" class="voucher-name" onClick={() => onClick()}>{name}</button>
+            <button type="button" class="voucher-name" onClick={() => onClick()}>
+              {name}
+            </button>
           ) : (
             <p class="voucher-name">{name}</p>
           )}
@@ -78,12 +89,13 @@ export function VoucherCard({ voucher, quantity, balance, compact, stamp, onClic
           <Icon name="clock" />
           <span>{voucherValidity(voucher)}</span>
         </li>
-        {!compact && conditions.map((condition) => (
-          <li key={condition}>
-            <Icon name="info" />
-            <span>{condition}</span>
-          </li>
-        ))}
+        {!compact &&
+          conditions.map((condition) => (
+            <li key={condition}>
+              <Icon name="info" />
+              <span>{condition}</span>
+            </li>
+          ))}
       </ul>
       {children && <div class="voucher-footer">{children}</div>}
     </article>
