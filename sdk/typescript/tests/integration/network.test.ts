@@ -97,8 +97,13 @@ test('a gift claim opens the derived account, whose key file the CLI accepts', T
   await apply([{ type: 'Sponsor', by: 'AB', accounts: 1 }], [await key('AB')]);
   await apply([{ type: 'GiftCreate', ...terms, division: 'Equal', note: '恭喜发财' }], [await key('alice')]);
   const to: sdk.Receiver = { type: 'New', institution: 'AB', keys: sdk.singleKey(own.publicKey) };
+  const claim: sdk.Instruction = { type: 'GiftClaim', gift: gift.publicKey, to };
   const phone = visitor();
-  await apply([{ type: 'GiftClaim', gift: gift.publicKey, to }], [gift], phone);
+  await apply([sdk.pauseCampaign({ by: ALICE, asset: 'DEM' })], [await key('alice')]);
+  const paused = await phone.send([claim], [gift]);
+  assert.equal(paused.state === 'refused' && paused.refusal.code, 'campaign_paused');
+  await apply([sdk.resumeCampaign({ by: ALICE, asset: 'DEM' })], [await key('alice')]);
+  await apply([claim], [gift], phone);
   const account = sdk.derivedAccount('AB', own.publicKey);
   assert.equal((await phone.readAs(account, own).balance(account, 'DEM')).available, 500n);
   writeFileSync(path('own.key'), sdk.formatKeyFile(own), { mode: 0o600 });
