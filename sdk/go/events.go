@@ -92,8 +92,8 @@ type eventStream struct {
 	// query.After advances with each event.
 	query EventQuery
 	yield func(Event, error) bool
-	// alive is when a node last sent anything.
-	alive time.Time
+	// received counts the messages, including keep-alives.
+	received int
 }
 
 func (s *eventStream) run(ctx context.Context) error {
@@ -102,16 +102,15 @@ func (s *eventStream) run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	s.alive = time.Now()
-	retry := retrier{client: c}
+	retry, lost := retrier{client: c}, time.Now()
 	// Another node may still have the block, so a missing cursor is reported only after all were tried.
 	var missing error
 	tried := 0
 	for {
-		n, alive := c.node(), s.alive
+		n, received := c.node(), s.received
 		err := s.follow(ctx, n, chain)
-		if s.alive != alive {
-			retry, missing, tried = retrier{client: c}, nil, 0
+		if s.received > received {
+			retry, lost, missing, tried = retrier{client: c}, time.Now(), nil, 0
 		}
 		if problem := asProblem(err); problem != nil && problem.Code == ProblemNotFound {
 			missing = fmt.Errorf("%w: %q: %w", ErrCursorUnavailable, s.query.After, err)
@@ -123,7 +122,7 @@ func (s *eventStream) run(ctx context.Context) error {
 				return missing
 			}
 		}
-		if time.Since(s.alive) > DefaultTimeout || !retry.after(ctx, n, err) {
+		if time.Since(lost) > DefaultTimeout || !retry.after(ctx, n, err) {
 			return withContextError(ctx, err)
 		}
 	}
@@ -169,7 +168,7 @@ func (s *eventStream) follow(ctx context.Context, n *node, chain wire.ChainID) e
 				return errStopped
 			}
 		}
-		s.alive = time.Now()
+		s.received++
 		watchdog.Reset(maxSilence)
 	}
 	return fmt.Errorf("%s: the event stream ended", n.url)
