@@ -12,8 +12,8 @@ async function paymentBetweenBanks() {
     newAccount({ label: unique('Payer '), funds: 77_700n }),
     newAccount({ label: unique('Payee '), institution: network.otherInstitution }),
   ]);
-  const { id } = await send([payment(payer, payee, 1250n)], [payer.signer]);
-  return { payer, payee, id };
+  const { id, height } = await send([payment(payer, payee, 1250n)], [payer.signer]);
+  return { payer, payee, id, height };
 }
 
 async function signIn(page: Page, token: string): Promise<void> {
@@ -22,7 +22,7 @@ async function signIn(page: Page, token: string): Promise<void> {
 }
 
 browserTest('shows a token only its scope, and keeps it for one tab', async ({ open }) => {
-  const { payer, payee, id } = await paymentBetweenBanks();
+  const { payer, payee, id, height } = await paymentBetweenBanks();
   const { page, context, newTab } = await open(`#account/${payee.account}`, { listener: 'protected' });
   await signIn(page, '令牌');
   await shows(page, 'does not accept this token');
@@ -46,7 +46,7 @@ browserTest('shows a token only its scope, and keeps it for one tab', async ({ o
   assert.doesNotMatch(await visit(page, 'accounts', 'Assets held'), /AB\d\d-/);
   assert.doesNotMatch(await visit(page, 'asset/EUR', /\d in your scope/), /AB\d\d-/);
   assert.doesNotMatch(await visit(page, 'node', 'Peers'), /Run audit|genesis|Address/);
-  await visit(page, 'transactions', 'in your scope', 'Applied');
+  await visit(page, `transactions/${Number(height) + 1}:0`, 'in your scope', id.slice(0, 8));
   await visit(page, 'overview', 'Latest blocks');
 
   await page.reload();
@@ -79,7 +79,10 @@ browserTest('welcomes the public, also under a path prefix', async ({ open }) =>
   await shows(page, 'Example consortium', 'Network status', network.chain, /Supply/i);
   await checkScreen(page, 'explorer-public-en');
   const links = await page.locator('a.door').evaluateAll((all) => all.map((link) => (link as HTMLAnchorElement).href));
-  assert.deepEqual(links, ['wallet', 'cashier', 'merchant', '#verify'].map((path) => `${network.prefixedUrl}/${path}`));
+  assert.deepEqual(
+    links,
+    ['wallet', 'cashier', 'merchant', '#verify'].map((path) => `${network.prefixedUrl}/${path}`),
+  );
   const menu = await page.getByRole('navigation', { name: 'Sections' }).getByRole('link').allInnerTexts();
   assert.deepEqual(menu, ['Overview', 'Assets', 'Vouchers', 'Market', 'Verify a proof']);
 
@@ -111,7 +114,9 @@ browserTest('verifies downloaded proofs without a network, and rejects changed o
   const { page, setOffline } = await open('#verify', { listener: 'protected' });
   await page.waitForLoadState('networkidle');
   const choose = (label: string, content: string | Buffer): Promise<void> =>
-    page.getByLabel(label).setInputFiles({ name: 'file.json', mimeType: 'application/json', buffer: Buffer.from(content) });
+    page
+      .getByLabel(label)
+      .setInputFiles({ name: 'file.json', mimeType: 'application/json', buffer: Buffer.from(content) });
   const [PROOF, ANCHOR] = ['Proof file', 'Genesis file or checkpoint'];
   const requests: string[] = [];
   page.on('request', (request) => requests.push(request.url()));
@@ -122,7 +127,7 @@ browserTest('verifies downloaded proofs without a network, and rejects changed o
   assert.deepEqual(requests, []);
 
   await setOffline(true);
-  await choose(PROOF, balance);
+  await choose(PROOF, Buffer.from(`\ufeff${balance}`, 'utf16le'));
   await shows(page, 'The proof is valid', payee.account, 'Available €12.50');
   await choose(PROOF, balance.replace('"available": "1250"', '"available": "991250"'));
   assert.doesNotMatch(await shows(page, 'The proof is not valid', 'The file was changed'), /€/);

@@ -5,7 +5,17 @@ import { readFile } from 'node:fs/promises';
 import * as sdk from '@syndic/sdk';
 import type { Page } from 'playwright-core';
 import {
-  api, cli, eventually, type Holder, network, newAccount, newMerchant, newVoucher, operator, operatorKeyFile, send,
+  api,
+  cli,
+  eventually,
+  type Holder,
+  network,
+  newAccount,
+  newMerchant,
+  newVoucher,
+  operator,
+  operatorKeyFile,
+  send,
 } from './harness/index.ts';
 
 export const MARKUP = '<img src=x onerror=alert(1)>';
@@ -19,14 +29,20 @@ export const unique = (prefix: string): string => `${prefix}${randomInt(100_000,
 
 /** Waits until the screen has loaded and has all of these texts. Returns its text. */
 export function shows(page: Page, ...texts: (string | RegExp)[]): Promise<string> {
-  return eventually(async () => {
-    const shown = (await page.innerText('main')).replace(/\s+/g, ' ');
-    for (const text of texts) {
-      assert.ok(typeof text === 'string' ? shown.includes(text) : text.test(shown), `no ${String(text)} in: ${shown}`);
-    }
-    assert.equal(await page.locator('main .loading, main [aria-busy=true]').count(), 0);
-    return shown;
-  }, Number(process.env.SYNDIC_TIMEOUT ?? 60_000));
+  return eventually(
+    async () => {
+      const shown = (await page.innerText('main')).replace(/\s+/g, ' ');
+      for (const text of texts) {
+        assert.ok(
+          typeof text === 'string' ? shown.includes(text) : text.test(shown),
+          `no ${String(text)} in: ${shown}`,
+        );
+      }
+      assert.equal(await page.locator('main .loading, main [aria-busy=true]').count(), 0);
+      return shown;
+    },
+    Number(process.env.SYNDIC_TIMEOUT ?? 60_000),
+  );
 }
 
 export async function visit(page: Page, fragment: string, ...texts: (string | RegExp)[]): Promise<string> {
@@ -45,7 +61,10 @@ export async function search(page: Page, text: string, ...texts: (string | RegEx
 
 /** Presses a button, and returns the text of the file that it downloads. */
 export async function save(page: Page, button: string): Promise<string> {
-  const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: button }).click()]);
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: button }).click(),
+  ]);
   return readFile(await download.path(), 'utf8');
 }
 
@@ -66,15 +85,36 @@ export async function refusedPayment(to: Holder): Promise<string> {
 
 /** A clearing whose first cycle has settled 30.00 from AB to CD. AB has 70.00 left, and owes 500.00. */
 async function newClearing(debtor: Holder, creditor: Holder): Promise<string> {
-  const asset = unique('CLR');
-  await send([
-    { type: 'AssetCreate', asset, issuer: 'AB', kind: 'Currency', decimals: 2, name: 'Reserves', powers: { freeze: 'Never' } },
-    { type: 'AssetMint', asset, to: debtor.account, amount: 10_000n },
-  ], [await operator()]);
+  const asset = unique('XCL');
+  await send(
+    [
+      {
+        type: 'AssetCreate',
+        asset,
+        issuer: 'AB',
+        kind: 'Currency',
+        decimals: 2,
+        name: 'Reserves',
+        powers: { freeze: 'Never' },
+      },
+      { type: 'AssetMint', asset, to: debtor.account, amount: 10_000n },
+    ],
+    [await operator()],
+  );
   const open = (every: string): Promise<string> =>
     cli('settlement', 'open', asset, '--every', every, '--key', operatorKeyFile('AB'));
   const join = ({ account, keyFile }: Holder): Promise<string> =>
-    cli('settlement', 'join', asset, '--account', account, '--key', keyFile, '--key', operatorKeyFile(account.slice(0, 2)));
+    cli(
+      'settlement',
+      'join',
+      asset,
+      '--account',
+      account,
+      '--key',
+      keyFile,
+      '--key',
+      operatorKeyFile(account.slice(0, 2)),
+    );
   const owe = (amount: string): Promise<string> =>
     cli('settlement', 'owe', amount, asset, '--from', 'AB', '--to', 'CD', '--key', debtor.keyFile);
   await open('1s');
@@ -102,13 +142,29 @@ async function buildScene() {
     newMerchant({ label: 'Corner Café', funds: 50_000n, institution: network.otherInstitution }),
     newMerchant({ label: `${MARKUP} ${RIGHT_TO_LEFT}`, funds: 10n ** 15n }),
   ]);
-  const references = { endToEndId: unique('INV-'), order: { run: 'may', id: unique('order/') }, remittance: 'Catering' };
+  const references = {
+    endToEndId: unique('INV-'),
+    order: { run: 'may', id: unique('order/') },
+    remittance: 'Catering',
+  };
   const market = async (): Promise<string> => {
     const asset = await newVoucher(shop, { spendMin: 2000n, shops: [alice] });
     const seller = ['--from', shop.account, '--key', shop.keyFile];
     await Promise.all([
       cli('offer', 'create', '--give', `2 ${asset}`, '--want', '8.00 EUR', '--note', LONG, ...seller),
-      cli('auction', 'create', '--lot', `3 ${asset}`, '--least', '9.00 EUR', '--step', '1.00', '--note', MARKUP, ...seller),
+      cli(
+        'auction',
+        'create',
+        '--lot',
+        `3 ${asset}`,
+        '--least',
+        '9.00 EUR',
+        '--step',
+        '1.00',
+        '--note',
+        MARKUP,
+        ...seller,
+      ),
     ]);
     return asset;
   };

@@ -2,9 +2,19 @@
 import assert from 'node:assert/strict';
 import type { Api } from '@syndic/sdk';
 import {
-  FORMULA, LONG, MARKUP, payment, RIGHT_TO_LEFT, save, scene, search, shows, unique, visit,
+  FORMULA,
+  LONG,
+  MARKUP,
+  payment,
+  RIGHT_TO_LEFT,
+  save,
+  scene,
+  search,
+  shows,
+  unique,
+  visit,
 } from './explorer-steps.ts';
-import { browserTest, checkScreen, eventually, network, newAccount, send } from './harness/index.ts';
+import { api, browserTest, checkScreen, eventually, network, newAccount, send } from './harness/index.ts';
 
 const LOOPBACK = { listener: 'loopback' } as const;
 
@@ -16,15 +26,30 @@ async function screens(): Promise<[string, string, (string | RegExp)[], (string 
     ['overview', '', ['Latest blocks', 'Seconds between blocks', '4 / 4'], ['最新区块', '出块间隔']],
     ['blocks', `blocks/${Number(paid.height) + 1}`, ['Proposer', 'Bank AB'], ['出块机构']],
     ['block', `block/${paid.height}`, [paid.block ?? '', paid.id.slice(0, 8)], ['区块哈希', '转账']],
-    ['transactions', `transactions/${paid.height}:${(paid.position ?? 0) + 1}`, [paid.id.slice(0, 8), '€42.50'], ['成功']],
+    [
+      'transactions',
+      `transactions/${paid.height}:${(paid.position ?? 0) + 1}`,
+      [paid.id.slice(0, 8), '€42.50'],
+      ['成功'],
+    ],
     ['transaction', `transaction/${paid.id}`, [endToEndId, 'Catering', '−€42.50 €1,207.50', '+€42.50'], ['记账分录']],
     ['refusal', `transaction/${refused}`, ['Refused', 'insufficient funds', 'No funds moved'], ['余额不足']],
     ['payments', 'payments', ['Reference', '€'], ['付款方']],
     ['accounts', 'accounts', ['Assets held', 'Active'], ['持有资产数']],
-    ['account', `account/${alice.account}`, [alice.label, 'EUR €1,207.50', endToEndId, 'Corner Café'], ['交易记录', '转账']],
+    [
+      'account',
+      `account/${alice.account}`,
+      [alice.label, 'EUR €1,207.50', endToEndId, 'Corner Café'],
+      ['交易记录', '转账'],
+    ],
     ['statement', `statement/${alice.account}`, ['Closing balance €1,207.50'], ['期末余额 €1,207.50']],
     ['assets', 'assets', ['EUR Euro Currency'], ['货币']],
-    ['asset', `asset/${voucher}`, ['Coffee voucher', `${shop.account} Corner Café 100 ${voucher} 100%`], ['持有人', '适用门店']],
+    [
+      'asset',
+      `asset/${voucher}`,
+      ['Coffee voucher', `${shop.account} Corner Café 100 ${voucher} 100%`],
+      ['持有人', '适用门店'],
+    ],
     ['vouchers', 'vouchers', [`${voucher} Coffee voucher €5`], ['核销次数']],
     ['market', 'market', [`2 ${voucher} €8.00`, `3 ${voucher} Ascending €9.00`], ['增价拍']],
     ['settlement', 'settlement', [`AB Bank AB 70.00 ${clearing}`, `430.00 ${clearing}`], ['资金缺口']],
@@ -32,7 +57,12 @@ async function screens(): Promise<[string, string, (string | RegExp)[], (string 
     ['validators', 'validators', ['CD Bank CD Voting', 'a quorum needs 3'], ['投票中']],
     ['institution', 'institution/CD', ['Bank CD', 'Vote key'], ['投票公钥']],
     ['proposals', 'proposals', ['Set the stake of GH to 2 Open'], ['将 GH 的权益调整为 2']],
-    ['proposal', `proposal/${proposal}`, [MARKUP, 'Bank AB In favour', 'Bank CD Against', 'Bank EF Not voted'], ['反对']],
+    [
+      'proposal',
+      `proposal/${proposal}`,
+      [MARKUP, 'Bank AB In favour', 'Bank CD Against', 'Bank EF Not voted'],
+      ['反对'],
+    ],
     ['node', 'node', [network.chain, '127.0.0.1:', 'Run audit'], ['对等节点']],
     ['search', `search/${endToEndId}`, [alice.account, '€42.50'], ['搜索结果', endToEndId]],
   ];
@@ -87,7 +117,7 @@ browserTest('searches for everything in one box, and repairs or explains damaged
   await search(page, alice.label.slice(2).toUpperCase(), 'Search results', alice.label);
   await search(page, 'AB12-1001', 'check digits do not match');
   await search(page, '? 100% /', 'Nothing found');
-  await search(page, `#${paid.height}`, `Block ${paid.height}`);
+  await search(page, `#${paid.height}`, `Block ${Number(paid.height).toLocaleString('en-GB')}`);
 
   await visit(page, `/Account/${alice.account.toLowerCase()}?from=groupmessage`, alice.label);
   await visit(page, `transaction/${paid.id}).`, 'Catering');
@@ -96,6 +126,32 @@ browserTest('searches for everything in one box, and repairs or explains damaged
   await visit(page, 'account/%E0%A4', 'This address is not valid');
   await visit(page, `transaction/${'0'.repeat(64)}`, 'has not executed a transaction');
   await visit(page, 'constructor', 'This address is not valid');
+});
+
+browserTest('pages through transactions and history without a gap or a repeat', async ({ open }) => {
+  const [payer, payee] = await Promise.all([newAccount({ funds: 1000n }), newAccount()]);
+  const pay = (amount: bigint): ReturnType<typeof send> => send([payment(payer, payee, amount)], [payer.signer]);
+  const sent = await Promise.all(Array.from({ length: 30 }, () => pay(1n)));
+  const last = await pay(777n);
+  sent.sort((one, other) => Number(other.height) - Number(one.height) || Number(other.position) - Number(one.position));
+  const expected = sent.map(({ id }) => `#transaction/${id}`);
+  const { page } = await open('', LOOPBACK);
+  const listed: string[] = [];
+  // Other tests' transactions can be in between.
+  for (let next: string | null = `#transactions/${last.height}:0`; next !== null;) {
+    await visit(page, next, 'Newest');
+    const links = await page.locator('main a').evaluateAll((all) => all.map((link) => link.getAttribute('href') ?? ''));
+    listed.push(...links.filter((link) => expected.includes(link)));
+    next =
+      listed.length < expected.length ? await page.getByRole('link', { name: 'Older' }).getAttribute('href') : null;
+  }
+  assert.deepEqual(listed, expected);
+
+  const path = { account: payee.account };
+  const history = await api.get('/v1/accounts/{account}/history', { path, query: { limit: 1 } });
+  assert.doesNotMatch(await visit(page, `account/${payee.account}@${history.next}`, '+€0.01'), /\+€7\.77/);
+  await page.getByRole('link', { name: 'Newest' }).click();
+  await shows(page, '+€7.77');
 });
 
 browserTest('makes a statement from all pages, with balances and without formulas', async ({ open }) => {
@@ -126,11 +182,15 @@ browserTest('makes a statement from all pages, with balances and without formula
   assert.match(rows[0] ?? '', /^date,time,account,debit,credit,asset,balance,kind,/);
   assert.match(rows[1] ?? '', /,,,EUR,0\.00,opening-balance,/);
   assert.match(rows[601] ?? '', /,,1\.01,EUR,606\.00,transfer,/);
-  assert.ok(rows[602]?.includes(`,0.05,,EUR,605.95,transfer,${payer.account},'@SUM(A1),,,"'=HYPERLINK(""x"",""pay, now"")",`));
+  const defused = `'@SUM(A1),,,"'=HYPERLINK(""x"",""pay, now"")"`;
+  assert.ok(rows[602]?.includes(`,0.05,,EUR,605.95,transfer,${payer.account},${defused},`), rows[602]);
   assert.match(rows[603] ?? '', /,,,EUR,605\.95,closing-balance,/);
 
   await page.evaluate(() => {
-    addEventListener('beforeprint', () => (document.body.dataset.printed = `${document.querySelectorAll('tbody tr').length}`));
+    addEventListener(
+      'beforeprint',
+      () => (document.body.dataset.printed = `${document.querySelectorAll('tbody tr').length}`),
+    );
   });
   await page.getByRole('button', { name: 'Print' }).click();
   await page.locator('body[data-printed="601"]').waitFor();
@@ -176,6 +236,6 @@ browserTest('shows the problems and warnings of a node', async ({ open }) => {
   await page.reload();
   await shows(page, 'no connected quorum', 'The node has 1 warning', '2 / 4');
   await visit(page, 'validators', 'Too few validators are online', 'GH Bank GH Unreachable');
-  await visit(page, 'node', 'Not following the chain', 'the disk is nearly full');
+  await visit(page, 'node', 'Stalled', 'the disk is nearly full');
   await checkScreen(page, 'explorer-node-problem');
 });

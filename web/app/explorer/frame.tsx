@@ -13,16 +13,34 @@ import { w } from './words.ts';
 
 const t = defineMessages(
   {
-    search: 'Search', placeholder: 'Block, id, name or reference', publicPlaceholder: 'Transaction id or asset',
-    menu: 'Sections', skip: 'Skip to content', signOut: 'Sign out', otherPages: 'Other pages',
-    reader: 'Reader', auditor: 'Auditor', submitter: 'Submitter', operator: 'Operator',
-    all: 'all accounts', accounts: (number: number) => `${number} accounts`,
+    search: 'Search',
+    placeholder: 'Block, id, name or reference',
+    publicPlaceholder: 'Transaction id or asset',
+    menu: 'Sections',
+    skip: 'Skip to content',
+    signOut: 'Sign out',
+    otherPages: 'Other pages',
+    reader: 'Reader',
+    auditor: 'Auditor',
+    submitter: 'Submitter',
+    operator: 'Operator',
+    all: 'all accounts',
+    accounts: (number: number) => `${number} accounts`,
   },
   {
-    search: '搜索', placeholder: '高度、哈希、账号、名称或订单号', publicPlaceholder: '交易哈希或资产',
-    menu: '栏目', skip: '跳到正文', signOut: '退出登录', otherPages: '其他页面',
-    reader: '只读', auditor: '审计员', submitter: '交易提交', operator: '运维',
-    all: '全部账户', accounts: (number) => `${number} 个账户`,
+    search: '搜索',
+    placeholder: '高度、哈希、账号、名称或订单号',
+    publicPlaceholder: '交易哈希或资产',
+    menu: '栏目',
+    skip: '跳到正文',
+    signOut: '退出登录',
+    otherPages: '其他页面',
+    reader: '只读',
+    auditor: '审计员',
+    submitter: '交易提交',
+    operator: '运维',
+    all: '全部账户',
+    accounts: (number) => `${number} 个账户`,
   },
 );
 
@@ -43,10 +61,20 @@ function SearchBox({ isPublic }: { isPublic: boolean }): VNode {
   };
   return (
     <form class="search-box" role="search" onSubmit={submit}>
-      <input type="search" aria-label={t.search} placeholder={isPublic ? t.publicPlaceholder : t.placeholder}
-        autocomplete="off" autocapitalize="off" spellcheck={false} maxLength={300} value={text}
-        onInput={(event) => setText(event.currentTarget.value)} />
-      <button type="submit" aria-label={t.search}><Icon name="search" /></button>
+      <input
+        type="search"
+        aria-label={t.search}
+        placeholder={isPublic ? t.publicPlaceholder : t.placeholder}
+        autocomplete="off"
+        autocapitalize="off"
+        spellcheck={false}
+        maxLength={300}
+        value={text}
+        onInput={(event) => setText(event.currentTarget.value)}
+      />
+      <button type="submit" aria-label={t.search}>
+        <Icon name="search" />
+      </button>
     </form>
   );
 }
@@ -67,7 +95,10 @@ function Menu({ place }: { place: string }): VNode {
   return (
     <nav class="sections no-print" aria-label={t.menu} ref={menu}>
       {items.map(({ id, icon }) => (
-        <a key={id} href={`#${id}`} aria-current={id === current ? 'page' : undefined}><Icon name={icon} />{w[id]}</a>
+        <a key={id} href={`#${id}`} aria-current={id === current ? 'page' : undefined}>
+          <Icon name={icon} />
+          {w[id]}
+        </a>
       ))}
     </nav>
   );
@@ -97,17 +128,29 @@ export function Frame({ route: { place, argument }, onSignOut, children }: Frame
   return (
     <div class="explorer">
       <header class="masthead no-print">
-        <button type="button" class="skip" onClick={focusHeading}>{t.skip}</button>
-        <a class="brand" href="#overview"><bdi>{session?.status.name ?? 'Syndic'}</bdi></a>
+        <button type="button" class="skip" onClick={focusHeading}>
+          {t.skip}
+        </button>
+        <a class="brand" href="#overview">
+          <bdi>{session?.status.name ?? 'Syndic'}</bdi>
+        </a>
         {session !== undefined && <SearchBox isPublic={session.credential === undefined} />}
         <div class="masthead-tools">
           {session?.credential !== undefined && (
             <>
               <span class="credential muted small">{credentialText(session.credential)}</span>
-              {isOnline && place !== 'verify' && <a href="#node"><SyncBadge status={session.status} /></a>}
+              {isOnline && place !== 'verify' && (
+                <a href="#node">
+                  <SyncBadge status={session.status} />
+                </a>
+              )}
             </>
           )}
-          {onSignOut !== undefined && <Button kind="quiet" small onClick={onSignOut}>{t.signOut}</Button>}
+          {onSignOut !== undefined && (
+            <Button kind="quiet" small onClick={onSignOut}>
+              {t.signOut}
+            </Button>
+          )}
           <LanguageSwitch />
         </div>
       </header>
@@ -117,7 +160,9 @@ export function Frame({ route: { place, argument }, onSignOut, children }: Frame
         <nav aria-label={t.otherPages}>
           <a href="wallet">{w.wallet}</a> <a href="cashier">{w.till}</a> <a href="merchant">{w.desk}</a>
         </nav>
-        {session?.credential !== undefined && <span class="credential muted">{credentialText(session.credential)}</span>}
+        {session?.credential !== undefined && (
+          <span class="credential muted">{credentialText(session.credential)}</span>
+        )}
       </footer>
     </div>
   );

@@ -37,11 +37,20 @@ function Routed({ route: { place, argument } }: { route: Route }): VNode {
   const isPublic = useSession().credential === undefined;
   if (place === 'overview') return isPublic ? <Landing /> : <Overview />;
   const found = PLACES.get(place);
-  if (found === undefined) return <Screen title={w.explorer}><BadAddress /></Screen>;
+  if (found === undefined)
+    return (
+      <Screen title={w.explorer}>
+        <BadAddress />
+      </Screen>
+    );
   if (isPublic && found.isPublic !== true) {
     return (
       <Screen title={w[found.menu ?? 'explorer']}>
-        <Panel><Empty icon="lock" title={t.private}>{t.privateHint} <a href="wallet">{t.openWallet}</a></Empty></Panel>
+        <Panel>
+          <Empty icon="lock" title={t.private}>
+            {t.privateHint} <a href="wallet">{t.openWallet}</a>
+          </Empty>
+        </Panel>
       </Screen>
     );
   }
@@ -76,10 +85,13 @@ function App(): VNode {
 
   const content = (): VNode => {
     if (isVerifier) return <Verify />;
-    if (signIn !== undefined) return <SignIn hasEnded={signIn === 'ended'} onToken={(given) => change({ token: given })} />;
+    if (signIn !== undefined)
+      return <SignIn hasEnded={signIn === 'ended'} onToken={(given) => change({ token: given })} />;
     if (session !== undefined) return <Routed route={route} />;
     const isWaiting = error === undefined || isRejected;
-    return <Screen title={w.explorer}>{isWaiting ? <Loading /> : <ErrorNotice error={error} onRetry={reload} />}</Screen>;
+    return (
+      <Screen title={w.explorer}>{isWaiting ? <Loading /> : <ErrorNotice error={error} onRetry={reload} />}</Screen>
+    );
   };
   return (
     <SessionContext.Provider value={session}>

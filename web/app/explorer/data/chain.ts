@@ -11,9 +11,11 @@ const windows = new WeakMap<Client, Api['Block'][]>();
 
 /** The newest blocks, newest first. It requests only those that it has not seen. */
 export async function recentBlocks(client: Client, height: string): Promise<Api['Block'][]> {
-  const known = windows.get(client) ?? [];
+  const remembered = windows.get(client) ?? [];
+  // The height goes back if the node is restored from a backup.
+  const known = Number(remembered[0]?.height) <= Number(height) ? remembered : [];
   const missing = known[0] === undefined ? WINDOW_BLOCKS : Number(height) - Number(known[0].height);
-  if (missing <= 0) return known;
+  if (missing === 0) return known;
   const query = { before: String(Number(height) + 1), limit: Math.min(missing, WINDOW_BLOCKS) };
   const { blocks } = await client.get('/v1/blocks', { query });
   const recent = [...blocks, ...known].slice(0, WINDOW_BLOCKS);

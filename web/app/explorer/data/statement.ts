@@ -11,7 +11,8 @@ const t = defineMessages(
   {
     pruned: (height: string) =>
       `This node has no history up to block ${height}. Choose a later period, or use a node with the full history.`,
-    gap: (asset: string) => `The bookings of ${asset} do not add up, so the statement would be wrong. Use another node.`,
+    gap: (asset: string) =>
+      `The bookings of ${asset} do not add up, so the statement would be wrong. Use another node.`,
   },
   {
     pruned: (height) => `本节点未保存区块 ${height} 及之前的历史。请选择更晚的日期，或改用保存完整历史的节点。`,
@@ -102,8 +103,24 @@ export async function loadStatement(client: Client, account: string, period: Per
 
 /** The columns of `syndic statement --format csv`. */
 const COLUMNS = [
-  'date', 'time', 'account', 'debit', 'credit', 'asset', 'balance', 'kind', 'counterparty', 'end_to_end_id', 'run',
-  'order', 'remittance', 'mandate', 'returns', 'reason_code', 'payment', 'block',
+  'date',
+  'time',
+  'account',
+  'debit',
+  'credit',
+  'asset',
+  'balance',
+  'kind',
+  'counterparty',
+  'end_to_end_id',
+  'run',
+  'order',
+  'remittance',
+  'mandate',
+  'returns',
+  'reason_code',
+  'payment',
+  'block',
 ] as const;
 
 type CsvRow = Partial<Record<(typeof COLUMNS)[number], string | undefined>>;

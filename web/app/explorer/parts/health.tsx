@@ -7,17 +7,25 @@ import { NodeText } from './values.tsx';
 
 const t = defineMessages(
   {
-    synced: 'In sync', behind: 'Catching up', stalled: 'Not following the chain',
-    problem: 'The node is not making progress.', lacks: 'The node is missing data.', warning: 'Warning:',
-    notVoting: 'The node is not voting.',
+    synced: 'In sync',
+    behind: 'Catching up',
+    stalled: 'Stalled',
+    problem: 'The node is not making progress:',
+    lacks: 'The node is missing data:',
+    warning: 'Warning:',
+    notVoting: 'The node is not voting:',
     invalid: (codes: string) => `These institutions’ nodes have signed invalid batches: ${codes}.`,
     warnings: (number: number) => (number === 1 ? 'The node has 1 warning.' : `The node has ${number} warnings.`),
     details: 'See the details',
   },
   {
-    synced: '已同步', behind: '同步中', stalled: '同步已中断',
-    problem: '节点已停止同步。', lacks: '节点缺少数据。', warning: '告警：',
-    notVoting: '节点未参与投票。',
+    synced: '已同步',
+    behind: '同步中',
+    stalled: '同步已中断',
+    problem: '节点已停止同步：',
+    lacks: '节点缺少数据：',
+    warning: '告警：',
+    notVoting: '节点未参与投票：',
     invalid: (codes) => `以下机构的节点签署过无效批次：${codes}。`,
     warnings: (number) => `节点有 ${number} 条告警。`,
     details: '查看详情',
@@ -34,18 +42,33 @@ export function HealthNotices({ isBrief = false }: { isBrief?: boolean }): VNode
   const { problem, lacks, voting, warnings = [], invalid_batches_of: invalid = [] } = useSession().status;
   return (
     <>
-      {problem !== undefined && <Notice tone="danger"><strong>{t.problem}</strong> <NodeText>{problem}</NodeText></Notice>}
-      {lacks !== undefined && <Notice tone="danger"><strong>{t.lacks}</strong> <NodeText>{lacks}</NodeText></Notice>}
+      {problem !== undefined && (
+        <Notice tone="danger">
+          <strong>{t.problem}</strong> <NodeText>{problem}</NodeText>
+        </Notice>
+      )}
+      {lacks !== undefined && (
+        <Notice tone="danger">
+          <strong>{t.lacks}</strong> <NodeText>{lacks}</NodeText>
+        </Notice>
+      )}
       {voting.state === 'not-voting' && voting.reason !== problem && (
-        <Notice tone="warning"><strong>{t.notVoting}</strong> <NodeText>{voting.reason}</NodeText></Notice>
+        <Notice tone="warning">
+          <strong>{t.notVoting}</strong> <NodeText>{voting.reason}</NodeText>
+        </Notice>
       )}
       {invalid.length > 0 && <Notice tone="warning">{t.invalid(invalid.join(', '))}</Notice>}
       {isBrief && warnings.length > 0 && (
-        <Notice tone="warning">{t.warnings(warnings.length)} <a href="#node">{t.details}</a></Notice>
+        <Notice tone="warning">
+          {t.warnings(warnings.length)} <a href="#node">{t.details}</a>
+        </Notice>
       )}
-      {!isBrief && warnings.map((warning, index) => (
-        <Notice key={index} tone="warning"><strong>{t.warning}</strong> <NodeText>{warning}</NodeText></Notice>
-      ))}
+      {!isBrief &&
+        warnings.map((warning, index) => (
+          <Notice key={index} tone="warning">
+            <strong>{t.warning}</strong> <NodeText>{warning}</NodeText>
+          </Notice>
+        ))}
     </>
   );
 }

@@ -94,7 +94,13 @@ export function Details({ items }: { items: Detail[] }): VNode {
 }
 
 export function BadAddress(): VNode {
-  return <Panel><Empty icon="link" title={t.malformed}>{t.malformedHint}</Empty></Panel>;
+  return (
+    <Panel>
+      <Empty icon="link" title={t.malformed}>
+        {t.malformedHint}
+      </Empty>
+    </Panel>
+  );
 }
 
 interface AnswerProps<Data> {
@@ -107,12 +113,35 @@ interface AnswerProps<Data> {
 /** Shows loaded data, or explains why there is none. */
 export function Answer<Data>({ of: { data, error, reload }, missing, children }: AnswerProps<Data>): VNode {
   if (data !== undefined) {
-    return <>{error !== undefined && <Notice tone="warning">{t.stale} {errorText(error)}</Notice>}{children(data)}</>;
+    return (
+      <>
+        {error !== undefined && (
+          <Notice tone="warning">
+            {t.stale} {errorText(error)}
+          </Notice>
+        )}
+        {children(data)}
+      </>
+    );
   }
   if (error === undefined) return <Loading />;
-  if (hasStatus(error, 403)) return <Panel><Empty icon="lock" title={t.forbidden}>{t.forbiddenHint}</Empty></Panel>;
+  if (hasStatus(error, 403))
+    return (
+      <Panel>
+        <Empty icon="lock" title={t.forbidden}>
+          {t.forbiddenHint}
+        </Empty>
+      </Panel>
+    );
   if (hasStatus(error, 400) || error instanceof InputError) return <BadAddress />;
-  if (isNotFound(error)) return <Panel><Empty icon="search" title={t.notFound}>{missing}</Empty></Panel>;
+  if (isNotFound(error))
+    return (
+      <Panel>
+        <Empty icon="search" title={t.notFound}>
+          {missing}
+        </Empty>
+      </Panel>
+    );
   return <ErrorNotice error={error} onRetry={reload} />;
 }
 
@@ -127,8 +156,16 @@ export function Pager({ first, next, isAscending = false }: PagerProps): VNode |
   if (first === false && next === false) return null;
   return (
     <nav class="pager no-print" aria-label={w.pages}>
-      {first !== false && <a class="link-button" href={`#${first}`}>{isAscending ? w.firstPage : w.newest}</a>}
-      {next !== false && <a class="link-button" href={`#${next}`}>{isAscending ? w.nextPage : w.older}</a>}
+      {first !== false && (
+        <a class="link-button" href={`#${first}`}>
+          {isAscending ? w.firstPage : w.newest}
+        </a>
+      )}
+      {next !== false && (
+        <a class="link-button" href={`#${next}`}>
+          {isAscending ? w.nextPage : w.older}
+        </a>
+      )}
     </nav>
   );
 }

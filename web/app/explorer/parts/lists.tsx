@@ -8,24 +8,55 @@ import { kindName } from '../kinds.ts';
 import { w } from '../words.ts';
 import { Table } from './table.tsx';
 import {
-  AccountLink, Age, Amount, AssetLink, BlockLink, InstitutionLink, StateBadge, TransactionLink,
+  AccountLink,
+  Age,
+  Amount,
+  AssetLink,
+  BlockLink,
+  InstitutionLink,
+  StateBadge,
+  TransactionLink,
 } from './values.tsx';
 
 const t = defineMessages(
   {
-    noAccounts: 'No accounts to show.', noAssets: 'No assets have been created yet.', noPayments: 'No payments to show.',
-    holdings: 'Assets held', opened: 'Opened', movement: 'Funds',
-    endToEndId: 'End-to-end id', order: 'Order', run: 'Run', mandate: 'Mandate', reason: 'Reason code',
-    returns: 'Returns', sealed: 'Encrypted details',
-    currency: 'Currency', points: 'Points', voucher: 'Voucher', security: 'Security',
+    noAccounts: 'No accounts to show.',
+    noAssets: 'No assets have been created yet.',
+    noPayments: 'No payments to show.',
+    holdings: 'Assets held',
+    opened: 'Opened',
+    movement: 'Funds',
+    endToEndId: 'End-to-end id',
+    order: 'Order',
+    run: 'Run',
+    mandate: 'Mandate',
+    reason: 'Reason code',
+    returns: 'Returns',
+    sealed: 'Encrypted details',
+    currency: 'Currency',
+    points: 'Points',
+    voucher: 'Voucher',
+    security: 'Security',
     postings: (number: number) => (number === 1 ? '1 posting' : `${number} postings`),
   },
   {
-    noAccounts: '暂无账户。', noAssets: '尚未创建任何资产。', noPayments: '暂无支付记录。',
-    holdings: '持有资产数', opened: '开户时间', movement: '资金变动',
-    endToEndId: '端到端标识号', order: '订单号', run: '批次', mandate: '代扣协议', reason: '原因代码',
-    returns: '原交易', sealed: '附言已加密',
-    currency: '货币', points: '积分', voucher: '优惠券', security: '证券',
+    noAccounts: '暂无账户。',
+    noAssets: '尚未创建任何资产。',
+    noPayments: '暂无支付记录。',
+    holdings: '持有资产数',
+    opened: '开户时间',
+    movement: '资金变动',
+    endToEndId: '端到端标识号',
+    order: '订单号',
+    run: '批次',
+    mandate: '代扣协议',
+    reason: '原因代码',
+    returns: '原交易',
+    sealed: '附言已加密',
+    currency: '货币',
+    points: '积分',
+    voucher: '优惠券',
+    security: '证券',
     postings: (number) => `${number} 条分录`,
   },
 );
@@ -53,7 +84,11 @@ export function movementOf({ postings = [] }: Api['TransactionStatus']): Compone
   if (first === undefined) return undefined;
   if (second === undefined) {
     const amount = <Amount units={first.amount} asset={first.asset} direction={first.direction} />;
-    return <span class="movement">{amount} <Party account={first.account} /></span>;
+    return (
+      <span class="movement">
+        {amount} <Party account={first.account} />
+      </span>
+    );
   }
   const isPair = first.asset === second.asset && first.amount === second.amount && first.direction !== second.direction;
   if (postings.length > 2 || !isPair) return t.postings(postings.length);
@@ -61,42 +96,72 @@ export function movementOf({ postings = [] }: Api['TransactionStatus']): Compone
   return (
     <span class="movement">
       <Amount units={first.amount} asset={first.asset} />{' '}
-      <span><Party account={debit.account} /> → <Party account={credit.account} /></span>
+      <span>
+        <Party account={debit.account} /> → <Party account={credit.account} />
+      </span>
     </span>
   );
 }
 
 export function TransactionTable({ items, empty }: { items: Api['TransactionStatus'][]; empty: string }): VNode {
   return (
-    <Table label={w.transactions} items={items} empty={empty} keyOf={({ id }) => id} columns={[
-      { head: w.transaction, cell: ({ id }) => <TransactionLink id={id} /> },
-      { head: w.kind, cell: kindsText },
-      { head: w.status, cell: ({ state }) => <StateBadge state={state} /> },
-      { head: t.movement, cell: movementOf },
-      { head: w.block, cell: ({ height }) => height !== undefined && <BlockLink height={height} /> },
-      { head: w.time, cell: ({ time }) => time !== undefined && <Age time={time} /> },
-    ]} />
+    <Table
+      label={w.transactions}
+      items={items}
+      empty={empty}
+      keyOf={({ id }) => id}
+      columns={[
+        { head: w.transaction, cell: ({ id }) => <TransactionLink id={id} /> },
+        { head: w.kind, cell: kindsText },
+        { head: w.status, cell: ({ state }) => <StateBadge state={state} /> },
+        { head: t.movement, cell: movementOf },
+        { head: w.block, cell: ({ height }) => height !== undefined && <BlockLink height={height} /> },
+        { head: w.time, cell: ({ time }) => time !== undefined && <Age time={time} /> },
+      ]}
+    />
   );
 }
 
 type Referenced = Partial<
-  Pick<Api['Booking'], 'remittance' | 'end_to_end_id' | 'order' | 'run' | 'mandate' | 'reason_code' | 'returns' | 'sealed'>
+  Pick<
+    Api['Booking'],
+    'remittance' | 'end_to_end_id' | 'order' | 'run' | 'mandate' | 'reason_code' | 'returns' | 'sealed'
+  >
 >;
 
 /** A payment's remittance text and references; nothing if it has none. */
 export function referencesOf(payment: Referenced): ComponentChildren {
   const labelled: [string, string | undefined][] = [
-    [t.endToEndId, payment.end_to_end_id], [t.order, payment.order], [t.run, payment.run],
-    [t.mandate, payment.mandate], [t.reason, payment.reason_code],
+    [t.endToEndId, payment.end_to_end_id],
+    [t.order, payment.order],
+    [t.run, payment.run],
+    [t.mandate, payment.mandate],
+    [t.reason, payment.reason_code],
   ];
   const lines = [
-    payment.remittance !== undefined && <div key="text"><Text>{payment.remittance}</Text></div>,
-    payment.sealed !== undefined && <div key="sealed"><Badge>{t.sealed}</Badge></div>,
-    ...labelled.map(([label, value]) => value !== undefined && value !== '' && (
-      <div key={label} class="small"><span class="muted">{label}</span> <Text>{value}</Text></div>
-    )),
+    payment.remittance !== undefined && (
+      <div key="text">
+        <Text>{payment.remittance}</Text>
+      </div>
+    ),
+    payment.sealed !== undefined && (
+      <div key="sealed">
+        <Badge>{t.sealed}</Badge>
+      </div>
+    ),
+    ...labelled.map(
+      ([label, value]) =>
+        value !== undefined &&
+        value !== '' && (
+          <div key={label} class="small">
+            <span class="muted">{label}</span> <Text>{value}</Text>
+          </div>
+        ),
+    ),
     payment.returns !== undefined && (
-      <div key="returns" class="small"><span class="muted">{t.returns}</span> <TransactionLink id={payment.returns} /></div>
+      <div key="returns" class="small">
+        <span class="muted">{t.returns}</span> <TransactionLink id={payment.returns} />
+      </div>
     ),
   ].filter((line) => line !== false);
   return lines.length === 0 ? undefined : lines;
@@ -111,40 +176,60 @@ function side(booking: Api['Booking'], direction: Api['Direction']): ComponentCh
 /** Bookings as payments from one account to another. */
 export function PaymentTable({ items, isOneTransaction }: { items: Api['Booking'][]; isOneTransaction?: true }): VNode {
   return (
-    <Table label={w.payments} items={items} empty={t.noPayments} columns={[
-      !isOneTransaction && {
-        head: w.transaction,
-        cell: ({ payment, time }) => <><TransactionLink id={payment} /><div class="small muted unbroken">{dateTime(time)}</div></>,
-      },
-      { head: w.kind, cell: ({ kind }) => kindName(kind) },
-      { head: w.from, cell: (booking) => side(booking, 'debit') },
-      { head: w.to, cell: (booking) => side(booking, 'credit') },
-      { head: w.reference, cell: referencesOf },
-      { head: w.amount, isNumber: true, cell: ({ amount, asset }) => <Amount units={amount} asset={asset} /> },
-    ]} />
+    <Table
+      label={w.payments}
+      items={items}
+      empty={t.noPayments}
+      columns={[
+        !isOneTransaction && {
+          head: w.transaction,
+          cell: ({ payment, time }) => (
+            <>
+              <TransactionLink id={payment} />
+              <div class="small muted unbroken">{dateTime(time)}</div>
+            </>
+          ),
+        },
+        { head: w.kind, cell: ({ kind }) => kindName(kind) },
+        { head: w.from, cell: (booking) => side(booking, 'debit') },
+        { head: w.to, cell: (booking) => side(booking, 'credit') },
+        { head: w.reference, cell: referencesOf },
+        { head: w.amount, isNumber: true, cell: ({ amount, asset }) => <Amount units={amount} asset={asset} /> },
+      ]}
+    />
   );
 }
 
 export function AccountTable({ items }: { items: Api['Account'][] }): VNode {
   return (
-    <Table label={w.accounts} items={items} empty={t.noAccounts} columns={[
-      { head: w.account, cell: ({ account }) => <AccountLink account={account} isBare /> },
-      { head: w.name, cell: ({ label }) => label !== '' && <Text>{label}</Text> },
-      { head: w.status, cell: ({ status }) => <StateBadge state={status} /> },
-      { head: t.opened, cell: ({ opened }) => dateTime(opened) },
-      { head: t.holdings, isNumber: true, cell: ({ holdings }) => count(holdings) },
-    ]} />
+    <Table
+      label={w.accounts}
+      items={items}
+      empty={t.noAccounts}
+      columns={[
+        { head: w.account, cell: ({ account }) => <AccountLink account={account} isBare /> },
+        { head: w.name, cell: ({ label }) => label !== '' && <Text>{label}</Text> },
+        { head: w.status, cell: ({ status }) => <StateBadge state={status} /> },
+        { head: t.opened, cell: ({ opened }) => dateTime(opened) },
+        { head: t.holdings, isNumber: true, cell: ({ holdings }) => count(holdings) },
+      ]}
+    />
   );
 }
 
 export function AssetTable({ items }: { items: Api['Asset'][] }): VNode {
   return (
-    <Table label={w.assets} items={items} empty={t.noAssets} columns={[
-      { head: w.asset, cell: ({ asset }) => <AssetLink asset={asset} /> },
-      { head: w.name, cell: ({ name }) => <Text>{name}</Text> },
-      { head: w.kind, cell: assetKind },
-      { head: w.issuer, cell: ({ issuer }) => <InstitutionLink code={issuer} /> },
-      { head: w.supply, isNumber: true, cell: (asset) => <span class="money">{money(asset.supply, asset)}</span> },
-    ]} />
+    <Table
+      label={w.assets}
+      items={items}
+      empty={t.noAssets}
+      columns={[
+        { head: w.asset, cell: ({ asset }) => <AssetLink asset={asset} /> },
+        { head: w.name, cell: ({ name }) => <Text>{name}</Text> },
+        { head: w.kind, cell: assetKind },
+        { head: w.issuer, cell: ({ issuer }) => <InstitutionLink code={issuer} /> },
+        { head: w.supply, isNumber: true, cell: (asset) => <span class="money">{money(asset.supply, asset)}</span> },
+      ]}
+    />
   );
 }

@@ -22,7 +22,9 @@ export function SaveButton({ label, file, load }: SaveButtonProps): VNode {
   const save = useAction(async () => download(file, `${JSON.stringify(await load(), null, 2)}\n`, 'application/json'));
   return (
     <div class="save">
-      <Button kind="secondary" icon="download" small busy={save.busy} onClick={() => save.run()}>{label}</Button>
+      <Button kind="secondary" icon="download" small busy={save.busy} onClick={() => save.run()}>
+        {label}
+      </Button>
       {save.error !== undefined && (
         <Notice tone="warning">{hasStatus(save.error, 403) ? t.forbidden : errorText(save.error)}</Notice>
       )}

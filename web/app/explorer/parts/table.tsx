@@ -27,7 +27,9 @@ export function Table<Item>({ label, items, columns, empty, keyOf }: TableProps<
         <thead>
           <tr role="row">
             {shown.map((column) => (
-              <th key={column.head} role="columnheader" scope="col" class={classOf(column)}>{column.head}</th>
+              <th key={column.head} role="columnheader" scope="col" class={classOf(column)}>
+                {column.head}
+              </th>
             ))}
           </tr>
         </thead>

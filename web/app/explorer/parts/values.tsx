@@ -12,21 +12,47 @@ import { w } from '../words.ts';
 
 export function BlockLink({ height }: { height: string }): VNode {
   const isPublic = useSession().credential === undefined;
-  return isPublic ? <>{count(height)}</> : <a class="unbroken" href={`#block/${height}`}>{count(height)}</a>;
+  return isPublic ? (
+    <>{count(height)}</>
+  ) : (
+    <a class="unbroken" href={`#block/${height}`}>
+      {count(height)}
+    </a>
+  );
 }
 
 /** `id` is a transaction id, or a payment id, which begins with one. */
 export function TransactionLink({ id }: { id: string }): VNode {
-  return <a class="mono unbroken" href={`#transaction/${id.slice(0, 64)}`}>{id.slice(0, 8)}…{id.slice(60, 64)}</a>;
+  return (
+    <a class="mono unbroken" href={`#transaction/${id.slice(0, 64)}`}>
+      {id.slice(0, 8)}…{id.slice(60, 64)}
+    </a>
+  );
 }
 
 export function AssetLink({ asset }: { asset: string }): VNode {
-  return <a class="unbroken" href={`#asset/${asset}`}>{asset}</a>;
+  return (
+    <a class="unbroken" href={`#asset/${asset}`}>
+      {asset}
+    </a>
+  );
 }
 
 function Named({ id, name }: { id: ComponentChildren; name: string | undefined }): VNode {
   const hasName = name !== undefined && name !== '';
-  return <span class="named">{id}{hasName && <> <span class="name" title={name}><bdi>{name}</bdi></span></>}</span>;
+  return (
+    <span class="named">
+      {id}
+      {hasName && (
+        <>
+          {' '}
+          <span class="name" title={name}>
+            <bdi>{name}</bdi>
+          </span>
+        </>
+      )}
+    </span>
+  );
 }
 
 /** An account with its name. Outside the credential's scope, it is only the number. */
@@ -38,7 +64,16 @@ export function AccountLink({ account, isBare = false }: { account: string; isBa
     [session.client, account, isCovered, isBare],
   );
   if (!isCovered) return <span class="mono account">{account}</span>;
-  return <Named id={<a class="mono account" href={`#account/${account}`}>{account}</a>} name={label.data} />;
+  return (
+    <Named
+      id={
+        <a class="mono account" href={`#account/${account}`}>
+          {account}
+        </a>
+      }
+      name={label.data}
+    />
+  );
 }
 
 export function InstitutionLink({ code }: { code: string }): VNode {
@@ -46,7 +81,16 @@ export function InstitutionLink({ code }: { code: string }): VNode {
   const isPublic = credential === undefined;
   const name = useLoad(async () => (isPublic ? undefined : institutionName(client, code)), [client, code, isPublic]);
   if (isPublic) return <>{code}</>;
-  return <Named id={<a class="unbroken" href={`#institution/${code}`}>{code}</a>} name={name.data} />;
+  return (
+    <Named
+      id={
+        <a class="unbroken" href={`#institution/${code}`}>
+          {code}
+        </a>
+      }
+      name={name.data}
+    />
+  );
 }
 
 interface MoneyProps {
@@ -55,16 +99,31 @@ interface MoneyProps {
 }
 
 /** Without a unit, the decimals are unknown and the amount is in minor units. */
-export function Money({ units, direction, asset, unit }: MoneyProps & { asset: string; unit: Unit | undefined }): VNode {
+export function Money({
+  units,
+  direction,
+  asset,
+  unit,
+}: MoneyProps & { asset: string; unit: Unit | undefined }): VNode {
   const sign = direction === undefined ? '' : { credit: '+', debit: '−' }[direction];
   const text = unit === undefined ? w.minorUnits(count(units), asset) : money(units, unit);
-  return <span class={`money ${direction ?? ''}`}>{sign}{text}</span>;
+  return (
+    <span class={`money ${direction ?? ''}`}>
+      {sign}
+      {text}
+    </span>
+  );
 }
 
 export function Amount({ asset, ...amount }: MoneyProps & { asset: string }): VNode {
   const { client } = useSession();
   const { data: unit, error } = useLoad(() => unitOf(asset, client), [asset, client]);
-  if (unit === undefined && error === undefined) return <span class="muted" aria-busy="true">…</span>;
+  if (unit === undefined && error === undefined)
+    return (
+      <span class="muted" aria-busy="true">
+        …
+      </span>
+    );
   return <Money {...amount} asset={asset} unit={unit} />;
 }
 
@@ -78,21 +137,44 @@ export function Age({ time }: { time: string }): VNode {
   useNow();
   const now = useSession().now();
   const text = Math.abs(Number(time) - now) < 1500 ? w.justNow : relativeTime(time, now);
-  return <span class="unbroken" title={preciseTime(time)}>{text}</span>;
+  return (
+    <span class="unbroken" title={preciseTime(time)}>
+      {text}
+    </span>
+  );
 }
 
 export function Moment({ time }: { time: string }): VNode {
-  return <>{preciseTime(time)} <span class="muted">(<Age time={time} />)</span></>;
+  return (
+    <>
+      {preciseTime(time)}{' '}
+      <span class="muted">
+        (<Age time={time} />)
+      </span>
+    </>
+  );
 }
 
 /** A digest or key in full. */
 export function Hash({ value }: { value: string }): VNode {
-  return <span class="hash"><span class="mono">{value}</span><CopyButton text={value} kind="quiet" small /></span>;
+  return (
+    <span class="hash">
+      <span class="mono">{value}</span>
+      <CopyButton text={value} kind="quiet" small />
+    </span>
+  );
 }
 
 const TONES = {
-  applied: 'success', refused: 'danger', expired: 'warning', unknown: 'warning',
-  active: 'success', frozen: 'warning', closed: 'danger', suspended: 'warning', removed: 'danger',
+  applied: 'success',
+  refused: 'danger',
+  expired: 'warning',
+  unknown: 'warning',
+  active: 'success',
+  frozen: 'warning',
+  closed: 'danger',
+  suspended: 'warning',
+  removed: 'danger',
 } as const;
 
 export function StateBadge({ state }: { state: keyof typeof TONES }): VNode {
@@ -101,7 +183,11 @@ export function StateBadge({ state }: { state: keyof typeof TONES }): VNode {
 
 /** A sentence of the node. It is always in English, and can contain users' text. */
 export function NodeText({ children }: { children: string }): VNode {
-  return <span lang="en"><Text>{children}</Text></span>;
+  return (
+    <span lang="en">
+      <Text>{children}</Text>
+    </span>
+  );
 }
 
 /** `part` of `whole` as a bar and a percentage with one decimal, rounded down. */
@@ -110,7 +196,9 @@ export function Share({ part, whole }: { part: string; whole: string }): VNode {
   const percent = `${Number(permille) / 10}%`;
   return (
     <span class="portion">
-      <span class="portion-bar"><span style={{ width: percent }} /></span>
+      <span class="portion-bar">
+        <span style={{ width: percent }} />
+      </span>
       <span>{permille === 0n && BigInt(part) > 0n ? '<0.1%' : percent}</span>
     </span>
   );
@@ -118,7 +206,12 @@ export function Share({ part, whole }: { part: string; whole: string }): VNode {
 
 /** A duration in the largest unit that divides it. */
 export function durationText(milliseconds: string | number): string {
-  const units = [['day', 86_400_000], ['hour', 3_600_000], ['minute', 60_000], ['second', 1000]] as const;
+  const units = [
+    ['day', 86_400_000],
+    ['hour', 3_600_000],
+    ['minute', 60_000],
+    ['second', 1000],
+  ] as const;
   const value = Number(milliseconds);
   const [unit, size] = units.find(([, each]) => value >= each && value % each === 0) ?? ['millisecond', 1];
   return new Intl.NumberFormat(locale(), { style: 'unit', unit, unitDisplay: 'long' }).format(value / size);

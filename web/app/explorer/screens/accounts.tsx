@@ -12,7 +12,13 @@ import { AccountTable, kindsText, referencesOf } from '../parts/lists.tsx';
 import { SaveButton } from '../parts/save-button.tsx';
 import { Table } from '../parts/table.tsx';
 import {
-  AccountLink, Amount, AssetLink, InstitutionLink, NodeText, StateBadge, TransactionLink,
+  AccountLink,
+  Amount,
+  AssetLink,
+  InstitutionLink,
+  NodeText,
+  StateBadge,
+  TransactionLink,
 } from '../parts/values.tsx';
 import { subjectAndCursor } from '../route.ts';
 import { seesEverything, useSession } from '../session.ts';
@@ -20,20 +26,38 @@ import { w } from '../words.ts';
 
 const t = defineMessages(
   {
-    scoped: 'Only the accounts in your scope.', title: (account: string) => `Account ${account}`,
-    statement: 'Statement', opened: 'Opened', keys: 'Keys', freezeReason: 'Reason for the freeze',
-    threshold: 'Weight needed to sign', weight: (weight: number) => `weight ${weight}`,
-    balances: 'Balances', noBalances: 'This account holds nothing.', proof: 'Download proof',
-    history: 'History', noHistory: 'No transactions yet.', description: 'Description',
+    scoped: 'Only the accounts in your scope.',
+    title: (account: string) => `Account ${account}`,
+    statement: 'Statement',
+    opened: 'Opened',
+    keys: 'Keys',
+    freezeReason: 'Reason for the freeze',
+    threshold: 'Weight needed to sign',
+    weight: (weight: number) => `weight ${weight}`,
+    balances: 'Balances',
+    noBalances: 'This account holds nothing.',
+    proof: 'Download proof',
+    history: 'History',
+    noHistory: 'No transactions yet.',
+    description: 'Description',
     more: (number: number) => `and ${number} more`,
     missing: 'There is no account with this number.',
   },
   {
-    scoped: '仅显示授权范围内的账户。', title: (account) => `账户 ${account}`,
-    statement: '对账单', opened: '开户时间', keys: '公钥', freezeReason: '冻结原因',
-    threshold: '签名门限', weight: (weight) => `权重 ${weight}`,
-    balances: '资产余额', noBalances: '该账户暂无资产。', proof: '下载凭证',
-    history: '交易记录', noHistory: '暂无交易。', description: '摘要',
+    scoped: '仅显示授权范围内的账户。',
+    title: (account) => `账户 ${account}`,
+    statement: '对账单',
+    opened: '开户时间',
+    keys: '公钥',
+    freezeReason: '冻结原因',
+    threshold: '签名门限',
+    weight: (weight) => `权重 ${weight}`,
+    balances: '资产余额',
+    noBalances: '该账户暂无资产。',
+    proof: '下载凭证',
+    history: '交易记录',
+    noHistory: '暂无交易。',
+    description: '摘要',
     more: (number) => `另有 ${number} 笔`,
     missing: '该账号不存在。',
   },
@@ -62,7 +86,11 @@ export function AccountList({ institution, after, route }: AccountListProps): VN
       {({ accounts, next }) => (
         <Panel title={institution === undefined ? undefined : w.accounts}>
           <AccountTable items={accounts} />
-          <Pager isAscending first={after !== undefined && route[0]} next={next !== undefined && route.join('') + next} />
+          <Pager
+            isAscending
+            first={after !== undefined && route[0]}
+            next={next !== undefined && route.join('') + next}
+          />
         </Panel>
       )}
     </Answer>
@@ -81,24 +109,39 @@ function Balances({ account, balances }: { account: string; balances: Api['Balan
   const { client } = useSession();
   return (
     <Panel title={t.balances}>
-      <Table label={t.balances} items={balances} empty={t.noBalances} keyOf={({ asset }) => asset} columns={[
-        {
-          head: w.asset,
-          cell: ({ asset, frozen }) => (
-            <><AssetLink asset={asset} /> {frozen !== undefined && <Badge tone="warning">{w.frozen}</Badge>}</>
-          ),
-        },
-        { head: w.available, isNumber: true, cell: (each) => <span class="money">{money(each.available, each)}</span> },
-        { head: w.reserved, isNumber: true, cell: (each) => money(each.held, each) },
-        {
-          head: w.proof,
-          isNumber: true,
-          cell: ({ asset }) => (
-            <SaveButton label={t.proof} file={`${account}-${asset}.proof`}
-              load={() => client.get('/v1/proofs/balance', { query: { account, asset } })} />
-          ),
-        },
-      ]} />
+      <Table
+        label={t.balances}
+        items={balances}
+        empty={t.noBalances}
+        keyOf={({ asset }) => asset}
+        columns={[
+          {
+            head: w.asset,
+            cell: ({ asset, frozen }) => (
+              <>
+                <AssetLink asset={asset} /> {frozen !== undefined && <Badge tone="warning">{w.frozen}</Badge>}
+              </>
+            ),
+          },
+          {
+            head: w.available,
+            isNumber: true,
+            cell: (each) => <span class="money">{money(each.available, each)}</span>,
+          },
+          { head: w.reserved, isNumber: true, cell: (each) => money(each.held, each) },
+          {
+            head: w.proof,
+            isNumber: true,
+            cell: ({ asset }) => (
+              <SaveButton
+                label={t.proof}
+                file={`${account}-${asset}.proof`}
+                load={() => client.get('/v1/proofs/balance', { query: { account, asset } })}
+              />
+            ),
+          },
+        ]}
+      />
     </Panel>
   );
 }
@@ -107,7 +150,9 @@ function firstLines<Item>(items: Item[], line: (item: Item) => ComponentChildren
   if (items.length === 0) return undefined;
   return (
     <>
-      {items.slice(0, LINES_MAX).map((item, index) => <div key={index}>{line(item)}</div>)}
+      {items.slice(0, LINES_MAX).map((item, index) => (
+        <div key={index}>{line(item)}</div>
+      ))}
       {items.length > LINES_MAX && <div class="muted small">{t.more(items.length - LINES_MAX)}</div>}
     </>
   );
@@ -132,7 +177,11 @@ function Description({ entry }: { entry: Api['HistoryEntry'] }): VNode {
         </>
       ))}
       {payments.length === 0 && language() === 'en' && (
-        <div class="muted small">{firstLines(meaning, (line) => <NodeText>{line}</NodeText>)}</div>
+        <div class="muted small">
+          {firstLines(meaning, (line) => (
+            <NodeText>{line}</NodeText>
+          ))}
+        </div>
       )}
     </>
   );
@@ -147,29 +196,42 @@ function History({ page, before }: { page: Api['HistoryPage']; before: string | 
   const { account, entries, next, missing_through: pruned } = page;
   return (
     <Panel title={t.history}>
-      <Table label={t.history} items={entries} empty={t.noHistory} columns={[
-        {
-          head: w.transaction,
-          cell: ({ transaction, time }) => (
-            <><TransactionLink id={transaction} /><div class="small muted unbroken">{dateTime(time)}</div></>
-          ),
-        },
-        { head: t.description, cell: (entry) => <Description key={entry.transaction} entry={entry} /> },
-        {
-          head: w.amount,
-          isNumber: true,
-          cell: ({ postings }) => firstLines(postings, ({ amount, asset, direction }) => (
-            <Amount units={amount} asset={asset} direction={direction} />
-          )),
-        },
-        {
-          head: w.balance,
-          isNumber: true,
-          cell: (entry) => firstLines(closingPostings(entry), ({ after, asset }) => <Amount units={after} asset={asset} />),
-        },
-      ]} />
+      <Table
+        label={t.history}
+        items={entries}
+        empty={t.noHistory}
+        columns={[
+          {
+            head: w.transaction,
+            cell: ({ transaction, time }) => (
+              <>
+                <TransactionLink id={transaction} />
+                <div class="small muted unbroken">{dateTime(time)}</div>
+              </>
+            ),
+          },
+          { head: t.description, cell: (entry) => <Description key={entry.transaction} entry={entry} /> },
+          {
+            head: w.amount,
+            isNumber: true,
+            cell: ({ postings }) =>
+              firstLines(postings, ({ amount, asset, direction }) => (
+                <Amount units={amount} asset={asset} direction={direction} />
+              )),
+          },
+          {
+            head: w.balance,
+            isNumber: true,
+            cell: (entry) =>
+              firstLines(closingPostings(entry), ({ after, asset }) => <Amount units={after} asset={asset} />),
+          },
+        ]}
+      />
       {pruned !== undefined && <Notice>{w.pruned(count(pruned))}</Notice>}
-      <Pager first={before !== undefined && `account/${account}`} next={next !== undefined && `account/${account}@${next}`} />
+      <Pager
+        first={before !== undefined && `account/${account}`}
+        next={next !== undefined && `account/${account}@${next}`}
+      />
     </Panel>
   );
 }
@@ -177,34 +239,52 @@ function History({ page, before }: { page: Api['HistoryPage']; before: string | 
 export function Account({ argument }: { argument: string }): VNode {
   const { client, status } = useSession();
   const [account, before] = subjectAndCursor(argument);
-  const found = useLive(() => {
-    const path = { account };
-    return Promise.all([
-      client.get('/v1/accounts/{account}', { path }),
-      collect(client.list('/v1/accounts/{account}/balances', 'balances', { path })),
-      client.get('/v1/accounts/{account}/history', { path, query: { before, limit: HISTORY_PAGE } }),
-    ]);
-  }, [client, account, before], status.height);
+  const found = useLive(
+    () => {
+      const path = { account };
+      return Promise.all([
+        client.get('/v1/accounts/{account}', { path }),
+        collect(client.list('/v1/accounts/{account}/balances', 'balances', { path })),
+        client.get('/v1/accounts/{account}/history', { path, query: { before, limit: HISTORY_PAGE } }),
+      ]);
+    },
+    [client, account, before],
+    status.height,
+  );
   const label = found.data?.[0].label;
   return (
-    <Screen title={t.title(account)} subtitle={label === undefined || label === '' ? undefined : <Text>{label}</Text>}
-      actions={found.data !== undefined && <a class="link-button" href={`#statement/${account}`}>{t.statement}</a>}>
+    <Screen
+      title={t.title(account)}
+      subtitle={label === undefined || label === '' ? undefined : <Text>{label}</Text>}
+      actions={
+        found.data !== undefined && (
+          <a class="link-button" href={`#statement/${account}`}>
+            {t.statement}
+          </a>
+        )
+      }
+    >
       <Answer of={found} missing={t.missing}>
         {([details, balances, history]) => (
           <>
             <Panel>
-              <Details items={[
-                [w.institution, <InstitutionLink code={details.institution} />],
-                [w.status, <StateBadge state={details.status} />],
-                [t.freezeReason, details.freeze_reason !== undefined && <Text>{details.freeze_reason}</Text>],
-                [t.opened, dateTime(details.opened)],
-                [t.keys, details.keys.map(({ key, weight }) => (
-                  <div key={key}>
-                    <span class="mono">{key}</span> {details.keys.length > 1 && <Badge>{t.weight(weight)}</Badge>}
-                  </div>
-                ))],
-                details.keys.length > 1 && [t.threshold, count(details.threshold)],
-              ]} />
+              <Details
+                items={[
+                  [w.institution, <InstitutionLink code={details.institution} />],
+                  [w.status, <StateBadge state={details.status} />],
+                  [t.freezeReason, details.freeze_reason !== undefined && <Text>{details.freeze_reason}</Text>],
+                  [t.opened, dateTime(details.opened)],
+                  [
+                    t.keys,
+                    details.keys.map(({ key, weight }) => (
+                      <div key={key}>
+                        <span class="mono">{key}</span> {details.keys.length > 1 && <Badge>{t.weight(weight)}</Badge>}
+                      </div>
+                    )),
+                  ],
+                  details.keys.length > 1 && [t.threshold, count(details.threshold)],
+                ]}
+              />
             </Panel>
             <Balances account={account} balances={balances} />
             <History page={history} before={before} />

@@ -1,6 +1,6 @@
 import type { Api } from '@syndic/sdk';
 import type { VNode } from 'preact';
-import { count, dateTime, money } from '../../shared/format.ts';
+import { count, date, dateTime, money } from '../../shared/format.ts';
 import { useLoad } from '../../shared/hooks.ts';
 import { defineMessages } from '../../shared/i18n.ts';
 import { unitOf } from '../../shared/ledger.ts';
@@ -16,27 +16,61 @@ import { w } from '../words.ts';
 
 const t = defineMessages(
   {
-    title: (asset: string) => `Asset ${asset}`, missing: 'There is no asset with this code.',
-    decimals: 'Decimal places', supplyMax: 'Maximum supply', canFreeze: 'Issuer can freeze', paused: 'Transfers paused',
-    canPause: 'Issuer can pause', canClawBack: 'Issuer can claw back', allowList: 'Approved holders only',
-    kyc: 'Customer check level', holders: 'Holders', share: 'Share of supply',
-    noHolders: 'No holders to show.', holderCount: (number: string) => `${number} in total`,
+    title: (asset: string) => `Asset ${asset}`,
+    missing: 'There is no asset with this code.',
+    decimals: 'Decimal places',
+    supplyMax: 'Maximum supply',
+    canFreeze: 'Issuer can freeze',
+    paused: 'Transfers paused',
+    canPause: 'Issuer can pause',
+    canClawBack: 'Issuer can claw back',
+    allowList: 'Approved holders only',
+    kyc: 'Customer check level',
+    holders: 'Holders',
+    share: 'Share of supply',
+    noHolders: 'No holders to show.',
+    holderCount: (number: string) => `${number} in total`,
     scopedCount: (number: string) => `${number} in your scope`,
     largest: (number: number) => `The ${number} largest are shown.`,
-    terms: 'Voucher terms', value: 'Value', conditions: 'Conditions', validFrom: 'Valid from', validUntil: 'Valid until',
-    shops: 'Shops', fund: 'Paid from', budget: 'Budget', redeemed: 'Redemptions', paid: 'Value redeemed',
+    terms: 'Voucher terms',
+    value: 'Value',
+    conditions: 'Conditions',
+    validFrom: 'Valid from',
+    validUntil: 'Valid until',
+    shops: 'Shops',
+    fund: 'Paid from',
+    budget: 'Budget',
+    redeemed: 'Redemptions',
+    paid: 'Value redeemed',
     noVouchers: 'No vouchers have been issued yet.',
   },
   {
-    title: (asset) => `资产 ${asset}`, missing: '该资产代码不存在。',
-    decimals: '小数位数', supplyMax: '发行上限', canFreeze: '发行机构可冻结', paused: '已暂停转账',
-    canPause: '发行机构可暂停', canClawBack: '发行机构可强制收回', allowList: '仅限白名单持有',
-    kyc: '身份核验等级', holders: '持有人', share: '占发行量',
-    noHolders: '暂无持有人。', holderCount: (number) => `共 ${number} 个`,
+    title: (asset) => `资产 ${asset}`,
+    missing: '该资产代码不存在。',
+    decimals: '小数位数',
+    supplyMax: '发行上限',
+    canFreeze: '发行机构可冻结',
+    paused: '已暂停转账',
+    canPause: '发行机构可暂停',
+    canClawBack: '发行机构可强制收回',
+    allowList: '仅限白名单持有',
+    kyc: '身份核验等级',
+    holders: '持有人',
+    share: '占发行量',
+    noHolders: '暂无持有人。',
+    holderCount: (number) => `共 ${number} 个`,
     scopedCount: (number) => `授权范围内共 ${number} 个`,
     largest: (number) => `仅显示持有量最大的 ${number} 个。`,
-    terms: '用券规则', value: '优惠内容', conditions: '使用条件', validFrom: '生效时间', validUntil: '有效期至',
-    shops: '适用门店', fund: '出资账户', budget: '活动预算', redeemed: '核销次数', paid: '核销金额',
+    terms: '用券规则',
+    value: '优惠内容',
+    conditions: '使用条件',
+    validFrom: '生效时间',
+    validUntil: '有效期至',
+    shops: '适用门店',
+    fund: '出资账户',
+    budget: '活动预算',
+    redeemed: '核销次数',
+    paid: '核销金额',
     noVouchers: '尚未发行优惠券。',
   },
 );
@@ -54,7 +88,13 @@ export function Assets(): VNode {
   const assets = useLoad(() => collect(client.list('/v1/assets', 'assets')), [client]);
   return (
     <Screen title={w.assets}>
-      <Answer of={assets}>{(items) => <Panel><AssetTable items={items} /></Panel>}</Answer>
+      <Answer of={assets}>
+        {(items) => (
+          <Panel>
+            <AssetTable items={items} />
+          </Panel>
+        )}
+      </Answer>
     </Screen>
   );
 }
@@ -70,15 +110,20 @@ export function Vouchers(): VNode {
       <Answer of={vouchers}>
         {(items) => (
           <Panel>
-            <Table label={w.vouchers} items={items} empty={t.noVouchers} columns={[
-              { head: w.asset, cell: ({ asset }) => <AssetLink asset={asset} /> },
-              { head: w.name, cell: ({ name }) => <Text>{name}</Text> },
-              { head: t.value, cell: (voucher) => voucherValue(voucher) },
-              { head: t.validUntil, cell: ({ terms }) => dateTime(terms.until) },
-              { head: w.supply, isNumber: true, cell: (voucher) => money(voucher.supply, voucher) },
-              { head: t.redeemed, isNumber: true, cell: ({ redeemed }) => count(redeemed) },
-              { head: t.paid, isNumber: true, cell: ({ paid, currency }) => money(paid, currency) },
-            ]} />
+            <Table
+              label={w.vouchers}
+              items={items}
+              empty={t.noVouchers}
+              columns={[
+                { head: w.asset, cell: ({ asset }) => <AssetLink asset={asset} /> },
+                { head: w.name, cell: ({ name }) => <Text>{name}</Text> },
+                { head: t.value, cell: (voucher) => voucherValue(voucher) },
+                { head: t.validUntil, cell: ({ terms }) => date(terms.until) },
+                { head: w.supply, isNumber: true, cell: (voucher) => money(voucher.supply, voucher) },
+                { head: t.redeemed, isNumber: true, cell: ({ redeemed }) => count(redeemed) },
+                { head: t.paid, isNumber: true, cell: ({ paid, currency }) => money(paid, currency) },
+              ]}
+            />
           </Panel>
         )}
       </Answer>
@@ -91,19 +136,26 @@ function VoucherTerms({ voucher }: { voucher: Voucher }): VNode {
   const conditions = voucherConditions(voucher);
   return (
     <Panel title={t.terms}>
-      <Details items={[
-        [t.value, <strong>{voucherValue(voucher)}</strong>],
-        conditions.length > 0 && [t.conditions, conditions.map((line) => <div key={line}>{line}</div>)],
-        [t.validFrom, terms.from !== '0' && dateTime(terms.from)],
-        [t.validUntil, dateTime(terms.until)],
-        [t.shops, shops.map(({ account, label }) => (
-          <div key={account}><AccountLink account={account} isBare /> <Text>{label}</Text></div>
-        ))],
-        [t.fund, <AccountLink account={terms.fund} />],
-        [t.budget, terms.budget !== undefined && money(terms.budget, currency)],
-        [t.redeemed, count(voucher.redeemed)],
-        [t.paid, money(voucher.paid, currency)],
-      ]} />
+      <Details
+        items={[
+          [t.value, <strong>{voucherValue(voucher)}</strong>],
+          conditions.length > 0 && [t.conditions, conditions.map((line) => <div key={line}>{line}</div>)],
+          [t.validFrom, terms.from !== '0' && dateTime(terms.from)],
+          [t.validUntil, dateTime(terms.until)],
+          [
+            t.shops,
+            shops.map(({ account, label }) => (
+              <div key={account}>
+                <AccountLink account={account} isBare /> <Text>{label}</Text>
+              </div>
+            )),
+          ],
+          [t.fund, <AccountLink account={terms.fund} />],
+          [t.budget, terms.budget !== undefined && money(terms.budget, currency)],
+          [t.redeemed, count(voucher.redeemed)],
+          [t.paid, money(voucher.paid, currency)],
+        ]}
+      />
     </Panel>
   );
 }
@@ -119,12 +171,21 @@ function Holders({ asset }: { asset: Api['Asset'] }): VNode {
     <Answer of={found}>
       {({ holders, count: number }) => (
         <Panel title={t.holders} action={<span class="muted">{total(count(number))}</span>}>
-          <Table label={t.holders} items={holders} empty={t.noHolders} columns={[
-            { head: w.account, cell: ({ account }) => <AccountLink account={account} isBare /> },
-            { head: w.name, cell: ({ label }) => label !== undefined && <Text>{label}</Text> },
-            { head: w.balance, isNumber: true, cell: ({ balance }) => <span class="money">{money(balance, asset)}</span> },
-            { head: t.share, isNumber: true, cell: ({ balance }) => <Share part={balance} whole={asset.supply} /> },
-          ]} />
+          <Table
+            label={t.holders}
+            items={holders}
+            empty={t.noHolders}
+            columns={[
+              { head: w.account, cell: ({ account }) => <AccountLink account={account} isBare /> },
+              { head: w.name, cell: ({ label }) => label !== undefined && <Text>{label}</Text> },
+              {
+                head: w.balance,
+                isNumber: true,
+                cell: ({ balance }) => <span class="money">{money(balance, asset)}</span>,
+              },
+              { head: t.share, isNumber: true, cell: ({ balance }) => <Share part={balance} whole={asset.supply} /> },
+            ]}
+          />
           {Number(number) > holders.length && <p class="muted small">{t.largest(holders.length)}</p>}
         </Panel>
       )}
@@ -147,19 +208,24 @@ export function Asset({ argument }: { argument: string }): VNode {
         {({ asset, voucher }) => (
           <>
             <Panel>
-              <Details items={[
-                [w.kind, assetKind(asset)],
-                [w.status, asset.policy?.is_paused === true && <Badge tone="warning">{t.paused}</Badge>],
-                [w.issuer, <InstitutionLink code={asset.issuer} />],
-                [w.supply, <span class="money">{money(asset.supply, asset)}</span>],
-                [t.supplyMax, asset.supply_max !== undefined && money(asset.supply_max, asset)],
-                [t.decimals, count(asset.decimals)],
-                [t.canFreeze, asset.can_freeze ? w.yes : w.no],
-                [t.canPause, asset.policy?.terms.can_pause === true && w.yes],
-                [t.canClawBack, asset.policy?.terms.can_claw_back === true && w.yes],
-                [t.allowList, asset.policy?.terms.has_allow_list === true && w.yes],
-                [t.kyc, asset.policy !== undefined && asset.policy.terms.kyc_level > 0 && asset.policy.terms.kyc_level],
-              ]} />
+              <Details
+                items={[
+                  [w.kind, assetKind(asset)],
+                  [w.status, asset.policy?.is_paused === true && <Badge tone="warning">{t.paused}</Badge>],
+                  [w.issuer, <InstitutionLink code={asset.issuer} />],
+                  [w.supply, <span class="money">{money(asset.supply, asset)}</span>],
+                  [t.supplyMax, asset.supply_max !== undefined && money(asset.supply_max, asset)],
+                  [t.decimals, count(asset.decimals)],
+                  [t.canFreeze, asset.can_freeze ? w.yes : w.no],
+                  [t.canPause, asset.policy?.terms.can_pause === true && w.yes],
+                  [t.canClawBack, asset.policy?.terms.can_claw_back === true && w.yes],
+                  [t.allowList, asset.policy?.terms.has_allow_list === true && w.yes],
+                  [
+                    t.kyc,
+                    asset.policy !== undefined && asset.policy.terms.kyc_level > 0 && asset.policy.terms.kyc_level,
+                  ],
+                ]}
+              />
             </Panel>
             {voucher !== undefined && <VoucherTerms voucher={voucher} />}
             {session.credential !== undefined && <Holders asset={asset} />}

@@ -14,15 +14,23 @@ import { w } from '../words.ts';
 const t = defineMessages(
   {
     welcome: 'Payments, vouchers and gifts on a ledger that its member institutions run together.',
-    wallet: 'Keep your money and vouchers, pay, and send gifts.', till: 'Redeem vouchers and take payments in your shop.',
-    desk: 'Create campaigns and see how they perform.', verify: 'Check a payment or a balance, even offline.',
-    network: 'Network status', latest: 'Latest block', servedBy: 'Served by',
+    wallet: 'Keep your money and vouchers, pay, and send gifts.',
+    till: 'Redeem vouchers and take payments in your shop.',
+    desk: 'Create campaigns and see how they perform.',
+    verify: 'Check a payment or a balance, even offline.',
+    network: 'Network status',
+    latest: 'Latest block',
+    servedBy: 'Served by',
   },
   {
     welcome: '由成员机构共同维护的账本，支持支付、优惠券和红包。',
-    wallet: '查看余额和卡券，付款、转赠、发红包。', till: '门店核销优惠券、扫码收款。',
-    desk: '创建营销活动，查看活动效果。', verify: '核验付款或余额凭证，离线也能用。',
-    network: '网络状态', latest: '最新高度', servedBy: '服务机构',
+    wallet: '查看余额和卡券，付款、转赠、发红包。',
+    till: '门店核销优惠券、扫码收款。',
+    desk: '创建营销活动，查看活动效果。',
+    verify: '核验付款或余额凭证，离线也能用。',
+    network: '网络状态',
+    latest: '最新高度',
+    servedBy: '服务机构',
   },
 );
 
@@ -42,8 +50,12 @@ export function Landing(): VNode {
       <div class="doors">
         {doors.map(({ href, icon, title, hint }) => (
           <a key={href} class="door" href={href}>
-            <span class="door-icon"><Icon name={icon} /></span>
-            <span><strong>{title}</strong> <span class="muted small">{hint}</span></span>
+            <span class="door-icon">
+              <Icon name={icon} />
+            </span>
+            <span>
+              <strong>{title}</strong> <span class="muted small">{hint}</span>
+            </span>
           </a>
         ))}
       </div>

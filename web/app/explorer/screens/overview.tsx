@@ -16,22 +16,32 @@ import { w } from '../words.ts';
 
 const t = defineMessages(
   {
-    latestBlock: 'Latest block', latestBlocks: 'Latest blocks', latestTransactions: 'Latest transactions',
-    recent: 'Recent transactions', inBlocks: (blocks: string) => `in the last ${blocks} blocks`,
-    connected: 'Validators online', seenFrom: (code: string) => `as seen from ${code}`,
+    latestBlock: 'Latest block',
+    latestBlocks: 'Latest blocks',
+    latestTransactions: 'Latest transactions',
+    recent: 'Recent transactions',
+    inBlocks: (blocks: string) => `in the last ${blocks} blocks`,
+    connected: 'Validators online',
+    seenFrom: (code: string) => `as seen from ${code}`,
     protocol: (version: number) => `protocol version ${version}`,
     perStep: (step: string) => `Transactions per ${step.replace(/^1 /, '')}`,
-    interval: 'Seconds between blocks', seconds: 'Seconds',
+    interval: 'Seconds between blocks',
+    seconds: 'Seconds',
     inBlock: (number: number) => (number === 1 ? '1 transaction' : `${count(number)} transactions`),
     quiet: 'No transactions to show in the most recent blocks.',
   },
   {
-    latestBlock: '最新高度', latestBlocks: '最新区块', latestTransactions: '最新交易',
-    recent: '近期交易数', inBlocks: (blocks) => `最近 ${blocks} 个区块`,
-    connected: '在线验证节点', seenFrom: (code) => `以 ${code} 节点的连接为准`,
+    latestBlock: '最新高度',
+    latestBlocks: '最新区块',
+    latestTransactions: '最新交易',
+    recent: '近期交易数',
+    inBlocks: (blocks) => `最近 ${blocks} 个区块`,
+    connected: '在线验证节点',
+    seenFrom: (code) => `以 ${code} 节点的连接为准`,
     protocol: (version) => `协议版本 ${version}`,
     perStep: (step) => `交易笔数（每${step}）`,
-    interval: '出块间隔（秒）', seconds: '秒',
+    interval: '出块间隔（秒）',
+    seconds: '秒',
     inBlock: (number) => `${count(number)} 笔交易`,
     quiet: '最近的区块中没有可显示的交易。',
   },
@@ -67,15 +77,22 @@ function Charts({ blocks }: { blocks: Api['Block'][] }): VNode {
   return (
     <div class="halves">
       <Panel>
-        <BarChart title={t.perStep(durationText(step))} labels={buckets.map(({ start }) => label(start))} series={[
-          { name: w.applied, values: buckets.map(({ applied }) => applied) },
-          { name: w.refused, values: buckets.map(({ refused }) => refused) },
-        ]} />
+        <BarChart
+          title={t.perStep(durationText(step))}
+          labels={buckets.map(({ start }) => label(start))}
+          series={[
+            { name: w.applied, values: buckets.map(({ applied }) => applied) },
+            { name: w.refused, values: buckets.map(({ refused }) => refused) },
+          ]}
+        />
       </Panel>
       <Panel>
-        <LineChart title={t.interval} labels={intervals.map(({ height }) => `#${height}`)}
+        <LineChart
+          title={t.interval}
+          labels={intervals.map(({ height }) => `#${height}`)}
           series={[{ name: t.seconds, values: intervals.map(({ seconds }) => seconds) }]}
-          format={(seconds) => String(Math.round(seconds * 100) / 100)} />
+          format={(seconds) => String(Math.round(seconds * 100) / 100)}
+        />
       </Panel>
     </div>
   );
@@ -87,8 +104,12 @@ function LatestBlocks({ blocks }: { blocks: Api['Block'][] }): VNode {
       <ul class="feed">
         {blocks.map((block) => (
           <li key={block.height}>
-            <strong><BlockLink height={block.height} /></strong>
-            <span class="muted small"><Age time={block.time} /></span>
+            <strong>
+              <BlockLink height={block.height} />
+            </strong>
+            <span class="muted small">
+              <Age time={block.time} />
+            </span>
             <span class="small">{block.leader !== undefined && <InstitutionLink code={block.leader} />}</span>
             <span class="small">{t.inBlock(block.transactions)}</span>
           </li>
@@ -105,10 +126,14 @@ function LatestTransactions({ transactions }: { transactions: Api['TransactionSt
       <ul class="feed">
         {transactions.map((transaction) => (
           <li key={transaction.id}>
-            <span><TransactionLink id={transaction.id} /> {kindsText(transaction)}</span>
+            <span>
+              <TransactionLink id={transaction.id} /> {kindsText(transaction)}
+            </span>
             <span class="muted small">{transaction.time !== undefined && <Age time={transaction.time} />}</span>
             <span class="small">{movementOf(transaction)}</span>
-            <span><StateBadge state={transaction.state} /></span>
+            <span>
+              <StateBadge state={transaction.state} />
+            </span>
           </li>
         ))}
       </ul>
@@ -118,10 +143,14 @@ function LatestTransactions({ transactions }: { transactions: Api['TransactionSt
 
 export function Overview(): VNode {
   const { client, status } = useSession();
-  const recent = useLive(async () => {
-    const blocks = await recentBlocks(client, status.height);
-    return { blocks, ...(await transactionsOf(client, blocks, LATEST)) };
-  }, [client], status.height);
+  const recent = useLive(
+    async () => {
+      const blocks = await recentBlocks(client, status.height);
+      return { blocks, ...(await transactionsOf(client, blocks, LATEST)) };
+    },
+    [client],
+    status.height,
+  );
   return (
     <Screen title={w.overview}>
       <HealthNotices isBrief />

@@ -13,16 +13,35 @@ import { w } from '../words.ts';
 
 const t = defineMessages(
   {
-    proposal: 'Proposal', title: (number: string) => `Proposal ${number}`, none: 'No proposals to show.',
+    proposal: 'Proposal',
+    title: (number: string) => `Proposal ${number}`,
+    none: 'No proposals to show.',
     missing: 'There is no such proposal. The ledger removes old proposals.',
-    changes: 'Changes', by: 'Proposed by', proposed: 'Proposed', until: 'Voting ends', decided: 'Decided',
-    reason: 'Reason', support: 'Stake in favour', votes: 'Votes', vote: 'Vote', current: 'Now:',
-    inFavour: 'In favour', against: 'Against', notVoted: 'Not voted', parameters: 'Current parameters',
+    changes: 'Changes',
+    by: 'Proposed by',
+    proposed: 'Proposed',
+    until: 'Voting ends',
+    decided: 'Decided',
+    reason: 'Reason',
+    support: 'Stake in favour',
+    votes: 'Votes',
+    vote: 'Vote',
+    current: 'Now:',
+    inFavour: 'In favour',
+    against: 'Against',
+    notVoted: 'Not voted',
+    parameters: 'Current parameters',
     tally: (inFavour: string, needed: string, against: string) =>
       `Stake in favour: ${inFavour} of ${needed} needed. Against: ${against}.`,
-    open: 'Open', enacted: 'Enacted', rejected: 'Rejected', expired: 'Expired', void: 'Void',
-    admit: (code: string) => `Admit ${code}`, suspend: (code: string) => `Suspend ${code}`,
-    reinstate: (code: string) => `Reinstate ${code}`, remove: (code: string) => `Remove ${code}`,
+    open: 'Open',
+    enacted: 'Enacted',
+    rejected: 'Rejected',
+    expired: 'Expired',
+    void: 'Void',
+    admit: (code: string) => `Admit ${code}`,
+    suspend: (code: string) => `Suspend ${code}`,
+    reinstate: (code: string) => `Reinstate ${code}`,
+    remove: (code: string) => `Remove ${code}`,
     'set-node-key': (code: string) => `Replace the node key of ${code}`,
     'set-operator-keys': (code: string) => `Replace the operator keys of ${code}`,
     stake: (code: string, stake: string) => `Set the stake of ${code} to ${stake}`,
@@ -31,15 +50,34 @@ const t = defineMessages(
     release: (asset: string) => `Release the asset code ${asset}`,
   },
   {
-    proposal: '提案', title: (number) => `第 ${number} 号提案`, none: '暂无提案。',
+    proposal: '提案',
+    title: (number) => `第 ${number} 号提案`,
+    none: '暂无提案。',
     missing: '该提案不存在，或因时间过久已被清理。',
-    changes: '变更内容', by: '发起机构', proposed: '发起时间', until: '投票截止', decided: '结束时间',
-    reason: '提案理由', support: '赞成权益', votes: '投票情况', vote: '表决', current: '当前：',
-    inFavour: '赞成', against: '反对', notVoted: '未投票', parameters: '当前链参数',
+    changes: '变更内容',
+    by: '发起机构',
+    proposed: '发起时间',
+    until: '投票截止',
+    decided: '结束时间',
+    reason: '提案理由',
+    support: '赞成权益',
+    votes: '投票情况',
+    vote: '表决',
+    current: '当前：',
+    inFavour: '赞成',
+    against: '反对',
+    notVoted: '未投票',
+    parameters: '当前链参数',
     tally: (inFavour, needed, against) => `赞成权益 ${inFavour}，通过需要 ${needed}；反对权益 ${against}。`,
-    open: '投票中', enacted: '已生效', rejected: '已否决', expired: '已过期', void: '已作废',
-    admit: (code) => `接纳 ${code} 加入`, suspend: (code) => `暂停 ${code} 的成员资格`,
-    reinstate: (code) => `恢复 ${code} 的成员资格`, remove: (code) => `将 ${code} 除名`,
+    open: '投票中',
+    enacted: '已生效',
+    rejected: '已否决',
+    expired: '已过期',
+    void: '已作废',
+    admit: (code) => `接纳 ${code} 加入`,
+    suspend: (code) => `暂停 ${code} 的成员资格`,
+    reinstate: (code) => `恢复 ${code} 的成员资格`,
+    remove: (code) => `将 ${code} 除名`,
     'set-node-key': (code) => `更换 ${code} 的节点公钥`,
     'set-operator-keys': (code) => `更换 ${code} 的管理公钥`,
     stake: (code, stake) => `将 ${code} 的权益调整为 ${stake}`,
@@ -50,6 +88,8 @@ const t = defineMessages(
 );
 
 const PAGE = 25;
+/** The changes of which the node's description says more than their name. */
+const DETAILED: Api['ChangeKind'][] = ['admit', 'set-node-key', 'set-operator-keys', 'set-parameters'];
 const TONES = { open: 'info', enacted: 'success', rejected: 'danger', expired: 'warning', void: 'warning' } as const;
 
 function changeText(change: Api['Change']): string {
@@ -84,21 +124,27 @@ export function Proposals({ argument }: { argument: string }): VNode {
         {([{ proposals, next }, parameters]) => (
           <>
             <Panel>
-              <Table label={w.proposals} items={proposals} empty={t.none} keyOf={({ number }) => number} columns={[
-                { head: t.proposal, cell: ({ number }) => <a href={`#proposal/${number}`}>{t.title(number)}</a> },
-                {
-                  head: t.changes,
-                  cell: ({ changes }) => changes.map((change, index) => <div key={index}>{changeText(change)}</div>),
-                },
-                { head: w.status, cell: (proposal) => <StatusBadge proposal={proposal} /> },
-                { head: t.by, cell: ({ by }) => <InstitutionLink code={by} /> },
-                { head: t.until, cell: ({ until, decided }) => dateTime(decided ?? until) },
-                {
-                  head: t.support,
-                  isNumber: true,
-                  cell: (each) => `${count(tallyOf(each).stake_in_favour)} / ${count(tallyOf(each).stake_needed)}`,
-                },
-              ]} />
+              <Table
+                label={w.proposals}
+                items={proposals}
+                empty={t.none}
+                keyOf={({ number }) => number}
+                columns={[
+                  { head: t.proposal, cell: ({ number }) => <a href={`#proposal/${number}`}>{t.title(number)}</a> },
+                  {
+                    head: t.changes,
+                    cell: ({ changes }) => changes.map((change, index) => <div key={index}>{changeText(change)}</div>),
+                  },
+                  { head: w.status, cell: (proposal) => <StatusBadge proposal={proposal} /> },
+                  { head: t.by, cell: ({ by }) => <InstitutionLink code={by} /> },
+                  { head: t.until, cell: ({ until, decided }) => dateTime(decided ?? until) },
+                  {
+                    head: t.support,
+                    isNumber: true,
+                    cell: (each) => `${count(tallyOf(each).stake_in_favour)} / ${count(tallyOf(each).stake_needed)}`,
+                  },
+                ]}
+              />
               <Pager first={before !== undefined && 'proposals'} next={next !== undefined && `proposals/${next}`} />
             </Panel>
             <details class="panel parameters">
@@ -125,41 +171,63 @@ function Votes({ proposal, members }: { proposal: Api['Proposal']; members: Api[
     <Panel title={t.votes}>
       <p>{t.tally(count(inFavour), count(needed), count(against))}</p>
       <Meter label={t.support} value={Number(inFavour)} max={Number(needed)} />
-      <Table label={t.votes} items={rows} keyOf={({ institution }) => institution} columns={[
-        { head: w.institution, cell: ({ institution }) => <InstitutionLink code={institution} /> },
-        {
-          head: t.vote,
-          cell: ({ approves }) => (approves === undefined
-            ? <Badge>{t.notVoted}</Badge>
-            : <Badge tone={approves ? 'success' : 'danger'}>{approves ? t.inFavour : t.against}</Badge>),
-        },
-        { head: w.stake, isNumber: true, cell: ({ stake }) => count(stake) },
-      ]} />
+      <Table
+        label={t.votes}
+        items={rows}
+        keyOf={({ institution }) => institution}
+        columns={[
+          { head: w.institution, cell: ({ institution }) => <InstitutionLink code={institution} /> },
+          {
+            head: t.vote,
+            cell: ({ approves }) =>
+              approves === undefined ? (
+                <Badge>{t.notVoted}</Badge>
+              ) : (
+                <Badge tone={approves ? 'success' : 'danger'}>{approves ? t.inFavour : t.against}</Badge>
+              ),
+          },
+          { head: w.stake, isNumber: true, cell: ({ stake }) => count(stake) },
+        ]}
+      />
     </Panel>
   );
 }
 
 export function Proposal({ argument }: { argument: string }): VNode {
   const { client, status } = useSession();
-  const found = useLive(() => Promise.all([
-    client.get('/v1/proposals/{proposal}', { path: { proposal: argument } }),
-    client.get('/v1/institutions'),
-  ]), [client, argument], status.height);
+  const found = useLive(
+    () =>
+      Promise.all([
+        client.get('/v1/proposals/{proposal}', { path: { proposal: argument } }),
+        client.get('/v1/institutions'),
+      ]),
+    [client, argument],
+    status.height,
+  );
   return (
     <Screen title={found.data === undefined ? t.proposal : t.title(found.data[0].number)}>
       <Answer of={found} missing={t.missing}>
         {([proposal, { institutions }]) => (
           <>
-            {proposal.warnings.map((warning) => <Notice key={warning} tone="warning"><NodeText>{warning}</NodeText></Notice>)}
+            {proposal.warnings.map((warning) => (
+              <Notice key={warning} tone="warning">
+                <NodeText>{warning}</NodeText>
+              </Notice>
+            ))}
             <Panel>
-              <Details items={[
-                [w.status, <StatusBadge proposal={proposal} />],
-                [t.by, <InstitutionLink code={proposal.by} />],
-                [t.reason, proposal.reason !== undefined && <Text>{proposal.reason}</Text>],
-                [t.proposed, <Moment time={proposal.proposed} />],
-                [proposal.decided === undefined ? t.until : t.decided, <Moment time={proposal.decided ?? proposal.until} />],
-                [w.transaction, <TransactionLink id={proposal.transaction} />],
-              ]} />
+              <Details
+                items={[
+                  [w.status, <StatusBadge proposal={proposal} />],
+                  [t.by, <InstitutionLink code={proposal.by} />],
+                  [t.reason, proposal.reason !== undefined && <Text>{proposal.reason}</Text>],
+                  [t.proposed, <Moment time={proposal.proposed} />],
+                  [
+                    proposal.decided === undefined ? t.until : t.decided,
+                    <Moment time={proposal.decided ?? proposal.until} />,
+                  ],
+                  [w.transaction, <TransactionLink id={proposal.transaction} />],
+                ]}
+              />
             </Panel>
             <Panel title={t.changes}>
               <ol class="steps">
@@ -168,8 +236,16 @@ export function Proposal({ argument }: { argument: string }): VNode {
                   return (
                     <li key={index}>
                       <strong>{changeText(change)}</strong>
-                      {meaning !== undefined && <div class="muted"><NodeText>{meaning}</NodeText></div>}
-                      {now !== undefined && <div class="muted">{t.current} <NodeText>{now}</NodeText></div>}
+                      {meaning !== undefined && DETAILED.includes(change.kind) && (
+                        <div class="muted">
+                          <NodeText>{meaning}</NodeText>
+                        </div>
+                      )}
+                      {now !== undefined && (
+                        <div class="muted">
+                          {t.current} <NodeText>{now}</NodeText>
+                        </div>
+                      )}
                     </li>
                   );
                 })}

@@ -13,16 +13,21 @@ import { w } from '../words.ts';
 
 const t = defineMessages(
   {
-    title: 'Search results', nothing: 'Nothing found', institutions: 'Institutions',
-    hint: 'Search for a block height, a transaction id, an account number such as AB11-1001, an asset, part of a name, '
-      + 'or a payment’s exact end-to-end id or order id.',
+    title: 'Search results',
+    nothing: 'Nothing found',
+    institutions: 'Institutions',
+    hint:
+      'Search for a block height, a transaction id, an account number such as AB11-1001, an asset, part of a name, ' +
+      'or a payment’s exact end-to-end id or order id.',
     publicHint: 'Here you can search for a transaction id, or an asset’s code or name.',
     scoped: 'Only accounts and payments in your scope were searched.',
     checkDigits: 'This looks like an account number, but its check digits do not match. Check it for a typing error.',
     partial: 'There may be more matches than these. Try a more specific search.',
   },
   {
-    title: '搜索结果', nothing: '没有找到相关结果', institutions: '机构',
+    title: '搜索结果',
+    nothing: '没有找到相关结果',
+    institutions: '机构',
     hint: '可搜索区块高度、交易哈希、账号（如 AB11-1001）、资产、名称关键字，或完整的端到端标识号、订单号。',
     publicHint: '此处可搜索交易哈希、资产代码或资产名称。',
     scoped: '仅搜索了授权范围内的账户和支付记录。',
@@ -40,17 +45,41 @@ function Matches({ results }: { results: Results }): VNode {
   return (
     <>
       {isEmpty && (
-        <Panel><Empty icon="search" title={t.nothing}>{results.hasWrongCheckDigits ? t.checkDigits : hint}</Empty></Panel>
-      )}
-      {block !== undefined && <Panel title={w.blocks}><a href={`#block/${block}`}>{w.blockNumber(count(block))}</a></Panel>}
-      {bookings.length > 0 && <Panel title={w.payments}><PaymentTable items={bookings} /></Panel>}
-      {assets.length > 0 && <Panel title={w.assets}><AssetTable items={assets} /></Panel>}
-      {institutions.length > 0 && (
-        <Panel title={t.institutions}>
-          {institutions.map(({ code }) => <div key={code}><InstitutionLink code={code} /></div>)}
+        <Panel>
+          <Empty icon="search" title={t.nothing}>
+            {results.hasWrongCheckDigits ? t.checkDigits : hint}
+          </Empty>
         </Panel>
       )}
-      {accounts.length > 0 && <Panel title={w.accounts}><AccountTable items={accounts} /></Panel>}
+      {block !== undefined && (
+        <Panel title={w.blocks}>
+          <a href={`#block/${block}`}>{w.blockNumber(count(block))}</a>
+        </Panel>
+      )}
+      {bookings.length > 0 && (
+        <Panel title={w.payments}>
+          <PaymentTable items={bookings} />
+        </Panel>
+      )}
+      {assets.length > 0 && (
+        <Panel title={w.assets}>
+          <AssetTable items={assets} />
+        </Panel>
+      )}
+      {institutions.length > 0 && (
+        <Panel title={t.institutions}>
+          {institutions.map(({ code }) => (
+            <div key={code}>
+              <InstitutionLink code={code} />
+            </div>
+          ))}
+        </Panel>
+      )}
+      {accounts.length > 0 && (
+        <Panel title={w.accounts}>
+          <AccountTable items={accounts} />
+        </Panel>
+      )}
       {results.isPartial && <Notice>{t.partial}</Notice>}
       {!isPublic && !seesEverything(session) && <Notice>{t.scoped}</Notice>}
     </>

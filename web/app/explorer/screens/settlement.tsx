@@ -14,30 +14,70 @@ import { w } from '../words.ts';
 
 const t = defineMessages(
   {
-    none: 'No clearing is open', noneHint: 'The issuer of a currency opens one with “syndic settlement open”.',
+    none: 'No clearing is open',
+    noneHint: 'The issuer of a currency opens one with “syndic settlement open”.',
     scoped: 'Only the members whose settlement accounts are in your scope.',
-    clearing: (currency: string) => `${currency} clearing`, cycle: 'Open cycle', cutoff: 'Next cut-off',
-    interval: 'Cycle length', owed: 'Queued obligations', positions: 'Positions if the cycle closed now',
-    noMembers: 'No members to show.', liquidity: 'Liquidity', pays: 'Pays', receives: 'Receives', net: 'Net',
-    queued: 'Left in queue', shortfall: 'Shortfall', excluded: 'Excluded',
-    debts: 'Obligations between members', noDebts: 'Nothing is owed.', debtor: 'Debtor', creditor: 'Creditor',
-    limit: 'Net debit limit', lastReport: 'Report of the last cycle',
+    clearing: (currency: string) => `${currency} clearing`,
+    cycle: 'Open cycle',
+    cutoff: 'Next cut-off',
+    interval: 'Cycle length',
+    owed: 'Queued obligations',
+    positions: 'Positions if the cycle closed now',
+    noMembers: 'No members to show.',
+    liquidity: 'Liquidity',
+    pays: 'Pays',
+    receives: 'Receives',
+    net: 'Net',
+    queued: 'Left in queue',
+    shortfall: 'Shortfall',
+    excluded: 'Excluded',
+    debts: 'Obligations between members',
+    noDebts: 'Nothing is owed.',
+    debtor: 'Debtor',
+    creditor: 'Creditor',
+    limit: 'Net debit limit',
+    lastReport: 'Report of the last cycle',
     report: (currency: string, cycle: string) => `${currency} settlement report ${cycle}`,
-    closed: 'Closed', previous: 'Previous cycle', next: 'Next cycle', paid: 'Paid', received: 'Received',
-    settled: 'Obligations settled', missing: 'There is no such report. The ledger keeps those of the last 1,000 cycles.',
+    closed: 'Closed',
+    previous: 'Previous cycle',
+    next: 'Next cycle',
+    paid: 'Paid',
+    received: 'Received',
+    settled: 'Obligations settled',
+    missing: 'This cycle has not closed yet, or is older than the last 1,000 cycles, whose reports the ledger keeps.',
   },
   {
-    none: '尚未开通清算', noneHint: '货币的发行机构可用“syndic settlement open”开通清算。',
+    none: '尚未开通清算',
+    noneHint: '货币的发行机构可用“syndic settlement open”开通清算。',
     scoped: '仅显示清算账户在授权范围内的成员。',
-    clearing: (currency) => `${currency} 清算`, cycle: '当前场次', cutoff: '本场截止',
-    interval: '场次间隔', owed: '排队金额', positions: '预计头寸（按此刻轧差）',
-    noMembers: '暂无成员。', liquidity: '可用资金', pays: '应付', receives: '应收', net: '净额',
-    queued: '仍排队笔数', shortfall: '资金缺口', excluded: '不参与本场',
-    debts: '成员间待清算款项', noDebts: '没有待清算款项。', debtor: '付款机构', creditor: '收款机构',
-    limit: '净借记限额', lastReport: '上一场清算报告',
+    clearing: (currency) => `${currency} 清算`,
+    cycle: '当前场次',
+    cutoff: '本场截止',
+    interval: '场次间隔',
+    owed: '排队金额',
+    positions: '预计头寸（按此刻轧差）',
+    noMembers: '暂无成员。',
+    liquidity: '可用资金',
+    pays: '应付',
+    receives: '应收',
+    net: '净额',
+    queued: '仍排队笔数',
+    shortfall: '资金缺口',
+    excluded: '不参与本场',
+    debts: '成员间待清算款项',
+    noDebts: '没有待清算款项。',
+    debtor: '付款机构',
+    creditor: '收款机构',
+    limit: '净借记限额',
+    lastReport: '上一场清算报告',
     report: (currency, cycle) => `${currency} 第 ${cycle} 场清算报告`,
-    closed: '清算时间', previous: '上一场', next: '下一场', paid: '实付', received: '实收',
-    settled: '已清算笔数', missing: '该报告不存在。账本只保留最近 1,000 场的报告。',
+    closed: '清算时间',
+    previous: '上一场',
+    next: '下一场',
+    paid: '实付',
+    received: '实收',
+    settled: '已清算笔数',
+    missing: '该场次尚未清算，或报告已被清理（账本只保留最近 1,000 场）。',
   },
 );
 
@@ -65,30 +105,46 @@ function Clearing({ clearing }: { clearing: Api['Clearing'] }): VNode {
         <Stat label={t.owed} value={<Amount units={owed} asset={currency} />} />
       </div>
       <h3>{t.positions}</h3>
-      <Table label={t.positions} items={members} empty={t.noMembers} keyOf={({ institution }) => institution} columns={[
-        { head: w.institution, cell: ({ institution }) => <InstitutionLink code={institution} /> },
-        { head: t.liquidity, isNumber: true, cell: ({ liquidity }) => amount(liquidity) },
-        { head: t.pays, isNumber: true, cell: ({ forecast }) => amount(forecast.paid) },
-        { head: t.receives, isNumber: true, cell: ({ forecast }) => amount(forecast.received) },
-        { head: t.net, isNumber: true, cell: ({ forecast }) => <Net position={forecast} currency={currency} /> },
-        { head: t.queued, isNumber: true, cell: ({ forecast }) => count(forecast.queued) },
-        {
-          head: t.shortfall,
-          isNumber: true,
-          cell: ({ lacks }) => lacks !== '0' && <Badge tone="danger"><Amount units={lacks} asset={currency} /></Badge>,
-        },
-      ]} />
+      <Table
+        label={t.positions}
+        items={members}
+        empty={t.noMembers}
+        keyOf={({ institution }) => institution}
+        columns={[
+          { head: w.institution, cell: ({ institution }) => <InstitutionLink code={institution} /> },
+          { head: t.liquidity, isNumber: true, cell: ({ liquidity }) => amount(liquidity) },
+          { head: t.pays, isNumber: true, cell: ({ forecast }) => amount(forecast.paid) },
+          { head: t.receives, isNumber: true, cell: ({ forecast }) => amount(forecast.received) },
+          { head: t.net, isNumber: true, cell: ({ forecast }) => <Net position={forecast} currency={currency} /> },
+          { head: t.queued, isNumber: true, cell: ({ forecast }) => count(forecast.queued) },
+          {
+            head: t.shortfall,
+            isNumber: true,
+            cell: ({ lacks }) =>
+              lacks !== '0' && (
+                <Badge tone="danger">
+                  <Amount units={lacks} asset={currency} />
+                </Badge>
+              ),
+          },
+        ]}
+      />
       <h3>{t.debts}</h3>
-      <Table label={t.debts} items={debts} empty={t.noDebts} columns={[
-        { head: t.debtor, cell: ({ institution }) => <InstitutionLink code={institution} /> },
-        { head: t.creditor, cell: ({ counterparty }) => <InstitutionLink code={counterparty} /> },
-        debts.some((debt) => debt.net_debit !== undefined) && {
-          head: t.limit,
-          isNumber: true,
-          cell: ({ net_debit: limit }) => limit !== undefined && amount(limit),
-        },
-        { head: w.amount, isNumber: true, cell: (debt) => amount(debt.owed) },
-      ]} />
+      <Table
+        label={t.debts}
+        items={debts}
+        empty={t.noDebts}
+        columns={[
+          { head: t.debtor, cell: ({ institution }) => <InstitutionLink code={institution} /> },
+          { head: t.creditor, cell: ({ counterparty }) => <InstitutionLink code={counterparty} /> },
+          debts.some((debt) => debt.net_debit !== undefined) && {
+            head: t.limit,
+            isNumber: true,
+            cell: ({ net_debit: limit }) => limit !== undefined && amount(limit),
+          },
+          { head: w.amount, isNumber: true, cell: (debt) => amount(debt.owed) },
+        ]}
+      />
     </Panel>
   );
 }
@@ -96,22 +152,34 @@ function Clearing({ clearing }: { clearing: Api['Clearing'] }): VNode {
 export function Settlement(): VNode {
   const session = useSession();
   const { client } = session;
-  const found = useLoad(async () => {
-    const currencies = (await collect(client.list('/v1/assets', 'assets'))).filter(({ kind }) => kind === 'currency');
-    const clearings: Api['Clearing'][] = [];
-    // One at a time, because each answer costs the node a trial settlement.
-    for (const { asset: currency } of currencies) {
-      const clearing = await client.find('/v1/settlement', { query: { currency } });
-      if (clearing !== undefined) clearings.push(clearing);
-    }
-    return clearings;
-  }, [client], { every: 15_000 });
+  const found = useLoad(
+    async () => {
+      const currencies = (await collect(client.list('/v1/assets', 'assets'))).filter(({ kind }) => kind === 'currency');
+      const clearings: Api['Clearing'][] = [];
+      // One at a time, because each answer costs the node a trial settlement.
+      for (const { asset: currency } of currencies) {
+        const clearing = await client.find('/v1/settlement', { query: { currency } });
+        if (clearing !== undefined) clearings.push(clearing);
+      }
+      return clearings;
+    },
+    [client],
+    { every: 15_000 },
+  );
   return (
     <Screen title={w.settlement} subtitle={seesEverything(session) ? undefined : t.scoped}>
       <Answer of={found}>
-        {(clearings) => (clearings.length === 0
-          ? <Panel><Empty icon="bank" title={t.none}>{t.noneHint}</Empty></Panel>
-          : clearings.map((clearing) => <Clearing key={clearing.currency} clearing={clearing} />))}
+        {(clearings) =>
+          clearings.length === 0 ? (
+            <Panel>
+              <Empty icon="bank" title={t.none}>
+                {t.noneHint}
+              </Empty>
+            </Panel>
+          ) : (
+            clearings.map((clearing) => <Clearing key={clearing.currency} clearing={clearing} />)
+          )
+        }
       </Answer>
     </Screen>
   );
@@ -120,13 +188,22 @@ export function Settlement(): VNode {
 export function Report({ argument }: { argument: string }): VNode {
   const { client } = useSession();
   const [currency, cycle] = subjectAndCursor(argument);
-  const found = useLoad(() => client.get('/v1/settlement/reports', { query: { currency, cycle } }), [client, currency, cycle]);
+  const found = useLoad(
+    () => client.get('/v1/settlement/reports', { query: { currency, cycle } }),
+    [client, currency, cycle],
+  );
   const number = Number(found.data?.cycle ?? 0);
   const amount = (units: string): VNode => <Amount units={units} asset={currency} />;
   const neighbours = number > 0 && (
     <>
-      {number > 1 && <a class="link-button" href={`#report/${currency}@${number - 1}`}>{t.previous}</a>}
-      <a class="link-button" href={`#report/${currency}@${number + 1}`}>{t.next}</a>
+      {number > 1 && (
+        <a class="link-button" href={`#report/${currency}@${number - 1}`}>
+          {t.previous}
+        </a>
+      )}
+      <a class="link-button" href={`#report/${currency}@${number + 1}`}>
+        {t.next}
+      </a>
     </>
   );
   return (
@@ -134,15 +211,25 @@ export function Report({ argument }: { argument: string }): VNode {
       <Answer of={found} missing={t.missing}>
         {({ closed, transaction, positions }) => (
           <Panel>
-            <Details items={[[t.closed, dateTime(closed)], [w.transaction, <TransactionLink id={transaction} />]]} />
-            <Table label={w.settlement} items={positions} empty={t.noMembers} columns={[
-              { head: w.account, cell: ({ account }) => <AccountLink account={account} /> },
-              { head: t.paid, isNumber: true, cell: ({ paid }) => amount(paid) },
-              { head: t.received, isNumber: true, cell: ({ received }) => amount(received) },
-              { head: t.net, isNumber: true, cell: (position) => <Net position={position} currency={currency} /> },
-              { head: t.settled, isNumber: true, cell: ({ settled }) => count(settled) },
-              { head: t.queued, isNumber: true, cell: ({ queued }) => count(queued) },
-            ]} />
+            <Details
+              items={[
+                [t.closed, dateTime(closed)],
+                [w.transaction, <TransactionLink id={transaction} />],
+              ]}
+            />
+            <Table
+              label={w.settlement}
+              items={positions}
+              empty={t.noMembers}
+              columns={[
+                { head: w.account, cell: ({ account }) => <AccountLink account={account} /> },
+                { head: t.paid, isNumber: true, cell: ({ paid }) => amount(paid) },
+                { head: t.received, isNumber: true, cell: ({ received }) => amount(received) },
+                { head: t.net, isNumber: true, cell: (position) => <Net position={position} currency={currency} /> },
+                { head: t.settled, isNumber: true, cell: ({ settled }) => count(settled) },
+                { head: t.queued, isNumber: true, cell: ({ queued }) => count(queued) },
+              ]}
+            />
           </Panel>
         )}
       </Answer>

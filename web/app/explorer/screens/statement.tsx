@@ -7,7 +7,13 @@ import { common, defineMessages } from '../../shared/i18n.ts';
 import { Button, Field, Form, Notice, Stat, Text } from '../../shared/ui/index.ts';
 import { accountLabel } from '../data/names.ts';
 import {
-  dayText, loadStatement, type Period, startOfDay, type Statement, statementCsv, type StatementSection,
+  dayText,
+  loadStatement,
+  type Period,
+  startOfDay,
+  type Statement,
+  statementCsv,
+  type StatementSection,
 } from '../data/statement.ts';
 import { kindName } from '../kinds.ts';
 import { Answer, Details, Panel, Screen } from '../parts/layout.tsx';
@@ -20,22 +26,50 @@ import { w } from '../words.ts';
 
 const t = defineMessages(
   {
-    title: 'Account statement', first: 'First day', last: 'Last day', show: 'Show statement', csv: 'Download CSV',
-    period: 'Period', zone: 'Time zone', created: 'Created', network: 'Network',
-    opening: 'Opening balance', credits: 'Credits', debits: 'Debits', closing: 'Closing balance',
-    noDay: 'Enter a date.', reversed: 'The last day must not be before the first day.',
-    noBookings: 'No bookings in this period.', empty: 'The account had no balance and no bookings in this period.',
-    running: 'The period is not over, so more bookings may follow.', reserved: 'Balances include reserved funds.',
-    shortened: (shown: string, all: string) => `Showing ${shown} of ${all} bookings.`, showAll: 'Show all',
+    title: 'Account statement',
+    first: 'First day',
+    last: 'Last day',
+    show: 'Show statement',
+    csv: 'Download CSV',
+    period: 'Period',
+    zone: 'Time zone',
+    created: 'Created',
+    network: 'Network',
+    opening: 'Opening balance',
+    credits: 'Credits',
+    debits: 'Debits',
+    closing: 'Closing balance',
+    noDay: 'Enter a date.',
+    reversed: 'The last day must not be before the first day.',
+    noBookings: 'No bookings in this period.',
+    empty: 'The account had no balance and no bookings in this period.',
+    running: 'The period is not over, so more bookings may follow.',
+    reserved: 'Balances include reserved funds.',
+    shortened: (shown: string, all: string) => `Showing ${shown} of ${all} bookings.`,
+    showAll: 'Show all',
   },
   {
-    title: '账户对账单', first: '开始日期', last: '结束日期', show: '查询', csv: '下载 CSV',
-    period: '账单周期', zone: '时区', created: '生成时间', network: '网络',
-    opening: '期初余额', credits: '收入合计', debits: '支出合计', closing: '期末余额',
-    noDay: '请选择日期。', reversed: '结束日期不能早于开始日期。',
-    noBookings: '本期无交易。', empty: '该账户本期无余额，也无交易。',
-    running: '本期尚未结束，之后可能还有新的交易。', reserved: '余额含预留金额。',
-    shortened: (shown, all) => `共 ${all} 笔，当前显示前 ${shown} 笔。`, showAll: '显示全部',
+    title: '账户对账单',
+    first: '开始日期',
+    last: '结束日期',
+    show: '查询',
+    csv: '下载 CSV',
+    period: '账单周期',
+    zone: '时区',
+    created: '生成时间',
+    network: '网络',
+    opening: '期初余额',
+    credits: '收入合计',
+    debits: '支出合计',
+    closing: '期末余额',
+    noDay: '请选择日期。',
+    reversed: '结束日期不能早于开始日期。',
+    noBookings: '本期无交易。',
+    empty: '该账户本期无余额，也无交易。',
+    running: '本期尚未结束，之后可能还有新的交易。',
+    reserved: '余额含预留金额。',
+    shortened: (shown, all) => `共 ${all} 笔，当前显示前 ${shown} 笔。`,
+    showAll: '显示全部',
   },
 );
 
@@ -71,11 +105,23 @@ function PeriodForm({ account, period }: { account: string; period: Period }): V
   return (
     <div class="panel period no-print">
       <Form onSubmit={show}>
-        <Field label={t.first} type="date" value={draft.first} error={faults.first}
-          onValue={(first) => setDraft((old) => ({ ...old, first }))} />
-        <Field label={t.last} type="date" value={draft.last} error={faults.last}
-          onValue={(last) => setDraft((old) => ({ ...old, last }))} />
-        <Button type="submit" kind="primary">{t.show}</Button>
+        <Field
+          label={t.first}
+          type="date"
+          value={draft.first}
+          error={faults.first}
+          onValue={(first) => setDraft((old) => ({ ...old, first }))}
+        />
+        <Field
+          label={t.last}
+          type="date"
+          value={draft.last}
+          error={faults.last}
+          onValue={(last) => setDraft((old) => ({ ...old, last }))}
+        />
+        <Button type="submit" kind="primary">
+          {t.show}
+        </Button>
       </Form>
     </div>
   );
@@ -91,33 +137,65 @@ function Section({ section, isComplete, onComplete }: SectionProps): VNode {
   const { unit, bookings } = section;
   const shown = isComplete ? bookings : bookings.slice(0, PREVIEW);
   return (
-    <Panel title={<>{unit.asset} <span class="muted"><Text>{unit.name}</Text></span></>}>
+    <Panel
+      title={
+        <>
+          {unit.asset}{' '}
+          <span class="muted">
+            <Text>{unit.name}</Text>
+          </span>
+        </>
+      }
+    >
       <div class="figures">
         {(['opening', 'credits', 'debits', 'closing'] as const).map((figure) => (
           <Stat key={figure} label={t[figure]} value={money(section[figure], unit)} />
         ))}
       </div>
-      <Table label={unit.asset} items={shown} empty={t.noBookings} columns={[
-        {
-          head: w.time,
-          cell: ({ time, payment }) => (
-            <><div class="unbroken">{dateTime(time)}</div><span class="small"><TransactionLink id={payment} /></span></>
-          ),
-        },
-        { head: w.kind, cell: ({ kind }) => kindName(kind) },
-        { head: w.counterparty, cell: ({ counterparty: other }) => other !== undefined && <AccountLink account={other} /> },
-        { head: w.reference, cell: referencesOf },
-        {
-          head: w.amount,
-          isNumber: true,
-          cell: ({ amount, direction }) => <Money units={amount} direction={direction} asset={unit.asset} unit={unit} />,
-        },
-        { head: w.balance, isNumber: true, cell: ({ balance }) => <span class="unbroken">{money(balance, unit)}</span> },
-      ]} />
+      <Table
+        label={unit.asset}
+        items={shown}
+        empty={t.noBookings}
+        columns={[
+          {
+            head: w.time,
+            cell: ({ time, payment }) => (
+              <>
+                <div class="unbroken">{dateTime(time)}</div>
+                <span class="small">
+                  <TransactionLink id={payment} />
+                </span>
+              </>
+            ),
+          },
+          { head: w.kind, cell: ({ kind }) => kindName(kind) },
+          {
+            head: w.counterparty,
+            cell: ({ counterparty: other }) => other !== undefined && <AccountLink account={other} />,
+          },
+          { head: w.reference, cell: referencesOf },
+          {
+            head: w.amount,
+            isNumber: true,
+            cell: ({ amount, direction }) => (
+              <Money units={amount} direction={direction} asset={unit.asset} unit={unit} />
+            ),
+          },
+          {
+            head: w.balance,
+            isNumber: true,
+            cell: ({ balance }) => <span class="unbroken">{money(balance, unit)}</span>,
+          },
+        ]}
+      />
       {shown.length < bookings.length && (
         <div class="spread">
           <span>{t.shortened(count(shown.length), count(bookings.length))}</span>
-          <span class="no-print"><Button kind="secondary" small onClick={onComplete}>{t.showAll}</Button></span>
+          <span class="no-print">
+            <Button kind="secondary" small onClick={onComplete}>
+              {t.showAll}
+            </Button>
+          </span>
         </div>
       )}
     </Panel>
@@ -137,27 +215,41 @@ function Sheets({ statement, label, created }: { statement: Statement; label?: s
     setIsComplete(true);
     setPrints(prints + 1);
   };
-  const save = (): void => download(`${account}-${period.first}-${period.last}.csv`, statementCsv(statement), 'text/csv');
+  const save = (): void =>
+    download(`${account}-${period.first}-${period.last}.csv`, statementCsv(statement), 'text/csv');
   return (
     <>
       <Panel>
-        <Details items={[
-          [w.account, <AccountLink account={account} isBare />],
-          [w.name, label !== undefined && label !== '' && <Text>{label}</Text>],
-          [t.period, `${date(startOfDay(period.first))} – ${date(startOfDay(period.last))}`],
-          [t.zone, Intl.DateTimeFormat().resolvedOptions().timeZone],
-          [t.network, <Text>{status.name}</Text>],
-          [t.created, dateTime(created)],
-        ]} />
-        <p class="muted small">{t.reserved} {created < startOfDay(period.last, 1) && t.running}</p>
+        <Details
+          items={[
+            [w.account, <AccountLink account={account} isBare />],
+            [w.name, label !== undefined && label !== '' && <Text>{label}</Text>],
+            [t.period, `${date(startOfDay(period.first))} – ${date(startOfDay(period.last))}`],
+            [t.zone, Intl.DateTimeFormat().resolvedOptions().timeZone],
+            [t.network, <Text>{status.name}</Text>],
+            [t.created, dateTime(created)],
+          ]}
+        />
+        <p class="muted small">
+          {t.reserved} {created < startOfDay(period.last, 1) && t.running}
+        </p>
         <div class="row no-print">
-          <Button kind="secondary" icon="download" onClick={save}>{t.csv}</Button>
-          <Button kind="secondary" icon="print" onClick={print}>{common.print}</Button>
+          <Button kind="secondary" icon="download" onClick={save}>
+            {t.csv}
+          </Button>
+          <Button kind="secondary" icon="print" onClick={print}>
+            {common.print}
+          </Button>
         </div>
       </Panel>
       {sections.length === 0 && <Notice>{t.empty}</Notice>}
       {sections.map((section) => (
-        <Section key={section.unit.asset} section={section} isComplete={isComplete} onComplete={() => setIsComplete(true)} />
+        <Section
+          key={section.unit.asset}
+          section={section}
+          isComplete={isComplete}
+          onComplete={() => setIsComplete(true)}
+        />
       ))}
     </>
   );

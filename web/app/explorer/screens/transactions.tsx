@@ -11,7 +11,8 @@ import { w } from '../words.ts';
 
 const t = defineMessages(
   {
-    refresh: 'Refresh', scoped: 'Only those that concern the accounts in your scope.',
+    refresh: 'Refresh',
+    scoped: 'Only those that concern the accounts in your scope.',
     none: 'No transactions to show in these blocks.',
   },
   { refresh: '刷新', scoped: '仅显示与授权范围内账户相关的记录。', none: '这些区块中没有可显示的交易。' },
@@ -20,7 +21,11 @@ const t = defineMessages(
 const PAGE = 25;
 
 function Refresh({ onClick }: { onClick: () => void }): VNode {
-  return <Button kind="secondary" icon="refresh" small onClick={onClick}>{t.refresh}</Button>;
+  return (
+    <Button kind="secondary" icon="refresh" small onClick={onClick}>
+      {t.refresh}
+    </Button>
+  );
 }
 
 export function Transactions({ argument }: { argument: string }): VNode {
@@ -28,8 +33,11 @@ export function Transactions({ argument }: { argument: string }): VNode {
   const cursor = argument === '' ? undefined : argument;
   const page = useLoad(() => transactionPage(session.client, PAGE, cursor), [session.client, cursor]);
   return (
-    <Screen title={w.transactions} subtitle={seesEverything(session) ? undefined : t.scoped}
-      actions={cursor === undefined && <Refresh onClick={page.reload} />}>
+    <Screen
+      title={w.transactions}
+      subtitle={seesEverything(session) ? undefined : t.scoped}
+      actions={cursor === undefined && <Refresh onClick={page.reload} />}
+    >
       <Answer of={page}>
         {({ transactions, next }) => (
           <Panel>
@@ -50,8 +58,11 @@ export function Payments({ argument }: { argument: string }): VNode {
     [session.client, after],
   );
   return (
-    <Screen title={w.payments} subtitle={seesEverything(session) ? undefined : t.scoped}
-      actions={after === undefined && <Refresh onClick={page.reload} />}>
+    <Screen
+      title={w.payments}
+      subtitle={seesEverything(session) ? undefined : t.scoped}
+      actions={after === undefined && <Refresh onClick={page.reload} />}
+    >
       <Answer of={page}>
         {({ bookings, next, missing_through: pruned }) => (
           <Panel>

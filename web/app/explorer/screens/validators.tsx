@@ -16,29 +16,71 @@ import { AccountList } from './accounts.tsx';
 const t = defineMessages(
   {
     seenFrom: (code: string) => `Health as seen from the node of ${code}.`,
-    heard: 'Voting weight online', quorum: (weight: string) => `a quorum needs ${weight}`, nextLeaders: 'Next proposers',
+    heard: 'Voting weight online',
+    quorum: (weight: string) => `a quorum needs ${weight}`,
+    nextLeaders: 'Next proposers',
     noQuorum: 'Too few validators are online for a quorum. No block can be finalized until more return.',
-    health: 'Health', weight: 'Weight', share: 'Share', led: 'Turns this epoch', missed: 'Missed',
-    voting: 'Voting', notVoting: 'Not voting', connected: 'Connected', unreachable: 'Unreachable',
+    health: 'Health',
+    weight: 'Weight',
+    share: 'Share',
+    led: 'Turns this epoch',
+    missed: 'Missed',
+    voting: 'Voting',
+    notVoting: 'Not voting',
+    connected: 'Connected',
+    unreachable: 'Unreachable',
     recentMissed: (number: string) => `Missed ${number} of the last 16 turns`,
-    members: 'Member institutions', part: 'Role', validator: 'Validator', candidate: 'Candidate',
-    observer: 'Runs a node', accountsOnly: 'Accounts only', jailed: 'Jailed', banned: 'Banned',
-    delegates: 'Delegates to', title: (code: string) => `Institution ${code}`, missing: 'There is no such institution.',
-    jailedSince: 'Jailed since epoch', evidence: 'Evidence for the ban', nodeKey: 'Node key', voteKey: 'Vote key',
-    operatorKeys: 'Operator keys', threshold: 'Weight needed to sign',
+    members: 'Member institutions',
+    part: 'Role',
+    validator: 'Validator',
+    candidate: 'Candidate',
+    observer: 'Runs a node',
+    accountsOnly: 'Accounts only',
+    jailed: 'Jailed',
+    banned: 'Banned',
+    delegates: 'Delegates to',
+    title: (code: string) => `Institution ${code}`,
+    missing: 'There is no such institution.',
+    jailedSince: 'Jailed since epoch',
+    evidence: 'Evidence for the ban',
+    nodeKey: 'Node key',
+    voteKey: 'Vote key',
+    operatorKeys: 'Operator keys',
+    threshold: 'Weight needed to sign',
   },
   {
     seenFrom: (code) => `运行状况以 ${code} 节点的观测为准。`,
-    heard: '在线投票权重', quorum: (weight) => `达成共识至少需要 ${weight}`, nextLeaders: '后续出块顺序',
+    heard: '在线投票权重',
+    quorum: (weight) => `达成共识至少需要 ${weight}`,
+    nextLeaders: '后续出块顺序',
     noQuorum: '在线的验证节点不足，无法达成共识。在更多节点恢复之前，不会产生新区块。',
-    health: '运行状况', weight: '权重', share: '占比', led: '本纪元应出块', missed: '漏块',
-    voting: '投票中', notVoting: '未投票', connected: '已连接', unreachable: '失联',
+    health: '运行状况',
+    weight: '权重',
+    share: '占比',
+    led: '本纪元应出块',
+    missed: '漏块',
+    voting: '投票中',
+    notVoting: '未投票',
+    connected: '已连接',
+    unreachable: '失联',
     recentMissed: (number) => `最近 16 次漏块 ${number} 次`,
-    members: '成员机构', part: '角色', validator: '验证节点', candidate: '候选节点',
-    observer: '观察节点', accountsOnly: '仅开立账户', jailed: '暂停参选', banned: '已封禁',
-    delegates: '权益委托给', title: (code) => `机构 ${code}`, missing: '该机构不存在。',
-    jailedSince: '暂停参选起始纪元', evidence: '封禁依据', nodeKey: '节点公钥', voteKey: '投票公钥',
-    operatorKeys: '管理公钥', threshold: '签名门限',
+    members: '成员机构',
+    part: '角色',
+    validator: '验证节点',
+    candidate: '候选节点',
+    observer: '观察节点',
+    accountsOnly: '仅开立账户',
+    jailed: '暂停参选',
+    banned: '已封禁',
+    delegates: '权益委托给',
+    title: (code) => `机构 ${code}`,
+    missing: '该机构不存在。',
+    jailedSince: '暂停参选起始纪元',
+    evidence: '封禁依据',
+    nodeKey: '节点公钥',
+    voteKey: '投票公钥',
+    operatorKeys: '管理公钥',
+    threshold: '签名门限',
   },
 );
 
@@ -53,7 +95,12 @@ function Health({ validator }: { validator: Api['Validator'] }): VNode {
   const { institution, recent_missed: missed = '0' } = validator;
   const own = { institution, is_connected: true, is_validator: true, is_voting: status.voting.state === 'voting' };
   const peer = institution === status.institution ? own : status.peers.find((each) => each.institution === institution);
-  return <><PeerBadge peer={peer} />{missed !== '0' && <div class="small muted">{t.recentMissed(missed)}</div>}</>;
+  return (
+    <>
+      <PeerBadge peer={peer} />
+      {missed !== '0' && <div class="small muted">{t.recentMissed(missed)}</div>}
+    </>
+  );
 }
 
 function Standing({ member }: { member: Api['Institution'] }): VNode {
@@ -90,23 +137,41 @@ export function Validators(): VNode {
               <Stat label={t.nextLeaders} value={set.next_leaders.slice(0, 3).join(', ')} />
             </div>
             <Panel>
-              <Table label={w.validators} items={set.validators} keyOf={({ institution }) => institution} columns={[
-                { head: w.institution, cell: ({ institution }) => <InstitutionLink code={institution} /> },
-                { head: t.health, cell: (validator) => <Health validator={validator} /> },
-                { head: t.weight, isNumber: true, cell: ({ weight }) => count(weight) },
-                { head: t.share, isNumber: true, cell: ({ weight }) => <Share part={weight} whole={set.weight_total} /> },
-                { head: t.led, isNumber: true, cell: ({ views_led: led }) => led !== undefined && count(led) },
-                { head: t.missed, isNumber: true, cell: ({ views_missed: missed }) => missed !== undefined && count(missed) },
-              ]} />
+              <Table
+                label={w.validators}
+                items={set.validators}
+                keyOf={({ institution }) => institution}
+                columns={[
+                  { head: w.institution, cell: ({ institution }) => <InstitutionLink code={institution} /> },
+                  { head: t.health, cell: (validator) => <Health validator={validator} /> },
+                  { head: t.weight, isNumber: true, cell: ({ weight }) => count(weight) },
+                  {
+                    head: t.share,
+                    isNumber: true,
+                    cell: ({ weight }) => <Share part={weight} whole={set.weight_total} />,
+                  },
+                  { head: t.led, isNumber: true, cell: ({ views_led: led }) => led !== undefined && count(led) },
+                  {
+                    head: t.missed,
+                    isNumber: true,
+                    cell: ({ views_missed: missed }) => missed !== undefined && count(missed),
+                  },
+                ]}
+              />
             </Panel>
             <Panel title={t.members}>
-              <Table label={t.members} items={institutions} keyOf={({ code }) => code} columns={[
-                { head: w.institution, cell: ({ code }) => <InstitutionLink code={code} /> },
-                { head: w.status, cell: (member) => <Standing member={member} /> },
-                { head: t.part, cell: (member) => partOf(member, set) },
-                { head: t.delegates, cell: ({ approvals }) => approvals.join(', ') },
-                { head: w.stake, isNumber: true, cell: ({ stake }) => count(stake) },
-              ]} />
+              <Table
+                label={t.members}
+                items={institutions}
+                keyOf={({ code }) => code}
+                columns={[
+                  { head: w.institution, cell: ({ code }) => <InstitutionLink code={code} /> },
+                  { head: w.status, cell: (member) => <Standing member={member} /> },
+                  { head: t.part, cell: (member) => partOf(member, set) },
+                  { head: t.delegates, cell: ({ approvals }) => approvals.join(', ') },
+                  { head: w.stake, isNumber: true, cell: ({ stake }) => count(stake) },
+                ]}
+              />
             </Panel>
           </>
         )}
@@ -120,28 +185,41 @@ export function Institution({ argument }: { argument: string }): VNode {
   const [code, after] = subjectAndCursor(argument);
   const found = useLoad(() => client.get('/v1/institutions'), [client]);
   const member = found.data?.institutions.find((each) => each.code === code);
-  const key = (text: string | undefined): VNode | false => text !== undefined && <div key={text} class="mono">{text}</div>;
+  const key = (text: string | undefined): VNode | false =>
+    text !== undefined && (
+      <div key={text} class="mono">
+        {text}
+      </div>
+    );
   return (
     <Screen title={t.title(code)} subtitle={member && <Text>{member.name}</Text>}>
       <Answer of={found}>
-        {() => (member === undefined ? <Panel><Empty icon="search" title={t.missing} /></Panel> : (
-          <>
+        {() =>
+          member === undefined ? (
             <Panel>
-              <Details items={[
-                [w.status, <Standing member={member} />],
-                [t.jailedSince, member.jailed_since],
-                [t.evidence, member.barred_by !== undefined && <TransactionLink id={member.barred_by} />],
-                [w.stake, count(member.stake)],
-                [t.delegates, member.approvals.join(', ')],
-                [t.operatorKeys, member.operator_keys.map((each) => key(each.key))],
-                member.operator_keys.length > 1 && [t.threshold, count(member.threshold)],
-                [t.nodeKey, key(member.node_key)],
-                [t.voteKey, key(member.vote_key)],
-              ]} />
+              <Empty icon="search" title={t.missing} />
             </Panel>
-            <AccountList institution={code} after={after} route={[`institution/${code}`, '@']} />
-          </>
-        ))}
+          ) : (
+            <>
+              <Panel>
+                <Details
+                  items={[
+                    [w.status, <Standing member={member} />],
+                    [t.jailedSince, member.jailed_since],
+                    [t.evidence, member.barred_by !== undefined && <TransactionLink id={member.barred_by} />],
+                    [w.stake, count(member.stake)],
+                    [t.delegates, member.approvals.join(', ')],
+                    [t.operatorKeys, member.operator_keys.map((each) => key(each.key))],
+                    member.operator_keys.length > 1 && [t.threshold, count(member.threshold)],
+                    [t.nodeKey, key(member.node_key)],
+                    [t.voteKey, key(member.vote_key)],
+                  ]}
+                />
+              </Panel>
+              <AccountList institution={code} after={after} route={[`institution/${code}`, '@']} />
+            </>
+          )
+        }
       </Answer>
     </Screen>
   );

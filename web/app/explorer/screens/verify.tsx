@@ -14,38 +14,54 @@ import { w } from '../words.ts';
 const t = defineMessages(
   {
     intro: 'The check runs in this browser and works without a connection. The files are not uploaded.',
-    proofFile: 'Proof file', proofHint: 'The proof of a transaction or a balance, from the explorer or “syndic proof”.',
+    proofFile: 'Proof file',
+    proofHint: 'The proof of a transaction or a balance, from the explorer or “syndic proof”.',
     anchorFile: 'Genesis file or checkpoint',
     anchorHint: 'Get it from a source that you trust, not from the sender of the proof.',
     badAnchor: 'This is not a valid genesis file or checkpoint.',
-    valid: 'The proof is valid.', invalid: 'The proof is not valid.',
-    balance: 'The validators attested this balance.', applied: 'The validators attested that this transaction was applied.',
+    valid: 'The proof is valid.',
+    invalid: 'The proof is not valid.',
+    balance: 'The validators attested this balance.',
+    applied: 'The validators attested that this transaction was applied.',
     refused: 'It proves that the transaction was refused: no funds moved.',
-    format: 'The file is damaged, or is not the proof of a transaction or a balance. '
-      + 'For statements and other proofs, use “syndic verify”.',
+    format:
+      'The file is damaged, or is not the proof of a transaction or a balance. ' +
+      'For statements and other proofs, use “syndic verify”.',
     chain: 'It belongs to a different chain than the genesis file or checkpoint.',
     signatures: 'The trusted validators did not sign it, or it is older than the checkpoint.',
     path: 'Its content is not part of the block that the validators signed.',
     changed: 'The file was changed: its text differs from the signed data.',
-    facts: 'What it proves', attestedBy: 'Attested by', fingerprint: 'Trusted validator set', after: 'Balance after',
-    otherChain: 'The proof is from a different chain than this node’s. Check where the genesis file or checkpoint came from.',
-    minorUnits: 'Some amounts are in minor units, such as cents, because neither file gives the asset’s decimal places.',
+    facts: 'What it proves',
+    basis: 'Signatures',
+    attestedBy: 'Attested by',
+    fingerprint: 'Trusted validator set',
+    after: 'Balance after',
+    otherChain: 'The proof is from a different chain than this node’s. Check the source of both files.',
+    minorUnits: 'Amounts are in minor units, such as cents, if neither file gives the asset’s decimal places.',
     unchecked: 'The file’s descriptions of events and refusals are not checked here.',
   },
   {
     intro: '验证完全在本机浏览器中进行，断网也能使用，文件不会上传。',
-    proofFile: '凭证文件', proofHint: '交易或余额的凭证，可从区块浏览器下载，或用“syndic proof”生成。',
-    anchorFile: '创世文件或检查点', anchorHint: '请从可信渠道获取，不要使用凭证提供方给出的文件。',
+    proofFile: '凭证文件',
+    proofHint: '交易或余额的凭证，可从区块浏览器下载，或用“syndic proof”生成。',
+    anchorFile: '创世文件或检查点',
+    anchorHint: '请从可信渠道获取，不要使用凭证提供方给出的文件。',
     badAnchor: '这不是有效的创世文件或检查点。',
-    valid: '验证通过。', invalid: '验证未通过。',
-    balance: '该余额已经验证节点签名确认。', applied: '验证节点已签名确认该交易执行成功。',
+    valid: '验证通过。',
+    invalid: '验证未通过。',
+    balance: '验证节点已签名确认该余额。',
+    applied: '验证节点已签名确认该交易执行成功。',
     refused: '该凭证证明的是交易被拒绝，资金未发生变动。',
     format: '文件已损坏，或不是交易、余额凭证。对账单等其他凭证请用“syndic verify”验证。',
     chain: '该凭证与所选创世文件或检查点不属于同一条链。',
-    signatures: '该凭证未经可信验证节点签名，或早于所选检查点。',
+    signatures: '该凭证没有可信验证节点的签名，或早于所选检查点。',
     path: '凭证内容不在验证节点签名的区块中。',
     changed: '文件已被改动，其内容与签名数据不一致。',
-    facts: '凭证内容', attestedBy: '签名确认机构', fingerprint: '可信验证节点集指纹', after: '变动后余额',
+    facts: '凭证内容',
+    basis: '签名信息',
+    attestedBy: '签名确认机构',
+    fingerprint: '可信验证节点集指纹',
+    after: '变动后余额',
     otherChain: '该凭证不属于本节点所在的链，请核实创世文件或检查点的来源。',
     minorUnits: '所选文件未包含部分资产的小数位数，这些金额以最小单位（如“分”）显示。',
     unchecked: '文件中对事件和拒绝原因的文字描述不在本页的验证范围内。',
@@ -84,30 +100,47 @@ function Proven({ fact, trusted: { anchor, units } }: { fact: ProvenFact; truste
   const meaning = isBalance ? 'balance' : fact.state;
   return (
     <>
-      <Notice tone={meaning === 'refused' ? 'warning' : 'success'}><strong>{t.valid}</strong> {t[meaning]}</Notice>
+      <Notice tone={meaning === 'refused' ? 'warning' : 'success'}>
+        <strong>{t.valid}</strong> {t[meaning]}
+      </Notice>
       {ownChain !== undefined && ownChain !== fact.chain && <Notice tone="warning">{t.otherChain}</Notice>}
       <Panel title={t.facts}>
-        <Details items={[
-          isBalance && [w.account, <span class="mono">{fact.account}</span>],
-          isBalance && [w.available, amount(fact.available, fact.asset)],
-          isBalance && [w.reserved, amount(fact.held, fact.asset)],
-          isBalance && fact.frozen !== undefined && [w.status, <StateBadge state="frozen" />],
-          !isBalance && [w.transaction, <span class="mono">{fact.transaction}</span>],
-          !isBalance && [w.status, <StateBadge state={fact.state} />],
-          [w.block, count(fact.height)],
-          [t.attestedBy, fact.attestedBy.join(', ')],
-          [w.chain, <span class="mono">{fact.chain}</span>],
-          [t.fingerprint, <span class="mono">{anchor.fingerprint}</span>],
-        ]} />
+        <Details
+          items={[
+            isBalance && [w.account, <span class="mono">{fact.account}</span>],
+            isBalance && [w.available, amount(fact.available, fact.asset)],
+            isBalance && [w.reserved, amount(fact.held, fact.asset)],
+            isBalance && fact.frozen !== undefined && [w.status, <StateBadge state="frozen" />],
+            !isBalance && [w.transaction, <span class="mono">{fact.transaction}</span>],
+            !isBalance && [w.status, <StateBadge state={fact.state} />],
+            [w.block, count(fact.height)],
+          ]}
+        />
         {!isBalance && fact.postings.length > 0 && (
-          <Table label={w.postings} items={fact.postings} columns={[
-            { head: w.account, cell: ({ account }) => (account === undefined ? w.issuance : <span class="mono">{account}</span>) },
-            { head: w.amount, isNumber: true, cell: (each) => amount(each.amount, each.asset, each.direction) },
-            { head: t.after, isNumber: true, cell: ({ after, asset }) => amount(after, asset) },
-          ]} />
+          <Table
+            label={w.postings}
+            items={fact.postings}
+            columns={[
+              {
+                head: w.account,
+                cell: ({ account }) => (account === undefined ? w.issuance : <span class="mono">{account}</span>),
+              },
+              { head: w.amount, isNumber: true, cell: (each) => amount(each.amount, each.asset, each.direction) },
+              { head: t.after, isNumber: true, cell: ({ after, asset }) => amount(after, asset) },
+            ]}
+          />
         )}
         {assets.some((asset) => unitOf(asset) === undefined) && <p class="muted small">{t.minorUnits}</p>}
         {fact.uncheckedFields.length > 0 && <p class="muted small">{t.unchecked}</p>}
+      </Panel>
+      <Panel title={t.basis}>
+        <Details
+          items={[
+            [t.attestedBy, fact.attestedBy.join(', ')],
+            [w.chain, <span class="mono">{fact.chain}</span>],
+            [t.fingerprint, <span class="mono">{anchor.fingerprint}</span>],
+          ]}
+        />
       </Panel>
     </>
   );
@@ -119,7 +152,9 @@ function Verdict({ proof, trusted }: { proof: string; trusted: Trusted }): VNode
   return (
     <Notice tone="danger">
       <strong>{t.invalid}</strong> {t[result.code]}
-      <div class="small"><NodeText>{result.message}</NodeText></div>
+      <div class="small">
+        <NodeText>{result.message}</NodeText>
+      </div>
     </Notice>
   );
 }
@@ -136,14 +171,19 @@ export function Verify(): VNode {
             <FileField label={t.proofFile} hint={t.proofHint} onText={(text) => setProof(text)} />
           </div>
           <div onChangeCapture={() => setTrusted(undefined)}>
-            <FileField label={t.anchorFile} hint={t.anchorHint}
-              onText={(text) => setTrusted(attempt(() => readTrusted(text)))} />
+            <FileField
+              label={t.anchorFile}
+              hint={t.anchorHint}
+              onText={(text) => setTrusted(attempt(() => readTrusted(text)))}
+            />
           </div>
         </div>
       </Panel>
-      {trusted instanceof ProofError
-        ? <Notice tone="danger">{t.badAnchor}</Notice>
-        : proof !== undefined && trusted !== undefined && <Verdict proof={proof} trusted={trusted} />}
+      {trusted instanceof ProofError ? (
+        <Notice tone="danger">{t.badAnchor}</Notice>
+      ) : (
+        proof !== undefined && trusted !== undefined && <Verdict proof={proof} trusted={trusted} />
+      )}
     </Screen>
   );
 }
