@@ -4,10 +4,24 @@ import * as sdk from '@syndic/sdk';
 import { Encrypter } from 'age-encryption';
 import type { Page } from 'playwright-core';
 import {
-  api, balanceOf, browserTest, cli, eventually, type Holder, network, newAccount, newGift, newMerchant, newVoucher,
-  operatorKeyFile, present, readQr, send, transfer,
+  api,
+  balanceOf,
+  browserTest,
+  cli,
+  eventually,
+  type Holder,
+  network,
+  newAccount,
+  newGift,
+  newMerchant,
+  newVoucher,
+  operatorKeyFile,
+  present,
+  readQr,
+  send,
+  transfer,
 } from './harness/index.ts';
-import { button, enterCode, fill, press, review, shows, SUBMISSIONS } from './shop-steps.ts';
+import { button, enterCode, fill, press, review, shows, storedKeys, SUBMISSIONS } from './shop-steps.ts';
 
 const template = (page: Page, name: string): Promise<void> => page.getByRole('link', { name }).click();
 const linkOf = (page: Page): Promise<string> => page.getByRole('textbox', { name: /^(Link|链接)$/ }).inputValue();
@@ -16,7 +30,10 @@ const voucherOf = (asset: string) => api.get('/v1/vouchers/{asset}', { path: { a
 /** Claims a gift link, and returns `applied` or the code of the refusal. */
 async function claim(link: string, { account }: Holder): Promise<string> {
   const gift = await sdk.signerFromSeed(sdk.parseGiftLink(link));
-  const outcome = await api.send([{ type: 'GiftClaim', gift: gift.publicKey, to: { type: 'Account', value: account } }], [gift]);
+  const outcome = await api.send(
+    [{ type: 'GiftClaim', gift: gift.publicKey, to: { type: 'Account', value: account } }],
+    [gift],
+  );
   return outcome.state === 'refused' ? outcome.refusal.code : outcome.state;
 }
 
@@ -36,62 +53,69 @@ async function downloaded(page: Page, name: string): Promise<string> {
   return readFile(await download.path(), 'utf8');
 }
 
-browserTest('goes from sign-in to a shareable voucher in six steps, and pairs a till that cannot spend', async ({ open }) => {
-  const [shop, customer, { page }] = await Promise.all([newMerchant({ funds: 5000n }), newAccount(), open('merchant')]);
-  await shows(page, 'Sign in to your shop');
-  await review(page, 'desk-sign-in');
-  const steps = [
-    () => page.getByLabel('The shop’s key file').setInputFiles(shop.keyFile),
-    () => fill(page, 'The shop’s account number', shop.account.toLowerCase()),
-    () => press(page, 'Sign in'),
-    () => template(page, 'Amount off'),
-    () => fill(page, 'Amount off', '3.50'),
-    () => button(page, 'Create campaign').dblclick(),
-  ];
-  assert.ok(steps.length <= 6);
-  for (const step of steps) await step();
-  await shows(page, 'ready to share', '€3.50 off', 'Corner Café', '0 of 20 claimed');
-  await review(page, 'desk-share');
-  const link = await readQr(page.getByRole('img', { name: 'QR code of the link' }));
-  assert.equal(await claim(link, customer), 'applied');
-  await page.reload();
-  assert.equal(await linkOf(page), link);
-  const asset = `${shop.prefix}1`;
-  assert.equal(await api.find('/v1/assets/{asset}', { path: { asset: `${shop.prefix}2` } }), undefined);
+browserTest(
+  'goes from sign-in to a shareable voucher in six steps, and pairs a till that cannot spend',
+  async ({ open }) => {
+    const [shop, customer, { page }] = await Promise.all([
+      newMerchant({ funds: 5000n }),
+      newAccount(),
+      open('merchant'),
+    ]);
+    await shows(page, 'Sign in to your shop');
+    await review(page, 'desk-sign-in');
+    const steps = [
+      () => page.getByLabel('The shop’s key file').setInputFiles(shop.keyFile),
+      () => fill(page, 'The shop’s account number', shop.account.toLowerCase()),
+      () => press(page, 'Sign in'),
+      () => template(page, 'Amount off'),
+      () => fill(page, 'Amount off', '3.50'),
+      () => button(page, 'Create campaign').dblclick(),
+    ];
+    assert.ok(steps.length <= 6);
+    for (const step of steps) await step();
+    await shows(page, 'ready to share', '€3.50 off', 'Corner Café', '0 of 20 claimed');
+    await review(page, 'desk-share');
+    const link = await readQr(page.getByRole('img', { name: 'QR code of the link' }));
+    assert.equal(await claim(link, customer), 'applied');
+    await page.reload();
+    assert.equal(await linkOf(page), link);
+    const asset = `${shop.prefix}1`;
+    assert.equal(await api.find('/v1/assets/{asset}', { path: { asset: `${shop.prefix}2` } }), undefined);
 
-  await press(page, 'Tills and staff');
-  await press(page, 'Add a till or staff');
-  await review(page, 'desk-add-till');
-  await press(page, 'Add and show the pairing code');
-  const pairing = await linkOf(page);
-  await review(page, 'desk-pairing-code');
-  const seed = pairing.slice(-64);
-  const payment = sdk.transfer({ from: shop.account, to: customer.account, asset: network.currency, amount: 1n });
-  const spent = await api.send([payment], [await sdk.signerFromSeed(sdk.fromHex(seed))]);
-  assert.equal(spent.state === 'refused' && spent.refusal.code, 'key_not_permitted');
+    await press(page, 'Tills and staff');
+    await press(page, 'Add a till or staff');
+    await review(page, 'desk-add-till');
+    await press(page, 'Add and show the pairing code');
+    const pairing = await linkOf(page);
+    await review(page, 'desk-pairing-code');
+    const seed = pairing.slice(-64);
+    const payment = sdk.transfer({ from: shop.account, to: customer.account, asset: network.currency, amount: 1n });
+    const spent = await api.send([payment], [await sdk.signerFromSeed(sdk.fromHex(seed))]);
+    assert.equal(spent.state === 'refused' && spent.refusal.code, 'key_not_permitted');
 
-  const [till, code] = await Promise.all([open(pairing), present(customer, asset)]);
-  await enterCode(till.page, code.shortCode, '10');
-  await shows(till.page, 'Accepted', 'Still due €6.50');
-  assert.equal(await balanceOf(shop.account), 5000n);
-  assert.ok(!JSON.stringify(await till.context.storageState({ indexedDB: true })).includes(seed));
+    const [till, code] = await Promise.all([open(pairing), present(customer, asset)]);
+    await enterCode(till.page, code.shortCode, '10');
+    await shows(till.page, 'Accepted', 'Still due €6.50');
+    assert.equal(await balanceOf(shop.account), 5000n);
+    assert.ok(!(await storedKeys(till.page)).includes(seed));
 
-  await page.reload();
-  await press(page, 'Pairing code');
-  assert.equal(await linkOf(page), pairing);
-  await press(page, 'Close');
-  await review(page, 'desk-staff');
-  await press(page, 'Revoke');
-  await review(page, 'desk-revoke');
-  await press(page, 'Revoke');
-  await shows(page, 'No tills yet');
-  await till.page.reload();
-  await shows(till.page, 'This till was revoked');
+    await page.reload();
+    await press(page, 'Pairing code');
+    assert.equal(await linkOf(page), pairing);
+    await press(page, 'Close');
+    await review(page, 'desk-staff');
+    await press(page, 'Revoke');
+    await review(page, 'desk-revoke');
+    await press(page, 'Revoke');
+    await shows(page, 'No tills yet');
+    await till.page.reload();
+    await shows(till.page, 'This till was revoked');
 
-  await press(page, 'Campaigns');
-  await shows(page, 'Issued 100 Claimed 1 Redeemed 1');
-  await review(page, 'desk-dashboard');
-});
+    await press(page, 'Campaigns');
+    await shows(page, 'Issued 100 Claimed 1 Redeemed 1');
+    await review(page, 'desk-dashboard');
+  },
+);
 
 browserTest('reads a Chinese discount as 折, previews it, and checks the funding', async ({ open }) => {
   const [shop, partner] = await Promise.all([
@@ -177,7 +201,7 @@ browserTest('prints codes again on another device, and pauses, tops up and takes
   await fill(page, 'How many more to issue', '50');
   await review(page, 'desk-top-up');
   await button(page, 'Add to the stock').dblclick();
-  await eventually(async () => assert.equal((await voucherOf(asset)).supply, '150'));
+  await eventually(async () => assert.equal((await voucherOf(asset)).supply, '150'), 8000);
   await page.reload();
   await restore();
   await shows(page, 'Issued 150 Claimed 2', 'Printed batch 1 1 unclaimed', 'The last 14 days');
@@ -191,47 +215,54 @@ browserTest('prints codes again on another device, and pauses, tops up and takes
   assert.equal((await voucherOf(asset)).supply, '150');
 });
 
-browserTest("refuses the operator's key, and gives a shop without a grant the command for its bank", async ({ open }) => {
-  const [shop, customer, { page }] = await Promise.all([newAccount({ label: 'Bakery' }), newAccount(), open('merchant')]);
-  await page.getByLabel('The shop’s key file').setInputFiles(operatorKeyFile());
-  await fill(page, 'The shop’s account number', shop.account);
-  await press(page, 'Sign in');
-  await shows(page, 'not the bank’s operator key');
+browserTest(
+  "refuses the operator's key, and gives a shop without a grant the command for its bank",
+  async ({ open }) => {
+    const [shop, customer, { page }] = await Promise.all([
+      newAccount({ label: 'Bakery' }),
+      newAccount(),
+      open('merchant'),
+    ]);
+    await page.getByLabel('The shop’s key file').setInputFiles(operatorKeyFile());
+    await fill(page, 'The shop’s account number', shop.account);
+    await press(page, 'Sign in');
+    await shows(page, 'not the bank’s operator key');
 
-  const buffer = Buffer.from(await protectedKeyFile(shop));
-  await page.getByLabel('The shop’s key file').setInputFiles({ name: 'shop.key', mimeType: 'text/plain', buffer });
-  await fill(page, 'Passphrase', PASSPHRASE);
-  await press(page, 'Unlock');
-  await button(page, 'Unlock').waitFor({ state: 'detached' });
-  await press(page, 'Sign in');
-  await shows(page, 'has not enabled campaigns');
-  await review(page, 'desk-no-grant');
-  const [program, ...parameters] = (await page.locator('code').innerText()).split(' ');
-  assert.equal(program, 'syndic');
-  await cli(...parameters.slice(0, -1), operatorKeyFile());
-  await page.reload();
+    const buffer = Buffer.from(await protectedKeyFile(shop));
+    await page.getByLabel('The shop’s key file').setInputFiles({ name: 'shop.key', mimeType: 'text/plain', buffer });
+    await fill(page, 'Passphrase', PASSPHRASE);
+    await press(page, 'Unlock');
+    await button(page, 'Unlock').waitFor({ state: 'detached' });
+    await press(page, 'Sign in');
+    await shows(page, 'has not enabled campaigns');
+    await review(page, 'desk-no-grant');
+    const [program, ...parameters] = (await page.locator('code').innerText()).split(' ');
+    assert.equal(program, 'syndic');
+    await cli(...parameters.slice(0, -1), operatorKeyFile());
+    await page.reload();
 
-  const made: [string, string, bigint][] = [
-    ['Minimum spend', 'Spend €100 or more', 1n],
-    ['Gift card', '€50', 5000n],
-    ['Points', '100 points', 100n],
-  ];
-  for (const [index, [name, value, units]] of made.entries()) {
-    await template(page, name);
-    await press(page, 'Create campaign');
-    await shows(page, 'ready to share', value);
-    assert.equal(await claim(await linkOf(page), customer), 'applied');
-    assert.equal(await balanceOf(customer.account, `BAKERY${index + 1}`), units);
-    await press(page, 'Campaigns');
-  }
-  await page.reload();
-  await shows(page, 'Issued €5,000.00 Claimed €50.00', 'Issued 10,000 Claimed 100 Redeemed 0');
-  await review(page, 'desk-dashboard-full');
-  await press(page, 'Sign out');
-  await press(page, 'Sign out');
-  await shows(page, 'Sign in to your shop');
-  assert.ok(!JSON.stringify(await page.context().storageState({ indexedDB: true })).includes(shop.signer.publicKey));
-});
+    const made: [string, string, bigint][] = [
+      ['Minimum spend', 'Spend €100 or more', 1n],
+      ['Gift card', '€50', 5000n],
+      ['Points', '100 points', 100n],
+    ];
+    for (const [index, [name, value, units]] of made.entries()) {
+      await template(page, name);
+      await press(page, 'Create campaign');
+      await shows(page, 'ready to share', value);
+      assert.equal(await claim(await linkOf(page), customer), 'applied');
+      assert.equal(await balanceOf(customer.account, `BAKERY${index + 1}`), units);
+      await press(page, 'Campaigns');
+    }
+    await page.reload();
+    await shows(page, 'Issued €5,000.00 Claimed €50.00', 'Issued 10,000 Claimed 100 Redeemed 0');
+    await review(page, 'desk-dashboard-full');
+    await press(page, 'Sign out');
+    await press(page, 'Sign out');
+    await shows(page, 'Sign in to your shop');
+    assert.ok(!(await storedKeys(page)).includes(shop.signer.publicKey));
+  },
+);
 
 browserTest('refunds a payment, and lets a bookkeeper export CSV without formulas', async ({ open }) => {
   const [shop, customer] = await Promise.all([newMerchant(), newAccount({ funds: 1000n })]);
@@ -242,12 +273,18 @@ browserTest('refunds a payment, and lets a bookkeeper export CSV without formula
   await send(
     [
       { type: 'VoucherAccept', code: code.publicKey, by: shop.account, spend: 1200n, sale },
-      sdk.transfer({ from: customer.account, to: shop.account, asset: network.currency, amount: 700n, endToEndId: sale }),
+      sdk.transfer({
+        from: customer.account,
+        to: shop.account,
+        asset: network.currency,
+        amount: 700n,
+        endToEndId: sale,
+      }),
     ],
     [shop.signer, code, customer.signer],
   );
   const { page } = await open('merchant#/sales', { identity: shop });
-  await shows(page, 'redeemed here €5.00', 'Paid by QR code €7.00', '=1+1,"咖啡券"<i>');
+  await shows(page, 'Own vouchers €5.00', 'Paid by QR code €7.00', '=1+1,"咖啡券"<i>');
   await review(page, 'desk-sales');
   await press(page, 'Refund');
   await fill(page, 'Amount to refund', '7.01');

@@ -2,7 +2,15 @@
 import assert from 'node:assert/strict';
 import { generateSigner, grantRestrictedKey, type LocalSigner, type Permission, toHex } from '@syndic/sdk';
 import type { Page } from 'playwright-core';
-import { checkScreen, type Device, eventually, type Holder, type Open, type OpenOptions, send } from './harness/index.ts';
+import {
+  checkScreen,
+  type Device,
+  eventually,
+  type Holder,
+  type Open,
+  type OpenOptions,
+  send,
+} from './harness/index.ts';
 
 export const SUBMISSIONS = /\/v1\/transactions(\?|$)/;
 
@@ -13,14 +21,20 @@ export const fill = (page: Page, label: string, text: string): Promise<void> =>
 
 /** Waits until the open dialog, or else the page, shows all the texts. White space does not count. */
 export async function shows(page: Page, ...texts: (string | RegExp)[]): Promise<void> {
-  await eventually(async () => {
-    const shown = await page.evaluate(() =>
-      (document.querySelector<HTMLElement>('dialog[open]') ?? document.body).innerText.replace(/\s+/g, ' '),
-    );
-    for (const text of texts) {
-      assert.ok(typeof text === 'string' ? shown.includes(text) : text.test(shown), `no ${String(text)} in: ${shown}`);
-    }
-  }, Number(process.env.SYNDIC_TIMEOUT ?? 60_000));
+  await eventually(
+    async () => {
+      const shown = await page.evaluate(() =>
+        (document.querySelector<HTMLElement>('dialog[open]') ?? document.body).innerText.replace(/\s+/g, ' '),
+      );
+      for (const text of texts) {
+        assert.ok(
+          typeof text === 'string' ? shown.includes(text) : text.test(shown),
+          `no ${String(text)} in: ${shown}`,
+        );
+      }
+    },
+    Number(process.env.SYNDIC_TIMEOUT ?? 60_000),
+  );
 }
 
 /** Checks a screen. When screenshots are taken, also checks it in the other language, and in the dark on a desktop. */
@@ -39,6 +53,20 @@ export async function review(page: Page, name: string): Promise<void> {
   await page.setViewportSize(size);
 }
 
+/** The page's key store as it lies in IndexedDB, followed by everything in localStorage. */
+export async function storedKeys(page: Page): Promise<string> {
+  const { origins } = await page.context().storageState({ indexedDB: true });
+  const databases = origins.flatMap((origin) => (origin as { indexedDB?: Database[] }).indexedDB ?? []);
+  const records = databases.flatMap(({ stores }) => stores.flatMap(({ records }) => records));
+  const keyStores = records.filter(({ key }) => String(key).startsWith('keys.'));
+  assert.equal(keyStores.length, 1);
+  return JSON.stringify([keyStores, origins.map(({ localStorage }) => localStorage)]);
+}
+
+interface Database {
+  stores: { records: { key?: string }[] }[];
+}
+
 interface TillKeyOptions {
   permissions?: Permission[];
   until?: number;
@@ -47,7 +75,10 @@ interface TillKeyOptions {
 }
 
 /** Grants a till key as the desk would, and returns it with the path of its pairing link. */
-export async function newTillKey(shop: Holder, options: TillKeyOptions = {}): Promise<{ key: LocalSigner; link: string }> {
+export async function newTillKey(
+  shop: Holder,
+  options: TillKeyOptions = {},
+): Promise<{ key: LocalSigner; link: string }> {
   const { permissions = ['Read', 'Request', 'Redeem', 'Reverse'], until = Date.now() + 30 * 86_400_000 } = options;
   const key = options.key ?? (await generateSigner());
   const terms = { owner: shop.account, key: key.publicKey, permissions, until: BigInt(until), label: 'Front counter' };

@@ -5,9 +5,30 @@ import type { Page } from 'playwright-core';
 import { readPaymentCode } from '../app/shared/emv.ts';
 import { newShortCode } from '../app/shared/redemption-code.ts';
 import {
-  api, balanceOf, browserTest, eventually, newAccount, newMerchant, newVoucher, present, readQr, send, transfer,
+  api,
+  balanceOf,
+  browserTest,
+  eventually,
+  newAccount,
+  newMerchant,
+  newVoucher,
+  present,
+  readQr,
+  send,
+  transfer,
 } from './harness/index.ts';
-import { button, enterCode, fill, newTillKey, openTill, press, review, shows, SUBMISSIONS } from './shop-steps.ts';
+import {
+  button,
+  enterCode,
+  fill,
+  newTillKey,
+  openTill,
+  press,
+  review,
+  shows,
+  storedKeys,
+  SUBMISSIONS,
+} from './shop-steps.ts';
 
 /** A shop with one campaign, and a customer who holds some of its vouchers. */
 async function shopWithCustomer(voucher: Parameters<typeof newVoucher>[1] = {}, label?: string) {
@@ -27,77 +48,88 @@ async function dialogColour(page: Page): Promise<'red' | 'green'> {
   return red > green ? 'red' : 'green';
 }
 
-browserTest("redeems the shop's own vouchers, takes the rest by QR code, and returns at another till", async ({ open }) => {
-  const { shop, customer, asset } = await shopWithCustomer({ spendMin: 1000n });
-  const card = await newVoucher(shop, { name: 'Birthday card', storedBalance: true });
-  await transfer(shop, customer.account, card, 300n);
-  const [coffee, balance, till, other] = await Promise.all([
-    present(customer, asset),
-    present(customer, card, 300n),
-    openTill(open, shop, { legacyBrowser: true }),
-    openTill(open, shop),
-  ]);
-  const { page } = till;
-  assert.ok(!page.url().includes('pair='));
-  await review(page, 'till-bill');
+browserTest(
+  "redeems the shop's own vouchers, takes the rest by QR code, and returns at another till",
+  async ({ open }) => {
+    const { shop, customer, asset } = await shopWithCustomer({ spendMin: 1000n });
+    const card = await newVoucher(shop, { name: 'Birthday card', storedBalance: true });
+    await transfer(shop, customer.account, card, 300n);
+    const [coffee, balance, till, other] = await Promise.all([
+      present(customer, asset),
+      present(customer, card, 300n),
+      openTill(open, shop, { legacyBrowser: true }),
+      openTill(open, shop),
+    ]);
+    const { page } = till;
+    assert.ok(!page.url().includes('pair='));
+    await review(page, 'till-bill');
 
-  // The camera works without BarcodeDetector.
-  await fill(page, 'Bill total', '20');
-  await till.showToCamera(coffee.hex);
-  await press(page, 'Scan with camera');
-  await shows(page, 'Accepted', '−€5.00', 'Still due €15.00');
-  assert.equal(await dialogColour(page), 'green');
-  await press(page, 'Add another voucher');
-  await enterCode(page, coffee.shortCode);
-  await shows(page, 'Refused', 'already on this bill');
-  await press(page, 'Back to the sale');
-  await review(page, 'till-bill-started');
-  await enterCode(page, balance.shortCode.toLowerCase().replaceAll('-', ' '));
-  await shows(page, 'Accepted', 'Coffee voucher −€5.00', 'Birthday card −€3.00', 'Still due €12.00');
-  await review(page, 'till-accepted');
-  const sale = await page.locator('.sale-number').innerText();
+    // The camera works without BarcodeDetector.
+    await fill(page, 'Bill total', '20');
+    await till.showToCamera(coffee.hex);
+    await press(page, 'Scan with camera');
+    await shows(page, 'Accepted', '−€5.00', 'Still due €15.00');
+    assert.equal(await dialogColour(page), 'green');
+    await press(page, 'Add another voucher');
+    await enterCode(page, coffee.shortCode);
+    await shows(page, 'Refused', 'already on this bill');
+    await press(page, 'Back to the sale');
+    await review(page, 'till-bill-started');
+    await enterCode(page, balance.shortCode.toLowerCase().replaceAll('-', ' '));
+    await shows(page, 'Accepted', 'Coffee voucher −€5.00', 'Birthday card −€3.00', 'Still due €12.00');
+    await review(page, 'till-accepted');
+    const sale = await page.locator('.sale-number').innerText();
 
-  await press(page, 'Charge €12.00 by QR code');
-  await shows(page, 'Waiting for the payment');
-  await review(page, 'till-payment-code');
-  await page.reload();
-  const payload = await readQr(page.getByRole('img', { name: 'Payment QR code' }));
-  assert.equal(decode(payload)['54']?.data, '12.00');
-  const request = readPaymentCode(payload)?.request ?? assert.fail('no request');
-  await send([{ type: 'RequestPay', request, by: customer.account, amount: 1200n }], [customer.signer]);
-  await shows(page, 'Paid €12.00', customer.account);
-  await review(page, 'till-paid');
-  assert.equal(await balanceOf(shop.account), 1200n);
-  await press(page, 'Next sale');
+    await press(page, 'Charge €12.00 by QR code');
+    await shows(page, 'Waiting for the payment');
+    await review(page, 'till-payment-code');
+    await page.reload();
+    const payload = await readQr(page.getByRole('img', { name: 'Payment QR code' }));
+    assert.equal(decode(payload)['54']?.data, '12.00');
+    const request = readPaymentCode(payload)?.request ?? assert.fail('no request');
+    await send([{ type: 'RequestPay', request, by: customer.account, amount: 1200n }], [customer.signer]);
+    await shows(page, 'Paid €12.00', customer.account);
+    await review(page, 'till-paid');
+    assert.equal(await balanceOf(shop.account), 1200n);
+    await press(page, 'Next sale');
 
-  // A keyboard scanner types into whichever field has the focus.
-  await other.page.locator('[name=total]').focus();
-  await other.page.keyboard.insertText(`15${coffee.hex}`);
-  await other.page.keyboard.press('Enter');
-  await shows(other.page, 'Refused', 'Already used', 'Redeemed at Corner Café', /When .*\d\d:\d\d/, sale, 'Still due €15.00');
-  assert.equal(await dialogColour(other.page), 'red');
-  await review(other.page, 'till-reused');
-  await press(other.page, 'Start a new sale');
+    // A keyboard scanner types into whichever field has the focus.
+    await other.page.locator('[name=total]').focus();
+    await other.page.keyboard.insertText(`15${coffee.hex}`);
+    await other.page.keyboard.press('Enter');
+    await shows(
+      other.page,
+      'Refused',
+      'Already used',
+      'Redeemed at Corner Café',
+      /When .*\d\d:\d\d/,
+      sale,
+      'Still due €15.00',
+    );
+    assert.equal(await dialogColour(other.page), 'red');
+    await review(other.page, 'till-reused');
+    await press(other.page, 'Start a new sale');
 
-  await press(other.page, 'Returns');
-  await fill(other.page, 'Sale number', 'x'.repeat(50));
-  await press(other.page, 'Find the sale');
-  await shows(other.page, 'No sale has this number');
-  await fill(other.page, 'Sale number', ` ${sale.toLowerCase()} `);
-  await press(other.page, 'Find the sale');
-  await shows(other.page, 'Birthday card', 'Paid by QR code');
-  await review(other.page, 'till-return');
-  await other.page.getByRole('listitem').filter({ hasText: 'Coffee voucher' }).getByRole('button').click();
-  await review(other.page, 'till-return-confirmation');
-  await button(other.page, 'Confirm the return').dblclick();
-  await shows(other.page, 'Return complete', '€5.00');
-  await review(other.page, 'till-returned');
-  assert.equal(await balanceOf(customer.account, asset), 5n);
+    await press(other.page, 'Returns');
+    await fill(other.page, 'Sale number', 'x'.repeat(50));
+    await press(other.page, 'Find the sale');
+    await shows(other.page, 'No sale has this number');
+    await fill(other.page, 'Sale number', ` ${sale.toLowerCase()} `);
+    await press(other.page, 'Find the sale');
+    await shows(other.page, 'Birthday card', 'Paid by QR code');
+    await review(other.page, 'till-return');
+    await other.page.getByRole('listitem').filter({ hasText: 'Coffee voucher' }).getByRole('button').click();
+    await review(other.page, 'till-return-confirmation');
+    await button(other.page, 'Confirm the return').dblclick();
+    await shows(other.page, 'Return complete', '€5.00');
+    await review(other.page, 'till-returned');
+    assert.equal(await balanceOf(customer.account, asset), 5n);
 
-  await press(page, 'Today');
-  await shows(page, 'Voucher discounts €3.00 1 voucher', 'Paid by QR code €12.00 1 payment', 'returned €5.00');
-  await review(page, 'till-today');
-});
+    await press(page, 'Today');
+    await shows(page, 'Voucher discounts €3.00 1 voucher', 'Paid by QR code €12.00 1 payment', 'returned €5.00');
+    await review(page, 'till-today');
+  },
+);
 
 browserTest('a lost answer and a reload lose nothing and redeem nothing twice', async ({ open }) => {
   const { shop, customer, asset } = await shopWithCustomer();
@@ -146,7 +178,11 @@ browserTest('explains each refusal in Chinese, and keeps marked-up names as text
   ]);
   await enterCode(page, own.shortCode, '1,000');
   await shows(page, '请输入优惠前的消费金额');
-  await enterCode(page, own.shortCode.replace(/^./, (first) => (first === 'A' ? 'B' : 'A')), '２０');
+  await enterCode(
+    page,
+    own.shortCode.replace(/^./, (first) => (first === 'A' ? 'B' : 'A')),
+    '２０',
+  );
   await shows(page, '券码输入有误');
   const refusals: [string, string][] = [
     [newShortCode(), '券码不存在'],
@@ -238,8 +274,11 @@ browserTest("replaces the shop's spending key that an earlier till stored", asyn
   await press(page, 'Replace it with a till key');
   await shows(page, 'Bill total');
   const { keys } = await api.get('/v1/restricted-keys', { query: { owner: shop.account } });
-  assert.deepEqual(keys.map(({ terms }) => terms.permissions), [['read', 'request', 'redeem', 'reverse']]);
-  const stored = JSON.stringify(await page.context().storageState({ indexedDB: true }));
+  assert.deepEqual(
+    keys.map(({ terms }) => terms.permissions),
+    [['read', 'request', 'redeem', 'reverse']],
+  );
+  const stored = await storedKeys(page);
   assert.ok(stored.includes(keys[0]?.key ?? 'no key'));
   assert.ok(!stored.includes(shop.signer.publicKey) && !stored.includes(toHex(shop.seed)));
 });

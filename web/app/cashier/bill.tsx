@@ -99,7 +99,11 @@ export function FinishButtons({ till, sale, advance }: SaleProps) {
   const due = dueOf(sale);
   const finish = () => void advance(newSale(sale.unit));
   if (due === 0n) {
-    return <Button kind="primary" block onClick={finish}>{t.next}</Button>;
+    return (
+      <Button kind="primary" block onClick={finish}>
+        {t.next}
+      </Button>
+    );
   }
   return (
     <>
@@ -108,7 +112,9 @@ export function FinishButtons({ till, sale, advance }: SaleProps) {
           {t.charge(money(due, sale.unit))}
         </Button>
       )}
-      <Button kind="secondary" icon="check" block onClick={finish}>{t.finish}</Button>
+      <Button kind="secondary" icon="check" block onClick={finish}>
+        {t.finish}
+      </Button>
     </>
   );
 }
@@ -218,7 +224,9 @@ export function Bill({ till, sale, units, advance, edit, code, setCode }: BillPr
                   setCode(text);
                 }}
               />
-              <Button type="submit" kind="secondary" block busy={submit.busy}>{t.redeem}</Button>
+              <Button type="submit" kind="secondary" block busy={submit.busy}>
+                {t.redeem}
+              </Button>
             </Form>
           </section>
         )}
@@ -247,9 +255,16 @@ function SaleDetails({ sale, units, edit }: Pick<BillProps, 'sale' | 'units' | '
     return (
       <div class="spread">
         <span class="muted">
-          {t.sale} <span class="mono sale-number"><Text>{sale.number}</Text></span>
+          {t.sale}{' '}
+          <span class="mono sale-number">
+            <Text>{sale.number}</Text>
+          </span>
         </span>
-        {canChange && <Button kind="quiet" small icon="edit" onClick={() => setOpen(true)}>{t.change}</Button>}
+        {canChange && (
+          <Button kind="quiet" small icon="edit" onClick={() => setOpen(true)}>
+            {t.change}
+          </Button>
+        )}
       </div>
     );
   }

@@ -76,7 +76,9 @@ export function Requesting({ till, sale, advance, attempt }: SaleProps & { attem
     <ResultScreen tone="pending" title={t.preparing}>
       <ErrorNotice error={work.error} onRetry={work.reload} />
       {work.error !== undefined && !isOffline(work.error) && (
-        <Button block onClick={() => void advance(atBill(sale))}>{t.back}</Button>
+        <Button block onClick={() => void advance(atBill(sale))}>
+          {t.back}
+        </Button>
       )}
     </ResultScreen>
   );
@@ -110,8 +112,12 @@ export function Waiting({ till, sale, advance, request }: SaleProps & { request:
     return (
       <section class="card stack till-narrow">
         <Notice tone="warning">{t.expired}</Notice>
-        <Button kind="primary" block onClick={() => void advance(requestingStep(sale))}>{t.again}</Button>
-        <Button kind="secondary" block onClick={() => void advance(atBill(sale))}>{t.back}</Button>
+        <Button kind="primary" block onClick={() => void advance(requestingStep(sale))}>
+          {t.again}
+        </Button>
+        <Button kind="secondary" block onClick={() => void advance(atBill(sale))}>
+          {t.back}
+        </Button>
       </section>
     );
   }
@@ -129,9 +135,13 @@ export function Waiting({ till, sale, advance, request }: SaleProps & { request:
       <h2>{t.scan}</h2>
       <p class="amount">{money(dueOf(sale), sale.unit)}</p>
       <QrCode text={code} label={t.code} />
-      <p class="muted" role="status">{watched.data && t.waiting(time(watched.data.until))}</p>
+      <p class="muted" role="status">
+        {watched.data && t.waiting(time(watched.data.until))}
+      </p>
       <ErrorNotice error={error} />
-      <Button kind="secondary" block busy={cancel.busy} onClick={() => cancel.run()}>{t.cancel}</Button>
+      <Button kind="secondary" block busy={cancel.busy} onClick={() => cancel.run()}>
+        {t.cancel}
+      </Button>
     </section>
   );
 }
@@ -147,7 +157,9 @@ export function Paid({ sale, advance, payer, at }: SaleProps & { payer: string; 
           [t.sale, <Text key="sale">{sale.number}</Text>],
         ]}
       />
-      <Button kind="primary" block onClick={() => void advance(newSale(sale.unit))}>{t.next}</Button>
+      <Button kind="primary" block onClick={() => void advance(newSale(sale.unit))}>
+        {t.next}
+      </Button>
     </ResultScreen>
   );
 }

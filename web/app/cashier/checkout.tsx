@@ -12,10 +12,7 @@ import { atBill, dueOf, loadSale, newSale, type Sale, saveSale } from './sale.ts
 import { loadUnits, type Till } from './session.ts';
 import { Accepted, Redeeming, Refused } from './verdict.tsx';
 
-const t = defineMessages(
-  { noCurrency: 'This ledger has no currency yet' },
-  { noCurrency: '账本上还没有任何币种' },
-);
+const t = defineMessages({ noCurrency: 'This ledger has no currency yet' }, { noCurrency: '账本上还没有任何币种' });
 
 interface CheckoutProps {
   till: Till;

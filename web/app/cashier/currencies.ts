@@ -3,8 +3,7 @@ import type { Api } from '@syndic/sdk';
 import { ledger } from '../shared/ledger.ts';
 import { collect, type Reader } from './takings.ts';
 
-export const loadAssets = (): Promise<Api['Asset'][]> =>
-  collect(ledger.list('/v1/assets', 'assets', {}));
+export const loadAssets = (): Promise<Api['Asset'][]> => collect(ledger.list('/v1/assets', 'assets', {}));
 
 export const loadVouchers = (): Promise<Api['Voucher'][]> => collect(ledger.list('/v1/vouchers', 'vouchers', {}));
 
@@ -28,5 +27,7 @@ export function currenciesOf(
 /** The points that were issued under the shop's asset prefix. */
 export function pointsOf(assets: Api['Asset'][], institution: string, prefix: string | undefined): Api['Asset'][] {
   if (prefix === undefined) return [];
-  return assets.filter(({ asset, kind, issuer }) => kind === 'points' && issuer === institution && asset.startsWith(prefix));
+  return assets.filter(
+    ({ asset, kind, issuer }) => kind === 'points' && issuer === institution && asset.startsWith(prefix),
+  );
 }

@@ -90,11 +90,11 @@ function PairedTill({ till, recheck }: { till: Till; recheck: () => void }) {
       actions={<IconButton icon="settings" label={t.about} onClick={() => setAboutOpen(true)} />}
       nav={<TabBar label={t.sections} items={tabs} current={tab} onSelect={(id) => go(id)} />}
     >
-      {till.until - ledgerNow() < 3 * DAY && (
-        <Notice tone="warning">{t.expiresSoon(date(till.until))}</Notice>
-      )}
+      {till.until - ledgerNow() < 3 * DAY && <Notice tone="warning">{t.expiresSoon(date(till.until))}</Notice>}
       {tab === 'sale' && <Checkout key={till.account} till={till} onRefused={recheck} />}
-      {tab === 'returns' && <Returns key={`${number}:${resumed.loading}`} till={till} number={number} onFind={openSale} />}
+      {tab === 'returns' && (
+        <Returns key={`${number}:${resumed.loading}`} till={till} number={number} onFind={openSale} />
+      )}
       {tab === 'today' && <Today till={till} onOpen={openSale} />}
       {isAboutOpen && (
         <ConfirmSheet
@@ -118,7 +118,15 @@ function PairedTill({ till, recheck }: { till: Till; recheck: () => void }) {
 }
 
 /** `onChange` starts the page again, so that nothing of the previous key stays on the screen. */
-function TillPage({ link, setLink, onChange }: { link?: string; setLink: (link: string) => void; onChange: () => void }) {
+function TillPage({
+  link,
+  setLink,
+  onChange,
+}: {
+  link?: string;
+  setLink: (link: string) => void;
+  onChange: () => void;
+}) {
   const loaded = useLoad(loadSession, [], { every: 30_000 });
   if (link === undefined && loaded.data?.state === 'ready') {
     return <PairedTill till={loaded.data.till} recheck={loaded.reload} />;

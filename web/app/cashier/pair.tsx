@@ -20,8 +20,9 @@ const t = defineMessages(
     revoked: 'This till was revoked in the merchant desk. Pair it again to continue.',
     expired: (when: string) => `This till’s key expired on ${when}. Pair it again to continue.`,
     unsafeTitle: 'This device holds a key that can spend the shop’s money',
-    unsafe: 'Replace it with a till key, which can only redeem vouchers, take returns and receive payments. '
-      + 'The shop’s key is then deleted from this device, so check that you still have its key file.',
+    unsafe:
+      'Replace it with a till key, which can only redeem vouchers, take returns and receive payments. ' +
+      'The shop’s key is then deleted from this device, so check that you still have its key file.',
     replace: 'Replace it with a till key',
     remove: 'Delete the key and pair instead',
     changeTitle: 'Change this till’s pairing?',
@@ -61,10 +62,14 @@ export function PairScreen({ session, onLink }: { session: Session; onLink: (lin
       <section class="card stack">
         <h2>{t.title}</h2>
         <p>{t.how}</p>
-        <Button kind="primary" icon="scan" block onClick={() => setScanning(true)}>{t.scan}</Button>
+        <Button kind="primary" icon="scan" block onClick={() => setScanning(true)}>
+          {t.scan}
+        </Button>
         <Form onSubmit={() => onLink(link)}>
           <Field label={t.link} spellcheck={false} value={link} onValue={setLink} />
-          <Button type="submit" kind="secondary" block>{t.pair}</Button>
+          <Button type="submit" kind="secondary" block>
+            {t.pair}
+          </Button>
         </Form>
         <p class="muted small">{t.safe}</p>
       </section>
@@ -108,11 +113,20 @@ export function PairWithLink({ link, session, onDone }: PairingProps) {
         <>
           <h2>{t.changeTitle}</h2>
           <Notice tone="warning">{t.change}</Notice>
-          <Facts items={[[t.now, describe(current)], [t.next, describe(offered.data)]]} />
-          <Button kind="primary" block busy={accept.busy} onClick={() => accept.run()}>{t.confirm}</Button>
+          <Facts
+            items={[
+              [t.now, describe(current)],
+              [t.next, describe(offered.data)],
+            ]}
+          />
+          <Button kind="primary" block busy={accept.busy} onClick={() => accept.run()}>
+            {t.confirm}
+          </Button>
         </>
       )}
-      <Button kind="secondary" block onClick={onDone}>{offered.data ? common.cancel : common.back}</Button>
+      <Button kind="secondary" block onClick={onDone}>
+        {offered.data ? common.cancel : common.back}
+      </Button>
     </section>
   );
 }
@@ -130,7 +144,9 @@ export function UnsafeKey({ onDone }: { onDone: () => void }) {
       <Button kind="primary" block busy={change.busy} onClick={() => change.run(replaceShopKey)}>
         {t.replace}
       </Button>
-      <Button kind="quiet" block onClick={() => change.run(() => forgetKey('cashier'))}>{t.remove}</Button>
+      <Button kind="quiet" block onClick={() => change.run(() => forgetKey('cashier'))}>
+        {t.remove}
+      </Button>
     </section>
   );
 }

@@ -1,6 +1,6 @@
 // Redeems a code for a sale. Repeating a call gives the same result and never redeems twice.
 import type { Api } from '@syndic/sdk';
-import { errorCode, errorText } from '../shared/errors.ts';
+import { RefusalError } from '../shared/errors.ts';
 import { ledger, ledgerNow } from '../shared/ledger.ts';
 import { acknowledge, submitOnce } from '../shared/once.ts';
 import { fromHex, signerOf } from '../shared/secrets.ts';
@@ -18,7 +18,12 @@ function refusalOf(till: Till, sale: Sale, shown: Shown): Refusal | undefined {
   const { terms } = shown;
   if (shown.status === 'redeemed') {
     if (sale.vouchers.some(({ code }) => code === shown.code)) return { reason: 'in-this-sale' };
-    return { reason: 'reused', shop: shopName(shown, shown.redeemed_by), at: shown.redeemed_at ?? '', sale: shown.sale };
+    return {
+      reason: 'reused',
+      shop: shopName(shown, shown.redeemed_by),
+      at: shown.redeemed_at ?? '',
+      sale: shown.sale,
+    };
   }
   if (shown.status !== 'open' || Number(shown.until) <= ledgerNow()) return { reason: 'code-expired' };
   if (!terms.redeemers.includes(till.account)) {
@@ -35,7 +40,8 @@ function refuse(till: Till, sale: Sale, shown: Shown | undefined): Sale | undefi
 }
 
 function accept(till: Till, sale: Sale, shown: Shown | undefined): Sale | undefined {
-  if (shown?.status !== 'redeemed' || shown.redeemed_by !== till.account || shown.sale !== sale.number) return undefined;
+  if (shown?.status !== 'redeemed' || shown.redeemed_by !== till.account || shown.sale !== sale.number)
+    return undefined;
   const fund = shown.terms.fund === till.account ? undefined : shopName(shown, shown.terms.fund);
   const voucher = { code: shown.code, name: shown.name, paid: shown.paid ?? '0', fund };
   return { ...sale, vouchers: [...sale.vouchers, voucher], step: { name: 'accepted', voucher } };
@@ -66,7 +72,10 @@ export async function redeem(till: Till, sale: Sale, { secret, wasOpen }: Redeem
   // The ledger's record decides, whatever became of this submission: another till may have been faster.
   const shown = await look();
   await acknowledge('cashier', id);
-  const refusal: Refusal = { reason: 'ledger', code: errorCode(error) ?? '', message: errorText(error) };
+  const refusal: Refusal =
+    error instanceof RefusalError
+      ? { reason: 'ledger', code: error.refusal.code, message: error.refusal.message }
+      : { reason: 'not-sent' };
   const failed: Sale = { ...sale, step: { name: 'refused', refusal, voucher: shown?.name } };
   return accept(till, sale, shown) ?? refuse(till, sale, shown) ?? failed;
 }

@@ -6,7 +6,17 @@ import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledgerNow } from '../shared/ledger.ts';
 import {
-  Badge, Button, ConfirmSheet, Empty, Field, Form, Loaded, Notice, ResultScreen, Row, Text,
+  Badge,
+  Button,
+  ConfirmSheet,
+  Empty,
+  Field,
+  Form,
+  Loaded,
+  Notice,
+  ResultScreen,
+  Row,
+  Text,
 } from '../shared/ui/index.ts';
 import { reverse } from './redeem.ts';
 import { SALE_NUMBER_BYTES_MAX } from './sale.ts';
@@ -96,7 +106,9 @@ export function Returns({ till, number, onFind }: { till: Till; number: string; 
       <section class="card">
         <Form onSubmit={find}>
           <Field label={t.number} hint={t.hint} value={typed} onValue={setTyped} />
-          <Button type="submit" kind="primary" icon="search" block>{t.find}</Button>
+          <Button type="submit" kind="primary" icon="search" block>
+            {t.find}
+          </Button>
         </Form>
       </section>
       {number && <SaleToReturn key={`${number}:${searches}`} till={till} number={number} />}
@@ -109,7 +121,10 @@ function SaleToReturn({ till, number }: { till: Till; number: string }) {
   const [chosen, setChosen] = useState<Redemption[]>();
   const [returned, setReturned] = useState<Redemption[]>();
   const confirm = useAction(async (redemptions: Redemption[]) => {
-    await reverse(till, redemptions.map(({ code }) => code)).catch((error: unknown) => {
+    await reverse(
+      till,
+      redemptions.map(({ code }) => code),
+    ).catch((error: unknown) => {
       throw errorCode(error) === 'short' ? new UserError(t.short) : error;
     });
     setChosen(undefined);
@@ -134,11 +149,20 @@ function SaleToReturn({ till, number }: { till: Till; number: string }) {
   return (
     <Loaded of={found}>
       {({ sale }) => {
-        if (!sale) return <Empty icon="search" title={t.none}>{t.noneHint}</Empty>;
+        if (!sale)
+          return (
+            <Empty icon="search" title={t.none}>
+              {t.noneHint}
+            </Empty>
+          );
         const returnable = sale.redemptions.filter(isReturnable);
         return (
           <section class="card stack">
-            {!isCode(number) && <h2>{t.sale} <Text>{number}</Text></h2>}
+            {!isCode(number) && (
+              <h2>
+                {t.sale} <Text>{number}</Text>
+              </h2>
+            )}
             <ul class="list">
               {sale.redemptions.map((each) => (
                 <Row
@@ -152,7 +176,9 @@ function SaleToReturn({ till, number }: { till: Till; number: string }) {
                     <Badge tone="warning">{t.tooLate(date(each.reversible_until))}</Badge>
                   )}
                   {till.canReverse && isReturnable(each) && (
-                    <Button kind="secondary" small icon="undo" onClick={() => choose([each])}>{t.returnOne}</Button>
+                    <Button kind="secondary" small icon="undo" onClick={() => choose([each])}>
+                      {t.returnOne}
+                    </Button>
                   )}
                 </Row>
               ))}
@@ -163,7 +189,9 @@ function SaleToReturn({ till, number }: { till: Till; number: string }) {
             {sale.payments.length > 0 && <Notice>{t.refundHint}</Notice>}
             {!till.canReverse && returnable.length > 0 && <Notice tone="warning">{t.notAllowed}</Notice>}
             {till.canReverse && returnable.length > 1 && (
-              <Button kind="primary" icon="undo" block onClick={() => choose(returnable)}>{t.returnAll}</Button>
+              <Button kind="primary" icon="undo" block onClick={() => choose(returnable)}>
+                {t.returnAll}
+              </Button>
             )}
             {chosen && (
               <ConfirmSheet

@@ -18,7 +18,7 @@ export interface AppliedVoucher {
 
 /** Why a voucher was refused. It holds values, not text, so that it can be shown in either language. */
 export type Refusal =
-  | { reason: 'unknown-code' | 'code-expired' | 'in-this-sale' }
+  | { reason: 'unknown-code' | 'code-expired' | 'in-this-sale' | 'not-sent' }
   | { reason: 'reused'; shop: string; at: string; sale?: string }
   | { reason: 'other-shop'; shops: string[] }
   | { reason: 'minimum'; minimum: string }

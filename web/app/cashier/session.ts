@@ -38,9 +38,7 @@ export interface Till extends Reader {
 }
 
 export type Session =
-  | { state: 'unpaired' | 'revoked' | 'unsafe' }
-  | { state: 'expired'; until: number }
-  | { state: 'ready'; till: Till };
+  { state: 'unpaired' | 'revoked' | 'unsafe' } | { state: 'expired'; until: number } | { state: 'ready'; till: Till };
 
 const isTillKey = ({ permissions }: Api['KeyTerms']): boolean =>
   permissions.includes('redeem') && permissions.every((permission) => TILL_PERMISSIONS.includes(permission));

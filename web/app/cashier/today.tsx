@@ -47,10 +47,20 @@ export function Today({ till, onOpen }: { till: Till; onOpen: (sale: string) => 
         const returned = redemptions.filter(({ status }) => status === 'reversed');
         const lines = [
           ...redemptions.map(({ code, name, at, sale, paid, unit, status }) => ({
-            key: code, title: name, at, sale, value: `−${money(paid, unit)}`, isReturned: status === 'reversed',
+            key: code,
+            title: name,
+            at,
+            sale,
+            value: `−${money(paid, unit)}`,
+            isReturned: status === 'reversed',
           })),
           ...payments.map(({ payment, time: at, end_to_end_id: sale, amount, unit }) => ({
-            key: payment, title: t.payments, at, sale, value: money(amount, unit), isReturned: false,
+            key: payment,
+            title: t.payments,
+            at,
+            sale,
+            value: money(amount, unit),
+            isReturned: false,
           })),
         ].sort((left, right) => Number(right.at) - Number(left.at));
         return (

@@ -7,7 +7,16 @@ import { ledgerNow } from '../shared/ledger.ts';
 import { Button, ErrorNotice, Facts, ResultScreen, Text } from '../shared/ui/index.ts';
 import { FinishButtons, Receipt, type SaleProps } from './bill.tsx';
 import { redeem } from './redeem.ts';
-import { type AppliedVoucher, atBill, dueOf, newSale, type RedeemingStep, type Refusal, type Sale, totalOf } from './sale.ts';
+import {
+  type AppliedVoucher,
+  atBill,
+  dueOf,
+  newSale,
+  type RedeemingStep,
+  type Refusal,
+  type Sale,
+  totalOf,
+} from './sale.ts';
 
 const t = defineMessages(
   {
@@ -30,9 +39,11 @@ const t = defineMessages(
     'in-this-sale': 'This voucher is already on this bill',
     'unknown-code': 'No voucher has this code. Check it, or ask the customer to show the voucher again.',
     'code-expired': 'This code has expired. Ask the customer to show the voucher again.',
+    'not-sent': 'The voucher was not redeemed, because the request did not reach the ledger. Scan it again.',
     'other-shop': 'Not valid in this shop',
     minimum: (minimum: string, more: string) => `The minimum spend is ${minimum}: ${more} more is needed.`,
-    currency: (voucher: string, sale: string) => `This voucher is for bills in ${voucher}, but this bill is in ${sale}.`,
+    currency: (voucher: string, sale: string) =>
+      `This voucher is for bills in ${voucher}, but this bill is in ${sale}.`,
     short: 'The issuer’s account cannot cover this voucher. The customer keeps it and can use it later.',
   },
   {
@@ -55,6 +66,7 @@ const t = defineMessages(
     'in-this-sale': '该券已计入本单',
     'unknown-code': '券码不存在。请核对，或请顾客重新出示。',
     'code-expired': '券码已失效，请顾客重新出示。',
+    'not-sent': '请求未能送达，该券未核销，请重新扫描。',
     'other-shop': '本店不适用该券',
     minimum: (minimum, more) => `未达到使用门槛：满 ${minimum} 可用，还差 ${more}。`,
     currency: (voucher, sale) => `该券仅限 ${voucher} 订单使用，本单币种为 ${sale}。`,
@@ -69,7 +81,9 @@ export function Redeeming({ till, sale, advance, step }: SaleProps & { step: Red
       <p>{t.wait}</p>
       <ErrorNotice error={work.error} onRetry={work.reload} />
       {work.error !== undefined && !step.wasOpen && (
-        <Button kind="secondary" block onClick={() => void advance(atBill(sale))}>{t.back}</Button>
+        <Button kind="secondary" block onClick={() => void advance(atBill(sale))}>
+          {t.back}
+        </Button>
       )}
     </ResultScreen>
   );
@@ -81,12 +95,21 @@ export function Accepted({ voucher, ...props }: SaleProps & { voucher: AppliedVo
     <ResultScreen tone="success" solid title={t.accepted} amount={`−${money(voucher.paid, sale.unit)}`}>
       <Receipt sale={sale} />
       <p class="muted small">
-        {t.sale} <span class="mono sale-number"><Text>{sale.number}</Text></span>
+        {t.sale}{' '}
+        <span class="mono sale-number">
+          <Text>{sale.number}</Text>
+        </span>
       </p>
-      {voucher.fund && <p class="muted small"><Text>{t.fund(voucher.fund)}</Text></p>}
+      {voucher.fund && (
+        <p class="muted small">
+          <Text>{t.fund(voucher.fund)}</Text>
+        </p>
+      )}
       <FinishButtons {...props} />
       {dueOf(sale) > 0n && (
-        <Button kind="quiet" icon="plus" block onClick={() => void advance(atBill(sale))}>{t.another}</Button>
+        <Button kind="quiet" icon="plus" block onClick={() => void advance(atBill(sale))}>
+          {t.another}
+        </Button>
       )}
     </ResultScreen>
   );
@@ -121,8 +144,14 @@ export function Refused({ sale, advance, refusal, voucher }: SaleProps & { refus
         ]}
       />
       <Receipt sale={sale} />
-      <Button kind="primary" block onClick={() => void advance(atBill(sale))}>{t.back}</Button>
-      <Button kind="quiet" block onClick={() => void advance(newSale(sale.unit))}>{t.next}</Button>
+      <Button kind="danger" block onClick={() => void advance(atBill(sale))}>
+        {t.back}
+      </Button>
+      {sale.vouchers.length === 0 && (
+        <Button kind="secondary" block onClick={() => void advance(newSale(sale.unit))}>
+          {t.next}
+        </Button>
+      )}
     </ResultScreen>
   );
 }

@@ -8,17 +8,18 @@ const t = defineMessages(
   {
     grantTitle: 'Your bank has not enabled campaigns for this key',
     grant: (bank: string) =>
-      `Send this command to your bank, ${bank}, which runs it with its own operator key. It contains only your `
-      + 'public key. This page continues by itself afterwards.',
+      `Send this command to your bank, ${bank}, which runs it with its own operator key. It contains only your ` +
+      'public key. This page continues by itself afterwards.',
     sponsorTitle: 'New customers cannot claim yet',
     sponsor: (bank: string) =>
-      `Only customers who already have an account can claim your links, until your bank, ${bank}, allows claims to `
-      + 'open accounts. It does so with this command:',
+      `Only customers who already have an account can claim your links, until your bank, ${bank}, allows claims to ` +
+      'open accounts. It does so with this command:',
     copy: 'Copy the command',
   },
   {
     grantTitle: '开户银行尚未为该密钥开通发券权限',
-    grant: (bank) => `请把下面的命令发给开户银行（${bank}），由银行用自己的操作员密钥执行。命令中只有您的公钥。开通后本页会自动更新。`,
+    grant: (bank) =>
+      `请把下面的命令发给开户银行（${bank}），由银行用自己的操作员密钥执行。命令中只有您的公钥。开通后本页会自动更新。`,
     sponsorTitle: '新顾客暂时无法领券',
     sponsor: (bank) => `目前只有已有账户的顾客可以领取。请开户银行（${bank}）执行下面的命令，开放“领券即开户”的名额：`,
     copy: '复制命令',
@@ -40,15 +41,20 @@ function BankCommand({ title, text, command }: { title: string; text: string; co
 
 /** From the shop's name if that is in Latin letters and no asset begins so; otherwise from its key. */
 function suggestPrefix(shop: Shop, codes: string[]): string {
-  const fromName = shop.name.normalize('NFD').toUpperCase().replace(/[^A-Z]/g, '').slice(0, 6);
+  const fromName = shop.name
+    .normalize('NFD')
+    .toUpperCase()
+    .replace(/[^A-Z]/g, '')
+    .slice(0, 6);
   const isUsable = fromName.length >= 3 && !codes.some((code) => code.startsWith(fromName));
   return shop.pointsPrefix ?? (isUsable ? fromName : `S${shop.signer.publicKey.slice(-5).toUpperCase()}`);
 }
 
 export function GrantNeeded({ shop, portfolio }: { shop: Shop; portfolio: Portfolio }) {
   const { institution, signer, account } = shop;
-  const command = `syndic restricted-key grant ${institution} ${signer.publicKey} --allow campaign `
-    + `--asset-prefix ${suggestPrefix(shop, portfolio.codes)} --for 365d --label ${account} --key ${institution}.key`;
+  const command =
+    `syndic restricted-key grant ${institution} ${signer.publicKey} --allow campaign ` +
+    `--asset-prefix ${suggestPrefix(shop, portfolio.codes)} --for 365d --label ${account} --key ${institution}.key`;
   return <BankCommand title={t.grantTitle} text={t.grant(institution)} command={command} />;
 }
 

@@ -20,7 +20,7 @@ import { apply } from './session.ts';
 
 const t = defineMessages(
   {
-    newLink: 'New share link',
+    newLink: 'New link',
     print: 'Print codes',
     topUp: 'Top up',
     pause: 'Pause',
@@ -39,8 +39,9 @@ const t = defineMessages(
     takeBack: 'Take back',
     takeBackAll: 'Take back all unclaimed',
     takeBackTitle: 'Take back what is unclaimed?',
-    takeBackText: 'The links and printed codes stop working, and what was not claimed returns to your stock. '
-      + 'Customers keep what they have claimed.',
+    takeBackText:
+      'The links and printed codes stop working, and what was not claimed returns to your stock. ' +
+      'Customers keep what they have claimed.',
     takenBack: 'Taken back',
     chart: 'The last 14 days',
   },
@@ -96,7 +97,10 @@ function DailyChart({ shop, campaign }: CampaignProps) {
             <BarChart
               title={t.chart}
               labels={daysAgo.map((ago) => dayFormat.format(startOfDay(ago)))}
-              series={FUNNEL.map((figure) => ({ name: figures[figure], values: daysAgo.map((ago) => onDay(figure, ago)) }))}
+              series={FUNNEL.map((figure) => ({
+                name: figures[figure],
+                values: daysAgo.map((ago) => onDay(figure, ago)),
+              }))}
             />
           );
         }}
@@ -124,25 +128,42 @@ function IssueList({ shop, campaign, refresh, go, issues }: CampaignProps & { is
       {issues.length === 0 && <p class="muted">{t.noIssues}</p>}
       <ul class="list desk-list">
         {issues.map((issue) => (
-          <Row key={issue.gift.gift} icon={issue.series === 'link' ? 'link' : 'print'} title={titleOf(issue)} detail={detailOf(issue)}>
+          <Row
+            key={issue.gift.gift}
+            icon={issue.series === 'link' ? 'link' : 'print'}
+            title={titleOf(issue)}
+            detail={detailOf(issue)}
+          >
             {issue.open.length > 0 && (
               <>
-                <Button kind="secondary" small onClick={() => go(`campaign/${campaign.asset}/${issue.series}/${serialText(issue)}`)}>
+                <Button
+                  kind="secondary"
+                  small
+                  onClick={() => go(`campaign/${campaign.asset}/${issue.series}/${serialText(issue)}`)}
+                >
                   {issue.series === 'link' ? t.share : t.reprint}
                 </Button>
-                <Button kind="quiet" small onClick={() => setTarget(issue)}>{t.takeBack}</Button>
+                <Button kind="quiet" small onClick={() => setTarget(issue)}>
+                  {t.takeBack}
+                </Button>
               </>
             )}
           </Row>
         ))}
       </ul>
       {campaign.offered > 0n && (
-        <Button kind="quiet" icon="undo" onClick={() => setTarget('all')}>{t.takeBackAll}</Button>
+        <Button kind="quiet" icon="undo" onClick={() => setTarget('all')}>
+          {t.takeBackAll}
+        </Button>
       )}
       {target && (
         <ConfirmSheet
           title={t.takeBackTitle}
-          facts={[target === 'all' ? [figures.offered, quantityText(campaign, campaign.offered)] : [titleOf(target), detailOf(target)]]}
+          facts={[
+            target === 'all'
+              ? [figures.offered, quantityText(campaign, campaign.offered)]
+              : [titleOf(target), detailOf(target)],
+          ]}
           confirm={t.takeBack}
           danger
           busy={confirm.busy}
@@ -168,7 +189,9 @@ export function CampaignScreen(props: CampaignProps) {
   const toggle = useAction(async () => {
     const instruction = (isPaused ? resumeCampaign : pauseCampaign)({ by: shop.account, asset });
     const id = `${isPaused ? 'resume' : 'pause'}:${asset}`;
-    await apply(shop, { id, since: Date.now(), route: `campaign/${asset}`, instructions: [instruction] }).finally(refresh);
+    await apply(shop, { id, since: Date.now(), route: `campaign/${asset}`, instructions: [instruction] }).finally(
+      refresh,
+    );
   });
   const save = useAction(async () => exportActivity(campaign, await loadActivity(shop, campaign)));
 
@@ -185,11 +208,28 @@ export function CampaignScreen(props: CampaignProps) {
         <div class="stack">
           <CustomerCard name={campaign.name} shop={shop.name} voucher={voucher} each={usual} />
           <div class="desk-actions">
-            {canChange && <Button kind="primary" icon="link" onClick={() => setSheet('link')}>{t.newLink}</Button>}
-            {canChange && <Button kind="secondary" icon="print" onClick={() => setSheet('sheet')}>{t.print}</Button>}
-            {canTopUp && <Button kind="secondary" icon="plus" onClick={() => setSheet('top-up')}>{t.topUp}</Button>}
             {canChange && (
-              <Button kind="secondary" icon={isPaused ? 'play' : 'pause'} busy={toggle.busy} onClick={() => toggle.run()}>
+              <Button kind="primary" icon="link" onClick={() => setSheet('link')}>
+                {t.newLink}
+              </Button>
+            )}
+            {canChange && (
+              <Button kind="secondary" icon="print" onClick={() => setSheet('sheet')}>
+                {t.print}
+              </Button>
+            )}
+            {canTopUp && (
+              <Button kind="secondary" icon="plus" onClick={() => setSheet('top-up')}>
+                {t.topUp}
+              </Button>
+            )}
+            {canChange && (
+              <Button
+                kind="secondary"
+                icon={isPaused ? 'play' : 'pause'}
+                busy={toggle.busy}
+                onClick={() => toggle.run()}
+              >
                 {isPaused ? t.resume : t.pause}
               </Button>
             )}
@@ -205,7 +245,9 @@ export function CampaignScreen(props: CampaignProps) {
             ))}
             {voucher && <Stat label={figures.discounts} value={money(campaign.discounts, voucher.currency)} />}
           </div>
-          <Button kind="quiet" icon="download" busy={save.busy} onClick={() => save.run()}>{t.export}</Button>
+          <Button kind="quiet" icon="download" busy={save.busy} onClick={() => save.run()}>
+            {t.export}
+          </Button>
         </div>
       </div>
       <ErrorNotice error={error} />
@@ -217,7 +259,9 @@ export function CampaignScreen(props: CampaignProps) {
       )}
       <DailyChart {...props} />
       {sheet === 'top-up' && <TopUpSheet {...props} onClose={close} />}
-      {(sheet === 'link' || sheet === 'sheet') && <HandoutSheet {...props} series={sheet} usual={usual} onClose={close} />}
+      {(sheet === 'link' || sheet === 'sheet') && (
+        <HandoutSheet {...props} series={sheet} usual={usual} onClose={close} />
+      )}
     </div>
   );
 }

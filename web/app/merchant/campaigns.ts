@@ -63,7 +63,13 @@ export async function loadPortfolio(shop: Shop): Promise<Portfolio> {
     const { stock, offered } = holdingOf(balances, asset);
     const issued = BigInt(supply) + used;
     return {
-      asset, name, decimals, kind, issued, stock, offered,
+      asset,
+      name,
+      decimals,
+      kind,
+      issued,
+      stock,
+      offered,
       voucher: { asset, name, decimals, terms, shops, currency: unitOf(terms.currency) },
       isPaused: paused.includes(asset),
       claimed: issued - stock - offered,
@@ -75,9 +81,13 @@ export async function loadPortfolio(shop: Shop): Promise<Portfolio> {
   // Customers spend points by paying them back to the shop, where they return to the stock.
   const ofPoints = async ({ asset, name, decimals, supply }: Api['Asset']): Promise<Campaign> => {
     const moved = (await loadBookings(shop, { asset })).filter(({ kind }) => kind !== 'issuance');
-    const total = (side: string): bigint => sum(moved.filter(({ direction }) => direction === side).map((m) => m.amount));
+    const total = (side: string): bigint =>
+      sum(moved.filter(({ direction }) => direction === side).map((m) => m.amount));
     return {
-      asset, name, decimals, ...holdingOf(balances, asset),
+      asset,
+      name,
+      decimals,
+      ...holdingOf(balances, asset),
       kind: 'points',
       isPaused: paused.includes(asset),
       issued: BigInt(supply),

@@ -5,7 +5,10 @@ import { Text, VoucherCard } from '../shared/ui/index.ts';
 import type { VoucherInfo } from '../shared/voucher.ts';
 
 const t = defineMessages(
-  { points: (amount: string) => `${amount} points`, spend: (shop: string) => `Spend them at ${shop}. They do not expire.` },
+  {
+    points: (amount: string) => `${amount} points`,
+    spend: (shop: string) => `Spend them at ${shop}. They do not expire.`,
+  },
   { points: (amount) => `${amount} 积分`, spend: (shop) => `可在${shop}兑换，长期有效。` },
 );
 
@@ -25,8 +28,12 @@ export function CustomerCard({ name, shop, voucher, each }: Props) {
   return (
     <div class="card stack points-card">
       {each !== undefined && <p class="amount">{pointsText(each)}</p>}
-      <strong><Text>{name}</Text></strong>
-      <p class="muted small"><Text>{pointsConditions(shop)}</Text></p>
+      <strong>
+        <Text>{name}</Text>
+      </strong>
+      <p class="muted small">
+        <Text>{pointsConditions(shop)}</Text>
+      </p>
     </div>
   );
 }

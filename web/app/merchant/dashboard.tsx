@@ -40,7 +40,9 @@ function CampaignTile({ campaign, portfolio }: { campaign: Campaign; portfolio: 
   return (
     <a class="card stack campaign-tile" href={`#/campaign/${asset}`}>
       <div class="spread">
-        <h3><Text>{name}</Text></h3>
+        <h3>
+          <Text>{name}</Text>
+        </h3>
         <StatusBadges campaign={campaign} portfolio={portfolio} />
       </div>
       <p class="muted small">{voucher ? `${asset} · ${t.until(date(voucher.terms.until))}` : asset}</p>
@@ -48,7 +50,9 @@ function CampaignTile({ campaign, portfolio }: { campaign: Campaign; portfolio: 
         {FUNNEL.map((figure) => (
           <div key={figure}>
             <span class="muted small">{figures[figure]}</span>
-            <span class="funnel-bar"><span style={{ width: `${percent(campaign[figure])}%` }} /></span>
+            <span class="funnel-bar">
+              <span style={{ width: `${percent(campaign[figure])}%` }} />
+            </span>
             <strong class="number">{quantityText(campaign, campaign[figure])}</strong>
           </div>
         ))}
@@ -65,11 +69,13 @@ export function Dashboard({ shop, portfolio }: Desk) {
     <div class="stack">
       {!shop.isOwner && <Notice>{t.readOnly}</Notice>}
       {shop.isOwner && !shop.prefix && <GrantNeeded shop={shop} portfolio={portfolio} />}
-      {fundings.map((funding) => <FundingNotice key={funding.currency.asset} funding={funding} />)}
+      {fundings.map((funding) => (
+        <FundingNotice key={funding.currency.asset} funding={funding} />
+      ))}
       {shop.isOwner && shop.prefix && (
         <>
           <h2>{t.create}</h2>
-          <div class="templates">
+          <div class={campaigns.length > 0 ? 'templates templates-compact' : 'templates'}>
             {TEMPLATES.map((template) => (
               <a key={template} class="card template" href={`#/new/${template}`}>
                 <Icon name={TEMPLATE_ICONS[template]} />
@@ -83,19 +89,30 @@ export function Dashboard({ shop, portfolio }: Desk) {
       <div class="spread">
         <h2>{t.campaigns}</h2>
         {campaigns.length > 0 && (
-          <Button kind="quiet" small icon="download" onClick={() => exportCampaigns(campaigns)}>{t.export}</Button>
+          <Button kind="quiet" small icon="download" onClick={() => exportCampaigns(campaigns)}>
+            {t.export}
+          </Button>
         )}
       </div>
-      {campaigns.length === 0 && <Empty icon="tag" title={t.none}>{shop.prefix && t.noneHint}</Empty>}
+      {campaigns.length === 0 && (
+        <Empty icon="tag" title={t.none}>
+          {shop.prefix && t.noneHint}
+        </Empty>
+      )}
       <div class="campaign-tiles">
-        {campaigns.map((campaign) => <CampaignTile key={campaign.asset} campaign={campaign} portfolio={portfolio} />)}
+        {campaigns.map((campaign) => (
+          <CampaignTile key={campaign.asset} campaign={campaign} portfolio={portfolio} />
+        ))}
       </div>
       {charted.length > 1 && (
         <section class="card">
           <BarChart
             title={t.chart}
             labels={charted.map(({ asset }) => asset)}
-            series={FUNNEL.map((figure) => ({ name: figures[figure], values: charted.map((each) => Number(each[figure])) }))}
+            series={FUNNEL.map((figure) => ({
+              name: figures[figure],
+              values: charted.map((each) => Number(each[figure])),
+            }))}
           />
         </section>
       )}

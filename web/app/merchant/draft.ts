@@ -8,7 +8,16 @@ import { ledgerNow } from '../shared/ledger.ts';
 import type { VoucherInfo } from '../shared/voucher.ts';
 import type { Portfolio } from './campaigns.ts';
 import {
-  checkSize, FieldErrors, FULL_PRICE, type RateStyle, rateText, readAccount, readAmount, readName, readRate, readWhole,
+  checkSize,
+  FieldErrors,
+  FULL_PRICE,
+  type RateStyle,
+  rateText,
+  readAccount,
+  readAmount,
+  readName,
+  readRate,
+  readWhole,
 } from './inputs.ts';
 import { firstSerial, handoutInstructions, SHARES_MAX } from './links.ts';
 import type { Shop } from './session.ts';
@@ -121,7 +130,10 @@ export function inCurrentStyle(draft: Draft): Draft {
 }
 
 function readShops(draft: Draft, shop: Shop): string[] {
-  const partners = draft.partners.split(/[\s,;，；、]+/).filter(Boolean).map(readAccount);
+  const partners = draft.partners
+    .split(/[\s,;，；、]+/)
+    .filter(Boolean)
+    .map(readAccount);
   const shops = sortAccounts(draft.isOwnShop ? [shop.account, ...partners] : partners);
   if (shops.length === 0) throw new UserError(t.noShop);
   if (shops.length > SHOPS_MAX) throw new UserError(t.tooManyShops);
@@ -138,7 +150,8 @@ function readCode(text: string, prefix: string, codes: string[]): string {
 /** The terms, or undefined if a field that they need is faulty. */
 function readTerms(draft: Draft, shop: Shop, currency: Unit, value: bigint, errors: FieldErrors<DraftField>) {
   const { template } = draft;
-  const basis_points = template === 'percent' ? errors.read('rate', () => readRate(draft.rate, draft.rateStyle)) : undefined;
+  const basis_points =
+    template === 'percent' ? errors.read('rate', () => readRate(draft.rate, draft.rateStyle)) : undefined;
   const minimum = errors.read('minimum', () => {
     if (template !== 'minimum' && /^0*$/.test(draft.minimum.trim())) return 0n;
     const amount = readAmount(draft.minimum, currency.decimals);
@@ -148,7 +161,9 @@ function readTerms(draft: Draft, shop: Shop, currency: Unit, value: bigint, erro
   const days = errors.read('days', () => readWhole(draft.days, 1, 3650));
   const redeemers = errors.read('partners', () => readShops(draft, shop));
   const returnDays = errors.read('returnDays', () => readWhole(draft.returnDays, 0, 365));
-  const per_holder = draft.perHolder.trim() ? errors.read('perHolder', () => readWhole(draft.perHolder, 1, 1000)) : undefined;
+  const per_holder = draft.perHolder.trim()
+    ? errors.read('perHolder', () => readWhole(draft.perHolder, 1, 1000))
+    : undefined;
   if (minimum === undefined || !days || !redeemers || returnDays === undefined || errors.of.rate) return undefined;
 
   const now = new Date(ledgerNow());
@@ -191,7 +206,9 @@ export function readDraft(draft: Draft, shop: Shop, portfolio: Portfolio) {
   });
   const linkMax = Math.min(count ?? SHARES_MAX, SHARES_MAX);
   const defaultLink = Math.min(linkMax, 20);
-  const firstLink = draft.firstLink.trim() ? errors.read('firstLink', () => readWhole(draft.firstLink, 0, linkMax)) : defaultLink;
+  const firstLink = draft.firstLink.trim()
+    ? errors.read('firstLink', () => readWhole(draft.firstLink, 0, linkMax))
+    : defaultLink;
   const terms = isPoints ? undefined : readTerms(draft, shop, currency, value ?? 0n, errors);
   const suggestedName = defaultName(draft, currency, value ? terms : undefined);
   const name = draft.name.trim() ? errors.read('name', () => readName(draft.name)) : suggestedName;
@@ -200,7 +217,10 @@ export function readDraft(draft: Draft, shop: Shop, portfolio: Portfolio) {
   let plan: Plan | undefined;
   if (errors.isEmpty && asset && name && count && value && firstLink !== undefined) {
     const isCard = draft.template === 'card';
-    const shops = terms?.redeemers.map((account) => ({ account, label: account === shop.account ? shop.name : undefined }));
+    const shops = terms?.redeemers.map((account) => ({
+      account,
+      label: account === shop.account ? shop.name : undefined,
+    }));
     const voucher = terms && shops && { asset, name, decimals: isCard ? currency.decimals : 0, currency, terms, shops };
     plan = { asset, name, voucher, each: isCard || isPoints ? value : 1n, count, firstLink };
   }

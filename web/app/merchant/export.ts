@@ -9,14 +9,38 @@ import { figures, statusText } from './figures.tsx';
 
 const t = defineMessages(
   {
-    time: 'Time', event: 'Event', code: 'Code', name: 'Campaign', status: 'Status', until: 'Valid until',
-    quantity: 'Quantity', customer: 'Customer', shop: 'Shop', sale: 'Sale', bill: 'Bill', discount: 'Discount',
-    amount: 'Amount', currency: 'Currency', returned: 'Redeemed, then returned',
+    time: 'Time',
+    event: 'Event',
+    code: 'Code',
+    name: 'Campaign',
+    status: 'Status',
+    until: 'Valid until',
+    quantity: 'Quantity',
+    customer: 'Customer',
+    shop: 'Shop',
+    sale: 'Sale',
+    bill: 'Bill',
+    discount: 'Discount',
+    amount: 'Amount',
+    currency: 'Currency',
+    returned: 'Redeemed, then returned',
   },
   {
-    time: '时间', event: '类型', code: '活动编号', name: '活动名称', status: '状态', until: '有效期至',
-    quantity: '数量', customer: '顾客账号', shop: '门店账号', sale: '销售单号', bill: '消费金额', discount: '优惠金额',
-    amount: '金额', currency: '币种', returned: '核销后退券',
+    time: '时间',
+    event: '类型',
+    code: '活动编号',
+    name: '活动名称',
+    status: '状态',
+    until: '有效期至',
+    quantity: '数量',
+    customer: '顾客账号',
+    shop: '门店账号',
+    sale: '销售单号',
+    bill: '消费金额',
+    discount: '优惠金额',
+    amount: '金额',
+    currency: '币种',
+    returned: '核销后退券',
   },
 );
 
@@ -84,7 +108,15 @@ export function exportSales(lines: SaleLine[]): void {
   save('sales', [
     [t.time, t.event, t.name, t.customer, t.shop, t.sale, t.bill, t.amount, t.currency],
     ...lines.map(({ time, event, name = '', customer = '', shop, sale = '', bill, amount, unit }) => [
-      timestamp(time), event, name, customer, shop, sale, decimal(bill, unit), decimal(amount, unit), unit.asset,
+      timestamp(time),
+      event,
+      name,
+      customer,
+      shop,
+      sale,
+      decimal(bill, unit),
+      decimal(amount, unit),
+      unit.asset,
     ]),
   ]);
 }

@@ -5,9 +5,7 @@ import type { Pairing } from '../cashier/pairing.ts';
 import { useLoad, useRoute } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { acknowledge, unfinished } from '../shared/once.ts';
-import {
-  Button, ConfirmSheet, ErrorNotice, IconButton, Loading, Notice, Page, TabBar, Text, toast,
-} from '../shared/ui/index.ts';
+import { Button, ConfirmSheet, ErrorNotice, Loading, Notice, Page, TabBar, Text, toast } from '../shared/ui/index.ts';
 import { CampaignScreen } from './campaign.tsx';
 import { loadPortfolio } from './campaigns.ts';
 import { Dashboard } from './dashboard.tsx';
@@ -70,9 +68,11 @@ function screenOf(route: string, desk: Desk): Screen {
   return {
     title: campaign.name,
     back: Handout ? `campaign/${campaign.asset}` : '',
-    content: Handout
-      ? <Handout key={route} {...desk} campaign={campaign} serials={serials} />
-      : <CampaignScreen key={route} {...desk} campaign={campaign} />,
+    content: Handout ? (
+      <Handout key={route} {...desk} campaign={campaign} serials={serials} />
+    ) : (
+      <CampaignScreen key={route} {...desk} campaign={campaign} />
+    ),
   };
 }
 
@@ -127,10 +127,14 @@ function LoadedFrame({ credentials, onSignOut, hasFailed }: Props & { hasFailed:
   if (!data) {
     return (
       <Page title={t.title}>
-        {polled.error === undefined ? <Loading /> : (
+        {polled.error === undefined ? (
+          <Loading />
+        ) : (
           <div class="stack">
             <ErrorNotice error={polled.error} onRetry={polled.reload} />
-            <Button kind="secondary" onClick={onSignOut}>{t.signOut}</Button>
+            <Button kind="secondary" onClick={onSignOut}>
+              {t.signOut}
+            </Button>
           </div>
         )}
       </Page>
@@ -151,7 +155,13 @@ function LoadedFrame({ credentials, onSignOut, hasFailed }: Props & { hasFailed:
       subtitle={title ? <Text>{shop.name}</Text> : shop.account}
       wide
       onBack={back === undefined ? undefined : () => go(back)}
-      actions={<IconButton icon="lock" label={t.signOut} onClick={() => setLeaving(true)} />}
+      actions={
+        back === undefined && (
+          <Button kind="quiet" small onClick={() => setLeaving(true)}>
+            {t.signOut}
+          </Button>
+        )
+      }
       nav={
         <TabBar
           label={t.sections}

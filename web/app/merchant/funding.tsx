@@ -13,8 +13,8 @@ const t = defineMessages(
       `Funded. Partner shops can claim at most ${needed} for all your campaigns, and your account has ${available}.`,
     short: (missing: string) => `Underfunded by ${missing}.`,
     why: (needed: string, available: string) =>
-      `Partner shops can claim up to ${needed} for all your campaigns, but your account has ${available}. `
-      + 'Once it is empty, their tills refuse your vouchers.',
+      `Partner shops can claim up to ${needed} for all your campaigns, but your account has ${available}. ` +
+      'Once it is empty, their tills refuse your vouchers.',
   },
   {
     own: '无需备付金：该券仅限本店核销，不产生资金划转。',

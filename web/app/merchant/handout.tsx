@@ -87,11 +87,17 @@ export function HandoutSheet({ shop, campaign, refresh, go, series, usual, onClo
     if (!units || !total || greeting === undefined) return;
     const first = await nextSerial(shop, asset, series);
     const size = series === 'link' ? total : BATCH_SIZE;
-    const serials = Array.from({ length: Math.ceil(total / size) }, (_, index) => ({ ...first, number: first.number + index }));
+    const serials = Array.from({ length: Math.ceil(total / size) }, (_, index) => ({
+      ...first,
+      number: first.number + index,
+    }));
     const route = `campaign/${asset}/${series}/${serials.map(serialText).join('+')}`;
     for (const [index, serial] of serials.entries()) {
       const handout = { asset, until: voucher?.terms.until, each: units, note: greeting };
-      const instructions = handoutInstructions(shop, serial, { ...handout, count: Math.min(size, total - index * size) });
+      const instructions = handoutInstructions(shop, serial, {
+        ...handout,
+        count: Math.min(size, total - index * size),
+      });
       await apply(shop, { id: `${series}:${asset}:${serialText(serial)}`, since, route, instructions });
     }
     await refresh();
@@ -172,7 +178,9 @@ export function TopUpSheet({ shop, campaign, portfolio, refresh, onClose }: Camp
         {funding && <FundingNotice funding={funding} />}
         {isUnderfunded && <Checkbox label={t.anyway} checked={isConfirmed} onValue={setConfirmed} />}
         <ErrorNotice error={add.error} />
-        <Button type="submit" kind="primary" block busy={add.busy} disabled={isBlocked}>{t.add}</Button>
+        <Button type="submit" kind="primary" block busy={add.busy} disabled={isBlocked}>
+          {t.add}
+        </Button>
       </Form>
     </Sheet>
   );

@@ -12,7 +12,8 @@ const t = defineMessages(
     percent: 'Enter the percentage off, above 0 and at most 100.',
     zhe: 'Enter the rate in zhe, below 10: 8 means 20% off.',
     zheMeant: (meant: string) => `Enter the rate in zhe, below 10. Did you mean ${meant}?`,
-    long: (bytes: number) => `This is too long. There is room for ${bytes} letters, or a third as many Chinese characters.`,
+    long: (bytes: number) =>
+      `This is too long. There is room for ${bytes} letters, or a third as many Chinese characters.`,
     empty: 'Enter a name.',
     account: (text: string) => `“${text}” is not an account number. Check it against the form AB11-1001.`,
   },

@@ -71,7 +71,9 @@ async function loadOpenGifts({ account, client }: Shop): Promise<Set<string>> {
 /** The campaign's links and batches, oldest first. */
 export async function loadIssues(shop: Shop, asset: string): Promise<Issue[]> {
   const periods = [currentPeriod() - 1, currentPeriod()];
-  const walks = (['link', 'sheet'] as const).flatMap((series) => periods.map((each) => walk(shop, asset, series, each)));
+  const walks = (['link', 'sheet'] as const).flatMap((series) =>
+    periods.map((each) => walk(shop, asset, series, each)),
+  );
   const found = (await Promise.all(walks)).flat();
   const openGifts = await loadOpenGifts(shop);
   return found.map((issue) => {
@@ -110,7 +112,9 @@ export function handoutInstructions(shop: Shop, serial: Serial, { asset, until, 
     until: deadline,
     note,
   });
-  return serial.series === 'link' ? [gift(0, count)] : Array.from({ length: count }, (_, position) => gift(position, 1));
+  return serial.series === 'link'
+    ? [gift(0, count)]
+    : Array.from({ length: count }, (_, position) => gift(position, 1));
 }
 
 /** Ends gifts, which returns their unclaimed shares to the stock. Those that were emptied meanwhile are left out. */

@@ -33,7 +33,10 @@ function App() {
     setCredentials(signedIn);
   };
   const signOut = (): void => {
-    forgetKey('merchant').then(() => setCredentials(undefined), (error: unknown) => toast(errorText(error)));
+    forgetKey('merchant').then(
+      () => setCredentials(undefined),
+      (error: unknown) => toast(errorText(error)),
+    );
   };
 
   if (credentials && link === undefined) return <Frame credentials={credentials} onSignOut={signOut} />;

@@ -4,11 +4,19 @@ import { errorCode, UserError } from '../shared/errors.ts';
 import { decimalText, money, parseAmount } from '../shared/format.ts';
 import { useAction } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { Button, Checkbox, ErrorNotice, Facts, Field, Form, Notice, Select } from '../shared/ui/index.ts';
+import { Button, Checkbox, Empty, ErrorNotice, Facts, Field, Form, Notice, Select } from '../shared/ui/index.ts';
 import type { VoucherInfo } from '../shared/voucher.ts';
 import { CustomerCard } from './customer-card.tsx';
 import type { Desk } from './desk.ts';
-import { discountOn, type Draft, type DraftField, inCurrentStyle, newDraft, planInstructions, readDraft } from './draft.ts';
+import {
+  discountOn,
+  type Draft,
+  type DraftField,
+  inCurrentStyle,
+  newDraft,
+  planInstructions,
+  readDraft,
+} from './draft.ts';
 import { exposureOf, FundingNotice, fundingOf, hasPartners, isShort } from './funding.tsx';
 import { FULL_PRICE, rateText } from './inputs.ts';
 import { firstSerial, serialText } from './links.ts';
@@ -16,7 +24,13 @@ import { apply } from './session.ts';
 import type { Template } from './templates.ts';
 
 const values = defineMessages(
-  { amount: 'Amount off', percent: 'At most', minimum: 'Amount off', card: 'Value of each card', points: 'Points for each customer' },
+  {
+    amount: 'Amount off',
+    percent: 'At most',
+    minimum: 'Amount off',
+    card: 'Value of each card',
+    points: 'Points for each customer',
+  },
   { amount: '面额', percent: '最高优惠', minimum: '减', card: '每张面值', points: '每人可领积分' },
 );
 
@@ -26,7 +40,8 @@ const t = defineMessages(
     rateSuffix: '% off',
     rateHint: (off: string, paid: string) => `${off}% off: the customer pays ${paid}% of the bill.`,
     minimum: 'Minimum spend',
-    optionalMinimum: 'Minimum spend (optional)',
+    optionalMinimum: 'Minimum spend',
+    noMinimum: 'None',
     count: 'How many to issue',
     customers: 'For how many customers',
     days: 'Valid for',
@@ -62,7 +77,8 @@ const t = defineMessages(
     rateSuffix: '折',
     rateHint: (off, paid) => `顾客支付原价的 ${paid}%，即优惠 ${off}%。`,
     minimum: '满',
-    optionalMinimum: '使用门槛（选填）',
+    optionalMinimum: '使用门槛',
+    noMinimum: '无门槛',
     count: '发行数量',
     customers: '可领取人数',
     days: '有效期',
@@ -163,9 +179,12 @@ export function NewCampaign({ shop, portfolio: latest, refresh, go, template }: 
     go(route, { replace: true });
   });
 
-  const change = (changes: Partial<Draft>): void => {
+  const confirm = (changes: Partial<typeof confirmed>): void => {
     create.clear();
-    setConfirmed({ deep: confirmed.deep && changes.rate === undefined, short: confirmed.short });
+    setConfirmed({ ...confirmed, ...changes });
+  };
+  const change = (changes: Partial<Draft>): void => {
+    confirm(changes.rate === undefined ? {} : { deep: false });
     setDraft((before) => ({ ...inCurrentStyle(before), ...changes }));
   };
   const bind = (name: DraftField) => ({
@@ -179,8 +198,18 @@ export function NewCampaign({ shop, portfolio: latest, refresh, go, template }: 
 
   return (
     <Form onSubmit={() => create.run()}>
-      <div class="desk-columns">
-        <section class="card stack">
+      <div class="desk-columns draft">
+        <section class="stack draft-preview">
+          <h2>{t.preview}</h2>
+          {plan ? (
+            <CustomerCard name={plan.name} shop={shop.name} voucher={voucher} each={plan.each} />
+          ) : (
+            <div class="card draft-incomplete">
+              <Empty icon="edit" title={t.incomplete} />
+            </div>
+          )}
+        </section>
+        <section class="card stack draft-form">
           <div class="desk-pair">
             {template === 'percent' && (
               <Field
@@ -194,7 +223,7 @@ export function NewCampaign({ shop, portfolio: latest, refresh, go, template }: 
             {template === 'minimum' && <Field label={t.minimum} {...amount} {...bind('minimum')} />}
             <Field label={values[template]} {...amount} {...bind('value')} />
             {(template === 'amount' || template === 'percent') && (
-              <Field label={t.optionalMinimum} {...amount} {...bind('minimum')} />
+              <Field label={t.optionalMinimum} placeholder={t.noMinimum} {...amount} {...bind('minimum')} />
             )}
             <Field label={isPoints ? t.customers : t.count} inputMode="numeric" {...bind('count')} />
             {!isPoints && <Field label={t.days} inputMode="numeric" suffix={t.daysSuffix} {...bind('days')} />}
@@ -216,7 +245,11 @@ export function NewCampaign({ shop, portfolio: latest, refresh, go, template }: 
               <Field label={t.partners} hint={t.partnersHint} spellcheck={false} {...bind('partners')} />
             </>
           )}
-          <details ref={(details) => { if (details && ADVANCED.some((name) => errors[name])) details.open = true; }}>
+          <details
+            ref={(details) => {
+              if (details && ADVANCED.some((name) => errors[name])) details.open = true;
+            }}
+          >
             <summary>{t.more}</summary>
             <div class="stack">
               <Field
@@ -241,31 +274,19 @@ export function NewCampaign({ shop, portfolio: latest, refresh, go, template }: 
             </div>
           </details>
         </section>
-        <section class="stack desk-preview" aria-label={t.preview}>
-          <h2>{t.preview}</h2>
-          {plan ? (
-            <CustomerCard name={plan.name} shop={shop.name} voucher={voucher} each={plan.each} />
-          ) : (
-            <Notice tone="warning">{t.incomplete}</Notice>
-          )}
+        <section class="stack">
           {plan && voucher && <ExampleBill voucher={voucher} each={plan.each} />}
           {voucher && <FundingNotice funding={funding} />}
           {isDeep && (
-            <Checkbox
-              label={t.confirmDeep(off)}
-              checked={confirmed.deep}
-              onValue={(deep) => setConfirmed({ ...confirmed, deep })}
-            />
+            <Checkbox label={t.confirmDeep(off)} checked={confirmed.deep} onValue={(deep) => confirm({ deep })} />
           )}
           {isUnderfunded && (
-            <Checkbox
-              label={t.confirmShort}
-              checked={confirmed.short}
-              onValue={(short) => setConfirmed({ ...confirmed, short })}
-            />
+            <Checkbox label={t.confirmShort} checked={confirmed.short} onValue={(short) => confirm({ short })} />
           )}
           <ErrorNotice error={create.error} />
-          <Button type="submit" kind="primary" block busy={create.busy}>{t.create}</Button>
+          <Button type="submit" kind="primary" block busy={create.busy}>
+            {t.create}
+          </Button>
           {!isPoints && <p class="muted small center">{t.permanent}</p>}
         </section>
       </div>

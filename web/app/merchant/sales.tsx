@@ -1,7 +1,15 @@
 // Redemptions and counter payments of a period, with their export, and refunds of those payments.
 import { useState } from 'preact/hooks';
 import {
-  isRefund, isSalePayment, loadBookings, loadRedemptions, type Payment, type Redemption, startOfDay, sum, totalsText,
+  isRefund,
+  isSalePayment,
+  loadBookings,
+  loadRedemptions,
+  type Payment,
+  type Redemption,
+  startOfDay,
+  sum,
+  totalsText,
 } from '../cashier/takings.ts';
 import { UserError } from '../shared/errors.ts';
 import { dateTime, decimalText, money } from '../shared/format.ts';
@@ -17,9 +25,9 @@ const t = defineMessages(
   {
     period: 'Period',
     days: (days: number) => (days === 1 ? 'Today' : days === 365 ? 'Year' : `${days} days`),
-    own: 'Your vouchers, redeemed here',
-    atPartner: 'Reimbursed to partners',
-    forPartner: 'Reimbursed by partners',
+    own: 'Own vouchers',
+    atPartner: 'Paid to partners',
+    forPartner: 'Paid by partners',
     returned: 'Redeemed, then returned',
     payment: 'Paid by QR code',
     refunded: 'Refund',
@@ -84,15 +92,31 @@ async function loadLines(shop: Shop, ownAssets: string[], days: number): Promise
     return left > 0n ? { payment, left, sequence: earlier.length + 1 } : undefined;
   };
   const ofBooking = (kind: Kind, { payment, time, counterparty, end_to_end_id, amount, unit }: Payment): Line => ({
-    key: `${kind}:${payment}`, kind, time: Number(time), customer: counterparty, shop: shop.account, sale: end_to_end_id,
-    amount, unit,
+    key: `${kind}:${payment}`,
+    kind,
+    time: Number(time),
+    customer: counterparty,
+    shop: shop.account,
+    sale: end_to_end_id,
+    amount,
+    unit,
   });
   return [
     ...redemptions.map((each): Line => ({
-      key: each.code, kind: kindOf(each), time: Number(each.at), name: each.name, customer: each.holder,
-      shop: each.merchant, sale: each.sale, bill: each.spend, amount: each.paid, unit: each.unit,
+      key: each.code,
+      kind: kindOf(each),
+      time: Number(each.at),
+      name: each.name,
+      customer: each.holder,
+      shop: each.merchant,
+      sale: each.sale,
+      bill: each.spend,
+      amount: each.paid,
+      unit: each.unit,
     })),
-    ...bookings.filter(isSalePayment).map((each) => ({ ...ofBooking('payment', each), refundable: refundableOf(each) })),
+    ...bookings
+      .filter(isSalePayment)
+      .map((each) => ({ ...ofBooking('payment', each), refundable: refundableOf(each) })),
     ...refunds.map((each) => ofBooking('refunded', each)),
   ].sort((left, right) => right.time - left.time);
 }
@@ -122,7 +146,9 @@ function RefundSheet({ shop, refundable, onClose }: { shop: Shop; refundable: Re
       id: `refund:${payment.payment}:${sequence}:${amount}`,
       since,
       route: 'sales',
-      instructions: [{ type: 'PaymentReturn', original, action: { type: 'Return', amount, sequence }, code: '', reason: '' }],
+      instructions: [
+        { type: 'PaymentReturn', original, action: { type: 'Return', amount, sequence }, code: '', reason: '' },
+      ],
     });
     toast(t.done(money(amount, payment.unit)));
     onClose();
@@ -130,7 +156,10 @@ function RefundSheet({ shop, refundable, onClose }: { shop: Shop; refundable: Re
   return (
     <ConfirmSheet
       title={t.refundTitle}
-      facts={[[t.customer, payment.counterparty], [t.sale, <Text key="sale">{payment.end_to_end_id}</Text>]]}
+      facts={[
+        [t.customer, payment.counterparty],
+        [t.sale, <Text key="sale">{payment.end_to_end_id}</Text>],
+      ]}
       confirm={t.confirm}
       busy={refund.busy}
       error={refund.error}
@@ -154,7 +183,15 @@ export function Sales({ shop, portfolio }: Desk) {
   const [search, setSearch] = useState('');
   const [limit, setLimit] = useState(PAGE_SIZE);
   const [refundable, setRefundable] = useState<Refundable>();
-  const loaded = useLoad(() => loadLines(shop, portfolio.campaigns.map(({ asset }) => asset), days), [days]);
+  const loaded = useLoad(
+    () =>
+      loadLines(
+        shop,
+        portfolio.campaigns.map(({ asset }) => asset),
+        days,
+      ),
+    [days],
+  );
   return (
     <div class="stack">
       <Segmented
@@ -175,7 +212,10 @@ export function Sales({ shop, portfolio }: Desk) {
                   <Stat
                     key={kind}
                     label={t[kind]}
-                    value={totalsText(all.filter((line) => line.kind === kind), ({ amount }) => amount)}
+                    value={totalsText(
+                      all.filter((line) => line.kind === kind),
+                      ({ amount }) => amount,
+                    )}
                   />
                 ))}
               </div>
@@ -186,17 +226,35 @@ export function Sales({ shop, portfolio }: Desk) {
                     <Row
                       key={line.key}
                       title={<Text>{line.name ?? t[line.kind]}</Text>}
-                      detail={<Text>{[line.name && t[line.kind], dateTime(line.time), line.sale].filter(Boolean).join(' · ')}</Text>}
-                      value={line.kind === 'returned' ? <s>{money(line.amount, line.unit)}</s> : money(line.amount, line.unit)}
+                      detail={
+                        <Text>
+                          {[line.name && t[line.kind], dateTime(line.time), line.sale].filter(Boolean).join(' · ')}
+                        </Text>
+                      }
+                      value={
+                        line.kind === 'returned' ? (
+                          <s>{money(line.amount, line.unit)}</s>
+                        ) : (
+                          money(line.amount, line.unit)
+                        )
+                      }
                     >
                       {shop.isOwner && line.refundable && (
-                        <Button kind="secondary" small onClick={() => setRefundable(line.refundable)}>{t.refund}</Button>
+                        <Button kind="secondary" small onClick={() => setRefundable(line.refundable)}>
+                          {t.refund}
+                        </Button>
                       )}
                     </Row>
                   ))}
                 </ul>
-                {lines.length > limit && <Button kind="quiet" onClick={() => setLimit(limit + PAGE_SIZE)}>{common.more}</Button>}
-                <Button kind="secondary" icon="download" onClick={save}>{t.export}</Button>
+                {lines.length > limit && (
+                  <Button kind="quiet" onClick={() => setLimit(limit + PAGE_SIZE)}>
+                    {common.more}
+                  </Button>
+                )}
+                <Button kind="secondary" icon="download" onClick={save}>
+                  {t.export}
+                </Button>
               </section>
             </>
           );

@@ -10,8 +10,8 @@ import { deriveSecret, signerOf } from '../shared/secrets.ts';
 const t = defineMessages(
   {
     rejected: (account: string) =>
-      `This key has no access to ${account}. Check the account number, and use the shop’s own key file, `
-      + 'not the bank’s operator key. A staff key may have been revoked or have expired.',
+      `This key has no access to ${account}. Check the account number, and use the shop’s own key file, ` +
+      'not the bank’s operator key. A staff key may have been revoked or have expired.',
   },
   {
     rejected: (account) =>

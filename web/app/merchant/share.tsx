@@ -22,8 +22,9 @@ const t = defineMessages(
     closedHint: 'It was claimed, taken back or has expired, or another key made it.',
     poster: 'Print as a poster',
     campaign: 'Go to the campaign',
-    codes: (count: number) => `${count === 1 ? '1 unclaimed code' : `${count} unclaimed codes`}. Whoever scans a code `
-      + 'first gets it. You can print them again at any time, on any device with the shop’s key.',
+    codes: (count: number) =>
+      `${count === 1 ? '1 unclaimed code' : `${count} unclaimed codes`}. Whoever scans a code ` +
+      'first gets it. You can print them again at any time, on any device with the shop’s key.',
     shops: (shops: string) => `Valid at ${shops}`,
     until: (day: string) => `Valid until ${day}`,
     claimBy: (day: string) => `Claim by ${day}`,
@@ -61,10 +62,22 @@ function Ticket({ shop, campaign: { name, voucher }, gift, secret, serial }: Tic
   return (
     <li class="ticket">
       <div class="ticket-text">
-        <strong class="ticket-value">{voucher ? voucherValue(voucher, shareOf(gift)) : pointsText(shareOf(gift))}</strong>
-        <strong><Text>{name}</Text></strong>
-        {gift.note && <em><Text>{gift.note}</Text></em>}
-        {lines.map((line) => <span key={line}><Text>{line}</Text></span>)}
+        <strong class="ticket-value">
+          {voucher ? voucherValue(voucher, shareOf(gift)) : pointsText(shareOf(gift))}
+        </strong>
+        <strong>
+          <Text>{name}</Text>
+        </strong>
+        {gift.note && (
+          <em>
+            <Text>{gift.note}</Text>
+          </em>
+        )}
+        {lines.map((line) => (
+          <span key={line}>
+            <Text>{line}</Text>
+          </span>
+        ))}
       </div>
       <div class="ticket-code">
         <QrCode text={giftUrl(secret)} label={t.scan} />
@@ -78,11 +91,18 @@ function Ticket({ shop, campaign: { name, voucher }, gift, secret, serial }: Tic
 export function LinkScreen({ shop, campaign, go, serials }: CampaignProps & { serials: string }) {
   const serial = readSerial('link', serials);
   const secret = serial && secretOf(shop, campaign.asset, serial);
-  const loaded = useLoad(async () => ({ gift: secret && (await findGift(publicKeyOf(secret))) }), [serials], { every: 5000 });
+  const loaded = useLoad(async () => ({ gift: secret && (await findGift(publicKeyOf(secret))) }), [serials], {
+    every: 5000,
+  });
   return (
     <Loaded of={loaded}>
       {({ gift }) => {
-        if (!secret || gift?.status !== 'open') return <Empty icon="link" title={t.closed}>{t.closedHint}</Empty>;
+        if (!secret || gift?.status !== 'open')
+          return (
+            <Empty icon="link" title={t.closed}>
+              {t.closedHint}
+            </Empty>
+          );
         return (
           <>
             <div class="desk-columns no-print">
@@ -95,8 +115,12 @@ export function LinkScreen({ shop, campaign, go, serials }: CampaignProps & { se
               <div class="stack">
                 <CustomerCard name={campaign.name} shop={shop.name} voucher={campaign.voucher} each={shareOf(gift)} />
                 <div class="desk-actions">
-                  <Button kind="secondary" icon="print" onClick={() => window.print()}>{t.poster}</Button>
-                  <Button kind="secondary" icon="chart" onClick={() => go(`campaign/${campaign.asset}`)}>{t.campaign}</Button>
+                  <Button kind="secondary" icon="print" onClick={() => window.print()}>
+                    {t.poster}
+                  </Button>
+                  <Button kind="secondary" icon="chart" onClick={() => go(`campaign/${campaign.asset}`)}>
+                    {t.campaign}
+                  </Button>
                 </div>
                 <SponsorNeeded shop={shop} />
               </div>
@@ -116,16 +140,25 @@ export function SheetScreen({ shop, campaign, serials }: CampaignProps & { seria
   return (
     <Loaded of={loaded}>
       {(issues) => {
-        const batches = issues.filter((issue) => issue.series === 'sheet' && serials.split('+').includes(serialText(issue)));
+        const batches = issues.filter(
+          (issue) => issue.series === 'sheet' && serials.split('+').includes(serialText(issue)),
+        );
         const codes = batches.flatMap(({ gift, number, open }) => open.map((code) => ({ ...code, gift, number })));
-        if (codes.length === 0) return <Empty icon="print" title={t.closed}>{t.closedHint}</Empty>;
+        if (codes.length === 0)
+          return (
+            <Empty icon="print" title={t.closed}>
+              {t.closedHint}
+            </Empty>
+          );
         return (
           <div class="stack">
             <section class="card stack no-print">
               <p>{t.codes(codes.length)}</p>
               {campaign.isPaused && <Notice tone="warning">{t.paused}</Notice>}
               <div class="row">
-                <Button kind="primary" icon="print" onClick={() => window.print()}>{common.print}</Button>
+                <Button kind="primary" icon="print" onClick={() => window.print()}>
+                  {common.print}
+                </Button>
               </div>
             </section>
             <ul class="tickets">

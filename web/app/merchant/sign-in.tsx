@@ -82,14 +82,21 @@ export function SignIn({ onSignedIn }: Props) {
         />
         <Checkbox label={t.stay} checked={isKept} onValue={setKept} />
         <ErrorNotice error={signIn.error} />
-        <Button type="submit" kind="primary" block busy={signIn.busy}>{t.signIn}</Button>
+        <Button type="submit" kind="primary" block busy={signIn.busy}>
+          {t.signIn}
+        </Button>
       </Form>
       <p class="muted small">{t.privacy}</p>
     </section>
   );
 }
 
-export function Invitation({ link, isSignedIn, onSignedIn, onCancel }: Props & {
+export function Invitation({
+  link,
+  isSignedIn,
+  onSignedIn,
+  onCancel,
+}: Props & {
   link: string;
   isSignedIn: boolean;
   onCancel: () => void;
@@ -112,12 +119,21 @@ export function Invitation({ link, isSignedIn, onSignedIn, onCancel }: Props & {
       {data && (
         <>
           <h2>{t.invited}</h2>
-          <Facts items={[[t.shop, <Text key="shop">{data.shop.name}</Text>], [t.account, data.shop.account]]} />
+          <Facts
+            items={[
+              [t.shop, <Text key="shop">{data.shop.name}</Text>],
+              [t.account, data.shop.account],
+            ]}
+          />
           {isSignedIn && <Notice tone="warning">{t.replaces}</Notice>}
-          <Button kind="primary" block busy={accept.busy} onClick={() => accept.run(data.credentials)}>{t.open}</Button>
+          <Button kind="primary" block busy={accept.busy} onClick={() => accept.run(data.credentials)}>
+            {t.open}
+          </Button>
         </>
       )}
-      <Button kind="secondary" block onClick={onCancel}>{common.cancel}</Button>
+      <Button kind="secondary" block onClick={onCancel}>
+        {common.cancel}
+      </Button>
     </section>
   );
 }

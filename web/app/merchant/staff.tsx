@@ -9,7 +9,20 @@ import { defineMessages } from '../shared/i18n.ts';
 import { ledgerNow } from '../shared/ledger.ts';
 import { publicKeyOf } from '../shared/secrets.ts';
 import {
-  Badge, Button, ConfirmSheet, Empty, ErrorNotice, Field, Form, Loaded, Notice, Row, Select, Sheet, Text, toast,
+  Badge,
+  Button,
+  ConfirmSheet,
+  Empty,
+  ErrorNotice,
+  Field,
+  Form,
+  Loaded,
+  Notice,
+  Row,
+  Select,
+  Sheet,
+  Text,
+  toast,
 } from '../shared/ui/index.ts';
 import { ShareLink } from '../shared/ui/qr.tsx';
 import type { Desk } from './desk.ts';
@@ -105,7 +118,12 @@ function pairingLinkOf(shop: Shop, key: Key): string | undefined {
   return pairingUrl(role === 'bookkeeper' ? 'merchant' : 'cashier', { account: shop.account, seed });
 }
 
-function AddSheet({ shop, number, onAdded, onClose }: {
+function AddSheet({
+  shop,
+  number,
+  onAdded,
+  onClose,
+}: {
   shop: Shop;
   number: number;
   onAdded: (key: string) => void;
@@ -143,7 +161,9 @@ function AddSheet({ shop, number, onAdded, onClose }: {
           onValue={setDays}
         />
         <ErrorNotice error={add.error} />
-        <Button type="submit" kind="primary" block busy={add.busy}>{t.create}</Button>
+        <Button type="submit" kind="primary" block busy={add.busy}>
+          {t.create}
+        </Button>
       </Form>
     </Sheet>
   );
@@ -175,26 +195,46 @@ export function Staff({ shop }: Desk) {
       <p class="muted">{t.intro}</p>
       {shop.isOwner && (
         <div class="row">
-          <Button kind="primary" icon="plus" onClick={() => setAdding(true)}>{t.add}</Button>
+          <Button kind="primary" icon="plus" onClick={() => setAdding(true)}>
+            {t.add}
+          </Button>
         </div>
       )}
       <Loaded of={keys}>
-        {(all) => all.length === 0 ? <Empty icon="users" title={t.none}>{t.noneHint}</Empty> : (
-          <ul class="list desk-list">
-            {[...all].sort((left, right) => nameOf(left).localeCompare(nameOf(right))).map((key) => {
-              const isExpired = Number(key.terms.until) <= ledgerNow();
-              return (
-                <Row key={key.key} title={<Text>{nameOf(key)}</Text>} detail={`${roleText(key)} · ${t.until(date(key.terms.until))}`}>
-                  {isExpired && <Badge tone="warning">{t.expired}</Badge>}
-                  {!isExpired && pairingLinkOf(shop, key) && (
-                    <Button kind="secondary" small icon="qr" onClick={() => setPairing(key.key)}>{t.pair}</Button>
-                  )}
-                  {shop.isOwner && <Button kind="quiet" small onClick={() => setRevoking(key)}>{t.revoke}</Button>}
-                </Row>
-              );
-            })}
-          </ul>
-        )}
+        {(all) =>
+          all.length === 0 ? (
+            <Empty icon="users" title={t.none}>
+              {t.noneHint}
+            </Empty>
+          ) : (
+            <ul class="list desk-list">
+              {[...all]
+                .sort((left, right) => nameOf(left).localeCompare(nameOf(right)))
+                .map((key) => {
+                  const isExpired = Number(key.terms.until) <= ledgerNow();
+                  return (
+                    <Row
+                      key={key.key}
+                      title={<Text>{nameOf(key)}</Text>}
+                      detail={`${roleText(key)} · ${t.until(date(key.terms.until))}`}
+                    >
+                      {isExpired && <Badge tone="warning">{t.expired}</Badge>}
+                      {!isExpired && pairingLinkOf(shop, key) && (
+                        <Button kind="secondary" small icon="qr" onClick={() => setPairing(key.key)}>
+                          {t.pair}
+                        </Button>
+                      )}
+                      {shop.isOwner && (
+                        <Button kind="quiet" small onClick={() => setRevoking(key)}>
+                          {t.revoke}
+                        </Button>
+                      )}
+                    </Row>
+                  );
+                })}
+            </ul>
+          )
+        }
       </Loaded>
       {isAdding && (
         <AddSheet
@@ -210,7 +250,12 @@ export function Staff({ shop }: Desk) {
       )}
       {shown && link && (
         <Sheet title={t.pair} onClose={() => setPairing(undefined)}>
-          <p class="center"><strong><Text>{nameOf(shown)}</Text></strong> · {roleText(shown)}</p>
+          <p class="center">
+            <strong>
+              <Text>{nameOf(shown)}</Text>
+            </strong>{' '}
+            · {roleText(shown)}
+          </p>
           <p class="center muted">{t.pairHow}</p>
           <ShareLink url={link} title={t.pair} />
           <Notice tone="warning">{t.pairWarning}</Notice>
@@ -219,7 +264,10 @@ export function Staff({ shop }: Desk) {
       {revoking && (
         <ConfirmSheet
           title={t.revokeTitle}
-          facts={[[t.name, <Text key="name">{nameOf(revoking)}</Text>], [t.role, roleText(revoking)]]}
+          facts={[
+            [t.name, <Text key="name">{nameOf(revoking)}</Text>],
+            [t.role, roleText(revoking)],
+          ]}
           confirm={t.revoke}
           danger
           busy={revoke.busy}

@@ -4,7 +4,13 @@ import { defineMessages } from '../shared/i18n.ts';
 export const TEMPLATES = ['amount', 'percent', 'minimum', 'card', 'points'] as const;
 export type Template = (typeof TEMPLATES)[number];
 
-export const TEMPLATE_ICONS = { amount: 'tag', percent: 'chart', minimum: 'shop', card: 'card', points: 'gift' } as const;
+export const TEMPLATE_ICONS = {
+  amount: 'tag',
+  percent: 'chart',
+  minimum: 'shop',
+  card: 'card',
+  points: 'gift',
+} as const;
 
 export const templateNames = defineMessages(
   { amount: 'Amount off', percent: 'Percentage off', minimum: 'Minimum spend', card: 'Gift card', points: 'Points' },
