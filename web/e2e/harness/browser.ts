@@ -5,7 +5,13 @@ import { after, test } from 'node:test';
 import { toHex } from '@syndic/sdk';
 import { type Browser, type BrowserContext, chromium, type Page } from 'playwright-core';
 import encodeQR from 'qr';
-import { type CameraWindow, installAnswerLoss, installCamera, removeModernFeatures, reportPolicyViolations } from './in-browser.ts';
+import {
+  type CameraWindow,
+  installAnswerLoss,
+  installCamera,
+  removeModernFeatures,
+  reportPolicyViolations,
+} from './in-browser.ts';
 import { network } from './network.ts';
 import { saveScreenshot } from './screen.ts';
 
