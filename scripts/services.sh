@@ -19,7 +19,7 @@ syndic_grpcurl_version=1.9.3
 # Whether a process exists and is not a zombie.
 syndic_is_running() {
   local stat
-  { stat=$(< "/proc/$1/stat"); } 2> /dev/null && [ -n "$stat" ] && [[ "${stat##*) }" != Z* ]]
+  read -r stat 2> /dev/null < "/proc/$1/stat" && [[ "${stat##*) }" != Z* ]]
 }
 
 # Prints the id of the server that was started in DIR. Returns 1 if it has ended, even if its id was reused since.
