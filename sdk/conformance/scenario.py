@@ -154,7 +154,8 @@ class Scenario:
         without_ca = {name: value for name, value in self.client.items() if name != "ca"}
         self.add("untrusted-ca", "balance", ERROR, client=without_ca, **balance)
 
-    def add_python_steps(self) -> None:
+    def add_extensions(self) -> None:
+        """The steps that not every runner supports."""
         with_certificate = {name: value for name, value in self.client.items() if name != "token"}
         with_certificate["certificate"] = str(self.customer.certificate)
         self.submit("certificate", self.payment("certificate", 600), outcomes(APPLIED), client=with_certificate)
@@ -289,8 +290,8 @@ def build(language: str, network: Network, customer: Customer, files: ProofFiles
     scenario.add_payments()
     scenario.add_faults()
     scenario.add_access()
-    if language == "python":
-        scenario.add_python_steps()
+    if language in ("java", "python"):
+        scenario.add_extensions()
     if language == "java":
         scenario.add_seata()
     scenario.add_hold()

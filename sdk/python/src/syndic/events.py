@@ -52,7 +52,7 @@ def _parse_event(data: bytes) -> Event | None:
 
 
 class EventStream:
-    """Yields every event once and in order. Get one from `Client.events`, and use it in a `with` statement."""
+    """Yields every event once and in order. Get one from `Client.events`, and use it from one thread only."""
 
     def __init__(
         self, transport: Transport, query: Query, after: str | None, chain: str | None, retry_for: float
