@@ -7,6 +7,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.syndic.api.Account;
 import org.syndic.api.Asset;
@@ -90,12 +91,12 @@ public final class Client {
 
     /** Submits any number of new transactions in batches. They execute independently and in any order. */
     public List<Outcome> submitAll(List<Wire.SignedTransaction> transactions, Duration timeout) {
-        return new Submitter(transport, timeout).submit(transactions, false);
+        return new Submitter(transport, timeout).submit(transactions, false, Set.of());
     }
 
     /** Is like {@link #submitAll}, for transactions that may have been submitted before. */
     public List<Outcome> resubmitAll(List<Wire.SignedTransaction> transactions, Duration timeout) {
-        return new Submitter(transport, timeout).submit(transactions, true);
+        return new Submitter(transport, timeout).submit(transactions, true, Set.of());
     }
 
     /** Makes later requests wait until the node has executed this block, such as that of another process's payment. */
@@ -207,6 +208,11 @@ public final class Client {
             throw new IllegalArgumentException("a path starts with a slash");
         }
         return transport.read(Request.get(path).with(parameters), Function.identity());
+    }
+
+    /** Is like {@link #submit}, but stops at a dry-run refusal with one of the codes, even after a lost response. */
+    Outcome submitUnless(Set<String> conclusive, Wire.SignedTransaction transaction, Duration timeout) {
+        return new Submitter(transport, timeout).submit(List.of(transaction), false, conclusive).get(0);
     }
 
     private Proven prove(Request request, Validators trusted) {

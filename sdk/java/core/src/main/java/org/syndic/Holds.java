@@ -21,6 +21,10 @@ public final class Holds {
     /** After each of these refusals of a release, nothing is held. */
     private static final Set<String> NOTHING_HELD =
             Set.of("hold_released", "released_before", "hold_expired", "no_account", "self_transfer");
+    /** These refusals state facts that no pending transaction can undo, so there is no need to wait for one. */
+    private static final Set<String> PERMANENT = Set.of(
+            "hold_exists", "capture_repeated", "hold_captured", "hold_released", "released_before", "hold_expired",
+            "self_transfer");
 
     private final Client client;
     private final Duration timeout;
@@ -65,7 +69,7 @@ public final class Holds {
     }
 
     private Outcome submit(Wire.HoldId id, Wire.HoldAction action, Signer... signers) {
-        return client.submit(client.sign(List.of(Instructions.hold(id, action)), signers), timeout);
+        return client.submitUnless(PERMANENT, client.sign(List.of(Instructions.hold(id, action)), signers), timeout);
     }
 
     private static boolean isRefused(Outcome outcome, Set<String> codes) {

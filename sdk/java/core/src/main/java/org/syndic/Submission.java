@@ -2,6 +2,7 @@ package org.syndic;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Set;
 import org.syndic.api.Problem;
 import org.syndic.api.Refusal;
 import org.syndic.api.TransactionStatus;
@@ -16,16 +17,19 @@ final class Submission {
     private final Instant validUntil;
     /** Whether the caller may have submitted the transaction before. */
     private final boolean isRepeat;
+    /** Refusal codes that answer the caller's question, whatever becomes of earlier attempts. */
+    private final Set<String> conclusive;
     /** Whether one of our own attempts may have queued it. */
     private boolean mayBeQueued;
     private String reason = "the timeout passed before it could be sent";
     private Outcome outcome;
 
-    Submission(Wire.SignedTransaction transaction, boolean isRepeat) {
+    Submission(Wire.SignedTransaction transaction, boolean isRepeat, Set<String> conclusive) {
         this.id = Transactions.id(transaction.content());
         this.bytes = transaction.encode();
         this.validUntil = transaction.content().validUntil();
         this.isRepeat = isRepeat;
+        this.conclusive = conclusive;
     }
 
     Digest id() {
@@ -92,15 +96,15 @@ final class Submission {
             return true;
         }
         // An earlier attempt may be on its way into a block, and may even be the reason for this refusal.
-        if ((isRepeat || mayBeQueued) && problem.refusal().filter(this::rulesOutEarlierAttempts).isEmpty()) {
+        if ((isRepeat || mayBeQueued) && problem.refusal().filter(this::isConclusive).isEmpty()) {
             return true;
         }
         outcome = new Outcome.Rejected(id, problem);
         return false;
     }
 
-    private boolean rulesOutEarlierAttempts(Refusal refusal) {
-        return switch (refusal.code()) {
+    private boolean isConclusive(Refusal refusal) {
+        return conclusive.contains(refusal.code()) || switch (refusal.code()) {
             // Another transaction has used the key, so this one can never be applied.
             case "order_repeated", "idempotency_key_repeated", "idempotency_key_conflict" ->
                 refusal.paymentTransaction().filter(first -> !first.equals(id)).isPresent();

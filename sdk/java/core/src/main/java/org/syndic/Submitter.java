@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.syndic.api.Problem;
 import org.syndic.api.TransactionStatus;
 import org.syndic.wire.Wire;
@@ -37,8 +38,8 @@ final class Submitter {
         this.node = transport.current();
     }
 
-    List<Outcome> submit(List<Wire.SignedTransaction> transactions, boolean isRepeat) {
-        List<Submission> all = transactions.stream().map(each -> new Submission(each, isRepeat)).toList();
+    List<Outcome> submit(List<Wire.SignedTransaction> transactions, boolean isRepeat, Set<String> conclusive) {
+        List<Submission> all = transactions.stream().map(each -> new Submission(each, isRepeat, conclusive)).toList();
         List<Submission> open = all;
         try {
             while (!open.isEmpty()) {

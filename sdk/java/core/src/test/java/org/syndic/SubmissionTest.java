@@ -17,6 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.syndic.wire.AccountId;
+import org.syndic.wire.Amount;
 import org.syndic.wire.Bytes;
 import org.syndic.wire.Hash;
 import org.syndic.wire.Wire;
@@ -80,6 +81,16 @@ class SubmissionTest {
         node.reply(422, dryRun("order_repeated", Transactions.id(transaction.content()).toString()));
         node.reply(200, status(transaction, "applied"));
         assertInstanceOf(Outcome.Applied.class, client.resubmit(transaction, PATIENT));
+    }
+
+    @Test
+    void aHoldStepEndsAtAPermanentRefusalEvenAfterALostResponse() {
+        var holds = new Holds(Client.builder().nodes(List.of(node.url())).chain(Hash.plain("chain")).build(), PATIENT);
+        Wire.HoldId id = new Wire.HoldId(AccountId.parse("AB11-1001"), AccountId.parse("CD23-2002"), "order-1");
+        node.drop().reply(422, dryRun("capture_repeated", OTHER)).drop().reply(422, dryRun("hold_captured", OTHER));
+        holds.capture(id, Amount.MAX, SIGNER);
+        Outcome outcome = assertThrows(NotAppliedException.class, () -> holds.release(id, SIGNER)).outcome();
+        assertEquals("hold_captured", outcome.refusal().orElseThrow().code());
     }
 
     @Test

@@ -58,7 +58,7 @@ public final class Runner {
     private static void perform(Step step, ObjectNode out) throws IOException {
         switch (step.text("op")) {
             case "submit" -> submit(step, out);
-            case "batch" -> batch(step, out.putArray("outcomes"));
+            case "batch" -> batch(step, out);
             case "balance" -> {
                 Balance balance = step.client("client").balance(step.account("account"), step.asset());
                 out.put("available", balance.available().toString()).put("held", balance.held().toString());
@@ -91,13 +91,15 @@ public final class Runner {
         }
     }
 
-    private static void batch(Step step, ArrayNode out) throws IOException {
+    private static void batch(Step step, ObjectNode out) throws IOException {
         Client client = step.client("client");
         Signer signer = KeyFile.read(step.path("key_file"));
         List<Wire.SignedTransaction> transactions = step.children("instructions").stream()
                 .map(each -> sign(client, each, List.of(instruction(each)), signer)).toList();
+        out.put("transaction", Transactions.id(transactions.get(0).content()).toString());
+        ArrayNode outcomes = out.putArray("outcomes");
         client.submitAll(transactions, Duration.ofMillis(step.number("timeout_ms")))
-                .forEach(outcome -> describe(outcome, out.addObject()));
+                .forEach(outcome -> describe(outcome, outcomes.addObject()));
     }
 
     private static Wire.SignedTransaction sign(
