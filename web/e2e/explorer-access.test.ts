@@ -111,15 +111,17 @@ browserTest('verifies downloaded proofs without a network, and rejects changed o
   await cli('checkpoint', checkpointFile, '--genesis', network.genesisFile);
 
   // The verifier needs no sign-in.
-  const { page, setOffline } = await open('#verify', { listener: 'protected' });
-  await page.waitForLoadState('networkidle');
+  const { page, setOffline } = await open('', { listener: 'protected' });
+  await shows(page, 'API token');
   const choose = (label: string, content: string | Buffer): Promise<void> =>
     page
       .getByLabel(label)
       .setInputFiles({ name: 'file.json', mimeType: 'application/json', buffer: Buffer.from(content) });
   const [PROOF, ANCHOR] = ['Proof file', 'Genesis file or checkpoint'];
   const requests: string[] = [];
-  page.on('request', (request) => requests.push(request.url()));
+  // The browser fetches the tab's icon whenever it likes.
+  page.on('request', (request) => request.url().endsWith('/icon.svg') || requests.push(request.url()));
+  await page.getByRole('link', { name: 'Verify a proof' }).click();
   await choose(ANCHOR, genesis);
   await choose(PROOF, receipt);
   await shows(page, 'The proof is valid', id, payer.account, '−€12.50', '€764.50');
