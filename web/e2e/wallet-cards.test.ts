@@ -51,15 +51,22 @@ browserTest('a card shows its terms, and its code survives a reload and reports 
   await check(page, 'code-redeemed');
   await closeResult(page);
 
-  // A code that is not used can be put back, and then redeems nothing.
+  // A code that has ended is replaced, and one that is put back redeems nothing.
   await press(page, 'Bookshop card');
   await press(page, 'Use at the till');
   const unused = await page.getByTestId('short-code').innerText();
   assert.equal(await balanceOf(customer.account, giftCard), 0n);
+  const { publicKey } = await signerFromSeed(readRedemptionCode(unused, network.chain));
+  await send([{ type: 'VoucherWithdraw', code: publicKey }], [customer.signer]);
+  await see(page, 'This code is no longer valid');
+  await check(page, 'code-ended');
+  await press(page, 'Show a new code');
+  const renewed = await page.getByTestId('short-code').innerText();
+  assert.notEqual(renewed, unused);
   await press(page, 'Do not use it now');
   await see(page, 'Card details');
   assert.equal(await balanceOf(customer.account, giftCard), 2500n);
-  await assert.rejects(redeem(readRedemptionCode(unused, network.chain), shop, 100n), /code_over/);
+  await assert.rejects(redeem(readRedemptionCode(renewed, network.chain), shop, 100n), /code_over/);
 });
 
 browserTest('in Chinese and without WebCrypto, a forwarded voucher keeps its link on any device', async ({ open }) => {

@@ -60,7 +60,15 @@ browserTest('an agreement is signed and approved, but only with terms that match
             { type: 'After', time: deadline - 1000n },
           ],
           [{ type: 'Preimage', sha256: 'ab'.repeat(32) }],
-          [{ type: 'Attested', institution: network.institution, topic: `delivery ${alice.account}`, min: 1n, max: 2n }],
+          [
+            {
+              type: 'Attested',
+              institution: network.institution,
+              topic: `delivery ${alice.account}`,
+              min: 1n,
+              max: 2n,
+            },
+          ],
           [{ type: 'Paid', payment: { ...payment, amount: 1n }, endToEndId: 'rest' }],
         ],
         then: [{ ...payment, amount: 100n }],
@@ -96,7 +104,10 @@ browserTest('an agreement is signed and approved, but only with terms that match
   await confirm(page, 'Confirm', 'Clause approved');
   assert.equal(await balanceOf(bob.account), 6800n);
 
-  await send([{ type: 'Agreement', value: { type: 'Cancel', agreement: agreementId(terms), by: bob.account } }], [bob.signer]);
+  await send(
+    [{ type: 'Agreement', value: { type: 'Cancel', agreement: agreementId(terms), by: bob.account } }],
+    [bob.signer],
+  );
   await press(page, 'Agree to end it early');
   await confirm(page, 'Confirm', 'You agreed to end it');
   assert.equal(await balanceOf(alice.account), 3200n);

@@ -50,6 +50,11 @@ browserTest('the phrase alone, or the key that the earlier page saved, restores 
 
   await press(fresh, 'Me');
   await see(fresh, 'Done');
+  await follow(fresh, 'Your name');
+  await fill(fresh, 'Your name', 'Carol');
+  await check(fresh, 'name');
+  await press(fresh, 'Save');
+  await fresh.getByRole('heading', { name: 'Carol' }).waitFor();
   await check(fresh, 'me');
   await press(fresh, 'Remove from this device');
   await press(fresh, 'Delete the key');
@@ -58,7 +63,7 @@ browserTest('the phrase alone, or the key that the earlier page saved, restores 
   await see(fresh, '€8.88');
 });
 
-browserTest("a bank's account opens with its key file, locks with a PIN, and returns from its backup", async ({ open }) => {
+browserTest('a bank account opens with its key file, locks with a PIN and is backed up', async ({ open }) => {
   const [alice, bob] = await twoAccounts();
   const { page } = await open('wallet');
   await chooseKeyFile(page, fileOf('not a key'));

@@ -6,12 +6,12 @@ import { api, balanceOf, browserTest, eventually, type Holder, network, newAccou
 import { button, check, confirm, customerWithVouchers, fill, follow, inMilliseconds, press } from './wallet-steps.ts';
 import { see, visit } from './wallet-steps.ts';
 
-/** Long enough for a slow machine to place a bid; the test of the reveal has to wait this long. */
-const BIDDING_PERIOD = Number(process.env.SYNDIC_BIDDING_PERIOD ?? 15_000);
-
 async function sell(seller: Holder, asset: string, kind: AuctionKind, until: bigint): Promise<string> {
   const sides = { lot: { asset, amount: 1n }, least: { asset: network.currency, amount: 100n } };
-  const { id } = await send([{ type: 'AuctionCreate', from: seller.account, ...sides, kind, until, note: '' }], [seller.signer]);
+  const { id } = await send(
+    [{ type: 'AuctionCreate', from: seller.account, ...sides, kind, until, note: '' }],
+    [seller.signer],
+  );
   return `${id}:0`;
 }
 
@@ -33,6 +33,7 @@ browserTest('a sealed bid states its reveal period, reminds of it and is reveale
   await see(page, '€50.00');
 
   // The screens are checked with a long auction, so that the short one below needs only three steps.
+  const started = Date.now();
   const tomorrow = inMilliseconds(86_400_000);
   const long = await sell(issuer, asset, sealed(tomorrow), tomorrow);
   await visit(page, `auction=${long}`);
@@ -45,10 +46,13 @@ browserTest('a sealed bid states its reveal period, reminds of it and is reveale
   assert.match(warning, /Open this wallet between .+\d\d:\d\d:\d\d and .+\d\d:\d\d:\d\d.+lose the deposit of €2\.00/s);
   await check(page, 'sealed-confirm');
   await confirm(page, 'Seal the bid', 'Your bid is sealed');
+  // The short auction lasts several times as long as this machine needs for a bid.
+  const biddingPeriod = 2000 + 3 * (Date.now() - started);
   const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Add a reminder to my calendar')]);
   const calendar = (await readFile(await download.path(), 'utf8')).replace(/\r\n /g, '');
   const start = new Date(Math.ceil(Number(tomorrow) / 1000) * 1000).toISOString().replace(/[-:]|\.000/g, '');
-  for (const line of [`DTSTART:${start}`, 'BEGIN:VALARM', `wallet#auction=${long}`]) assert.ok(calendar.includes(line), line);
+  for (const line of [`DTSTART:${start}`, 'BEGIN:VALARM', `wallet#auction=${long}`])
+    assert.ok(calendar.includes(line), line);
   await check(page, 'sealed-placed');
   await visit(page, `/pay-to/${earlier.account}`);
   await fill(page, 'Amount', '20.01');
@@ -58,7 +62,7 @@ browserTest('a sealed bid states its reveal period, reminds of it and is reveale
   await see(page, 'Open this wallet between');
   await check(page, 'home-reminder');
 
-  const until = inMilliseconds(BIDDING_PERIOD);
+  const until = inMilliseconds(biddingPeriod);
   const auction = await sell(issuer, asset, sealed(until), until);
   const salt = randomBytes(32);
   const seal = sealBid({ auction, by: earlier.account, amount: 300n, salt });
@@ -81,7 +85,7 @@ browserTest('a sealed bid states its reveal period, reminds of it and is reveale
   await recovered.page.close();
   const stored = JSON.stringify([{ by: earlier.account, amount: '300', salt: toHex(salt) }]);
   await open('wallet', { identity: earlier, localStorage: { [`syndic.sealed.${auction}`]: stored } });
-  await eventually(async () => assert.equal((await auctionOf(auction)).revealed, 1), BIDDING_PERIOD + 60_000);
+  await eventually(async () => assert.equal((await auctionOf(auction)).revealed, 1), biddingPeriod + 60_000);
 
   await page.goto(`${network.publicUrl}/wallet`);
   await eventually(async () => assert.equal((await auctionOf(auction)).best_by, customer.account));
@@ -115,6 +119,9 @@ browserTest('swaps are offered and taken, and bids placed, after a confirmation'
   const { page } = await open('wallet#/market', { identity: buyer });
   await see(page, 'for €7.00');
   await check(page, 'market');
+  await press(page, 'Auctions');
+  await see(page, 'Rising bids · from €4.00');
+  await press(page, 'Swaps');
   await follow(page, /Cinema ticket × 2/);
   await see(page, '€5 off');
   await check(page, 'offer');
@@ -137,7 +144,10 @@ browserTest('swaps are offered and taken, and bids placed, after a confirmation'
   const until = inMilliseconds(3_600_000);
   const sides = { give: [{ asset, amount: 10n }], want: [{ asset: network.currency, amount: 3000n }] };
   const [offer, dutch] = await Promise.all([
-    send([{ type: 'OfferCreate', from: issuer.account, ...sides, isDivisible: true, until, note: '' }], [issuer.signer]),
+    send(
+      [{ type: 'OfferCreate', from: issuer.account, ...sides, isDivisible: true, until, note: '' }],
+      [issuer.signer],
+    ),
     sell(issuer, asset, { type: 'Dutch', start: 900n, drop: 100n, every: 3_000_000n }, until),
   ]);
   await visit(page, `offer=${offer.id}:0`);

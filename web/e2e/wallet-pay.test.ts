@@ -114,6 +114,15 @@ browserTest('a request is paid once by its link, even after a chat has damaged i
   await visit(page, fragment.slice(0, 44));
   await see(page, 'has 40 characters instead of 64');
   await check(page, 'damaged-link');
+
+  await visit(page, '/new-request');
+  await fill(page, 'Amount', '1');
+  await press(page, 'Create the request link');
+  const cancelled = await page.getByLabel('Link', { exact: true }).inputValue();
+  await press(page, 'Cancel the request');
+  await confirm(page, 'Cancel the request', 'Request cancelled');
+  await visit(payee, new URL(cancelled).hash);
+  await see(payee, 'This request has expired or was cancelled');
 });
 
 browserTest('scanning pays the request of a till, or the account in a printed code', async ({ open }) => {

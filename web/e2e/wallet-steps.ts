@@ -7,7 +7,8 @@ export const see = (page: Page, text: string | RegExp): Promise<void> =>
 
 export const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
 export const press = (page: Page, name: string): Promise<void> => button(page, name).click();
-export const follow = (page: Page, name: string | RegExp): Promise<void> => page.getByRole('link', { name }).first().click();
+export const follow = (page: Page, name: string | RegExp): Promise<void> =>
+  page.getByRole('link', { name }).first().click();
 export const fill = (page: Page, label: string, text: string): Promise<void> =>
   page.getByLabel(label, { exact: true }).fill(text);
 

@@ -55,7 +55,9 @@ export async function describeAgreement(agreement: Api['Agreement'], id: string)
   }));
   const terms = { title, reference, parties, signBy: BigInt(signBy), clauses };
   if (agreementId(terms) !== id) throw new UserError(t.mismatch);
-  const awaited = clauses.flatMap(({ when }) => when.flat()).flatMap((each) => (each.type === 'Paid' ? each.payment : []));
+  const awaited = clauses
+    .flatMap(({ when }) => when.flat())
+    .flatMap((each) => (each.type === 'Paid' ? each.payment : []));
   const payments = [...awaited, ...clauses.flatMap((clause) => [...clause.then, ...clause.otherwise])];
   const assets = await Promise.all([...new Set(payments.map(({ asset }) => asset))].map(loadAsset));
   return { agreement, terms, assets: new Map(assets.map((asset) => [asset.asset, asset])) };
@@ -65,7 +67,10 @@ export async function describeAgreement(agreement: Api['Agreement'], id: string)
 export function reservedBy({ terms, assets }: AgreementView, account: string): { amount: bigint; of: Asset }[] {
   const sums = [...assets.values()].map((of) => {
     const total = (payments: readonly AgreementPayment[]) =>
-      payments.reduce((sum, { from, asset, amount }) => (from === account && asset === of.asset ? sum + amount : sum), 0n);
+      payments.reduce(
+        (sum, { from, asset, amount }) => (from === account && asset === of.asset ? sum + amount : sum),
+        0n,
+      );
     const largest = terms.clauses.map(({ then, otherwise }) => (total(then) > total(otherwise) ? then : otherwise));
     return { amount: total(largest.flat()), of };
   });

@@ -96,7 +96,8 @@ function phrasesFor({ assets }: AgreementView, account: string) {
   const clause = ({ when, then, deadline, otherwise, arbiter }: AgreementClause): Fact[] => {
     const alternatives = when.map((conditions) => conditions.map(condition).join(t.and) || t.always);
     return [
-      [t.when, <Text key="when">{alternatives.join(t.or) || t.never}</Text>],
+      alternatives.length === 0 && [t.when, t.never],
+      ...alternatives.map((text, index): Fact => [index === 0 ? t.when : t.or, <Text key={index}>{text}</Text>]),
       [t.then, payments(then)],
       [t.deadline, dateTime(deadline)],
       [t.otherwise, payments(otherwise)],
@@ -117,7 +118,13 @@ function Agreement(view: AgreementView): JSX.Element {
   const isPayee = terms.clauses.some(({ then, otherwise }) => [...then, ...otherwise].some(({ to }) => to === account));
   const mustSign = awaits(agreement, account, identity.publicKey);
 
-  const ask = (title: string, rule: string, result: ResultKind, value: AgreementInstruction, more?: Partial<Intent>) => {
+  const ask = (
+    title: string,
+    rule: string,
+    result: ResultKind,
+    value: AgreementInstruction,
+    more?: Partial<Intent>,
+  ) => {
     review({
       id: `agreement:${value.type}:${id}:${'clause' in value ? value.clause : ''}`,
       title,
@@ -173,7 +180,10 @@ function Agreement(view: AgreementView): JSX.Element {
             [words.status, mustSign ? t.awaitsYou : t.statuses[status]],
             [words.reference, <Text key="reference">{terms.reference}</Text>],
             [t.parties, phrases.names(terms.parties)],
-            status === 'draft' && [t.signedBy, phrases.names([...new Set(agreement.signatures.map(({ party }) => party))])],
+            status === 'draft' && [
+              t.signedBy,
+              phrases.names([...new Set(agreement.signatures.map(({ party }) => party))]),
+            ],
             status === 'draft' && [t.signBy, dateTime(terms.signBy)],
             status === 'draft' && reserves,
             cancelledBy.length > 0 && [t.cancelledBy, phrases.names(cancelledBy)],

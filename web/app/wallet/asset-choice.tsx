@@ -7,7 +7,11 @@ import { type Asset, listAssets, loadAsset } from './assets.ts';
 import { useWallet } from './context.ts';
 
 /** The default is money that the wallet holds. `asset` is undefined while it loads. */
-export function useAssetChoice(label: string, except?: string, initial?: string): { asset?: Asset; field: JSX.Element } {
+export function useAssetChoice(
+  label: string,
+  except?: string,
+  initial?: string,
+): { asset?: Asset; field: JSX.Element } {
   const { holdings } = useWallet();
   const [money] = useState(() => holdings.filter((holding) => !holding.voucher).map((holding) => holding.asset));
   const [chosen, setChosen] = useState(initial);

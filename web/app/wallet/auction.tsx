@@ -12,7 +12,7 @@ import { useWallet } from './context.ts';
 import { AmountField, readAmount, useInput } from './fields.tsx';
 import { CardsOf } from './offer.tsx';
 import { Screen } from './screen.tsx';
-import { SealedBidding } from './sealed-bid.tsx';
+import { BidState, SealedBidding } from './sealed-bid.tsx';
 import { words } from './words.ts';
 
 export const auctionKinds = defineMessages<Record<Api['AuctionKind'], string>>(
@@ -119,6 +119,7 @@ function Auction(props: Described): JSX.Element {
       )}
       {status === 'unsold' && <Notice>{t.unsold}</Notice>}
       {isOpen && isBest && <Notice tone="success">{t.leading}</Notice>}
+      <BidState {...props} />
       <CardsOf sums={[lot]} />
       <div class="card">
         <Facts

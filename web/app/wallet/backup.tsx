@@ -104,7 +104,7 @@ function Phrase(): JSX.Element {
       return (
         <>
           <p class="muted">{t.phraseHint}</p>
-          {show.error !== undefined && <ErrorNotice error={show.error} />}
+          <ErrorNotice error={show.error} />
           <Button kind="primary" block busy={show.busy} onClick={show.run}>
             {t.show}
           </Button>
@@ -131,7 +131,7 @@ function Phrase(): JSX.Element {
           {inputs.map((input, index) => (
             <Field key={index} label={t.word((places[index] ?? 0) + 1)} autocomplete="off" {...bind(input)} />
           ))}
-          {check.error !== undefined && <ErrorNotice error={check.error} />}
+          <ErrorNotice error={check.error} />
           <Button type="submit" kind="primary" block>
             {t.check}
           </Button>
@@ -162,7 +162,7 @@ function BackupFile(): JSX.Element {
       <p class="muted">{t.fileHint}</p>
       <Field label={t.passphrase} hint={t.passphraseHint} {...secret} {...bind(passphrase)} />
       {passphrase.text && <Field label={t.repeat} {...secret} {...bind(repeated)} />}
-      {save.error !== undefined && <ErrorNotice error={save.error} />}
+      <ErrorNotice error={save.error} />
       <Button type="submit" kind="secondary" icon="download" block busy={save.busy}>
         {t.save}
       </Button>

@@ -31,7 +31,8 @@ function Reminder({ auction }: { auction: Api['Auction'] }): JSX.Element {
   const missing = neededToReveal(bids, asset) - availableOf(holdings, asset);
   return (
     <Notice tone={missing > 0n ? 'danger' : 'warning'}>
-      {missing > 0n && of && `${t.topUp(sumText({ amount: missing, of }))} `}
+      {missing > 0n && of ? t.topUp(sumText({ amount: missing, of })) : t.reminder}
+      {t.space}
       {auction.status === 'open' ? revealWindowText(auction) : t.revealing}{' '}
       <a href={`#/auction/${auction.auction}`}>{t.open}</a>
     </Notice>

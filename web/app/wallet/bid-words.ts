@@ -1,9 +1,11 @@
-// What the wallet says about sealed bids. It never says "before the end": only the reveal period counts.
+// What the wallet says about sealed bids.
 import type { Api } from '@syndic/sdk';
 import { defineMessages, locale } from '../shared/i18n.ts';
 
 export const bidWords = defineMessages(
   {
+    space: ' ',
+    reminder: 'You have a sealed bid.',
     yourBid: 'Your bid',
     tooLow: (least: string) => `Bid at least ${least}.`,
     shortOfDeposit: (deposit: string) => `You need ${deposit} for the deposit.`,
@@ -12,7 +14,7 @@ export const bidWords = defineMessages(
     confirmTitle: 'Confirm your sealed bid',
     confirm: 'Seal the bid',
     lot: 'For sale',
-    deposit: 'Deposit, reserved now',
+    deposit: 'Deposit',
     window: (from: string, until: string) =>
       `Open this wallet between ${from} and ${until}. It then reveals your bid. Opening it earlier does not count.`,
     forfeit: (deposit: string, bid: string) =>
@@ -32,6 +34,8 @@ export const bidWords = defineMessages(
     open: 'Open the auction',
   },
   {
+    space: '',
+    reminder: '你有一笔密封出价待揭标。',
     yourBid: '你的出价',
     tooLow: (least) => `出价不能低于 ${least}。`,
     shortOfDeposit: (deposit) => `需要 ${deposit} 作为保证金，当前余额不足。`,

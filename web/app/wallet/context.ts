@@ -21,6 +21,7 @@ export interface Wallet extends Session {
   label: string;
   holdings: Holding[];
   reservations: Reservation[];
+  reservationsError: unknown;
   bids: SealedBid[];
   go: (route: string, options?: { replace?: boolean }) => void;
   /** Asks for confirmation, then submits and shows the result. */

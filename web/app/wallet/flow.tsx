@@ -163,6 +163,9 @@ export function useFlow({ account, identity }: Session, route: string, go: Walle
 /** Whether a result covers the screen. The screen stays mounted, so a refused form keeps its input. */
 export const coversScreen = ({ stage }: Flow): boolean => stage.name !== 'idle' && stage.name !== 'review';
 
+/** An amount can contain the name of a voucher, which is a user's text. */
+const amountOf = (receipt: Receipt | undefined) => receipt?.amount && <Text>{receipt.amount}</Text>;
+
 export function FlowView({ flow, uncovers }: { flow: Flow; uncovers: (spends: Sum[]) => boolean }): JSX.Element | null {
   const { stage, dismiss } = flow;
   switch (stage.name) {
@@ -173,7 +176,7 @@ export function FlowView({ flow, uncovers }: { flow: Flow; uncovers: (spends: Su
       return (
         <ConfirmSheet
           title={intent.title ?? common.confirm}
-          amount={intent.receipt.amount}
+          amount={amountOf(intent.receipt)}
           facts={intent.facts}
           confirm={intent.confirm ?? common.confirm}
           danger={intent.isDangerous}
@@ -189,7 +192,7 @@ export function FlowView({ flow, uncovers }: { flow: Flow; uncovers: (spends: Su
     }
     case 'pending':
       return (
-        <ResultScreen tone="pending" title={t.pending} amount={stage.receipt?.amount}>
+        <ResultScreen tone="pending" title={t.pending} amount={amountOf(stage.receipt)}>
           <p class="muted">{t.pendingHint}</p>
         </ResultScreen>
       );
@@ -216,7 +219,7 @@ function Ended({ outcome, onDone }: { outcome: Outcome; onDone: () => void }): J
   if (outcome.state === 'refused') return <Refused error={outcome.error} onDone={onDone} />;
   if (outcome.state === 'unknown') {
     return (
-      <ResultScreen tone="warning" title={t.unknown} amount={receipt?.amount} onDone={onDone}>
+      <ResultScreen tone="warning" title={t.unknown} amount={amountOf(receipt)} onDone={onDone}>
         <p>{t.unknownHint}</p>
       </ResultScreen>
     );
@@ -229,7 +232,7 @@ function Ended({ outcome, onDone }: { outcome: Outcome; onDone: () => void }): J
   ];
   const title = results[receipt?.result ?? 'done'];
   return (
-    <ResultScreen tone="success" title={title} amount={receipt?.amount} facts={facts} onDone={onDone}>
+    <ResultScreen tone="success" title={title} amount={amountOf(receipt)} facts={facts} onDone={onDone}>
       {outcome.isRepeat && <Notice>{t.repeat}</Notice>}
     </ResultScreen>
   );

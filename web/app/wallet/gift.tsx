@@ -2,7 +2,7 @@
 import type { Api } from '@syndic/sdk';
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { dateTime } from '../shared/format.ts';
+import { dateTime, shortAccount } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { giftUrl, ledger } from '../shared/ledger.ts';
@@ -87,7 +87,7 @@ function GiftDetails({ gift, of }: Props): JSX.Element {
           {gift.note && <Text>{gift.note}</Text>}
         </VoucherCard>
       ) : (
-        <RedPacket from={gift.from_label ?? gift.from} greeting={gift.note}>
+        <RedPacket from={gift.from_label ?? shortAccount(gift.from)} greeting={gift.note}>
           <p class="wallet-gift-sum">
             <Text>{total}</Text>
           </p>
@@ -126,7 +126,7 @@ function Claims({ gift, of }: Props): JSX.Element {
             icon="user"
             title={
               <>
-                <Text>{share.by === account ? words.you : (share.label ?? share.by)}</Text>{' '}
+                <Text>{share.by === account ? words.you : (share.label ?? shortAccount(share.by))}</Text>{' '}
                 {hasWinner && share === largest && <Badge tone="warning">{t.luckiest}</Badge>}
               </>
             }

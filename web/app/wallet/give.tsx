@@ -131,7 +131,12 @@ export function Give({ asset, isPacket }: { asset: string; isPacket: boolean }):
       <Form onSubmit={submit}>
         {(isPacket || !holding.voucher) && choice}
         {!isOnlyOne && (
-          <AmountField input={total} of={holding} available={holding.available} label={isPacket ? t.total : undefined} />
+          <AmountField
+            input={total}
+            of={holding}
+            available={holding.available}
+            label={isPacket ? t.total : undefined}
+          />
         )}
         {isPacket && <Field label={t.shares} inputMode="numeric" autocomplete="off" {...bind(people)} />}
         <Field label={t.greeting} placeholder={usualGreeting} autocomplete="off" {...bind(greeting)} />

@@ -108,5 +108,11 @@ export async function describeMandate(mandate: Api['Mandate']): Promise<MandateV
     amount: limit.amount === undefined ? undefined : BigInt(limit.amount),
     count: limit.count,
   }));
-  return { creditor, reference, terms, limits: { each: BigInt(mandate.each), periodic }, of: await loadAsset(json.asset) };
+  return {
+    creditor,
+    reference,
+    terms,
+    limits: { each: BigInt(mandate.each), periodic },
+    of: await loadAsset(json.asset),
+  };
 }

@@ -141,7 +141,9 @@ function Mandate({ mandate, view }: { mandate: Api['Mandate']; view: MandateView
       <div class="row">
         {status === 'active' && button(t.pause, t.pauseRule, 'mandatePaused', { type: 'Pause' })}
         {status === 'paused' && button(t.resume, t.resumeRule, 'mandateResumed', { type: 'Resume' })}
-        {status !== 'revoked' && status !== 'expired' && button(t.revoke, t.revokeRule, 'mandateRevoked', { type: 'Revoke' })}
+        {status !== 'revoked' &&
+          status !== 'expired' &&
+          button(t.revoke, t.revokeRule, 'mandateRevoked', { type: 'Revoke' })}
       </div>
     </section>
   );

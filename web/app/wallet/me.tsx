@@ -104,7 +104,7 @@ export function Me(): JSX.Element {
         <Row icon="plus" title={t.other} href={hrefOf('restore')} />
         <Row icon="trash" title={t.remove} onClick={() => setRemoving(true)} />
       </ul>
-      {change.error !== undefined && <ErrorNotice error={change.error} />}
+      <ErrorNotice error={change.error} />
       {isRemoving && (
         <ConfirmSheet
           title={t.remove}

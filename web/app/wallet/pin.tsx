@@ -107,7 +107,7 @@ export function PinScreen(): JSX.Element {
       <Form onSubmit={submit}>
         <Field label={t.newPin} hint={t.rule} {...PIN_FIELD} {...bind(pin)} />
         <Field label={t.repeat} {...PIN_FIELD} {...bind(repeated)} />
-        {change.error !== undefined && <ErrorNotice error={change.error} />}
+        <ErrorNotice error={change.error} />
         <Button type="submit" kind="primary" block busy={change.busy}>
           {t.set}
         </Button>

@@ -73,7 +73,7 @@ export function Receive(): JSX.Element {
       <Button kind="primary" block onClick={request}>
         {t.request}
       </Button>
-      {requests.error !== undefined && <ErrorNotice error={requests.error} onRetry={requests.reload} />}
+      <ErrorNotice error={requests.error} onRetry={requests.reload} />
       {requests.data && requests.data.length > 0 && <h2>{t.open}</h2>}
       <ul class="list">
         {requests.data?.map((entry) => {

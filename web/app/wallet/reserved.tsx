@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { dateTime } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { Button, Empty, Row, Text } from '../shared/ui/index.ts';
+import { Button, Empty, ErrorNotice, Row, Text } from '../shared/ui/index.ts';
 import { sumsText } from './assets.ts';
 import { useWallet } from './context.ts';
 import type { Reservation } from './reservations.ts';
@@ -41,10 +41,12 @@ const t = defineMessages(
 const ICONS = { gift: 'gift', code: 'qr', offer: 'swap', auction: 'tag', agreement: 'list', other: 'lock' } as const;
 
 export function Reserved(): JSX.Element {
-  const { reservations } = useWallet();
+  const { reservations, reservationsError } = useWallet();
   return (
     <Screen title={t.title}>
-      {reservations.length === 0 ? <Empty icon="clock" title={t.none} /> : <p class="muted">{t.hint}</p>}
+      <ErrorNotice error={reservationsError} />
+      {reservations.length > 0 && <p class="muted">{t.hint}</p>}
+      {reservations.length === 0 && !reservationsError && <Empty icon="clock" title={t.none} />}
       <ul class="list">
         {reservations.map((reservation) => (
           <ReservedRow key={reservation.id} {...reservation} />

@@ -129,7 +129,7 @@ export function RestoreForm({ onRestored }: Props): JSX.Element {
         <Form onSubmit={openAccount.run}>
           <Notice>{t.needsAccount}</Notice>
           <AccountField label={words.account} input={typed} />
-          {openAccount.error !== undefined && <ErrorNotice error={openAccount.error} />}
+          <ErrorNotice error={openAccount.error} />
           <Button type="submit" kind="primary" block busy={openAccount.busy}>
             {t.open}
           </Button>

@@ -14,7 +14,7 @@ import { calendarFile } from './calendar.ts';
 import { useWallet } from './context.ts';
 import { bidSalt } from './derived.ts';
 import { AmountField, readAmount, useInput } from './fields.tsx';
-import { rememberBid, type SealedBid } from './sealed-bids.ts';
+import { rememberBid } from './sealed-bids.ts';
 
 export function SealedBidding(props: Described): JSX.Element {
   const { bids, reservations } = useWallet();
@@ -24,7 +24,6 @@ export function SealedBidding(props: Described): JSX.Element {
   const isUnknown = bid?.state !== 'sealed' && bid?.state !== 'revealed';
   return (
     <>
-      {bid && <BidState {...props} bid={bid} />}
       {status === 'open' && <SealForm {...props} hasDeposit={hasDeposit} />}
       {(status === 'open' || status === 'revealing') && isUnknown && (
         <details open={hasDeposit}>
@@ -36,7 +35,9 @@ export function SealedBidding(props: Described): JSX.Element {
   );
 }
 
-function BidState({ auction, least, bid }: Described & { bid: SealedBid }): JSX.Element {
+export function BidState({ auction, least }: Described): JSX.Element | null {
+  const bid = useWallet().bids.find((each) => each.auction === auction.auction);
+  if (!bid) return null;
   const priced = (amount: string | undefined) => sumText({ amount: BigInt(amount ?? 0), of: least.of });
   const amount = priced(bid.candidates[0]?.amount);
   if (bid.state === 'revealed') return <Notice tone="success">{t.revealed(amount)}</Notice>;
@@ -44,7 +45,7 @@ function BidState({ auction, least, bid }: Described & { bid: SealedBid }): JSX.
   if (bid.state === 'unmatched') return <Notice tone="warning">{t.unmatched}</Notice>;
   if (bid.refusal?.code === 'short') return <Notice tone="danger">{refusalText(bid.refusal)}</Notice>;
   if (auction.status !== 'open') return <Notice tone="warning">{t.revealing}</Notice>;
-  const rules = `${t.placed(amount)} ${revealWindowText(auction)} ${t.forfeit(priced(auction.deposit), amount)}`;
+  const rules = [t.placed(amount), revealWindowText(auction), t.forfeit(priced(auction.deposit), amount)].join(t.space);
   const remind = () => {
     const event = {
       id: `${auction.auction}-${bid.by}`,
@@ -91,7 +92,9 @@ function SealForm({ auction, lot, least, hasDeposit }: Described & { hasDeposit:
         [t.lot, <Text key="lot">{sumText(lot)}</Text>],
         [t.deposit, sumText(deposit)],
       ],
-      details: <Notice tone="warning">{`${revealWindowText(auction)} ${t.forfeit(sumText(deposit), price)}`}</Notice>,
+      details: (
+        <Notice tone="warning">{revealWindowText(auction) + t.space + t.forfeit(sumText(deposit), price)}</Notice>
+      ),
       spends: hasDeposit ? [] : [{ amount, of }],
       receipt: { result: 'bidSealed', amount: price, next: `auction/${id}`, bid: { auction: id, salt: toHex(salt) } },
       instructions: async () => {
@@ -125,7 +128,7 @@ function RecallForm({ auction, least }: Described): JSX.Element {
   return (
     <Form onSubmit={recall.run}>
       <AmountField input={typed} of={least.of} label={t.earlierAmount} />
-      {recall.error !== undefined && <ErrorNotice error={recall.error} />}
+      <ErrorNotice error={recall.error} />
       <Button type="submit" kind="secondary" block busy={recall.busy}>
         {t.keep}
       </Button>

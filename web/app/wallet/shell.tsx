@@ -35,7 +35,7 @@ export function Shell(props: Omit<Session, 'client'> & { bids: SealedBid[] }): J
   const owner = useLoad(() => client.get('/v1/accounts/{account}', { path: { account } }), [round]);
   const balances = useLoad(() => loadHoldings(client, account), [round], { every: REFRESH_EVERY });
   const reserved = balances.data?.map(({ asset, held }) => `${asset}:${held}`).join();
-  const reservations = useLoad(async () => (reserved ? loadReservations(client, account) : []), [reserved]);
+  const reservations = useLoad(async () => balances.data && loadReservations(client, account), [reserved]);
   const holdings = useLatest(balances.data);
   const label = useLatest(owner.data)?.label ?? '';
   const listed = useLatest(reservations.data) ?? [];
@@ -58,8 +58,9 @@ export function Shell(props: Omit<Session, 'client'> & { bids: SealedBid[] }): J
       return needed > 0n && availableOf(holdings, of.asset) - amount < needed;
     });
   const { review, perform } = flow;
+  const state = { label, holdings, reservations: listed, reservationsError: reservations.error, bids };
   return (
-    <WalletContext.Provider value={{ ...session, label, holdings, reservations: listed, bids, go, review, perform }}>
+    <WalletContext.Provider value={{ ...session, ...state, go, review, perform }}>
       <div key={`${round} ${route}`} hidden={coversScreen(flow)}>
         {screenOf(route)}
       </div>
