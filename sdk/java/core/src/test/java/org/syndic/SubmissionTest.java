@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -77,7 +78,9 @@ class SubmissionTest {
     @Test
     void aUsedOrderKeyIsFinalOnlyIfAnotherTransactionUsedIt() {
         node.reply(422, dryRun("order_repeated", OTHER));
-        assertInstanceOf(Outcome.Rejected.class, client.resubmit(transaction, PATIENT));
+        Outcome rejected = assertInstanceOf(Outcome.Rejected.class, client.resubmit(transaction, PATIENT));
+        // An empty list would claim that the first payment is the same.
+        assertEquals(Optional.empty(), rejected.refusal().orElseThrow().differs());
         node.reply(422, dryRun("order_repeated", Transactions.id(transaction.content()).toString()));
         node.reply(200, status(transaction, "applied"));
         assertInstanceOf(Outcome.Applied.class, client.resubmit(transaction, PATIENT));
