@@ -25,7 +25,7 @@ const t = defineMessages(
     reserved: 'Reserved',
     reservedHint: 'Gifts, codes, offers and bids',
     backup: 'Back up your wallet',
-    backupHint: 'Or lose it with this browser',
+    backupHint: 'Only this browser has its key',
     cards: 'Cards and vouchers',
     noCards: 'No cards yet',
     noCardsHint: 'Vouchers that you claim from a shop or a friend appear here.',
