@@ -31,13 +31,11 @@ def test_a_page_shows_the_example_that_the_conformance_scenario_runs(page: str, 
 
 
 def test_the_wheel_installs_with_its_type_marker(tmp_path: Path) -> None:
-    assert run(ROOT / "sdk/python/check", "package", "wheels", directory=tmp_path).returncode == 0
-    (wheel,) = (tmp_path / "wheels").glob("syndic-*-py3-none-any.whl")
-    options = ("--no-index", "--no-deps", "--no-compile", "--target=.")
-    assert run(sys.executable, "-m", "pip", "install", *options, wheel, directory=tmp_path).returncode == 0
-    imported = run(sys.executable, "-c", "import syndic.proofs; print(syndic.__file__)", directory=tmp_path)
-    assert Path(imported.stdout.strip()).parent.samefile(tmp_path / "syndic")
-    assert (tmp_path / "syndic/py.typed").exists()
+    assert run(ROOT / "sdk/python/conformance", "--build", directory=tmp_path).returncode == 0
+    installed = ROOT / "sdk/python/dist/installed"
+    imported = run(sys.executable, "-c", "import syndic.proofs; print(syndic.__file__)", directory=installed)
+    assert Path(imported.stdout.strip()).parent.samefile(installed / "syndic")
+    assert (installed / "syndic/py.typed").exists()
 
 
 def test_the_generator_reports_stale_files_and_adds_a_new_instruction(tmp_path: Path) -> None:

@@ -4,7 +4,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from support import syndic_command
+from support import DATA, syndic_command
 
 from syndic import AccountId, Key, KeyFileError, from_minor_units, to_minor_units
 
@@ -59,10 +59,9 @@ def test_a_key_file_of_the_command_line_is_read_and_checked(tmp_path: Path) -> N
             Key.load(path)
 
 
-def test_a_passphrase_is_normalised_as_by_the_command_line(tmp_path: Path) -> None:
-    path, passphrase = tmp_path / "a.key", tmp_path / "passphrase"
-    passphrase.write_text("correct horse caf\u00e9 staple", encoding="utf-8")
-    created = syndic_command("keys", "new", "--out", path, SYNDIC_PASSPHRASE_FILE=str(passphrase))
-    assert str(Key.load(path, "correct horse cafe\u0301 staple").public_key) in created.stdout
+def test_a_passphrase_is_normalised_as_by_the_command_line() -> None:
+    # `syndic keys new` wrote this file, and was given the accented letter as one character.
+    path = DATA / "passphrase-key.txt"
+    assert str(Key.load(path, "correct horse cafe\u0301 staple").public_key) in path.read_text()
     with pytest.raises(KeyFileError, match="needs a passphrase"):
         Key.load(path)

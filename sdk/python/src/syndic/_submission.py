@@ -23,8 +23,8 @@ BATCH_TRANSACTIONS_MAX = 1000
 BATCH_BYTES_MAX = 1024 * 1024
 #: Problem codes with which a node turns a transaction away without queuing it.
 REJECTIONS = frozenset({"malformed", "refused-dry-run", "too-far-ahead", "not-found", "not-allowed"})
-#: Refusal codes that name the transaction that has used up a key.
-USED_KEYS = frozenset({"order_repeated", "idempotency_key_repeated", "idempotency_key_conflict"})
+#: Refusal codes that name the transaction that has used up a key, or the name of a hold.
+USED_KEYS = frozenset({"order_repeated", "idempotency_key_repeated", "idempotency_key_conflict", "hold_exists"})
 
 
 class Pending:

@@ -37,7 +37,7 @@ class Refused:
 
     @property
     def earlier_transaction(self) -> str | None:
-        """The transaction that used the order key, idempotency key or reference first."""
+        """The transaction that used the order key, idempotency key, hold name or reference first."""
         return self.refusal.payment_transaction if self.refusal else None
 
     @property
