@@ -2,6 +2,7 @@
 
 use crate::codec::{self, Decode, Encode, List, RawDecodeError, RawEncodeError, Text};
 use crate::institution::InstitutionCode;
+use crate::schema::{Schema, Shape};
 use crate::signature::{PublicKey, UnusableKey};
 use bincode::de::Decoder;
 use bincode::enc::Encoder;
@@ -24,7 +25,7 @@ pub struct AccountNumber(u128);
 
 /// An account: institution code, two check digits (ISO 7064 mod 97-10, as in an IBAN), number, such as
 /// `YZ17-87144583`. The check digits are derived, never stored.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub struct AccountId {
     /// The institution that opened the account.
     pub institution: InstitutionCode,
@@ -110,6 +111,10 @@ impl<C> Decode<C> for AccountNumber {
 
 bincode::impl_borrow_decode!(AccountNumber);
 
+impl Schema for AccountNumber {
+    const SHAPE: Shape = Shape::AccountNumber;
+}
+
 impl AccountId {
     /// The two check digits, 02 to 98.
     pub fn check_digits(&self) -> String {
@@ -164,7 +169,7 @@ impl std::str::FromStr for AccountId {
 }
 
 /// A key and how much it counts.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct WeightedKey {
     /// The key.
     pub key: PublicKey,
@@ -173,7 +178,7 @@ pub struct WeightedKey {
 }
 
 /// The keys that act for an account or an institution: signatures of keys whose weights reach the threshold.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct KeySet {
     /// The weight that has to sign.
     pub threshold: u32,
@@ -267,7 +272,7 @@ impl KeySet {
 }
 
 /// How far a freeze goes.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub enum FreezeGrade {
     /// No new business of the holder's: nothing leaves, credits arrive and stay frozen.
     HoldNew,

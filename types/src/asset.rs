@@ -2,6 +2,7 @@
 
 use crate::codec::{self, Decode, Encode, RawDecodeError, RawEncodeError, Text};
 use crate::institution::{decode_short, encode_short};
+use crate::schema::{Schema, Shape};
 use bincode::de::Decoder;
 use bincode::enc::Encoder;
 use std::fmt;
@@ -84,8 +85,12 @@ impl<C> Decode<C> for AssetCode {
 
 bincode::impl_borrow_decode!(AssetCode);
 
+impl Schema for AssetCode {
+    const SHAPE: Shape = Shape::Asset;
+}
+
 /// What kind of thing an asset is.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub enum AssetKind {
     /// Money.
     Currency,
@@ -106,7 +111,7 @@ impl fmt::Display for AssetKind {
 }
 
 /// Whether the issuer has a power over its asset. Powers are fixed at creation and never gained silently.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub enum Power {
     /// Never, whatever happens.
     Never,
@@ -115,7 +120,7 @@ pub enum Power {
 }
 
 /// The issuer's powers over an asset and its holders.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Powers {
     /// May freeze a holder's holding.
     pub freeze: Power,

@@ -12,6 +12,7 @@ use crate::institution::InstitutionCode;
 use crate::instruction::Instruction;
 use crate::numbers::{Epoch, Timestamp};
 use crate::protocol::PROTOCOL_NEWEST;
+use crate::schema::Schema;
 use crate::signature::{self, Claim, PublicKey, SecretKey, Signature};
 use crate::transaction::{self, IdentifiedTransaction, SignedTransaction, TRANSACTION_BYTES_MAX, TransactionError};
 use crate::verified::Verified;
@@ -28,7 +29,7 @@ pub const BATCH_WINDOW_MILLISECONDS: u64 = 60 * 60 * 1000;
 const _: () = assert!(TRANSACTION_BYTES_MAX * 2 < BATCH_BYTES_MAX);
 
 /// What the author of a batch signs.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct BatchContent {
     /// The format.
     pub version: Version<1>,
@@ -47,7 +48,7 @@ pub struct BatchContent {
 }
 
 /// A batch with its author's signature by the node key.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct Batch {
     /// What is signed.
     pub content: BatchContent,

@@ -5,6 +5,7 @@ use crate::codec::{self, Decode, DecodeError, Encode, List, Version};
 use crate::genesis::ChainId;
 use crate::hash::{self, Context, Digest};
 use crate::numbers::{Epoch, Height, Timestamp, View};
+use crate::schema::Schema;
 use crate::signature::{self, SecretKey, Signature};
 use crate::validator_set::{ValidatorIndex, ValidatorSet};
 use crate::verified::Verified;
@@ -15,7 +16,7 @@ pub const BLOCK_BATCHES_MAX: usize = 256;
 pub const PROPOSAL_BYTES_MAX: usize = 64 * 1024;
 
 /// A block.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Block {
     /// The format, which is also the protocol version by which it is executed.
     pub version: Version<1>,
@@ -60,7 +61,7 @@ impl Block {
 }
 
 /// A leader's signed proposal of a block.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct Proposal {
     /// The block.
     pub block: Block,

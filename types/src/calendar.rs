@@ -5,6 +5,7 @@
 
 use crate::codec::{Decode, Encode};
 use crate::numbers::Timestamp;
+use crate::schema::Schema;
 use jiff::Span;
 use jiff::tz::Offset;
 
@@ -16,7 +17,7 @@ pub const UTC_OFFSET_MAX: i16 = 14 * 60;
 const CALENDAR_ANCHOR: u64 = 978_307_200_000;
 
 /// The length of a period.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Period {
     /// 24 hours.
     Day,

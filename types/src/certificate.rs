@@ -7,6 +7,7 @@ use crate::codec::{Decode, Encode, List};
 use crate::hash::Digest;
 use crate::institution::INSTITUTIONS_MAX;
 use crate::numbers::{Epoch, View};
+use crate::schema::Schema;
 use crate::signature::{self, Claim, Signature};
 use crate::validator_set::{ValidatorIndex, ValidatorSet};
 use crate::verified::Verified;
@@ -16,7 +17,7 @@ use std::collections::BTreeMap;
 const BITMAP_BYTES_MAX: usize = INSTITUTIONS_MAX / 8;
 
 /// Who signed, and the signatures in ascending order of the signers.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct Signatures {
     /// Bit `i % 8` of byte `i / 8` stands for validator `i`.
     signers: List<u8, BITMAP_BYTES_MAX>,
@@ -121,7 +122,7 @@ impl Signatures {
 }
 
 /// A quorum of votes with one subject in one view: a notarization, nullification or finalization.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct Certificate {
     /// The epoch.
     pub epoch: Epoch,
@@ -170,7 +171,7 @@ impl Certificate {
 }
 
 /// What proves that a block, and so every block below it, is final.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum Finality {
     /// A quorum voted to finalize it.
     Finalization(Certificate),
@@ -191,7 +192,7 @@ impl Finality {
 }
 
 /// A quorum of attestations of one result: what light clients and proofs rest on.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct AttestationCertificate {
     /// What the quorum found.
     pub attestation: Attestation,

@@ -12,11 +12,12 @@ use crate::genesis::Parameters;
 use crate::hash::{self, Context, Digest};
 use crate::institution::{INSTITUTIONS_MAX, InstitutionCode};
 use crate::numbers::{Epoch, Height, Timestamp, Weight};
+use crate::schema::Schema;
 use crate::signature::PublicKey;
 use crate::validator_set::{ValidatorSet, ValidatorSetContent, ValidatorSetError};
 
 /// What holds in an epoch from its first view to its last.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct EpochTerms {
     /// The format.
     pub version: Version<1>,
@@ -84,7 +85,7 @@ fn terms_digest(set: &Digest, besides: &Digest) -> Digest {
 }
 
 /// The way from a trusted set to a later one.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct EpochStep {
     /// The later set.
     pub validators: ValidatorSetContent,

@@ -6,13 +6,14 @@ use crate::codec::{Decode, Encode};
 use crate::hash::Digest;
 use crate::institution::InstitutionCode;
 use crate::numbers::{Epoch, View};
+use crate::schema::Schema;
 use crate::signature::{self, PublicKey, Signature};
 use crate::state::{FormerVoteKeysState, InstitutionState, InstitutionStatus};
 use crate::validator_set::{ValidatorIndex, ValidatorSet};
 use crate::vote::{self, Subject, Vote};
 
 /// Two messages of one validator in one view that no honest one signs both.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum Evidence {
     /// Two proposals of different blocks.
     Proposals {
@@ -63,7 +64,7 @@ pub fn subjects_contradict(first: &Subject, second: &Subject) -> bool {
 }
 
 /// One of two messages that contradict each other.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Testimony {
     /// A proposal of this block.
     Proposal {
@@ -82,7 +83,7 @@ pub enum Testimony {
 }
 
 /// Evidence as it stands by itself: every signature is bound to the digest of the epoch's set, so the set is not needed.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Accusation {
     /// Whose validator contradicted itself.
     pub accused: InstitutionCode,

@@ -8,6 +8,7 @@ pub mod alias;
 pub mod approval;
 pub mod attestation;
 pub mod auction;
+pub mod campaign;
 pub mod contract;
 pub mod distribution;
 pub mod fx;
@@ -61,7 +62,8 @@ macro_rules! with_families {
                 Distribution distribution,
                 Kyc kyc,
                 Sealed sealed,
-                Contract contract
+                Contract contract,
+                Campaign campaign
             ]
             $($arguments)*
         }

@@ -9,6 +9,7 @@ use crate::hash::{self, Context, Digest};
 use crate::institution::{INSTITUTIONS_MAX, InstitutionCode};
 use crate::numbers::{Amount, Epoch, Timestamp, Weight};
 use crate::reveal::RevealAnchor;
+use crate::schema::Schema;
 use crate::signature::PublicKey;
 use std::fmt;
 
@@ -20,7 +21,7 @@ const GENESIS_ASSETS_MAX: usize = 1024;
 const EXECUTION_LAG_MAX: u64 = 512;
 
 /// The hash of the canonical genesis.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub struct ChainId(pub Digest);
 
 impl fmt::Display for ChainId {
@@ -36,7 +37,7 @@ impl fmt::Debug for ChainId {
 }
 
 /// How an election picks validators.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum ElectionMethod {
     /// The candidates with the most stake.
     Top,
@@ -56,7 +57,7 @@ impl fmt::Display for ElectionMethod {
 /// The consortium's parameters. All times are milliseconds.
 ///
 /// They are hashed into the chain id, so no field can be added: a new governed setting is a state entry of its own.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Parameters {
     /// How validators are picked.
     pub election: ElectionMethod,
@@ -206,7 +207,7 @@ impl Parameters {
 }
 
 /// What makes an institution electable.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Candidate {
     /// The key that signs its votes.
     pub vote_key: PublicKey,
@@ -215,7 +216,7 @@ pub struct Candidate {
 }
 
 /// A founding institution.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct GenesisInstitution {
     /// Its code.
     pub code: InstitutionCode,
@@ -234,7 +235,7 @@ pub struct GenesisInstitution {
 }
 
 /// An asset that exists from the start, with nothing of it issued but what the accounts below hold.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct GenesisAsset {
     /// Its code.
     pub asset: AssetCode,
@@ -253,7 +254,7 @@ pub struct GenesisAsset {
 }
 
 /// An account that is open from the start.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct GenesisAccount {
     /// The account.
     pub account: AccountId,
@@ -266,7 +267,7 @@ pub struct GenesisAccount {
 }
 
 /// The genesis.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Genesis {
     /// The format.
     pub version: Version<1>,

@@ -9,13 +9,14 @@ mod short;
 pub(crate) use short::plain_each;
 
 use crate::codec::{self, Decode, Encode};
+use crate::schema::Schema;
 use blake3::hazmat::HasherExt;
 use std::cmp::Ordering;
 use std::fmt;
 use std::sync::OnceLock;
 
 /// A BLAKE3 hash of 32 bytes.
-#[derive(Clone, Copy, Default, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Clone, Copy, Default, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Digest([u8; 32]);
 
 impl Ord for Digest {

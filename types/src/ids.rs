@@ -4,10 +4,11 @@ use crate::account::AccountId;
 use crate::codec::{Decode, Encode};
 use crate::hash::Digest;
 use crate::institution::InstitutionCode;
+use crate::schema::Schema;
 use std::fmt;
 
 /// The id of a transaction: the hash of its unsigned content.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub struct TransactionId(pub Digest);
 
 impl fmt::Display for TransactionId {
@@ -31,7 +32,7 @@ impl std::str::FromStr for TransactionId {
 }
 
 /// The id of one instruction, and so of the payment, offer, auction or request that it made.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub struct PaymentId {
     /// The transaction.
     pub transaction: TransactionId,
@@ -40,7 +41,7 @@ pub struct PaymentId {
 }
 
 /// Who acts: an account by its keys, or an institution by its operator keys.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub enum Actor {
     /// An account.
     Account(AccountId),

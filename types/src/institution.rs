@@ -1,6 +1,7 @@
 //! Institutions: the members of the consortium, named by a short code.
 
 use crate::codec::{self, Decode, Encode, RawDecodeError, RawEncodeError};
+use crate::schema::{Schema, Shape};
 use bincode::de::Decoder;
 use bincode::de::read::Reader;
 use bincode::enc::Encoder;
@@ -79,6 +80,10 @@ impl<C> Decode<C> for InstitutionCode {
 }
 
 bincode::impl_borrow_decode!(InstitutionCode);
+
+impl Schema for InstitutionCode {
+    const SHAPE: Shape = Shape::Institution;
+}
 
 /// Encodes a short text as one byte of length and its bytes.
 pub(crate) fn encode_short<E: Encoder>(bytes: &[u8], encoder: &mut E) -> Result<(), RawEncodeError> {

@@ -28,6 +28,7 @@ use crate::hash::Digest;
 use crate::institution::{INSTITUTIONS_MAX, InstitutionCode};
 use crate::numbers::{Amount, Timestamp};
 use crate::reveal::RevealAnchor;
+use crate::schema::Schema;
 use crate::signature::PublicKey;
 use crate::with_families;
 
@@ -93,7 +94,7 @@ macro_rules! instructions {
 
 with_families! { instructions
     /// What a transaction asks for. The order of the variants is part of the wire format.
-    #[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+    #[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
     added in Box;
 
     Account(AccountInstruction) {

@@ -20,6 +20,7 @@ pub mod codec;
 pub mod hash;
 pub mod numbers;
 pub mod protocol;
+pub mod schema;
 pub mod signature;
 pub mod verified;
 

@@ -9,6 +9,7 @@ use crate::codec::{Bytes, Decode, ENCODED_BYTES_MAX, Encode, List};
 use crate::hash::Digest;
 use crate::numbers::{Epoch, Height, Timestamp, View};
 use crate::proof::Statement;
+use crate::schema::Schema;
 use crate::snapshot::{PART_BYTES_MAX, Snapshot};
 use crate::state::StateKey;
 use crate::vote::{AttestationVote, Start, StartRecord, Vote};
@@ -26,7 +27,7 @@ pub const ASKED_PARTS_MAX: usize = 16;
 
 /// What travels between nodes on the direct streams, outside batches. Everything but `Announce` and `Status`
 /// is signed; those two rest on the authenticated connection.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum Message {
     /// A leader's proposal.
     Proposal(Proposal),
@@ -71,7 +72,7 @@ impl Message {
 }
 
 /// Where a node is, by its own word.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct NodeStatus {
     /// The epoch.
     pub epoch: Epoch,
@@ -84,7 +85,7 @@ pub struct NodeStatus {
 }
 
 /// A question of a node that lacks something.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum Request {
     /// The final blocks above a height, ascending, up to one with a finalization.
     FinalBlocks {
@@ -128,7 +129,7 @@ pub enum Request {
 }
 
 /// The answer to a request; empty where the asked node does not have it.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum Response {
     /// To `FinalBlocks`: consecutive blocks of one epoch and the proof that the last one is final.
     FinalBlocks {

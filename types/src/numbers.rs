@@ -4,12 +4,13 @@
 //! answers for the overflow.
 
 use crate::codec::{Decode, Encode};
+use crate::schema::Schema;
 use std::fmt;
 
 macro_rules! number {
     ($(#[$doc:meta])* $name:ident) => {
         $(#[$doc])*
-        #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+        #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
         pub struct $name(u64);
 
         impl $name {

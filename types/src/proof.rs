@@ -18,6 +18,7 @@ use crate::hash::{self, Context, Digest};
 use crate::ids::TransactionId;
 use crate::receipt::Receipt;
 use crate::receipt_tree::ReceiptPath;
+use crate::schema::Schema;
 use crate::state::{HoldingState, STATE_ENTRY_BYTES_MAX, StateKey, StateValue};
 use crate::validator_set::ValidatorSet;
 
@@ -97,7 +98,7 @@ const fn pair_bytes((first, second): &(Digest, Digest)) -> [[u8; 32]; 2] {
 }
 
 /// What the state says about one key, and the way to the state root.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct StateProof {
     /// The key.
     pub key: StateKey,
@@ -190,7 +191,7 @@ impl StateProof {
 }
 
 /// What a proof is about.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum Statement {
     /// An entry of the state, or its absence.
     State(StateProof),
@@ -208,7 +209,7 @@ pub enum Statement {
 }
 
 /// One line of a payout, and the way to the state entry of the chunk that ran it.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct LineProof {
     /// The line.
     pub line: payout::Line,
@@ -233,7 +234,7 @@ impl LineProof {
 }
 
 /// A statement about the ledger at one height, and the quorum that attests it. It has one canonical form.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct Proof {
     /// The format.
     pub version: Version<1>,

@@ -46,6 +46,8 @@ pub struct ProtocolConfig {
     pub removed_institution_retention: Option<u64>,
     /// Whether a refund is recorded with the payment's returns, so that both together never exceed the payment.
     pub refunds_count_as_returns: bool,
+    /// Whether the account that funds a voucher may be one of the merchants that redeem it.
+    pub fund_may_redeem: bool,
 }
 
 const V1: ProtocolConfig = ProtocolConfig {
@@ -65,6 +67,7 @@ const V1: ProtocolConfig = ProtocolConfig {
     distinct_validity_refusals: false,
     removed_institution_retention: None,
     refunds_count_as_returns: false,
+    fund_may_redeem: false,
 };
 
 const V2: ProtocolConfig = ProtocolConfig { version: 2, proposal_retention: Some(30 * DAY), ..V1 };
@@ -82,6 +85,7 @@ const V3: ProtocolConfig = ProtocolConfig {
     // By then none of its batches or transaction ids is left in the tables that have one row for each institution.
     removed_institution_retention: Some(DAY),
     refunds_count_as_returns: true,
+    fund_may_redeem: true,
     ..V2
 };
 

@@ -16,6 +16,7 @@ use crate::families::{Unboxed, extend_enum};
 use crate::hash::{self, Context, Digest};
 use crate::ids::TransactionId;
 use crate::numbers::Amount;
+use crate::schema::{Body, Definition, Field, Schema, Shape, Variant};
 use crate::with_families;
 pub use invariant::Invariant;
 pub use key_fault::KeyFault;
@@ -29,7 +30,7 @@ pub const EVENTS_MAX: usize = 64 * 4;
 pub const RECEIPT_BYTES_MAX: usize = 512 * 1024;
 
 /// Where units come from or go to.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub enum Place {
     /// An account's holding.
     Account(AccountId),
@@ -38,7 +39,7 @@ pub enum Place {
 }
 
 /// One side of a movement. Per asset, a receipt's credits and debits are equal.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Posting {
     /// The place in the transaction of the instruction that caused it.
     pub instruction: u8,
@@ -53,7 +54,7 @@ pub struct Posting {
 }
 
 /// Added or taken.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Change {
     /// Added to the place.
     Credit(Amount),
@@ -62,7 +63,7 @@ pub enum Change {
 }
 
 /// What became of a transaction.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum Outcome {
     /// It happened, with these movements in order.
     Applied {
@@ -115,8 +116,27 @@ impl<'de, C> BorrowDecode<'de, C> for Receipt {
     }
 }
 
+/// On the wire the version byte acts as the tag of an enum.
+impl Schema for Receipt {
+    const SHAPE: Shape = Shape::Named(|| {
+        const ID: Field = Field { name: "transaction", doc: "The transaction.", shape: TransactionId::SHAPE };
+        const OUTCOME: Field = Field { name: "outcome", doc: "Its outcome.", shape: Outcome::SHAPE };
+        const EVENTS: Field = Field { name: "events", doc: "Its events.", shape: List::<Event, EVENTS_MAX>::SHAPE };
+        const BODY: Body = Body::Enum(&[
+            Variant { name: "Version1", doc: "A receipt without events.", tag: 1, fields: &[ID, OUTCOME] },
+            Variant {
+                name: "Version2",
+                doc: "A receipt with at least one event.",
+                tag: 2,
+                fields: &[ID, OUTCOME, EVENTS],
+            },
+        ]);
+        &Definition { module: module_path!(), name: "Receipt", doc: "A receipt.", body: BODY }
+    });
+}
+
 /// Something that an instruction did and that postings do not show.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct Event {
     /// The place of the instruction in the transaction, from 0.
     pub instruction: u8,
@@ -126,12 +146,12 @@ pub struct Event {
 
 with_families! { extend_enum Unboxed<Event> in
 /// An event, by its family.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum EventKind {}
 }
 
 /// Why and where the ledger refused a transaction.
-#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error, Encode, Decode, Schema)]
 #[error("instruction {instruction}: {reason}")]
 pub struct Refusal {
     /// The place of the instruction in the transaction, from 0.

@@ -3,6 +3,7 @@
 
 use crate::codec::{Decode, Encode, List};
 use crate::hash::{self, Context, Digest};
+use crate::schema::Schema;
 
 /// The root over a block's receipts: their count, and a binary tree in the shape of RFC 6962 (section 2.1).
 pub fn receipts_root(leaves: &[Digest]) -> Digest {
@@ -30,7 +31,7 @@ fn tree_root(leaves: &[Digest]) -> Digest {
 }
 
 /// The way from one receipt to the root of its block's receipts.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct ReceiptPath {
     /// The receipt's place in the block, from 0.
     pub position: u32,

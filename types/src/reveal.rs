@@ -8,13 +8,14 @@
 use crate::codec::{Decode, Encode};
 use crate::hash::{self, Context, Digest};
 use crate::numbers::Epoch;
+use crate::schema::Schema;
 use crate::signature::SecretKey;
 
 /// The most links of a chain: bounds what checking one reveal can cost.
 pub const REVEAL_LINKS_MAX: u32 = 1 << 24;
 
 /// The end of a leader's reveal chain.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub struct RevealAnchor {
     /// `x[links]`.
     pub anchor: Digest,

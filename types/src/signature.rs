@@ -11,17 +11,18 @@
 
 use crate::codec::{Decode, Encode};
 use crate::hash::{self, Context, Digest};
+use crate::schema::Schema;
 use std::fmt;
 
 /// A public key, tagged with its scheme.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub enum PublicKey {
     /// Ed25519 (RFC 8032), 32 bytes.
     Ed25519([u8; 32]),
 }
 
 /// A signature, tagged with its scheme.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Signature {
     /// Ed25519 (RFC 8032), 64 bytes.
     Ed25519([u8; 64]),

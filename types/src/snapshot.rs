@@ -15,6 +15,7 @@ use crate::epoch::{EpochStep, EpochStepError, EpochTerms};
 use crate::hash::Digest;
 use crate::ids::TransactionId;
 use crate::proof::{BUCKET_BITS, EPOCH_STEPS_MAX, node_hash};
+use crate::schema::Schema;
 use crate::state::STATE_ENTRY_BYTES_MAX;
 
 /// The depth at which the state tree is cut into parts.
@@ -36,7 +37,7 @@ const _: () = assert!(SUBTREE_BITS < BUCKET_BITS);
 pub type StateEntry = (Bytes<STATE_ENTRY_BYTES_MAX>, Bytes<STATE_ENTRY_BYTES_MAX>);
 
 /// A part of a snapshot.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum SnapshotPart {
     /// The entries of one subtree, in any order, or some of one that has too many for a part: then its own part is empty.
     Entries(List<StateEntry, PART_ENTRIES_MAX>),
@@ -48,7 +49,7 @@ pub enum SnapshotPart {
 
 /// What a snapshot is of, and what proves it. Parts are numbered: first one for each subtree of the state, then what was too much
 /// for these, then ids, then blocks.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct Snapshot {
     /// The format.
     pub version: Version<1>,

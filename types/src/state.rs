@@ -25,6 +25,7 @@ use crate::ids::TransactionId;
 use crate::ids::{Actor, PaymentId};
 use crate::institution::{INSTITUTIONS_MAX, InstitutionCode};
 use crate::numbers::{Amount, Epoch, Height, Timestamp, View, Weight};
+use crate::schema::Schema;
 use crate::signature::PublicKey;
 use crate::with_families;
 
@@ -35,7 +36,7 @@ pub const OFFENCES_SETTLED_MAX: usize = 8;
 
 with_families! { extend_enum Unboxed<Key> in
 /// What a value of the state is about. The tags are part of the format.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub enum StateKey {
     /// The consortium's parameters.
     Parameters,
@@ -96,7 +97,7 @@ pub enum StateKey {
 
 with_families! { extend_enum Box<State> in
 /// A value of the state.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum StateValue {
     /// Of [`StateKey::Parameters`].
     Parameters(ParametersState),
@@ -159,7 +160,7 @@ pub enum StateValue {
 const _: () = assert!(size_of::<StateValue>() <= 208);
 
 /// The parameters in force.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct ParametersState {
     /// The format.
     pub version: Version<1>,
@@ -168,7 +169,7 @@ pub struct ParametersState {
 }
 
 /// What the last executed block left.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct ChainState {
     /// The format.
     pub version: Version<1>,
@@ -188,7 +189,7 @@ pub struct ChainState {
 }
 
 /// Whether an institution takes part.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum InstitutionStatus {
     /// It does.
     Active,
@@ -199,7 +200,7 @@ pub enum InstitutionStatus {
 }
 
 /// What a candidate's node last said of itself.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct Readiness {
     /// In which epoch.
     pub epoch: Epoch,
@@ -208,7 +209,7 @@ pub struct Readiness {
 }
 
 /// Where a validator contradicted itself.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct Offence {
     /// The digest of the set of the epoch.
     pub set: Digest,
@@ -219,7 +220,7 @@ pub struct Offence {
 }
 
 /// An institution.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct InstitutionState {
     /// The format.
     pub version: Version<1>,
@@ -250,7 +251,7 @@ pub struct InstitutionState {
 
 /// The vote keys that an institution gave up lately. A seat keeps its key at least until the epoch ends, so the institution
 /// answers for it.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct FormerVoteKeysState {
     /// The format.
     pub version: Version<1>,
@@ -267,7 +268,7 @@ impl FormerVoteKeysState {
 }
 
 /// Whether an account can act.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum AccountStatus {
     /// It can.
     Active,
@@ -283,7 +284,7 @@ pub enum AccountStatus {
 }
 
 /// An account.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct AccountState {
     /// The format.
     pub version: Version<1>,
@@ -300,7 +301,7 @@ pub struct AccountState {
 }
 
 /// An asset.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct AssetState {
     /// The format.
     pub version: Version<1>,
@@ -321,7 +322,7 @@ pub struct AssetState {
 }
 
 /// What an account holds of an asset. A holding of nothing that is not frozen is not stored.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct HoldingState {
     /// The format.
     pub version: Version<1>,
@@ -334,7 +335,7 @@ pub struct HoldingState {
 }
 
 /// An order key that was used.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct OrderState {
     /// The format.
     pub version: Version<1>,
@@ -345,7 +346,7 @@ pub struct OrderState {
 }
 
 /// A transfer that can be refunded.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct PaymentState {
     /// The format.
     pub version: Version<1>,
@@ -366,7 +367,7 @@ pub struct PaymentState {
 }
 
 /// A notarised document.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct RecordState {
     /// The format.
     pub version: Version<1>,
@@ -383,7 +384,7 @@ pub struct RecordState {
 }
 
 /// The content of one minute's slot, in the order in which it came.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct SlotState {
     /// The format.
     pub version: Version<1>,
@@ -394,7 +395,7 @@ pub struct SlotState {
 }
 
 /// How many things end in an hour.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct EndingState {
     /// The format.
     pub version: Version<1>,
@@ -405,7 +406,7 @@ pub struct EndingState {
 }
 
 /// A thing that ends.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct EndingItemState {
     /// The format.
     pub version: Version<1>,
@@ -414,7 +415,7 @@ pub struct EndingItemState {
 }
 
 /// What can end.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum EndingKey {
     /// An order key.
     Order(AccountId, Digest),
@@ -460,7 +461,7 @@ impl EndingKey {
 }
 
 /// How many accounts gifts may open at an institution.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct SponsorshipState {
     /// The format.
     pub version: Version<1>,
@@ -469,7 +470,7 @@ pub struct SponsorshipState {
 }
 
 /// Who belongs to the consortium.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct RosterState {
     /// The format.
     pub version: Version<1>,
@@ -480,7 +481,7 @@ pub struct RosterState {
 }
 
 /// What became of a proposal.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum ProposalOutcome {
     /// It can be voted on until its time is over.
     Open,
@@ -493,7 +494,7 @@ pub enum ProposalOutcome {
 }
 
 /// A proposal to change the consortium.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct ProposalState {
     /// The format.
     pub version: Version<1>,

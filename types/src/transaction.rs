@@ -11,6 +11,7 @@ use crate::genesis::ChainId;
 use crate::hash::{self, Context};
 use crate::instruction::Instruction;
 use crate::numbers::Timestamp;
+use crate::schema::Schema;
 use crate::signature::{self, Claim, PublicKey, SecretKey, Signature};
 use crate::verified::Verified;
 use std::collections::BTreeSet;
@@ -25,7 +26,7 @@ pub const TRANSACTION_BYTES_MAX: usize = 64 * 1024;
 pub const VALIDITY_MILLISECONDS_MAX: u64 = 60 * 60 * 1000;
 
 /// The unsigned content of a transaction.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct Transaction {
     /// The format.
     pub version: Version<1>,
@@ -42,7 +43,7 @@ pub struct Transaction {
 }
 
 /// A transaction and the signature of each listed key, in the same order.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct SignedTransaction {
     /// What is signed.
     pub content: Transaction,

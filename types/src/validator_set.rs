@@ -6,11 +6,12 @@ use crate::hash::{self, Context, Digest};
 use crate::institution::{INSTITUTIONS_MAX, InstitutionCode};
 use crate::numbers::{Epoch, Weight};
 use crate::reveal::RevealAnchor;
+use crate::schema::Schema;
 use crate::signature::PublicKey;
 use std::fmt;
 
 /// A validator's place in the set of its epoch.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub struct ValidatorIndex(pub u16);
 
 impl fmt::Display for ValidatorIndex {
@@ -20,7 +21,7 @@ impl fmt::Display for ValidatorIndex {
 }
 
 /// A validator of an epoch.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct Validator {
     /// Its institution.
     pub institution: InstitutionCode,
@@ -35,7 +36,7 @@ pub struct Validator {
 }
 
 /// What a set's digest covers.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct ValidatorSetContent {
     /// The format.
     pub version: Version<1>,

@@ -8,12 +8,13 @@ use crate::codec::{Decode, Encode, Version};
 use crate::genesis::ChainId;
 use crate::hash::{self, Context, Digest};
 use crate::numbers::{Epoch, Height, View};
+use crate::schema::Schema;
 use crate::signature::{self, SecretKey, Signature};
 use crate::validator_set::{ValidatorIndex, ValidatorSet};
 use crate::verified::Verified;
 
 /// What a vote says about a view.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub enum Subject {
     /// The block is a valid proposal of the view.
     Notarize(Digest),
@@ -24,7 +25,7 @@ pub enum Subject {
 }
 
 /// A validator's signed vote.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct Vote {
     /// The epoch.
     pub epoch: Epoch,
@@ -117,7 +118,7 @@ impl Vote {
 }
 
 /// What a validator found when it executed a final block.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Attestation {
     /// The format.
     pub version: Version<1>,
@@ -143,7 +144,7 @@ pub(crate) fn attestation_digest(set: &ValidatorSet, attestation: &Attestation) 
 }
 
 /// A validator's signed attestation.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct AttestationVote {
     /// What was found.
     pub attestation: Attestation,
@@ -181,7 +182,7 @@ impl AttestationVote {
 
 /// A validator's announcement that its process started, against a disk that was rolled back: it votes only after
 /// a quorum, itself included, has durably recorded it.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct Start {
     /// The epoch.
     pub epoch: Epoch,
@@ -224,7 +225,7 @@ impl Start {
 }
 
 /// A validator's word that it has durably recorded another's start (or its own), and nothing newer of it.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct StartRecord {
     /// The epoch.
     pub epoch: Epoch,

@@ -13,6 +13,7 @@ use crate::families::refusal::refusals;
 use crate::hash::{self, Context, Digest};
 use crate::institution::InstitutionCode;
 use crate::numbers::{Amount, Timestamp};
+use crate::schema::Schema;
 use crate::signature::PublicKey;
 use crate::time_text::utc;
 use sha2::{Digest as _, Sha256};
@@ -32,7 +33,7 @@ pub const TERMS_BYTES_MAX: usize = 16 * 1024;
 pub const ACCOUNTS_MAX: usize = PARTIES_MAX + 2 * PAYMENTS_MAX * CLAUSES_MAX;
 
 /// A payment of a clause.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Payment {
     /// The payer, who is a party.
     pub from: AccountId,
@@ -45,7 +46,7 @@ pub struct Payment {
 }
 
 /// Something that becomes true at a time, and stays true.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Condition {
     /// This time has come.
     After { time: Timestamp },
@@ -62,7 +63,7 @@ pub enum Condition {
 }
 
 /// One clause.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Clause {
     /// The alternatives. The clause is performed when all conditions of one of them hold before the deadline.
     pub when: List<List<Condition, CONDITIONS_MAX>, CONDITIONS_MAX>,
@@ -107,7 +108,7 @@ impl Clause {
 }
 
 /// What the parties sign.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Terms {
     /// What it is about.
     pub title: Title,
@@ -162,7 +163,7 @@ pub fn sha256(preimage: &[u8; 32]) -> Digest {
 }
 
 /// An instruction. Clauses are numbered from 1.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Instruction {
     /// Some keys of a party sign the terms. The first signature creates the draft.
     Sign { terms: Terms, party: AccountId, keys: List<PublicKey, KEYS_MAX> },
@@ -206,7 +207,7 @@ impl Described for Instruction {
 }
 
 /// A state key.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub enum Key {
     /// An agreement, by its id.
     Agreement(Digest),
@@ -222,7 +223,7 @@ impl Key {
 }
 
 /// What became of a clause.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Outcome {
     /// Nothing yet.
     Open,
@@ -246,7 +247,7 @@ impl Outcome {
 }
 
 /// Where a clause stands.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct Progress {
     /// What became of it.
     pub outcome: Outcome,
@@ -257,7 +258,7 @@ pub struct Progress {
 }
 
 /// An agreement.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct Agreement {
     /// The format.
     pub version: Version<1>,
@@ -282,7 +283,7 @@ pub struct Agreement {
 }
 
 /// A payment that an active agreement waits for.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Expected {
     /// The format.
     pub version: Version<1>,
@@ -293,7 +294,7 @@ pub struct Expected {
 }
 
 /// A state entry.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum State {
     /// Of [`Key::Agreement`].
     Agreement(Box<Agreement>),
@@ -302,7 +303,7 @@ pub enum State {
 }
 
 /// What is wrong with terms.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Fault {
     /// There is no party or no clause, or a party is named twice.
     Parties,
@@ -332,7 +333,7 @@ impl std::fmt::Display for Fault {
 }
 
 /// Why an instruction about an agreement is refused.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Refusal {
     /// The terms can't work.
     Malformed(Fault),
@@ -379,7 +380,7 @@ refusals! { Refusal, _money;
 }
 
 /// What happened to an agreement.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Change {
     /// Keys of the account signed.
     Signed,
@@ -398,7 +399,7 @@ pub enum Change {
 }
 
 /// An event. `accounts` are the parties and payees.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum Event {
     /// The agreement changed.
     Changed {

@@ -9,6 +9,7 @@ use crate::families::refusal::refusals;
 use crate::hash::{self, Context, Digest};
 use crate::ids::Actor;
 use crate::institution::InstitutionCode;
+use crate::schema::Schema;
 
 /// The longest alias, in characters: that of an IBAN.
 pub const ALIAS_BYTES_MAX: usize = 34;
@@ -40,7 +41,7 @@ pub fn is_bic(text: &str) -> bool {
 }
 
 /// An instruction. The owner's institution signs.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Instruction {
     /// The account or institution.
     pub owner: Actor,
@@ -61,7 +62,7 @@ impl Instruction {
 }
 
 /// What to do with an alias.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Action {
     /// Register it. A repeat changes nothing.
     Add,
@@ -85,7 +86,7 @@ pub fn digest(alias: &Alias) -> Digest {
 }
 
 /// The state keys.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub enum Key {
     /// An alias at one institution.
     Alias(Digest, InstitutionCode),
@@ -94,7 +95,7 @@ pub enum Key {
 }
 
 /// The state values. A later format is a further variant.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum State {
     /// Whom an alias names.
     Alias(Actor),
@@ -103,7 +104,7 @@ pub enum State {
 }
 
 /// Why an instruction about an alias is refused.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum Refusal {
     /// It is not in normal form.
     Malformed,
@@ -124,5 +125,5 @@ refusals! { Refusal, _money;
 }
 
 /// There are none.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum Event {}

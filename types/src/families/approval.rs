@@ -2,6 +2,7 @@
 
 use crate::account::{AccountId, KEYS_MAX};
 use crate::codec::{Decode, Encode, List, Text};
+use crate::schema::Schema;
 use crate::signature::PublicKey;
 
 /// The most parties of an agreement or a contract.
@@ -17,7 +18,7 @@ pub type Parties = List<AccountId, PARTIES_MAX>;
 pub type Signatures = List<Signed, { PARTIES_MAX * KEYS_MAX }>;
 
 /// One key has signed for a party.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Signed {
     /// The party.
     pub party: AccountId,
@@ -26,7 +27,7 @@ pub struct Signed {
 }
 
 /// The stage of an agreement or a contract.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Status {
     /// A signature is missing. Nothing is reserved.
     Draft,

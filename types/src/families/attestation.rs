@@ -7,12 +7,13 @@ use crate::families::refusal::refusals;
 use crate::hash::{self, Context, Digest};
 use crate::institution::InstitutionCode;
 use crate::numbers::Timestamp;
+use crate::schema::Schema;
 
 /// What an attestation is about, such as `delivery 4711`.
 pub type Topic = Text<TOPIC_BYTES_MAX>;
 
 /// An instruction.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Instruction {
     /// States a value. The institution's operator keys sign.
     Publish { by: InstitutionCode, topic: Topic, value: u64 },
@@ -29,7 +30,7 @@ impl Described for Instruction {
 }
 
 /// The state key of an attestation: its institution, and the hash of its topic.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub struct Key(pub InstitutionCode, pub Digest);
 
 impl Key {
@@ -40,7 +41,7 @@ impl Key {
 }
 
 /// An attestation. It never changes.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct State {
     /// The format.
     pub version: Version<1>,
@@ -55,7 +56,7 @@ pub struct State {
 }
 
 /// Why an attestation is refused.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Refusal {
     /// The topic is empty.
     NoTopic,
@@ -70,7 +71,7 @@ refusals! { Refusal, _money;
 }
 
 /// An event.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum Event {
     /// A value was attested.
     Published { by: InstitutionCode, topic: Topic, value: u64 },

@@ -6,6 +6,7 @@ use crate::families::offer::{Leg, OFFER_NOTE_BYTES_MAX};
 use crate::hash::{self, Context, Digest};
 use crate::ids::PaymentId;
 use crate::numbers::{Amount, Timestamp};
+use crate::schema::Schema;
 
 /// How long a late bid can make an English auction last at most, in milliseconds: an hour.
 pub const EXTENSION_MILLISECONDS_MAX: u64 = 60 * 60 * 1000;
@@ -17,7 +18,7 @@ pub const BLOCKED_MILLISECONDS_MAX: u64 = 30 * 24 * 60 * 60 * 1000;
 pub const SEALED_BIDS_MAX: usize = 200;
 
 /// How bids are made, and what the winner pays.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum AuctionKind {
     /// The price rises: everybody sees the highest bid and can exceed it.
     English {
@@ -47,7 +48,7 @@ pub enum AuctionKind {
 }
 
 /// What somebody sells to whoever bids most.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Auction {
     /// Who sells; its keys sign.
     pub from: AccountId,
@@ -64,7 +65,7 @@ pub struct Auction {
 }
 
 /// A bid.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Bid {
     /// Whose.
     pub by: AccountId,
@@ -75,7 +76,7 @@ pub struct Bid {
 }
 
 /// A bid that nobody can read until it is revealed.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct SealedBid {
     /// Whose.
     pub by: AccountId,
@@ -88,7 +89,7 @@ pub struct SealedBid {
 }
 
 /// An auction as the ledger keeps it.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct AuctionState {
     /// The format.
     pub version: Version<1>,

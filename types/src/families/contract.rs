@@ -11,6 +11,7 @@ use crate::families::refusal::refusals;
 use crate::hash::{self, Context, Digest};
 use crate::institution::InstitutionCode;
 use crate::numbers::{Amount, Timestamp};
+use crate::schema::Schema;
 use crate::signature::PublicKey;
 
 /// The largest module, in bytes.
@@ -49,7 +50,7 @@ pub fn code_hash(code: &Code) -> Digest {
 }
 
 /// A value that the parties fix for the code. Its type lets signers read it.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Parameter {
     /// A whole number.
     Number { name: Name, value: u64 },
@@ -62,7 +63,7 @@ pub enum Parameter {
 }
 
 /// The most that the code can pay from a party's account.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Cap {
     /// The party.
     pub party: AccountId,
@@ -79,7 +80,7 @@ pub struct Cap {
 }
 
 /// A value of the ledger that the code reads. The contract runs when it changes.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Input {
     /// A party's whole holding.
     Balance { account: AccountId, asset: AssetCode },
@@ -88,7 +89,7 @@ pub enum Input {
 }
 
 /// What the parties sign.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Terms {
     /// What it is about.
     pub title: Title,
@@ -124,7 +125,7 @@ impl Terms {
 }
 
 /// An amount that a caller reserves for the contract, which can pay it to a party or give it back.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Deposit {
     /// The asset.
     pub asset: AssetCode,
@@ -133,7 +134,7 @@ pub struct Deposit {
 }
 
 /// A call.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Call {
     /// Who calls.
     pub by: AccountId,
@@ -148,7 +149,7 @@ pub struct Call {
 }
 
 /// An instruction.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Instruction {
     /// An institution stores a module.
     Upload { by: InstitutionCode, code: Code },
@@ -177,7 +178,7 @@ impl Described for Instruction {
 }
 
 /// A state key.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub enum Key {
     /// A contract, by its id.
     Contract(Digest),
@@ -188,7 +189,7 @@ pub enum Key {
 }
 
 /// What was paid under a cap.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct Spent {
     /// In all.
     pub total: Amount,
@@ -197,7 +198,7 @@ pub struct Spent {
 }
 
 /// A contract.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct Contract {
     /// The format.
     pub version: Version<1>,
@@ -232,7 +233,7 @@ pub struct Contract {
 }
 
 /// A state entry.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum State {
     /// Of [`Key::Contract`].
     Contract(Box<Contract>),
@@ -243,7 +244,7 @@ pub enum State {
 }
 
 /// Why a run failed.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Failure {
     /// The code refused, with a number of its own.
     Rejected(u32),
@@ -277,7 +278,7 @@ impl std::fmt::Display for Failure {
 }
 
 /// Why an instruction is refused.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Refusal {
     /// The module is not valid.
     InvalidCode,
@@ -325,7 +326,7 @@ refusals! { Refusal, _money;
 }
 
 /// What happened to a contract.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Change {
     /// Keys of the account signed.
     Signed,
@@ -342,7 +343,7 @@ pub enum Change {
 }
 
 /// A number that the code reports.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct Log {
     /// What it is.
     pub name: Name,
@@ -351,7 +352,7 @@ pub struct Log {
 }
 
 /// An event. `accounts` are the parties.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum Event {
     /// A module was uploaded.
     Uploaded { by: InstitutionCode, module: Digest },

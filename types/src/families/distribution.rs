@@ -8,13 +8,14 @@ use crate::calendar::{Period, Series};
 use crate::codec::{Decode, Encode, Text, Version};
 use crate::families::refusal::refusals;
 use crate::numbers::{Amount, Timestamp};
+use crate::schema::Schema;
 use crate::time_text::utc;
 
 /// The pages of the register that one instruction pays.
 pub const STEP_PAGES: u32 = 16;
 
 /// What is paid, and when.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Terms {
     /// The account that pays. Its own units earn nothing.
     pub payer: AccountId,
@@ -44,7 +45,7 @@ impl Terms {
 }
 
 /// An instruction.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Instruction {
     /// Announces a distribution, and reserves what its first date needs. The issuer and the payer sign.
     Announce { asset: AssetCode, terms: Terms },
@@ -68,11 +69,11 @@ impl Described for Instruction {
 }
 
 /// A security has one distribution at a time.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub struct Key(pub AssetCode);
 
 /// How far the payment of one date has come.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Progress {
     /// So many minor units of the currency are paid for `per` minor units of the security.
     pub pays: u64,
@@ -91,7 +92,7 @@ pub struct Progress {
 }
 
 /// A distribution. It is deleted after its last date.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct State {
     /// The format.
     pub version: Version<1>,
@@ -110,7 +111,7 @@ pub struct State {
 }
 
 /// Why an instruction is refused.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Refusal {
     /// The terms can't work.
     Malformed,
@@ -144,7 +145,7 @@ refusals! { Refusal, _money;
 }
 
 /// An event.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum Event {
     /// A distribution was announced.
     Announced { asset: AssetCode, payer: AccountId, record_date: Timestamp },

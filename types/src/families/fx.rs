@@ -9,6 +9,7 @@ use crate::asset::AssetCode;
 use crate::codec::{Decode, Encode, List, Text, Version};
 use crate::families::refusal::refusals;
 use crate::numbers::{Amount, Timestamp};
+use crate::schema::Schema;
 
 /// The most providers of a payment.
 pub const HOPS_MAX: usize = 2;
@@ -16,7 +17,7 @@ pub const HOPS_MAX: usize = 2;
 pub const WHOLE: u16 = 10_000;
 
 /// A provider's offer to pay one asset for another.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Quote {
     /// The provider pays `gives` minor units for every `takes` minor units that it gets, after fees.
     pub takes: u64,
@@ -68,7 +69,7 @@ pub fn amounts(quotes: &[Quote], amount: Amount, is_received: bool) -> Option<Ve
 }
 
 /// One exchange of a payment.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Hop {
     /// The provider.
     pub provider: AccountId,
@@ -77,7 +78,7 @@ pub struct Hop {
 }
 
 /// An instruction.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Instruction {
     /// A provider publishes its quote for a pair, in place of any earlier one.
     Quote { provider: AccountId, from_asset: AssetCode, to_asset: AssetCode, quote: Quote },
@@ -108,11 +109,11 @@ impl Described for Instruction {
 }
 
 /// The state key of a quote: the asset that the provider gets, the one that it pays, and the provider.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub struct Key(pub AssetCode, pub AssetCode, pub AccountId);
 
 /// A quote.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct State {
     /// The format.
     pub version: Version<1>,
@@ -121,7 +122,7 @@ pub struct State {
 }
 
 /// Why an instruction is refused.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Refusal {
     /// The quote or the route can't work.
     Malformed,
@@ -148,7 +149,7 @@ refusals! { Refusal, money;
 }
 
 /// An event.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum Event {
     /// A quote was published until a time, or withdrawn.
     Quoted { provider: AccountId, from_asset: AssetCode, to_asset: AssetCode, expires: Option<Timestamp> },

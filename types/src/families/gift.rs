@@ -7,6 +7,7 @@ use crate::codec::{Decode, Encode, List, Text, Version};
 use crate::hash::{self, Context, Digest};
 use crate::institution::InstitutionCode;
 use crate::numbers::{Amount, Timestamp};
+use crate::schema::Schema;
 use crate::signature::PublicKey;
 
 /// The most shares of a gift.
@@ -15,7 +16,7 @@ pub const GIFT_SHARES_MAX: usize = 100;
 pub const GIFT_NOTE_BYTES_MAX: usize = 140;
 
 /// How a gift is divided among those who claim it.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum GiftDivision {
     /// Everybody gets the same; what can't be divided goes one unit each to the first.
     Equal,
@@ -24,7 +25,7 @@ pub enum GiftDivision {
 }
 
 /// What somebody gives away.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Gift {
     /// Who gives; its keys sign.
     pub from: AccountId,
@@ -45,7 +46,7 @@ pub struct Gift {
 }
 
 /// Where a share goes.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Receiver {
     /// Into an account that is open.
     Account(AccountId),
@@ -77,7 +78,7 @@ impl Receiver {
 const NUMBERS: u64 = 100_000_000_000_000_000;
 
 /// One share of a gift that was claimed.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Claimed {
     /// By whom.
     pub by: AccountId,
@@ -88,7 +89,7 @@ pub struct Claimed {
 }
 
 /// A gift as the ledger keeps it.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct GiftState {
     /// The format.
     pub version: Version<1>,

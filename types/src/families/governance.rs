@@ -7,6 +7,7 @@ use crate::codec::{Decode, Encode, Text, Version};
 use crate::genesis::{Candidate, Parameters};
 use crate::institution::InstitutionCode;
 use crate::numbers::{Timestamp, Weight};
+use crate::schema::Schema;
 use crate::signature::PublicKey;
 use std::fmt;
 
@@ -14,7 +15,7 @@ use std::fmt;
 pub const CHANGES_MAX: usize = 16;
 
 /// The number of a proposal: they are counted from 1.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub struct ProposalNumber(pub u64);
 
 impl fmt::Display for ProposalNumber {
@@ -24,7 +25,7 @@ impl fmt::Display for ProposalNumber {
 }
 
 /// An institution that is to take part.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Admission {
     /// Its code, never used before.
     pub institution: InstitutionCode,
@@ -41,7 +42,7 @@ pub struct Admission {
 }
 
 /// One thing that a proposal changes. The tags are part of the format: new kinds are added at the end.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Change {
     /// An institution takes part from now on.
     Admit(Box<Admission>),
@@ -138,7 +139,7 @@ pub fn stake_needed(active_stake: u128, approval_share: u16) -> u128 {
 }
 
 /// Something that proposals change, other than the parameters.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub enum Setting {
     /// Whether an institution is admitted, suspended or removed.
     Status(InstitutionCode),
@@ -155,7 +156,7 @@ pub enum Setting {
 }
 
 /// When a setting last changed.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct LastChangeState {
     /// The format.
     pub version: Version<1>,
@@ -166,7 +167,7 @@ pub struct LastChangeState {
 }
 
 /// The reservation of an asset code.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct AssetCodeState {
     /// The format.
     pub version: Version<1>,

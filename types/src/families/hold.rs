@@ -11,13 +11,14 @@ use crate::families::refusal::refusals;
 use crate::hash::{self, Context, Digest};
 use crate::ids::TransactionId;
 use crate::numbers::{Amount, Timestamp};
+use crate::schema::Schema;
 use crate::time_text::utc;
 
 /// The longest reference, in bytes of UTF-8.
 pub const HOLD_REFERENCE_BYTES_MAX: usize = 128;
 
 /// The name of a hold.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub struct HoldId {
     /// The account whose funds are reserved.
     pub payer: AccountId,
@@ -35,7 +36,7 @@ impl HoldId {
 }
 
 /// What is fixed when a hold is made.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Terms {
     /// What is reserved.
     pub asset: AssetCode,
@@ -52,7 +53,7 @@ pub struct Terms {
 }
 
 /// One of the two parties.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Party {
     /// The payer.
     Payer,
@@ -61,7 +62,7 @@ pub enum Party {
 }
 
 /// An instruction: which hold, and what to do with it.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Instruction {
     /// The hold.
     pub hold: HoldId,
@@ -70,7 +71,7 @@ pub struct Instruction {
 }
 
 /// What to do with a hold.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Action {
     /// Try: the payer reserves an amount.
     Reserve {
@@ -117,7 +118,7 @@ impl Described for Instruction {
 }
 
 /// The state keys.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub enum Key {
     /// A hold or a fence, by its payer and the hash of its id.
     Hold(AccountId, Digest),
@@ -126,7 +127,7 @@ pub enum Key {
 }
 
 /// The state values. A later format is a further variant.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum State {
     /// A hold.
     Hold(Hold),
@@ -137,7 +138,7 @@ pub enum State {
 }
 
 /// A hold.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct Hold {
     /// The format.
     pub version: Version<1>,
@@ -169,7 +170,7 @@ impl Hold {
 }
 
 /// Whether a hold is open, or how it ended.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum Status {
     /// It reserves what was not captured.
     Open,
@@ -182,7 +183,7 @@ pub enum Status {
 }
 
 /// A release that came before any reserve.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct Fence {
     /// The format.
     pub version: Version<1>,
@@ -193,7 +194,7 @@ pub struct Fence {
 }
 
 /// Why an instruction about a hold is refused.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum Refusal {
     /// The reference is empty.
     NoReference,
@@ -251,7 +252,7 @@ refusals! { Refusal, money;
 }
 
 /// What happened to a hold.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct Event {
     /// The hold.
     pub hold: HoldId,
@@ -260,7 +261,7 @@ pub struct Event {
 }
 
 /// What happened to a hold, with the asset and the amount concerned.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum Change {
     /// It was made, for this much, to expire at this time.
     Reserved(AssetCode, Amount, Timestamp),

@@ -7,12 +7,13 @@ use crate::families::refusal::refusals;
 use crate::hash::{self, Context, Digest};
 use crate::ids::{Actor, TransactionId};
 use crate::numbers::Timestamp;
+use crate::schema::Schema;
 
 /// The longest idempotency key, in bytes of UTF-8.
 pub const IDEMPOTENCY_KEY_BYTES_MAX: usize = 64;
 
 /// The instructions.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Instruction {
     /// Claims a key for this transaction. Wherever it stands, a repeat is recognised before any instruction runs.
     Claim {
@@ -34,7 +35,7 @@ impl Described for Instruction {
 }
 
 /// The state key of an idempotency key: the hash of its owner and its text.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub struct Key(pub Digest);
 
 impl Key {
@@ -45,7 +46,7 @@ impl Key {
 }
 
 /// A key that was claimed.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct State {
     /// The format.
     pub version: Version<1>,
@@ -58,7 +59,7 @@ pub struct State {
 }
 
 /// Why a key can't be claimed.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum Refusal {
     /// This transaction applied the same instructions with the key.
     Repeated(TransactionId),
@@ -78,5 +79,5 @@ refusals! { Refusal, _money;
 }
 
 /// There are none, so a key never keeps a receipt from being proved in proof format 1.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum Event {}

@@ -5,6 +5,7 @@ use crate::account::{AccountId, KeySet};
 use crate::codec::{Decode, Encode, Version};
 use crate::families::refusal::refusals;
 use crate::numbers::Timestamp;
+use crate::schema::Schema;
 use crate::time_text::utc;
 
 const DAY: u64 = 24 * 60 * 60 * 1000;
@@ -17,7 +18,7 @@ pub const DELAY_MAX: u64 = 90 * DAY;
 pub const COMPLETION_PERIOD: u64 = 30 * DAY;
 
 /// An instruction about the recovery of an account.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Instruction {
     /// The account.
     pub account: AccountId,
@@ -26,7 +27,7 @@ pub struct Instruction {
 }
 
 /// The steps of a recovery.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Action {
     /// The institution announces new keys.
     Start {
@@ -54,11 +55,11 @@ impl Described for Instruction {
 }
 
 /// An account has at most one recovery.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub struct Key(pub AccountId);
 
 /// A recovery that was started.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct State {
     /// The format.
     pub version: Version<1>,
@@ -76,7 +77,7 @@ impl State {
 }
 
 /// Why a step is refused.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum Refusal {
     /// None is pending.
     Unknown(AccountId),
@@ -101,5 +102,5 @@ refusals! { Refusal, _money;
 }
 
 /// There are none.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum Event {}

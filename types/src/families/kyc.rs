@@ -7,9 +7,10 @@ use crate::codec::{Decode, Encode, Version};
 use crate::families::refusal::refusals;
 use crate::hash::Digest;
 use crate::numbers::Timestamp;
+use crate::schema::Schema;
 
 /// An instruction.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Instruction {
     /// The account's institution records its check, in place of any earlier one.
     Attest { account: AccountId, level: u8, expires: Timestamp, documents: Digest },
@@ -34,7 +35,7 @@ impl Described for Instruction {
 }
 
 /// A state key.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub enum Key {
     /// The check of an account.
     Check(AccountId),
@@ -43,7 +44,7 @@ pub enum Key {
 }
 
 /// A check.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Check {
     /// The format.
     pub version: Version<1>,
@@ -72,7 +73,7 @@ impl Check {
 }
 
 /// A state entry.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum State {
     /// Of [`Key::Check`].
     Check(Check),
@@ -81,7 +82,7 @@ pub enum State {
 }
 
 /// Why an instruction is refused.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Refusal {
     /// The level is 0, or both accounts are the same.
     Malformed,
@@ -105,7 +106,7 @@ refusals! { Refusal, _money;
 }
 
 /// An event.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum Event {
     /// A check was recorded.
     Checked { account: AccountId, level: u8, expires: Timestamp, relies_on: Option<AccountId> },

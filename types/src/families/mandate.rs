@@ -13,6 +13,7 @@ use crate::codec::{Decode, Encode, List, Text, Version};
 use crate::hash::{self, Context, Digest};
 use crate::ids::PaymentId;
 use crate::numbers::{Amount, Timestamp};
+use crate::schema::Schema;
 
 /// The longest reference, in bytes of UTF-8.
 pub const MANDATE_REFERENCE_BYTES_MAX: usize = 36;
@@ -30,7 +31,7 @@ pub const ANNOUNCEMENT_HORIZON: u64 = 366 * DAY;
 pub const COLLECTION_WINDOW: u64 = 3 * DAY;
 
 /// The name of a mandate.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub struct MandateId {
     /// The account that is debited.
     pub payer: AccountId,
@@ -58,7 +59,7 @@ pub fn order_digest(order: &Order) -> Digest {
 }
 
 /// How often the creditor may collect, and whether the payer can take a collection back.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Scheme {
     /// Recurring, with a refund for eight weeks.
     Core,
@@ -69,7 +70,7 @@ pub enum Scheme {
 }
 
 /// A limit for each period.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Limit {
     /// The period.
     pub period: Period,
@@ -82,7 +83,7 @@ pub struct Limit {
 }
 
 /// A limit, and what counts against it. Usage of an earlier period counts as none.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct Meter {
     /// The limit.
     pub limit: Limit,
@@ -111,7 +112,7 @@ impl Meter {
 }
 
 /// The limits of a mandate, which the payer can change.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Limits {
     /// The most of one collection.
     pub each: Amount,
@@ -120,7 +121,7 @@ pub struct Limits {
 }
 
 /// What is fixed when a mandate is granted.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Terms {
     /// What is collected.
     pub asset: AssetCode,
@@ -147,7 +148,7 @@ pub struct Terms {
 }
 
 /// A collection.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Collect {
     /// Who is paid: the creditor, or one of the mandate's sub-merchants.
     pub payee: AccountId,
@@ -164,7 +165,7 @@ pub struct Collect {
 }
 
 /// What to do with a mandate.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Action {
     /// The payer grants it.
     Grant(Terms, Limits),
@@ -189,7 +190,7 @@ pub enum Action {
 }
 
 /// The instructions.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Instruction {
     /// Acts on one mandate.
     Mandate(MandateId, Action),
@@ -232,7 +233,7 @@ impl Described for Instruction {
 }
 
 /// The state keys.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub enum Key {
     /// A mandate, by its payer and the hash of its id.
     Mandate(AccountId, Digest),
@@ -245,7 +246,7 @@ pub enum Key {
 }
 
 /// The state values. A later format is a further variant.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum State {
     /// A mandate.
     Mandate(Box<Mandate>),
@@ -258,7 +259,7 @@ pub enum State {
 }
 
 /// A mandate.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct Mandate {
     /// The format.
     pub version: Version<1>,
@@ -288,7 +289,7 @@ impl Mandate {
 }
 
 /// Whether a mandate can be used.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum Status {
     /// It can, within its terms.
     Active,
@@ -299,7 +300,7 @@ pub enum Status {
 }
 
 /// An announced collection.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct Announcement {
     /// Its order key.
     pub order: Order,
@@ -312,7 +313,7 @@ pub struct Announcement {
 }
 
 /// A collection that can be refunded.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct Collection {
     /// The hash of its mandate's id.
     pub mandate: Digest,
@@ -327,7 +328,7 @@ pub struct Collection {
 }
 
 /// What happened to a mandate.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct Event {
     /// The mandate.
     pub mandate: MandateId,
@@ -336,7 +337,7 @@ pub struct Event {
 }
 
 /// What happened.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum Change {
     /// It was granted.
     Granted,

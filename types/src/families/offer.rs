@@ -5,6 +5,7 @@ use crate::account::AccountId;
 use crate::asset::AssetCode;
 use crate::codec::{Decode, Encode, List, Text, Version};
 use crate::numbers::{Amount, Timestamp};
+use crate::schema::Schema;
 
 /// The most assets on either side of an offer.
 pub const LEGS_MAX: usize = 8;
@@ -12,7 +13,7 @@ pub const LEGS_MAX: usize = 8;
 pub const OFFER_NOTE_BYTES_MAX: usize = 140;
 
 /// An amount of an asset.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Leg {
     /// Of what.
     pub asset: AssetCode,
@@ -21,7 +22,7 @@ pub struct Leg {
 }
 
 /// What somebody offers.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Offer {
     /// Who offers; its keys sign.
     pub from: AccountId,
@@ -40,7 +41,7 @@ pub struct Offer {
 }
 
 /// An offer as the ledger keeps it.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct OfferState {
     /// The format.
     pub version: Version<1>,

@@ -6,6 +6,7 @@ use crate::codec::{Decode, Encode, TEXT_CHARACTERS_MAX, Text};
 use crate::hash::{self, Context, Digest};
 use crate::ids::TransactionId;
 use crate::numbers::{Amount, Timestamp};
+use crate::schema::Schema;
 
 /// The longest remittance text, in bytes of UTF-8: 140 characters of any script (ISO 20022: Max140Text). Protocols 1 and 2
 /// take 140 bytes.
@@ -24,7 +25,7 @@ pub const SPLIT_PARTS_MAX: usize = 64;
 
 /// A key of the business that makes a payment happen once: the label of a run and the order's id in it, unique
 /// per payer for the retention set in genesis.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub struct Order {
     /// The run, such as `2026-11`.
     pub run: Text<RUN_LABEL_BYTES_MAX>,
@@ -40,7 +41,7 @@ impl Order {
 }
 
 /// How much a transfer moves.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum TransferAmount {
     /// Exactly this much, or nothing.
     Exact(Amount),
@@ -56,7 +57,7 @@ pub enum TransferAmount {
 }
 
 /// What a part of a split receives.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Share {
     /// A fixed amount.
     Exact(Amount),
@@ -68,7 +69,7 @@ pub enum Share {
 }
 
 /// One part of a split.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct SplitPart {
     /// Who receives it.
     pub to: AccountId,
@@ -77,7 +78,7 @@ pub struct SplitPart {
 }
 
 /// A fact of the state that a transaction asserts: if it does not hold, the transaction is refused.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Requirement {
     /// The account has at least this much free.
     BalanceAtLeast {
@@ -119,7 +120,7 @@ pub enum Requirement {
 }
 
 /// A transfer's fields.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Transfer {
     /// The payer.
     pub from: AccountId,
@@ -140,7 +141,7 @@ pub struct Transfer {
 }
 
 /// Why a payment failed in a transaction that was applied all the same: a line of a payout, or a date of a standing order.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Failure {
     /// This account does not exist.
     NoAccount(AccountId),

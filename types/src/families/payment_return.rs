@@ -12,13 +12,14 @@ use crate::families::refusal::refusals;
 use crate::hash::{self, Context, Digest};
 use crate::ids::PaymentId;
 use crate::numbers::{Amount, Timestamp};
+use crate::schema::Schema;
 use crate::time_text::utc;
 
 /// The length of an ISO 20022 reason code, such as `AC04`.
 pub const REASON_CODE_BYTES_MAX: usize = 4;
 
 /// A payment that was made.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Original {
     /// The instruction that made it.
     pub id: PaymentId,
@@ -44,7 +45,7 @@ impl Original {
 }
 
 /// An instruction.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Instruction {
     /// The payment.
     pub original: Original,
@@ -57,7 +58,7 @@ pub struct Instruction {
 }
 
 /// What to do with a payment.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Action {
     /// The payee gives back some or all of it.
     Return {
@@ -81,7 +82,7 @@ impl Described for Instruction {
 }
 
 /// The state key of a payment's returns. One instruction can make several payments, so it covers the parties and the asset.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub struct Key(pub Digest);
 
 impl Key {
@@ -92,7 +93,7 @@ impl Key {
 }
 
 /// What was given back of a payment, by returns and refunds.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct State {
     /// The format.
     pub version: Version<1>,
@@ -107,7 +108,7 @@ pub struct State {
 }
 
 /// Why a return or a recall is refused.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum Refusal {
     /// The payment could be returned until this time.
     TooLate(Timestamp),
@@ -135,7 +136,7 @@ refusals! { Refusal, money;
 }
 
 /// A payment was returned or recalled.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct Event {
     /// The payment.
     pub payment: PaymentId,

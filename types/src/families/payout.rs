@@ -13,6 +13,7 @@ use crate::hash::{self, Context, Digest};
 use crate::ids::{PaymentId, TransactionId};
 use crate::numbers::{Amount, Timestamp};
 use crate::receipt_tree::ReceiptPath;
+use crate::schema::Schema;
 use crate::time_text::utc;
 
 /// The lines of every chunk but the last.
@@ -24,7 +25,7 @@ pub const TOTALS_MAX: usize = 8;
 pub type Totals = List<(AssetCode, Amount), TOTALS_MAX>;
 
 /// The name of a payout.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub struct PayoutId {
     /// The account that pays.
     pub payer: AccountId,
@@ -33,7 +34,7 @@ pub struct PayoutId {
 }
 
 /// What happens if a line can't be paid.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Mode {
     /// That line is refused, and the others are paid.
     LineByLine,
@@ -42,7 +43,7 @@ pub enum Mode {
 }
 
 /// What the payer signs.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Header {
     /// The account that pays.
     pub payer: AccountId,
@@ -72,7 +73,7 @@ impl Header {
 }
 
 /// One payment of a payout.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Line {
     /// The payer of the header.
     pub payer: AccountId,
@@ -108,7 +109,7 @@ pub fn leaves<'a>(salt: &[u8; 16], chunk: u32, lines: impl Iterator<Item = &'a L
 }
 
 /// What to do with the lines of a chunk.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Step {
     /// Line by line: pay those that can be paid.
     Pay,
@@ -119,7 +120,7 @@ pub enum Step {
 }
 
 /// The first instruction of a chunk's transaction.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Chunk {
     /// The payout.
     pub payout: PayoutId,
@@ -130,7 +131,7 @@ pub struct Chunk {
 }
 
 /// The instructions.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Instruction {
     /// Authorises the lines. The payer signs.
     Open(Header),
@@ -157,7 +158,7 @@ impl Described for Instruction {
 }
 
 /// The state keys.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub enum Key {
     /// A payout.
     Payout(PayoutId),
@@ -170,7 +171,7 @@ pub enum Key {
 }
 
 /// The state values. A later format is a further variant.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum State {
     /// A payout.
     Payout(Payout),
@@ -185,7 +186,7 @@ pub enum State {
 }
 
 /// A payout.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct Payout {
     /// The format.
     pub version: Version<1>,
@@ -206,7 +207,7 @@ pub struct Payout {
 }
 
 /// Whether a payout is open, or how it ended.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum Status {
     /// It accepts chunks within its window.
     Open,
@@ -219,7 +220,7 @@ pub enum Status {
 }
 
 /// A chunk that waits for its payout's outcome, with all that a node needs to finish it.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct Staged {
     /// Its instruction.
     pub chunk: Chunk,
@@ -232,7 +233,7 @@ pub struct Staged {
 }
 
 /// A chunk that was run.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct Done {
     /// The transaction that ran it.
     pub transaction: TransactionId,
@@ -258,7 +259,7 @@ impl Done {
 }
 
 /// Why an instruction about a payout is refused.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum Refusal {
     /// The header has no line, no total, totals out of order, or an empty window.
     HeaderMalformed,
@@ -312,7 +313,7 @@ refusals! { Refusal, _money;
 }
 
 /// What happened to a payout, or to one of its lines.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct Event {
     /// The payout.
     pub payout: PayoutId,
@@ -321,7 +322,7 @@ pub struct Event {
 }
 
 /// What happened. A line that is paid has postings, and no event.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum Change {
     /// The payout has this status now.
     Status(Status),

@@ -11,6 +11,7 @@ use crate::codec::{Decode, Encode, List, Text, Version};
 use crate::families::refusal::refusals;
 use crate::institution::InstitutionCode;
 use crate::numbers::{Amount, Timestamp};
+use crate::schema::Schema;
 
 /// The most periods for which points are valid.
 pub const PERIODS_MAX: u8 = 36;
@@ -20,7 +21,7 @@ pub const LOTS_MAX: usize = PERIODS_MAX as usize + 2;
 pub const PAGE_HOLDERS: usize = 64;
 
 /// When points expire.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Validity {
     /// The calendar period.
     pub period: Period,
@@ -39,7 +40,7 @@ impl Validity {
 }
 
 /// The issuer's right to redeem a security.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Redemption {
     /// The currency in which it must pay.
     pub currency: AssetCode,
@@ -50,7 +51,7 @@ pub struct Redemption {
 }
 
 /// The rules of an asset.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Terms {
     /// Whether it is a security: the ledger keeps a register of its holders, and can pay all of them.
     pub is_security: bool,
@@ -69,7 +70,7 @@ pub struct Terms {
 }
 
 /// A power of the issuer.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Power {
     /// [`Terms::has_allow_list`].
     AllowList,
@@ -90,7 +91,7 @@ impl std::fmt::Display for Power {
 }
 
 /// An instruction. The issuer's operator keys sign all but the last.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Instruction {
     /// Sets the rules of the asset that the instruction before it creates.
     Declare { asset: AssetCode, terms: Terms },
@@ -117,7 +118,7 @@ impl Described for Instruction {
 }
 
 /// A state key.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub enum Key {
     /// The policy of an asset.
     Policy(AssetCode),
@@ -128,7 +129,7 @@ pub enum Key {
 }
 
 /// The record date of a distribution that is announced or being paid.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Record {
     /// Its number, which is unique for the asset.
     pub number: u64,
@@ -141,7 +142,7 @@ pub struct Record {
 }
 
 /// The policy of an asset.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Policy {
     /// The format.
     pub version: Version<1>,
@@ -160,7 +161,7 @@ pub struct Policy {
 }
 
 /// What is recorded of one holder. An entry that says nothing is not stored.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct Holder {
     /// The format.
     pub version: Version<1>,
@@ -177,7 +178,7 @@ pub struct Holder {
 }
 
 /// A state entry.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum State {
     /// Of [`Key::Policy`].
     Policy(Policy),
@@ -188,7 +189,7 @@ pub enum State {
 }
 
 /// Why an instruction is refused.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Refusal {
     /// The rules do not fit the asset, or do not directly follow its creation.
     Malformed,
@@ -223,7 +224,7 @@ refusals! { Refusal, _money;
 }
 
 /// An event.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum Event {
     /// A policy was declared, or a power was given up. These are the rules now.
     Set { asset: AssetCode, issuer: InstitutionCode, rules: Terms },

@@ -1,12 +1,13 @@
 //! Records: notarised hashes of documents.
 
 use crate::codec::{Decode, Encode};
+use crate::schema::Schema;
 
 /// The longest topic of a record, in bytes of UTF-8.
 pub const TOPIC_BYTES_MAX: usize = 70;
 
 /// The algorithm of a notarised document's hash.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub enum DocumentHash {
     /// SHA-256 (FIPS 180-4).
     Sha256([u8; 32]),

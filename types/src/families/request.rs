@@ -5,9 +5,10 @@ use crate::asset::AssetCode;
 use crate::codec::{Decode, Encode, Text, Version};
 use crate::families::payment::{ORDER_ID_BYTES_MAX, REMITTANCE_BYTES_MAX};
 use crate::numbers::{Amount, Timestamp};
+use crate::schema::Schema;
 
 /// What somebody asks for.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct PaymentRequest {
     /// Who is paid; its keys sign.
     pub to: AccountId,
@@ -28,7 +29,7 @@ pub struct PaymentRequest {
 }
 
 /// A request as the ledger keeps it.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct RequestState {
     /// The format.
     pub version: Version<1>,

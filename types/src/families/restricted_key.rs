@@ -8,6 +8,7 @@ use crate::families::refusal::refusals;
 use crate::hash::Digest;
 use crate::ids::Actor;
 use crate::numbers::{Amount, Timestamp};
+use crate::schema::Schema;
 use crate::signature::PublicKey;
 use crate::time_text::utc;
 
@@ -23,7 +24,7 @@ pub const SIGNERS_MAX: usize = 4;
 pub const DAY_MILLISECONDS: u64 = 24 * 60 * 60 * 1000;
 
 /// A kind of instructions that a key may sign.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub enum Permission {
     /// No instruction: signed read requests for the account.
     Read,
@@ -33,7 +34,7 @@ pub enum Permission {
     Refund,
     /// Holds, as payer or payee.
     Hold,
-    /// Creating and returning gifts.
+    /// Creating, pausing and returning gifts.
     Gift,
     /// Creating, taking and returning offers.
     Offer,
@@ -54,7 +55,7 @@ pub enum Permission {
 }
 
 /// An amount of an asset.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Limit {
     /// The asset.
     pub asset: AssetCode,
@@ -63,7 +64,7 @@ pub struct Limit {
 }
 
 /// What a key may do.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Terms {
     /// In ascending order, each once.
     pub permissions: List<Permission, PERMISSIONS_MAX>,
@@ -78,7 +79,7 @@ pub struct Terms {
 }
 
 /// The instructions. The owner's own keys sign both.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Instruction {
     /// Adds a key, or replaces its terms.
     Grant(Key, Terms),
@@ -97,7 +98,7 @@ impl Described for Instruction {
 }
 
 /// Names a restricted key.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub struct Key {
     /// For whom it signs.
     pub owner: Actor,
@@ -106,7 +107,7 @@ pub struct Key {
 }
 
 /// A key that was granted.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct State {
     /// The format.
     pub version: Version<1>,
@@ -134,7 +135,7 @@ impl State {
 }
 
 /// Why a restricted key can't be used, granted or revoked.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum Refusal {
     /// The key lacks the permission.
     NotPermitted,
@@ -170,5 +171,5 @@ refusals! { Refusal, money;
 }
 
 /// There are none.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum Event {}

@@ -8,6 +8,7 @@ use crate::codec::{Bytes, Decode, Encode, List, Version};
 use crate::families::refusal::refusals;
 use crate::hash::Digest;
 use crate::institution::InstitutionCode;
+use crate::schema::Schema;
 
 /// The most readers of a note: two institutions and their auditors.
 pub const READERS_MAX: usize = 4;
@@ -18,7 +19,7 @@ pub const CIPHERTEXT_BYTES_MAX: usize = 2048;
 pub type SealingKey = [u8; 32];
 
 /// A note, encrypted for one reader.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Envelope {
     /// The reader's key.
     pub reader: SealingKey,
@@ -27,7 +28,7 @@ pub struct Envelope {
 }
 
 /// The sealed details of a payment.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Note {
     /// The hash of the salted plaintext, so that all readers know that they read the same.
     pub commitment: Digest,
@@ -36,7 +37,7 @@ pub struct Note {
 }
 
 /// An instruction.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Instruction {
     /// An institution publishes its key, and that of its auditor.
     Register { institution: InstitutionCode, key: SealingKey, auditor: Option<SealingKey> },
@@ -55,11 +56,11 @@ impl Described for Instruction {
 }
 
 /// The state key of an institution's keys.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub struct Key(pub InstitutionCode);
 
 /// An institution's keys.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct State {
     /// The format.
     pub version: Version<1>,
@@ -70,7 +71,7 @@ pub struct State {
 }
 
 /// Why an instruction is refused.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Refusal {
     /// The note has no reader, or follows no transfer between its accounts.
     Misplaced,
@@ -82,7 +83,7 @@ refusals! { Refusal, _money;
 }
 
 /// An event.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum Event {
     /// An institution published keys.
     Registered { institution: InstitutionCode },

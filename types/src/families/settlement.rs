@@ -9,6 +9,7 @@ use crate::families::refusal::refusals;
 use crate::ids::TransactionId;
 use crate::institution::InstitutionCode;
 use crate::numbers::{Amount, Timestamp};
+use crate::schema::Schema;
 use crate::time_text::utc;
 
 /// The most members of a clearing.
@@ -27,7 +28,7 @@ pub const REPORTS_KEPT: u64 = 1_000;
 pub const PRIORITY_NORMAL: u8 = 5;
 
 /// What an institution owes another.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Obligation {
     /// Who is owed.
     pub creditor: InstitutionCode,
@@ -40,7 +41,7 @@ pub struct Obligation {
 }
 
 /// The terms on which two issuers convert points.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Tariff {
     /// Points are converted in blocks of so many minor units.
     pub takes: Amount,
@@ -51,7 +52,7 @@ pub struct Tariff {
 }
 
 /// An instruction about the clearing of a currency. A member's settlement account signs for it, except where noted.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Instruction {
     /// The currency's issuer opens the clearing, or changes its cut-offs: they are `interval` milliseconds apart from `anchor`.
     Open { currency: AssetCode, anchor: Timestamp, interval: u64 },
@@ -96,7 +97,7 @@ impl Described for Instruction {
 }
 
 /// A state key. The first asset is the currency, except for the last two.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub enum Key {
     /// A clearing.
     Clearing(AssetCode),
@@ -113,7 +114,7 @@ pub enum Key {
 }
 
 /// The clearing of a currency.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct Clearing {
     /// The format.
     pub version: Version<1>,
@@ -146,7 +147,7 @@ impl Clearing {
 }
 
 /// A member's position and limits towards another.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Bilateral {
     /// The other member.
     pub counterparty: InstitutionCode,
@@ -159,7 +160,7 @@ pub struct Bilateral {
 }
 
 /// A member.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct Member {
     /// The format.
     pub version: Version<1>,
@@ -174,7 +175,7 @@ pub struct Member {
 }
 
 /// An obligation in a queue.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct Queued {
     /// Its number among its debtor's, from 1.
     pub number: u64,
@@ -183,7 +184,7 @@ pub struct Queued {
 }
 
 /// A place in a queue.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub struct Place {
     /// The priority.
     pub priority: u8,
@@ -192,7 +193,7 @@ pub struct Place {
 }
 
 /// What a cycle did for one member.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Position {
     /// Its settlement account.
     pub account: AccountId,
@@ -213,7 +214,7 @@ pub struct Position {
 }
 
 /// The report of a cycle.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct Report {
     /// The format.
     pub version: Version<1>,
@@ -226,7 +227,7 @@ pub struct Report {
 }
 
 /// A state entry.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum State {
     /// Of [`Key::Clearing`].
     Clearing(Clearing),
@@ -243,7 +244,7 @@ pub enum State {
 }
 
 /// Why an instruction is refused.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Refusal {
     /// The instruction can't work.
     Malformed,
@@ -289,7 +290,7 @@ refusals! { Refusal, money;
 }
 
 /// An event.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum Event {
     /// An institution joined, or left.
     Membership { currency: AssetCode, institution: InstitutionCode, is_member: bool },

@@ -9,10 +9,11 @@ use crate::codec::{Decode, Encode, Text, Version};
 use crate::families::refusal::refusals;
 use crate::hash::{self, Context, Digest};
 use crate::numbers::{Amount, Timestamp};
+use crate::schema::Schema;
 use crate::time_text::utc;
 
 /// The name of a standing order.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct StandingOrderId {
     /// The account that pays.
     pub payer: AccountId,
@@ -28,7 +29,7 @@ impl StandingOrderId {
 }
 
 /// What is paid, and when.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Terms {
     /// The payee.
     pub payee: AccountId,
@@ -57,7 +58,7 @@ impl Terms {
 }
 
 /// An instruction.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Instruction {
     /// The standing order.
     pub order: StandingOrderId,
@@ -66,7 +67,7 @@ pub struct Instruction {
 }
 
 /// What to do with a standing order.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Action {
     /// The payer sets it up.
     Create(Terms),
@@ -88,11 +89,11 @@ impl Described for Instruction {
 }
 
 /// The state key of a standing order: its payer, and the hash of its id.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub struct Key(pub AccountId, pub Digest);
 
 /// A standing order. It is deleted when it ends.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct State {
     /// The format.
     pub version: Version<1>,
@@ -107,7 +108,7 @@ pub struct State {
 }
 
 /// Why an instruction about a standing order is refused.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum Refusal {
     /// The reference is empty, the count is zero, the offset is out of range, or the first date is more than a day ago.
     Malformed,
@@ -129,7 +130,7 @@ refusals! { Refusal, _money;
 }
 
 /// What happened to a standing order.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct Event {
     /// The standing order.
     pub order: StandingOrderId,
@@ -138,7 +139,7 @@ pub struct Event {
 }
 
 /// What happened.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum Change {
     /// It was set up.
     Created,

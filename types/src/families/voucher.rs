@@ -5,6 +5,7 @@ use crate::asset::AssetCode;
 use crate::codec::{Decode, Encode, List, Text, Version};
 use crate::hash::{self, Context, Digest};
 use crate::numbers::{Amount, Timestamp};
+use crate::schema::Schema;
 use crate::signature::PublicKey;
 
 /// The most accounts at which the vouchers of one kind are redeemed.
@@ -23,7 +24,7 @@ pub const SALE_GROUPS_MAX: usize = 16;
 pub const PASSES_MAX: usize = 8;
 
 /// What a voucher is worth.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Worth {
     /// So much, at most what is bought for.
     Face(Amount),
@@ -39,7 +40,7 @@ pub enum Worth {
 }
 
 /// What holds for all units of a voucher's asset, for ever.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct VoucherTerms {
     /// What merchants are paid in.
     pub currency: AssetCode,
@@ -84,7 +85,7 @@ impl VoucherTerms {
 }
 
 /// The terms as the ledger keeps them.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct VoucherTermsState {
     /// The format.
     pub version: Version<1>,
@@ -97,7 +98,7 @@ pub struct VoucherTermsState {
 }
 
 /// What an account did with vouchers of a kind.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct VoucherHolderState {
     /// The format.
     pub version: Version<1>,
@@ -110,7 +111,7 @@ pub struct VoucherHolderState {
 }
 
 /// The vouchers that a merchant accepted for one sale.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct SaleState {
     /// The format.
     pub version: Version<1>,
@@ -130,7 +131,7 @@ pub fn sale_digest(sale: &Text<SALE_BYTES_MAX>) -> Digest {
 }
 
 /// A redemption.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Redemption {
     /// Into which merchant's account.
     pub by: AccountId,
@@ -147,7 +148,7 @@ pub struct Redemption {
 }
 
 /// What became of a voucher that was shown.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Shown {
     /// It can be accepted; the holder's holding keeps it reserved.
     Open,
@@ -160,7 +161,7 @@ pub enum Shown {
 }
 
 /// A voucher that its holder shows to a cashier.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub struct ShownState {
     /// The format.
     pub version: Version<1>,

@@ -1,9 +1,10 @@
 //! The rules that a separate piece of code checks over what each transaction touched, by name.
 
 use crate::codec::{Decode, Encode};
+use crate::schema::Schema;
 
 /// A rule that no transaction breaks. The tags are part of the format: new ones are added at the end.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub enum Invariant {
     /// Minted less burned is what the holdings sum to.
     SupplyIsConserved,

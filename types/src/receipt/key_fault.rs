@@ -2,9 +2,10 @@
 
 use crate::account::KeySetError;
 use crate::codec::{Decode, Encode};
+use crate::schema::Schema;
 
 /// What is wrong with keys, without the keys themselves.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum KeyFault {
     /// The threshold is zero.
     ThresholdZero,

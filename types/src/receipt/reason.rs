@@ -14,13 +14,14 @@ use crate::families::{Unboxed, extend_enum};
 use crate::ids::{Actor, PaymentId};
 use crate::institution::{INSTITUTIONS_MAX, InstitutionCode};
 use crate::numbers::{Amount, Timestamp};
+use crate::schema::Schema;
 use crate::signature::PublicKey;
 use crate::time_text::utc;
 use crate::with_families;
 
 with_families! { extend_enum Unboxed<Refusal> in
 /// Why the ledger refused an instruction. The tags are part of the format: new ones are added at the end.
-#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error, Encode, Decode)]
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error, Encode, Decode, Schema)]
 #[error("{0}")]
 pub enum RefusalReason {
     /// Signatures are missing.

@@ -6,10 +6,11 @@ use crate::calendar::Period;
 use crate::codec::{Decode, Encode};
 use crate::families::refusal::refusals;
 use crate::numbers::{Amount, Timestamp};
+use crate::schema::Schema;
 use crate::time_text::utc;
 
 /// Why an instruction about a mandate is refused.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum Refusal {
     /// The terms or limits can't be meant.
     Malformed,
