@@ -10,6 +10,7 @@ mod alias;
 mod asset;
 mod attestation;
 mod auction;
+mod campaign;
 mod contract;
 mod distribution;
 mod fx;

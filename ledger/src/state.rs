@@ -9,7 +9,7 @@ use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::auction::AuctionState;
 use syndic_types::families::{
-    agreement, alias, attestation, contract, distribution, fx, kyc, mandate, payment_return, payout, policy,
+    agreement, alias, attestation, campaign, contract, distribution, fx, kyc, mandate, payment_return, payout, policy,
     settlement, standing_order,
 };
 use syndic_types::gift::GiftState;
@@ -358,6 +358,7 @@ impl<'a, S: StateRead> Overlay<'a, S> {
         payment_return(key: payment_return::Key) = StateKey::PaymentReturn(key) => PaymentReturn(payment_return::State);
         mandate(key: mandate::Key) = StateKey::Mandate(key) => Mandate(mandate::State);
         standing_order(key: standing_order::Key) = StateKey::StandingOrder(key) => StandingOrder(standing_order::State);
+        campaign(key: campaign::Key) = StateKey::Campaign(key) => Campaign(campaign::State);
         attestation(key: attestation::Key) = StateKey::Attestation(key) => Attestation(attestation::State);
         agreement(key: agreement::Key) = StateKey::Agreement(key) => Agreement(agreement::State);
         settlement(key: settlement::Key) = StateKey::Settlement(key) => Settlement(settlement::State);

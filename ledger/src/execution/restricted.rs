@@ -42,6 +42,7 @@ impl Need {
             FamilyInstruction::Sealed(sealed::Instruction::Attach { .. }) => P::Transfer,
             FamilyInstruction::Hold(_) => P::Hold,
             FamilyInstruction::Gift(GiftInstruction::GiftCreate(_) | GiftInstruction::GiftReturn { .. }) => P::Gift,
+            FamilyInstruction::Campaign(_) => P::Gift,
             FamilyInstruction::Offer(_) => P::Offer,
             FamilyInstruction::Auction(
                 AuctionInstruction::AuctionCreate(_)

@@ -175,6 +175,7 @@ impl<S: StateRead> Execution<'_, '_, S> {
             let last = state.claimed.iter().last().map_or(state.created, |claimed| claimed.at);
             return Err(RefusalReason::GiftEmpty(last).into());
         }
+        self.check_not_paused(state.from, state.asset)?;
         if state.division == GiftDivision::Random && !self.is_last() {
             return Err(RefusalReason::ClaimNotLast.into());
         }

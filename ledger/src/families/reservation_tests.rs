@@ -322,7 +322,7 @@ fn terms_are_fixed_before_the_first_unit() {
         "applied | applied | refused 0 terms_fixed | applied | applied | refused 0 terms_fixed",
     );
     check(
-        "create TEA BK 0 voucher | terms TEA 0 from C at B until 60000 | terms TEA 5 from B at B until 60000 | terms TEA 5 from C at B,A until 60000 | terms TEA 5 from C at B until 0",
+        "create TEA BK 0 voucher | terms TEA 0 from C at B until 60000 | terms TEA 5 from B at B,B until 60000 | terms TEA 5 from C at B,A until 60000 | terms TEA 5 from C at B until 0",
         "applied | refused 0 terms_malformed | refused 0 terms_malformed | refused 0 terms_malformed | refused 0 terms_malformed",
     );
     check(

@@ -2,7 +2,7 @@
 //!
 //! - a voucher is a unit of an asset with terms, so it is issued, given, offered and swapped like any other;
 //! - to redeem one takes two: its holder shows it for a while, and a merchant accepts it with the code that it was shown;
-//! - the merchant is paid in the same moment, by the account that agreed to the terms;
+//! - the merchant is paid in the same moment, by the account that agreed to the terms; in that account's own shop no money moves;
 //! - all vouchers of a sale together are worth at most what is bought for.
 
 mod audit;
@@ -179,7 +179,10 @@ impl<S: StateRead> Execution<'_, '_, S> {
             return Err(RefusalReason::TermsFixed(asset).into());
         }
         fund.not_closed()?;
-        if !is_well_formed(terms, &state, &currency) || terms.reversible > self.parameters.order_retention {
+        if !is_well_formed(terms, &state, &currency)
+            || terms.reversible > self.parameters.order_retention
+            || (terms.redeemers.contains(&terms.fund) && !self.config.fund_may_redeem)
+        {
             return Err(RefusalReason::TermsMalformed.into());
         }
         fund.may_act()?;
@@ -273,7 +276,7 @@ impl<S: StateRead> Execution<'_, '_, S> {
         self.use_up(voucher, units)?;
         self.spend_reserved(voucher, units)?;
         self.change_supply(state.asset, |supply| supply.minus(units), Change::Credit(units))?;
-        if !self.clear_redemption(state.asset, (terms.fund, by), terms.currency, paid)? {
+        if by != terms.fund && !self.clear_redemption(state.asset, (terms.fund, by), terms.currency, paid)? {
             self.debit(source, paid)?;
             self.credit(target, paid)?;
         }
@@ -308,8 +311,10 @@ impl<S: StateRead> Execution<'_, '_, S> {
         merchant.may_act()?;
         let source = self.holding(redemption.by, terms.currency)?.may_pay()?;
         let target = self.holding(terms.fund, terms.currency)?;
-        self.debit(source, redemption.paid)?;
-        self.credit(target, redemption.paid)?;
+        if redemption.by != terms.fund {
+            self.debit(source, redemption.paid)?;
+            self.credit(target, redemption.paid)?;
+        }
         // It goes home, whatever is frozen, and lands frozen.
         let units = redemption.units;
         self.change_supply(state.asset, |supply| supply.plus(units), Change::Debit(units))?;
@@ -457,7 +462,6 @@ fn is_well_formed(terms: &VoucherTerms, asset: &AssetState, currency: &AssetStat
         && asset.decimals == decimals
         && !terms.redeemers.is_empty()
         && terms.redeemers.is_sorted_by(|left, right| left < right)
-        && !terms.redeemers.contains(&terms.fund)
         && terms.from < terms.until
         && terms.passes.is_none_or(|passes| usize::from(passes) <= PASSES_MAX)
         && terms.per_holder != Some(0)

@@ -1,5 +1,5 @@
 //! Whatever counts as paid was paid: who asked for it, the merchant who redeemed a voucher, and the fund that gets a
-//! payment back have at least as much credited in the receipt.
+//! payment back have at least as much credited in the receipt. A fund that redeems its own voucher owes nothing.
 
 use crate::checks::TransactionChange;
 use crate::families::voucher::redemptions::{redemptions, terms_of};
@@ -21,6 +21,9 @@ pub(super) fn holds(change: &TransactionChange<'_>) -> bool {
     }
     for redeemed in redemptions(change) {
         let Some(state) = terms_of(change, redeemed.code.asset) else { return false };
+        if redeemed.redemption.by == state.terms.fund {
+            continue;
+        }
         let to = if redeemed.is_reversed { state.terms.fund } else { redeemed.redemption.by };
         *due.entry((to, state.terms.currency)).or_default() += i128::from(redeemed.redemption.paid.get());
     }

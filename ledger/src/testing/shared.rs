@@ -6,14 +6,15 @@
 //! - `attest BK TOPIC 5`; `identify A LEVEL DOCUMENTS EXPIRY` and `unidentify A` record and revoke a customer check;
 //! - `declare GEM` takes `security`, `list`, `pause`, `claw`, `kyc` (level 2), `expiring` (at the end of the next day)
 //!   and `redeemable` (for 10 minor units of CZK, from the second day on);
-//! - `allow GEM A`, `disallow GEM A`, `pause GEM` and `resume GEM` use the powers.
+//! - `allow GEM A`, `disallow GEM A`, `pause GEM` and `resume GEM` use the powers;
+//! - `campaign A pause CZK` and `campaign A resume CZK` stop and allow the claims of A's gifts.
 
 use super::{account, after, amount, asset, key, transfer};
 use crate::execution::listed;
 use syndic_types::account::{KeySet, WeightedKey};
 use syndic_types::asset::{AssetCode, AssetKind};
 use syndic_types::calendar::Period;
-use syndic_types::families::{attestation, hold, kyc, policy};
+use syndic_types::families::{attestation, campaign, hold, kyc, policy};
 use syndic_types::hash::{self, Context};
 use syndic_types::instruction::{Instruction, Transfer};
 use syndic_types::numbers::Amount;
@@ -59,6 +60,10 @@ pub(super) fn instruction(words: &[&str]) -> Option<Instruction> {
             on_hold(payer, payee, hold::Action::Capture { sequence: 1, amount: amount(units), is_final: true })
         }
         ["unhold", payer, payee] => on_hold(payer, payee, hold::Action::Release { by: hold::Party::Payee }),
+        ["campaign", by, "pause", code] => campaign::Instruction::Pause { by: account(by), asset: asset(code) }.into(),
+        ["campaign", by, "resume", code] => {
+            campaign::Instruction::Resume { by: account(by), asset: asset(code) }.into()
+        }
         ["attest", by, topic, value] => {
             let (by, topic) = (by.parse().unwrap(), topic.trim_matches('"').parse().unwrap());
             attestation::Instruction::Publish { by, topic, value: value.parse().unwrap() }.into()

@@ -134,7 +134,7 @@ fn any_terms() -> impl Strategy<Value = Order> {
     let times = (prop_oneof![8 => 0u64..1_000, 1 => Just(START)], prop_oneof![1 => Just(0u64), 8 => 1u64..200_000]);
     let currency = prop_oneof![12 => Just(0u8), 1 => any_asset(), 1 => Just(3u8)];
     let reversible = prop_oneof![8 => 0u64..5_000, 1 => Just(RETENTION), 1 => Just(RETENTION + 1)];
-    let payment = (currency, reversible, prop_oneof![8 => Just(0u8), 1 => 0..ACCOUNTS], 0u64..20);
+    let payment = (currency, reversible, prop_oneof![8 => Just(0u8), 2 => Just(1u8), 1 => 0..ACCOUNTS], 0u64..20);
     (kind, redeemers, times, payment, any_bounds()).prop_map(|((worth, number), redeemers, times, payment, bounds)| {
         let (currency, reversible, fund, spend_min) = payment;
         let (passes, per_holder, is_grouped, budget) = bounds;

@@ -73,7 +73,7 @@ impl Model {
             || state.decimals != decimals
             || sorted.is_empty()
             || sorted[..] != terms.redeemers[..]
-            || sorted.contains(&terms.fund)
+            || (sorted.contains(&terms.fund) && self.protocol < 3)
             || terms.until <= terms.from
             || terms.reversible > self.retention
             || terms.passes > Some(8)
@@ -193,8 +193,10 @@ impl Model {
         let units = if terms.worth == Worth::Balance { paid } else { 1 };
         self.assets.get_mut(&shown.asset).unwrap().supply -= u128::from(units);
         self.count_units(shown.from, shown.asset, -(units as i64));
-        self.take(terms.fund, terms.currency, paid)?;
-        self.give(by, terms.currency, paid)?;
+        if by != terms.fund {
+            self.take(terms.fund, terms.currency, paid)?;
+            self.give(by, terms.currency, paid)?;
+        }
         self.give(shown.from, shown.asset, shown.units - units)?;
         *self.redeemed.entry((shown.from, shown.asset)).or_default() += 1;
         if !number.is_empty() {
@@ -221,8 +223,10 @@ impl Model {
         self.open(shown.from)?;
         self.acts(by)?;
         self.pays_from(by, terms.currency)?;
-        self.take(by, terms.currency, paid)?;
-        self.give(terms.fund, terms.currency, paid)?;
+        if by != terms.fund {
+            self.take(by, terms.currency, paid)?;
+            self.give(terms.fund, terms.currency, paid)?;
+        }
         let asset = self.assets.get_mut(&shown.asset).unwrap();
         asset.supply += u128::from(units);
         if asset.supply > u128::from(asset.max.unwrap_or(u64::MAX)) {

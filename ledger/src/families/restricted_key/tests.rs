@@ -173,3 +173,11 @@ fn the_effects_are_the_recorded_ones() {
     ];
     check_recorded(SCRIPT, page, &programs);
 }
+
+#[test]
+fn a_key_that_may_make_gifts_may_pause_them() {
+    SCRIPT.play(
+        "grant A desk gift - until 60000 | grant A till redeem - until 60000
+         by till campaign A pause CZK => key_not_permitted | by desk campaign A pause CZK",
+    );
+}

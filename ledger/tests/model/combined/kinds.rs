@@ -16,6 +16,8 @@ macro_rules! kinds {
         fn kind_of(any: &Any) -> Option<&'static str> {
             match any.family() {
                 $($pattern => Some($name),)*
+                // Only unit tests cover this one.
+                Family::Campaign(_) => None,
                 // The models beside this one cover these.
                 Family::Account(_) | Family::Asset(_) | Family::Auction(_) | Family::Gift(_) | Family::Governance(_)
                 | Family::Hold(_) | Family::Offer(_) | Family::Payment(_) | Family::Record(_) | Family::Request(_)
