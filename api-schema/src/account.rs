@@ -29,6 +29,10 @@ pub struct AccountsQuery {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(nullable = false)]
     pub limit: Option<u32>,
+    /// Return only accounts whose name contains this text, in any case. A page can then be empty even if more follow.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(nullable = false)]
+    pub label: Option<String>,
 }
 
 /// Accounts in ascending order.

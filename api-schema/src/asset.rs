@@ -2,8 +2,9 @@
 
 use crate::families::policy::AssetPolicy;
 use crate::number::Whole;
+use crate::text::AccountText;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
+use utoipa::{IntoParams, ToSchema};
 
 /// The type of an asset.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -53,4 +54,37 @@ pub struct AssetList {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub next: Option<String>,
+}
+
+/// The number of holders to list.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
+pub struct AssetHoldersQuery {
+    /// The most holders to return, up to 1000. The default is 100.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(nullable = false)]
+    pub limit: Option<u32>,
+}
+
+/// An account with a balance in an asset.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct AssetHolder {
+    /// The account.
+    pub account: AccountText,
+    /// The account's name.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub label: Option<String>,
+    /// Its balance, including what is reserved, in minor units.
+    pub balance: Whole,
+}
+
+/// The largest holders of an asset.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct AssetHolders {
+    /// The holders, largest first.
+    pub holders: Vec<AssetHolder>,
+    /// The number of all holders in the credential's scope.
+    pub count: Whole,
 }

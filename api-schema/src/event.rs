@@ -4,9 +4,11 @@
 //!
 //! A block's event comes after those of its transactions, and its position is their number.
 
+use crate::booking::Booking;
 use crate::families::ReceiptEvent;
 use crate::number::Whole;
 use crate::payment::Movement;
+use crate::text::AccountText;
 use crate::transaction::TransactionState;
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
@@ -33,6 +35,11 @@ pub struct EventsQuery {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[param(nullable = false)]
     pub chain: Option<String>,
+    /// Give transaction events `kinds`, `accounts`, `bookings` and `refusal` instead of `meaning` and `payments`. Implies
+    /// `transactions`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(nullable = false)]
+    pub details: Option<bool>,
 }
 
 /// The response header that names the chain of a stream.
@@ -94,4 +101,17 @@ pub struct Event {
     /// What its instructions did beyond postings, such as reserving a hold.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub events: Vec<ReceiptEvent>,
+    /// With `details`: the kind of each instruction that the credential may see.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub kinds: Vec<String>,
+    /// With `details`: the accounts in the credential's scope that the transaction names or posts to.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub accounts: Vec<AccountText>,
+    /// With `details`: the debits and credits of those accounts.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub bookings: Vec<Booking>,
+    /// With `details`: the refusal code of a refused transaction.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub refusal: Option<String>,
 }

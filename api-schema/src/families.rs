@@ -4,6 +4,7 @@ pub mod agreement;
 pub mod alias;
 pub mod approval;
 pub mod attestation;
+pub mod campaign;
 pub mod contract;
 pub mod distribution;
 pub mod fx;

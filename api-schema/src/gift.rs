@@ -25,6 +25,10 @@ pub struct ClaimedShare {
     pub amount: Whole,
     /// When the share was claimed.
     pub at: Whole,
+    /// The name of that account.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub label: Option<String>,
 }
 
 /// A gift, as shown to anyone who has its link.
@@ -66,4 +70,7 @@ pub struct Gift {
     pub returned: Whole,
     /// How many more accounts gift claims may open at the sender's institution.
     pub accounts_sponsored: u32,
+    /// Whether the sender has paused the claims.
+    #[serde(default)]
+    pub is_paused: bool,
 }

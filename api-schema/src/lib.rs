@@ -31,6 +31,7 @@ pub mod prepare;
 pub mod problem;
 pub mod proof;
 pub mod record;
+pub mod redemption;
 pub mod refusal;
 pub mod request;
 pub mod routes;
@@ -39,6 +40,7 @@ pub mod text;
 pub mod transaction;
 pub mod validator;
 pub mod voucher;
+pub mod wallet;
 
 mod field_error;
 mod freeze;

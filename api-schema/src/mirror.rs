@@ -106,7 +106,8 @@ macro_rules! mirror {
         #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize, utoipa::ToSchema)]
         #[serde(tag = "kind", deny_unknown_fields)]
         pub enum $Name {
-            $($(#[$($about)*])* #[serde(rename = $kind)] $Kind { $($(#[$($each)*])* $field: $Field,)* },)*
+            // utoipa does not see a literal that a macro passes to serde's attribute.
+            $($(#[$($about)*])* #[serde(rename = $kind)] #[schema(rename = $kind)] $Kind { $($(#[$($each)*])* $field: $Field,)* },)*
         }
 
         impl $crate::mirror::Written<$Own> for $Name {

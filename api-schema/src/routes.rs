@@ -26,6 +26,8 @@ pub const ACCOUNT_HISTORY: &str = "/v1/accounts/{account}/history";
 pub const ACCOUNT_ORDERS: &str = "/v1/accounts/{account}/orders";
 /// All assets ([`crate::asset::AssetList`]).
 pub const ASSETS: &str = "/v1/assets";
+/// The largest holders of an asset.
+pub const ASSET_HOLDERS: &str = "/v1/assets/{asset}/holders";
 /// One asset ([`crate::asset::Asset`]).
 pub const ASSET: &str = "/v1/assets/{asset}";
 /// All institutions ([`crate::institution::InstitutionList`]).

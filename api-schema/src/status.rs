@@ -82,6 +82,10 @@ pub struct Status {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub public_url: Option<String>,
+    /// The caller's role and scope; absent for a visitor of the public listener.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub credential: Option<CallerCredential>,
 }
 
 /// The active protocol version and any pending upgrade.
@@ -222,4 +226,13 @@ pub struct DiskPart {
     pub part: String,
     /// The disk usage, in bytes.
     pub bytes: Whole,
+}
+
+/// The rights of the caller.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct CallerCredential {
+    /// `reader`, `auditor`, `submitter` or `operator`.
+    pub role: String,
+    /// `all`, an institution code, or accounts separated by commas.
+    pub scope: String,
 }

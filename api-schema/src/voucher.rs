@@ -128,6 +128,20 @@ pub struct Voucher {
     pub redeemed: Whole,
     /// The total paid to merchants, in minor units of the currency.
     pub paid: Whole,
+    /// The merchants that redeem it, with their names.
+    #[serde(default)]
+    pub shops: Vec<Shop>,
+}
+
+/// A merchant that redeems a voucher.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct Shop {
+    /// The merchant's account.
+    pub account: String,
+    /// The account's name.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub label: Option<String>,
 }
 
 /// A page of voucher assets, sorted by code.
@@ -188,4 +202,17 @@ pub struct ShownVoucher {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub sale: Option<String>,
+    /// The voucher's name.
+    #[serde(default)]
+    pub name: String,
+    /// The number of decimal places of `amount`.
+    #[serde(default)]
+    pub decimals: u8,
+    /// The purchase amount, in minor units of the currency.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub spend: Option<Whole>,
+    /// The merchants that redeem it, with their names.
+    #[serde(default)]
+    pub shops: Vec<Shop>,
 }

@@ -91,7 +91,7 @@ impl Access {
     /// # Errors
     /// A listener would be unprotected or unusable; the message says what to do.
     pub fn load(config: &AccessConfig) -> Result<Self, RunError> {
-        if let Some(endpoint) = config.api.iter().find(|endpoint| endpoint.has_tls) {
+        if let Some(endpoint) = config.protected() {
             let lacks = [
                 (
                     !config.certificate.chain.exists(),
@@ -173,6 +173,11 @@ impl Access {
 
     pub(crate) fn server_tls(&self, listener: Listener) -> Option<RustlsConfig> {
         self.tls_of(listener).map(Tls::server)
+    }
+
+    /// The same for gRPC, which negotiates HTTP/2.
+    pub(crate) fn grpc_tls(&self, listener: Listener) -> Option<RustlsConfig> {
+        self.tls_of(listener).map(Tls::grpc_server)
     }
 }
 

@@ -9,6 +9,7 @@
 mod listener;
 mod routes;
 
+mod grpc;
 mod query;
 
 pub mod access;

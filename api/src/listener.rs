@@ -31,6 +31,8 @@ use tower::ServiceExt;
 
 /// The largest head of a request, in bytes, and what is buffered of a body.
 const HEAD_BYTES_MAX: usize = 32 * 1024;
+/// The gRPC calls of one connection at a time.
+const CALLS_MAX: u32 = 128;
 /// How long answers that were begun may take when the node stops.
 const STOP_PATIENCE: Duration = Duration::from_secs(5);
 /// The nice value of the public listener's threads.
@@ -42,10 +44,23 @@ const PUBLIC_READERS_MAX: usize = 4;
 pub struct Listeners {
     access: Arc<Access>,
     sockets: Vec<(Listener, std::net::TcpListener)>,
+    grpc: Option<(Listener, std::net::TcpListener)>,
 }
 
+const fn of_api(endpoint: Endpoint) -> (Listener, Endpoint) {
+    (if endpoint.has_tls { Listener::Protected } else { Listener::Local }, endpoint)
+}
+
+async fn bind(what: &str, address: SocketAddr) -> Result<std::net::TcpListener, RunError> {
+    let taken =
+        |error| said(format!("cannot listen on the {what} address {address}: {error}; is another process using it?"));
+    // A listener wakes the runtime that it was made in, so it changes hands as one of the standard library.
+    TcpListener::bind(address).await.and_then(TcpListener::into_std).map_err(taken)
+}
+
+/// Those that speak HTTP/1.1.
 fn endpoints(config: &AccessConfig) -> Vec<(Listener, Endpoint)> {
-    let api = config.api.iter().map(|each| (if each.has_tls { Listener::Protected } else { Listener::Local }, *each));
+    let api = config.api.iter().copied().map(of_api);
     let public = config.public.iter().map(|public| (Listener::Public, public.endpoint));
     api.chain(public).chain(config.metrics.map(|endpoint| (Listener::Metrics, endpoint))).collect()
 }
@@ -53,7 +68,7 @@ fn endpoints(config: &AccessConfig) -> Vec<(Listener, Endpoint)> {
 impl Listeners {
     /// How many connections the listeners of a configuration may have open at a time.
     pub fn handles_max(config: &AccessConfig) -> u64 {
-        HANDLES_MAX * endpoints(config).len() as u64
+        HANDLES_MAX * (endpoints(config).len() as u64 + u64::from(config.grpc.is_some()))
     }
 
     /// Takes the addresses.
@@ -64,13 +79,13 @@ impl Listeners {
         let mut sockets = Vec::new();
         for (listener, Endpoint { address, .. }) in endpoints(&access.config) {
             let what = if matches!(listener, Listener::Local | Listener::Protected) { "API" } else { listener.name() };
-            let taken = |error| {
-                said(format!("cannot listen on the {what} address {address}: {error}; is another process using it?"))
-            };
-            // A listener wakes the runtime that it was made in, so it changes hands as one of the standard library.
-            sockets.push((listener, TcpListener::bind(address).await.and_then(TcpListener::into_std).map_err(taken)?));
+            sockets.push((listener, bind(what, address).await?));
         }
-        Ok(Self { access: access.clone(), sockets })
+        let grpc = match access.config.grpc.map(of_api) {
+            Some((listener, endpoint)) => Some((listener, bind("gRPC", endpoint.address).await?)),
+            None => None,
+        };
+        Ok(Self { access: access.clone(), sockets, grpc })
     }
 
     /// Serves on some workers until `stopping` turns true; then no connection is taken any more, and what was begun ends
@@ -79,21 +94,28 @@ impl Listeners {
     /// # Errors
     /// A listener fails.
     pub async fn serve(self, workers: &Handle, shared: Arc<Shared>, stopping: watch::Receiver<bool>) -> io::Result<()> {
-        let Self { access, sockets } = self;
+        let Self { access, sockets, grpc } = self;
         let new_api = || Arc::new(Api::new(shared.clone(), access.clone()));
         let (own_api, mut visitors, mut tasks) = (new_api(), None, Vec::new());
+        let mut spawn = |workers: &Handle, service: Service, socket| {
+            let (stopping, board) = (stopping.clone(), shared.board.clone());
+            let task = workers.spawn(async move {
+                service.serve(TcpListener::from_std(socket)?, stopping, Bounds::NODE, board).await
+            });
+            tasks.push(async { task.await? });
+        };
         for (listener, socket) in sockets {
             let (api, workers, prefix) = match access.config.public.as_ref().filter(|_| listener == Listener::Public) {
                 Some(public) => (new_api(), visitors.insert(public_runtime()?).handle(), public.prefix()),
                 None => (own_api.clone(), workers, ""),
             };
             let router = router_for(api, listener, hosts_of(listener, socket.local_addr()?));
-            let service = Service { router, prefix: prefix.to_owned(), tls: access.server_tls(listener) };
-            let (stopping, board) = (stopping.clone(), shared.board.clone());
-            let task = workers.spawn(async move {
-                service.serve(TcpListener::from_std(socket)?, stopping, Bounds::NODE, board).await
-            });
-            tasks.push(async { task.await? });
+            let tls = access.server_tls(listener);
+            spawn(workers, Service { router, prefix: prefix.to_owned(), tls, is_grpc: false }, socket);
+        }
+        if let Some((listener, socket)) = grpc {
+            let (router, tls) = (crate::grpc::router(own_api, listener).await?, access.grpc_tls(listener));
+            spawn(workers, Service { router, prefix: String::new(), tls, is_grpc: true }, socket);
         }
         let served = futures::future::try_join_all(tasks).await;
         if let Some(runtime) = visitors {
@@ -112,7 +134,8 @@ impl Listeners {
             // Nobody is authenticated yet, so the details are for the operator's own listeners.
             let progress = matches!(listener, Listener::Local | Listener::Metrics).then(|| progress.clone());
             let router = syncing::router(progress, hosts_of(listener, socket.local_addr()?));
-            let service = Service { router, prefix: String::new(), tls: self.access.server_tls(listener) };
+            let service =
+                Service { router, prefix: String::new(), tls: self.access.server_tls(listener), is_grpc: false };
             service.serve(TcpListener::from_std(socket)?, stopping.clone(), Bounds::NODE, Arc::default()).await
         };
         futures::future::try_join_all(self.sockets.into_iter().map(serve)).await.map(drop)
@@ -148,7 +171,7 @@ pub async fn serve(
     stopping: watch::Receiver<bool>,
 ) -> io::Result<()> {
     let sockets = vec![(Listener::Local, listener.into_std()?)];
-    Listeners { access: Arc::default(), sockets }.serve(workers, shared, stopping).await
+    Listeners { access: Arc::default(), sockets, grpc: None }.serve(workers, shared, stopping).await
 }
 
 /// What one socket serves.
@@ -157,6 +180,8 @@ pub(crate) struct Service {
     /// The path of the public URL. A proxy may pass it on or remove it.
     pub(crate) prefix: String,
     pub(crate) tls: Option<RustlsConfig>,
+    /// Whether it speaks HTTP/2 instead of HTTP/1.1.
+    pub(crate) is_grpc: bool,
 }
 
 impl Service {
@@ -167,11 +192,13 @@ impl Service {
         bounds: Bounds,
         board: Arc<Board>,
     ) -> io::Result<()> {
-        let (handle, seats) = (axum_server::Handle::new(), Seats::new(bounds, board, self.tls.is_none()));
-        let mut server = axum_server::Server::<SocketAddr>::from_listener(socket)
+        let seats = Seats::new(bounds, board, self.tls.is_none() && !self.is_grpc);
+        let handle = axum_server::Handle::new();
+        let server = axum_server::Server::<SocketAddr>::from_listener(socket)
             .handle(handle.clone())
-            .first_request_timeout(bounds.head_deadline)
-            .http1_only();
+            .first_request_timeout(bounds.head_deadline);
+        let mut server = if self.is_grpc { server.http2_only() } else { server.http1_only() };
+        server.http_builder().http2().max_concurrent_streams(CALLS_MAX).keep_alive_interval(bounds.head_deadline);
         server.http_builder().http1().header_read_timeout(bounds.head_deadline).max_buf_size(HEAD_BYTES_MAX);
         let prefix: Arc<str> = self.prefix.into();
         let service =

@@ -12,6 +12,7 @@ pub(crate) mod audit;
 pub(crate) mod audit_history;
 pub(crate) mod blocks;
 pub(crate) mod bookings;
+pub(crate) mod campaigns;
 pub(crate) mod elections;
 pub(crate) mod events;
 pub(crate) mod gifts;
@@ -37,6 +38,7 @@ pub(crate) mod status;
 pub(crate) mod transactions;
 pub(crate) mod validators;
 pub(crate) mod vouchers;
+pub(crate) mod wallets;
 
 use crate::access::Listener;
 use crate::access::enforce::{Gate, enforce};
@@ -52,15 +54,15 @@ use axum::Router;
 use axum::http::Method;
 use axum::middleware::from_fn_with_state;
 use std::sync::Arc;
-use syndic_api_schema::booking;
 use syndic_api_schema::families::kyc::KYC;
 use syndic_api_schema::families::settlement::views;
 use syndic_api_schema::families::{
-    agreement, alias, attestation, contract, distribution, fx, hold, key_recovery, mandate, payout, policy,
+    agreement, alias, attestation, campaign, contract, distribution, fx, hold, key_recovery, mandate, payout, policy,
     restricted_key, sealed, standing_order,
 };
 use syndic_api_schema::problem::Problem;
 use syndic_api_schema::routes;
+use syndic_api_schema::{booking, redemption, wallet};
 use syndic_node_core::context::Shared;
 
 macro_rules! routed {
@@ -104,6 +106,7 @@ routed! {
     get routes::ACCOUNT_ORDERS => paid_orders::list_paid_orders (Read, OfPath, Signed);
     get routes::ASSETS => assets::list_assets (Read, Open, Public);
     get routes::ASSET => assets::get_asset (Read, Open, Public);
+    get routes::ASSET_HOLDERS => assets::list_holders (Read, Scoped, Private);
     get routes::INSTITUTIONS => institutions::list_institutions (Read, Open, Private);
     get routes::PROPOSALS => proposals::list_proposals (Read, Open, Private);
     post routes::PROPOSALS_TRIAL => proposals::try_proposal (Read, Open, Private);
@@ -127,6 +130,10 @@ routed! {
     get routes::REQUESTS => payment_requests::list_requests (Read, OfQuery(&["account"]), Signed);
     get routes::REQUEST => payment_requests::get_request (Read, Open, Public);
     get routes::SHOWN => vouchers::get_shown (Read, Open, Public);
+    get redemption::REDEMPTIONS => campaigns::list_redemptions (Read, OfQuery(&["account"]), Signed);
+    get campaign::CAMPAIGNS => campaigns::get_campaigns (Read, OfQuery(&["account"]), Signed);
+    get wallet::WALLET => wallets::get_wallet (Read, Open, Public);
+    get wallet::RESERVATIONS => wallets::list_reservations (Read, OfQuery(&["account"]), Signed);
     get routes::AUCTIONS => auctions::list_auctions (Read, Open, Public);
     get routes::AUCTION => auctions::get_auction (Read, Open, Public);
     get hold::HOLDS => holds::list_holds (Read, OfQuery(&["payer", "payee"]), Private);
@@ -139,7 +146,7 @@ routed! {
     post alias::ALIASES_QUERY => aliases::query_aliases (Read, Open, Private);
     get payout::PAYOUTS => payouts::list_payouts (Read, OfQuery(&["payer"]), Signed);
     get payout::PROOF_LINE => payouts::prove_line (Read, Scoped, Private);
-    get mandate::MANDATES => mandates::list_mandates (Read, OfQuery(&["payer", "creditor"]), Private);
+    get mandate::MANDATES => mandates::list_mandates (Read, OfQuery(&["payer", "creditor"]), Signed);
     post mandate::COLLECTIONS_QUERY => orders::query_collections (Read, Scoped, Private);
     get standing_order::STANDING_ORDERS => mandates::list_standing_orders (Read, OfQuery(&["payer"]), Signed);
     get agreement::AGREEMENTS => agreements::list_agreements (Read, Scoped, Signed);
@@ -168,8 +175,7 @@ routed! {
 fn rule_of(method: &Method, route: &str) -> Option<Rule> {
     let method = if method == Method::HEAD { "get" } else { method.as_str() };
     let routed = ROUTED.iter().find(|(own, path, _)| *path == route && own.eq_ignore_ascii_case(method));
-    // The pages are the same for everybody, and get their data from the routes above.
-    let page = || syndic_web::ASSETS.iter().any(|asset| asset.path == route).then_some(Rule(Read, Open, Public));
+    let page = || pages::is_page(route).then_some(Rule(Read, Open, Public));
     routed.map(|(.., rule)| *rule).or_else(page)
 }
 
@@ -181,9 +187,13 @@ pub fn router(shared: Arc<Shared>) -> Router {
 pub(crate) fn router_for(api: Arc<Api>, listener: Listener, hosts: Hosts) -> Router {
     let access = api.access.clone();
     let gate = Arc::new(Gate::new(access.clone(), listener, api.shared.clone(), rule_of));
-    let routes = with_fallbacks(routed().merge(pages::routes()).with_state(api));
-    guarded(routes.layer(from_fn_with_state(gate, enforce)), hosts)
-        .layer(from_fn_with_state((access, listener), observe))
+    // A browser cannot send a token with its request for a page: the page asks for one once it is loaded.
+    let (admitted, open) = match listener {
+        Listener::Protected => (routed(), pages::routes()),
+        _ => (routed().merge(pages::routes()), Router::new()),
+    };
+    let routes = with_fallbacks(admitted.with_state(api)).layer(from_fn_with_state(gate, enforce)).merge(open);
+    guarded(routes, hosts).layer(from_fn_with_state((access, listener), observe))
 }
 
 /// Puts problems where no route is.

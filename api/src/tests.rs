@@ -228,7 +228,7 @@ async fn served(connections: usize) -> (std::net::SocketAddr, tokio::sync::watch
     let address = listener.local_addr().unwrap();
     let (stop, stopping) = tokio::sync::watch::channel(false);
     let bounds = Bounds { connections, head_deadline: DEADLINE, write_stall: DEADLINE };
-    let service = crate::listener::Service { router: toy(), prefix: String::new(), tls: None };
+    let service = crate::listener::Service { router: toy(), prefix: String::new(), tls: None, is_grpc: false };
     tokio::spawn(service.serve(listener, stopping, bounds, Arc::default()));
     (address, stop)
 }

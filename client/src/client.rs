@@ -294,6 +294,7 @@ impl Client {
         let limit = query.limit.map(|limit| limit.to_string());
         let pairs = [
             ("institution", query.institution.as_deref()),
+            ("label", query.label.as_deref()),
             ("after", query.after.as_deref()),
             ("limit", limit.as_deref()),
         ];

@@ -7,7 +7,7 @@ use syndic_api_schema::event::{CHAIN_HEADER, CURSOR_HEADER, Event, EventsQuery};
 use syndic_api_schema::routes;
 
 /// The longest event that is read, in bytes.
-const EVENT_BYTES_MAX: usize = 4 * 1024 * 1024;
+const EVENT_BYTES_MAX: usize = 16 * 1024 * 1024;
 /// How long nothing may come; nodes send a keep-alive more often.
 const SILENCE_MAX: Duration = Duration::from_secs(60);
 
@@ -35,6 +35,7 @@ impl Client {
         let pairs = [
             ("after", query.after.as_deref()),
             ("transactions", query.transactions.map(|wanted| if wanted { "true" } else { "false" })),
+            ("details", query.details.filter(|wanted| *wanted).map(|_| "true")),
             ("account", query.account.as_deref()),
             ("chain", query.chain.as_deref()),
         ];

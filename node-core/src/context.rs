@@ -6,6 +6,7 @@ pub mod sync_status;
 
 use crate::chain::certificate_cache::KnownCertificates;
 use crate::chain::epochs::{EpochInForce, Epochs};
+use crate::chain::expiry_index::Overdue;
 use crate::chain::members::Members;
 use crate::chain::snapshots::Snapshots;
 use crate::config::ReadyBounds;
@@ -69,6 +70,8 @@ pub struct Shared {
     pub submitter: Submitter,
     /// Who waits for outcomes.
     pub waiters: Arc<Waiters>,
+    /// The open reservations.
+    pub reservations: Arc<Overdue>,
     /// The batches that are not executed yet.
     pub outstanding: Arc<Outstanding>,
     /// What the node's threads say of themselves, for status and metrics.

@@ -202,6 +202,7 @@ impl TestNode {
             network,
             submitter,
             waiters: Arc::new(Waiters::default()),
+            reservations: Arc::default(),
             board,
             executed: seen,
             stopping,
@@ -250,6 +251,7 @@ impl TestNode {
             .with_state(|state| syndic_ledger::execute(state, &block, shared.genesis.parameters.protocol, &batches))
             .unwrap();
         let committed = shared.store.commit(&Commit { block: &block, finalization: None, effects: &effects }).unwrap();
+        shared.reservations.executed(&effects.changes);
         let attestation = Attestation {
             version: Version,
             chain: shared.chain,

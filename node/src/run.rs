@@ -188,6 +188,7 @@ pub async fn run(config: Config, api_workers: &tokio::runtime::Handle) -> Result
         .api
         .iter()
         .skip(1)
+        .chain(&config.access.grpc)
         .chain(&config.access.metrics)
         .chain(config.access.public.iter().map(|public| &public.endpoint))
     {
@@ -295,6 +296,7 @@ fn wire(
         network: network.clone(),
         submitter: submitter.clone(),
         waiters: waiters.clone(),
+        reservations: Arc::new(Overdue::read(&stores.chain)?),
         outstanding: outstanding.clone(),
         board: board.clone(),
         executed: executed_height,
@@ -316,7 +318,7 @@ fn wire(
         alarm,
     };
     let (host, first) = Host::start(&shared, wiring, (voter, journal), recovered);
-    let overdue = Arc::new(Overdue::read(&stores.chain)?);
+    let overdue = shared.reservations.clone();
     tokio::spawn(expiry::run(shared.clone(), overdue.clone(), identity.node_key));
     let sealer = Sealer {
         chain,

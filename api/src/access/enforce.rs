@@ -5,7 +5,7 @@
 use super::caller::{Caller, Role, Scope, forbidden, unauthenticated};
 use super::credentials::{Proof, TOKEN_PREFIX};
 use super::observe::{Identified, client_of};
-use super::policy::{Data, Right, Rule};
+use super::policy::{Data, Right, Rule, Visitors};
 use super::rate_limit::{OpenRequest, OpenRequests};
 use super::{Access, Listener, real_time, signed_read};
 use crate::server::connection_limit::is_endless;
@@ -17,7 +17,8 @@ use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, Uri, header};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use axum_server::tls::TlsInfo;
-use futures::StreamExt;
+use futures::future::BoxFuture;
+use futures::{FutureExt, StreamExt};
 use std::net::{IpAddr, Ipv6Addr};
 use std::sync::Arc;
 use std::time::Duration;
@@ -31,6 +32,7 @@ use syndic_types::instruction::Actor;
 use tokio::sync::Semaphore;
 
 const RECHECK: Duration = Duration::from_secs(1);
+const RATE_LIMIT_PAUSE: Duration = Duration::from_millis(20);
 /// How long a request waits for the height that it names.
 const HEIGHT_PATIENCE: Duration = Duration::from_secs(10);
 /// Requests that wait for a height at a time, so that they never take all connections; a further one is refused at once.
@@ -53,6 +55,7 @@ pub(crate) struct Gate {
 }
 
 /// What a request presents.
+#[derive(Clone)]
 enum Presented {
     Nothing,
     Bearer(String),
@@ -74,6 +77,10 @@ struct Verified {
 pub(crate) async fn enforce(State(gate): State<Arc<Gate>>, mut request: Request, next: Next) -> Response {
     let mut identified = Identified::default();
     let mut response = match gate.admit(&mut request, &mut identified).await {
+        Ok(admitted) if is_grpc_stream(request.uri().path()) => {
+            request.extensions_mut().insert(gate.clone().lease(admitted));
+            next.run(request).await
+        }
         Ok(admitted) => gate.clone().while_valid(admitted, next.run(request).await),
         Err(failure) => failure.into_response(),
     };
@@ -100,8 +107,9 @@ impl Gate {
     async fn admit(&self, request: &mut Request, identified: &mut Identified) -> Result<Admitted, Failure> {
         let route = request.extensions().get::<MatchedPath>().cloned();
         let rule = route.as_ref().and_then(|route| (self.rules)(request.method(), route.as_str()));
-        let is_long = route.as_ref().is_some_and(|route| route.as_str() == routes::EVENTS)
-            || matches!(self.awaited_height(request.headers()), Ok(Some(_)));
+        let is_long =
+            route.as_ref().is_some_and(|route| route.as_str() == routes::EVENTS || is_grpc_stream(route.as_str()))
+                || matches!(self.awaited_height(request.headers()), Ok(Some(_)));
         let enter = |caller: &String, limit| is_long.then(|| self.open.open(caller.clone(), limit)).transpose();
         let ((presented, caller), open) = match self.listener {
             Listener::Metrics if !rule.is_some_and(|Rule(right, ..)| right == Right::Monitor) => {
@@ -217,27 +225,65 @@ impl Gate {
     }
 
     /// Ends an event stream when its credential no longer holds.
-    fn while_valid(self: Arc<Self>, (presented, open): Admitted, response: Response) -> Response {
-        if !is_endless(&response) || matches!(presented, Presented::Nothing) {
+    fn while_valid(self: Arc<Self>, admitted: Admitted, response: Response) -> Response {
+        if !is_endless(&response) || matches!(admitted.0, Presented::Nothing) {
             return response;
         }
-        let ended = async move {
-            let (mut first, _open) = (None, open);
-            loop {
-                let granted = match &presented {
-                    Presented::Signed(read) => signed_read::check_key(&self.shared, read).map(|()| None),
-                    other => self.verify(other).await.map(|verified| Some(verified.scope)),
-                };
-                match granted {
-                    Ok(scope) if *first.get_or_insert_with(|| scope.clone()) == scope => {
-                        tokio::time::sleep(RECHECK).await
-                    }
-                    _ => return,
-                }
-            }
-        };
-        response.map(|body| Body::from_stream(body.into_data_stream().take_until(ended)))
+        response.map(|body| Body::from_stream(body.into_data_stream().take_until(self.invalidated(admitted))))
     }
+
+    fn lease(self: Arc<Self>, admitted: Admitted) -> Lease {
+        let (gate, presented) = (self.clone(), Arc::new(admitted.0.clone()));
+        Lease { gate, presented, ended: self.invalidated(admitted).boxed().shared() }
+    }
+
+    /// Completes when a credential is revoked, expires or gets another scope.
+    async fn invalidated(self: Arc<Self>, (presented, _open): Admitted) {
+        let mut first = None;
+        loop {
+            let granted = match &presented {
+                Presented::Nothing => std::future::pending().await,
+                Presented::Signed(read) => signed_read::check_key(&self.shared, read).map(|()| None),
+                other => self.verify(other).await.map(|verified| Some(verified.scope)),
+            };
+            match granted {
+                Ok(scope) if *first.get_or_insert_with(|| scope.clone()) == scope => tokio::time::sleep(RECHECK).await,
+                _ => return,
+            }
+        }
+    }
+}
+
+/// The admission of a gRPC stream. Its handler ends the stream itself, so that the client gets a status.
+#[derive(Clone)]
+pub(crate) struct Lease {
+    gate: Arc<Gate>,
+    presented: Arc<Presented>,
+    /// Completes when the credential no longer holds.
+    pub(crate) ended: futures::future::Shared<BoxFuture<'static, ()>>,
+}
+
+impl Lease {
+    /// Admits further work as one more request. Where a request would exceed the rate limit, this waits.
+    pub(crate) async fn renew(&self) -> Result<Caller, Failure> {
+        if self.gate.listener == Listener::Local {
+            return Ok(Caller { role: Some(Role::Operator), scope: Scope::All });
+        }
+        loop {
+            let (verified, access) = (self.gate.verify(&self.presented).await?, &self.gate.access);
+            let rule = Rule(Right::Submit, Data::Scoped, Visitors::Private);
+            let caller = Caller { role: Some(verified.role), scope: verified.scope };
+            rule.check(&caller, false, &[])?;
+            if access.limits.check(verified.name, verified.rate_limit.unwrap_or(access.config.rate_limit)).is_ok() {
+                return Ok(caller);
+            }
+            tokio::time::sleep(RATE_LIMIT_PAUSE).await;
+        }
+    }
+}
+
+fn is_grpc_stream(path: &str) -> bool {
+    matches!(path, syndic_grpc::SUBMIT_STREAM | syndic_grpc::STREAM_EVENTS)
 }
 
 fn no_credential() -> Failure {

@@ -101,6 +101,37 @@ impl Scope {
         meaning
     }
 
+    /// The kind of each instruction that may be seen.
+    pub(crate) fn kinds(&self, content: &Transaction, receipt: &Receipt) -> Vec<String> {
+        let seen = if self.is_all() { Vec::new() } else { self.sees_instructions(content, postings(receipt)) };
+        let kind = |instruction: &Instruction| match instruction {
+            // Most instructions are these, and their JSON need not be built.
+            Instruction::Transfer(_) => Some("transfer".to_owned()),
+            _ => {
+                Some(serde_json::to_value(InstructionFields::from(instruction)).ok()?.get("kind")?.as_str()?.to_owned())
+            }
+        };
+        let instructions = content.instructions.iter().enumerate();
+        instructions.filter(|(place, _)| seen.get(*place) != Some(&false)).filter_map(|(_, each)| kind(each)).collect()
+    }
+
+    /// The accounts in the scope that a transaction posts to or names, in ascending order.
+    pub(crate) fn accounts(&self, content: Option<&Transaction>, receipt: &Receipt) -> BTreeSet<AccountId> {
+        let account = |actor| if let Actor::Account(account) = actor { Some(account) } else { None };
+        let mut accounts = BTreeSet::new();
+        for instruction in content.iter().flat_map(|content| &content.instructions) {
+            match instruction {
+                Instruction::Transfer(transfer) => accounts.extend([transfer.from, transfer.to]),
+                _ => accounts.extend(named(&InstructionFields::from(instruction)).into_iter().filter_map(account)),
+            }
+        }
+        accounts.extend(ReceiptEvent::all_of(receipt).iter().flat_map(named).filter_map(account));
+        let places = postings(receipt).iter().map(|posting| posting.place);
+        accounts.extend(places.filter_map(|place| if let Place::Account(own) = place { Some(own) } else { None }));
+        accounts.retain(|account| self.has(*account));
+        accounts
+    }
+
     /// Whether it may see all that a transaction says.
     pub(crate) fn sees_content(&self, content: &Transaction, receipt: &Receipt) -> bool {
         self.is_all()

@@ -93,27 +93,40 @@ impl Loaded {
         server.alpn_protocols = vec![b"http/1.1".to_vec()];
         Ok(Self { server: Arc::new(server), clients, expires: inspect_certificate(&files.chain)?.expires })
     }
+
+    fn for_grpc(&self) -> Arc<ServerConfig> {
+        let mut server = ServerConfig::clone(&self.server);
+        server.alpn_protocols = vec![b"h2".to_vec()];
+        Arc::new(server)
+    }
 }
 
 /// The TLS of a listener.
 pub(super) struct Tls {
     server: RustlsConfig,
+    grpc_server: RustlsConfig,
     loaded: Mutex<Loaded>,
 }
 
 impl Tls {
     pub(super) fn new(loaded: Loaded) -> Self {
-        Self { server: RustlsConfig::from_config(loaded.server.clone()), loaded: Mutex::new(loaded) }
+        let [server, grpc_server] = [loaded.server.clone(), loaded.for_grpc()].map(RustlsConfig::from_config);
+        Self { server, grpc_server, loaded: Mutex::new(loaded) }
     }
 
     pub(super) fn replace(&self, loaded: Loaded) {
         // Not `reload_from_pem`, which would drop client authentication.
         self.server.reload_from_config(loaded.server.clone());
+        self.grpc_server.reload_from_config(loaded.for_grpc());
         *self.loaded.lock().unwrap_or_else(PoisonError::into_inner) = loaded;
     }
 
     pub(super) fn server(&self) -> RustlsConfig {
         self.server.clone()
+    }
+
+    pub(super) fn grpc_server(&self) -> RustlsConfig {
+        self.grpc_server.clone()
     }
 
     pub(super) fn expires(&self) -> Timestamp {

@@ -36,6 +36,8 @@ use syndic_types::state::{self, AccountState, StateKey, StateValue};
 
 /// After about so many bytes a page of history ends: one transaction may have thousands of postings.
 const PAGE_SIZE_MAX: usize = 4 * 1024 * 1024;
+/// The most accounts that one page of a search by name looks at.
+const SEARCHED_MAX: usize = 50_000;
 /// What a posting takes in an answer, in bytes.
 const POSTING_BYTES: usize = 150;
 
@@ -55,7 +57,8 @@ pub(crate) async fn list_accounts(
     let institution: Option<InstitutionCode> =
         query.institution.as_deref().map(|code| parsed("institution", code)).transpose()?;
     let after: Option<AccountId> = query.after.as_deref().map(|account| parsed("after", account)).transpose()?;
-    let limit = page_limit(query.limit);
+    let (wanted, label) = (page_limit(query.limit), query.label.map(|label| label.to_lowercase()));
+    let limit = if label.is_some() { SEARCHED_MAX } else { wanted };
     api.long_read(move |api| {
         let index = api.accounts.accounts(&api.shared.store)?;
         let named: Vec<AccountId>;
@@ -70,9 +73,20 @@ pub(crate) async fn list_accounts(
                 page_of(&named, institution, after, limit)
             }
         };
-        let next = if has_more { page.last().map(ToString::to_string) } else { None };
-        let accounts: Result<Vec<Account>, Failure> = page.iter().map(|account| api.account(*account)).collect();
-        Ok(AccountPage { accounts: accounts?, next })
+        let (mut accounts, mut rest, mut last) = (Vec::new(), page.iter(), None);
+        while accounts.len() < wanted
+            && let Some(account) = rest.next()
+        {
+            last = Some(account);
+            if let Some(part) = &label
+                && !api.label_of(*account)?.is_some_and(|label| label.to_lowercase().contains(part))
+            {
+                continue;
+            }
+            accounts.push(api.account(*account)?);
+        }
+        let next = last.filter(|_| has_more || rest.next().is_some()).map(ToString::to_string);
+        Ok(AccountPage { accounts, next })
     })
     .await
     .map(Json)
@@ -208,6 +222,14 @@ impl Api {
             Some(StateValue::Account(state)) => Ok(state),
             _ => Err(Failure::not_found(format!("there is no account {account}")).with_instance(account)),
         }
+    }
+
+    /// The name of an account, if it has one.
+    pub(crate) fn label_of(&self, account: AccountId) -> Result<Option<String>, Failure> {
+        Ok(match self.shared.store.state(&StateKey::Account(account))? {
+            Some(StateValue::Account(state)) => Some(state.label.to_string()).filter(|label| !label.is_empty()),
+            _ => None,
+        })
     }
 
     fn account(&self, account: AccountId) -> Result<Account, Failure> {

@@ -1,21 +1,26 @@
 //! Assets.
 
 use super::openapi::Problems;
+use crate::access::caller::Caller;
 use crate::query::Api;
 use crate::query::pagination;
+use crate::query::top_k::First;
 use crate::server::error::{Failure, parsed};
-use crate::server::extract::{Arguments, Segment};
+use crate::server::extract::{Arguments, Segment, page_limit};
 use axum::Json;
 use axum::extract::State;
+use std::cmp::Reverse;
 use std::sync::Arc;
-use syndic_api_schema::asset::{Asset, AssetKind, AssetList};
+use syndic_api_schema::asset::{Asset, AssetHolder, AssetHolders, AssetHoldersQuery, AssetKind, AssetList};
 use syndic_api_schema::families::distribution::{DISTRIBUTIONS, Distribution, DistributionQuery};
 use syndic_api_schema::families::policy::{HOLDERS, Holder, HolderQuery, PointLot};
 use syndic_api_schema::mirror::Written;
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::page::AfterQuery;
 use syndic_api_schema::routes;
+use syndic_api_schema::text::AccountText;
 use syndic_storage::StatePrefix;
+use syndic_types::account::AccountId;
 use syndic_types::asset::{AssetCode, Power};
 use syndic_types::families::{distribution, policy};
 use syndic_types::state::{AssetState, StateKey, StateValue};
@@ -106,6 +111,44 @@ pub(crate) async fn get_distribution(
             _ => Err(Failure::not_found(format!("no distribution of {} is announced", query.asset.0))),
         };
     api.long_read(read).await.map(Json)
+}
+
+/// Lists the largest holders of an asset.
+///
+/// A credential sees only its own accounts. The node reads all balances for this, so it is slow on a large ledger.
+#[utoipa::path(
+    get,
+    path = routes::ASSET_HOLDERS,
+    tag = "assets",
+    params(("asset" = String, Path, description = "The asset's code, such as `CZK`."), AssetHoldersQuery),
+    responses((status = 200, description = "The largest holders.", body = AssetHolders), Problems)
+)]
+pub(crate) async fn list_holders(
+    State(api): State<Arc<Api>>,
+    caller: Caller,
+    Segment(code): Segment,
+    Arguments(query): Arguments<AssetHoldersQuery>,
+) -> Result<Json<AssetHolders>, Failure> {
+    let code: AssetCode = parsed("asset", &code)?;
+    let read = move |api: &Api| {
+        api.decimals_of(code).ok_or_else(|| Failure::not_found(format!("there is no asset {code}")))?;
+        let mut largest = First::new(page_limit(query.limit), |holder: &(Reverse<u64>, AccountId)| *holder);
+        let (snapshot, mut count) = (api.shared.store.snapshot()?, 0);
+        for entry in snapshot.scan(StatePrefix::Holdings, None)? {
+            let (StateKey::Holding(account, asset), StateValue::Holding(holding)) = entry? else { continue };
+            let balance = holding.available.get().saturating_add(holding.held.get());
+            if asset == code && balance > 0 && caller.scope.has(account) {
+                largest.add((Reverse(balance), account));
+                count += 1;
+            }
+        }
+        let holder = |(Reverse(balance), account)| {
+            Ok(AssetHolder { account: AccountText(account), label: api.label_of(account)?, balance: Whole(balance) })
+        };
+        let holders = largest.into_vec().into_iter().map(holder).collect::<Result<_, Failure>>()?;
+        Ok(AssetHolders { holders, count: Whole(count) })
+    };
+    api.scan(read).await.map(Json)
 }
 
 fn policy_entry(api: &Api, key: policy::Key) -> Result<Option<policy::State>, Failure> {

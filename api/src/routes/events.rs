@@ -19,11 +19,13 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::convert::Infallible;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
+use syndic_api_schema::booking::Booking;
 use syndic_api_schema::event::{CHAIN_HEADER, CURSOR_HEADER, Event, EventKind, EventsQuery};
 use syndic_api_schema::families::ReceiptEvent;
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::routes;
+use syndic_api_schema::text::AccountText;
 use syndic_node_core::context::sync_status::Standing;
 use syndic_node_core::process::clock;
 use syndic_node_core::process::status::Health;
@@ -31,7 +33,8 @@ use syndic_types::account::AccountId;
 use syndic_types::block::Block;
 use syndic_types::instruction::Actor;
 use syndic_types::numbers::Height;
-use syndic_types::receipt::Receipt;
+use syndic_types::receipt::{Outcome, Receipt};
+use syndic_types::transaction::Transaction;
 use tokio::sync::{OwnedSemaphorePermit, watch};
 
 /// How often a stream without events shows that it lives; clients give up after a minute.
@@ -67,49 +70,13 @@ pub(crate) async fn stream_events(
     headers: HeaderMap,
 ) -> Result<impl IntoResponse, Failure> {
     let last = headers.get("last-event-id").and_then(|value| value.to_str().ok());
-    let chain = api.shared.chain.to_string();
-    if query.chain.as_ref().is_some_and(|named| *named != chain) {
-        let detail = format!("this node serves another chain, {chain}");
-        return Err(Failure::not_found(detail)
-            .with_field("chain")
-            .with_hint("a cursor is valid only on its own chain"));
-    }
-    let given = last.or(query.after.as_deref());
-    let next = match given {
-        Some(cursor) => api.reached(read_cursor(cursor)?).await?,
-        None => (api.shared.store.head().height.get().saturating_add(1), 0),
-    };
-    let cursor = match next {
-        (height, 0) => format!("{}:{END_OF_BLOCK}", height.saturating_sub(1)),
-        (height, position) => format!("{height}:{}", position - 1),
-    };
-    let account: Option<AccountId> = query.account.as_deref().map(|account| parsed("account", account)).transpose()?;
-    account.map_or(Ok(()), |account| caller.scope.check(Actor::Account(account)))?;
-    // A stream that ends can't say why, and its client would come back for ever.
-    if api.shared.store.origin()?.is_some_and(|origin| next.0 <= origin.height.get()) {
-        api.long_read(move |api| api.executed_block(Height::new(next.0))).await?;
-    }
-    let permit = Arc::clone(&api.event_streams)
-        .try_acquire_owned()
-        .map_err(|_| Failure::new(ProblemKind::TryLater, "too many event streams are open"))?;
-    let feed = Feed {
-        next,
-        wants: Wants {
-            transactions: account.is_some() || query.transactions.unwrap_or_default(),
-            account,
-            scope: caller.scope,
-        },
-        ready: VecDeque::new(),
-        executed: api.shared.executed.clone(),
-        stopping: api.shared.stopping.clone(),
-        api,
-        _permit: permit,
-    };
+    let (chain, has_cursor) = (api.shared.chain.to_string(), last.is_some() || query.after.is_some());
+    let (cursor, feed) = Feed::open(api, caller, &query, last).await?;
     let events = futures::stream::unfold(feed, |mut feed| async move {
         let event = feed.next().await?;
         Some((Ok(message(&event)), feed))
     });
-    let first = futures::stream::iter(given.is_none().then(|| Ok::<_, Infallible>(sse::Event::default().id(&cursor))));
+    let first = futures::stream::iter((!has_cursor).then(|| Ok::<_, Infallible>(sse::Event::default().id(&cursor))));
     // nginx holds a response back until its buffer is full, unless it is told not to.
     let headers = [("x-accel-buffering", "no".to_owned()), (CHAIN_HEADER, chain), (CURSOR_HEADER, cursor)];
     Ok((headers, Sse::new(first.chain(events)).keep_alive(KeepAlive::new().interval(KEEP_ALIVE).text(""))))
@@ -140,11 +107,12 @@ pub(crate) fn read_cursor(text: &str) -> Result<(u64, u32), Failure> {
 struct Wants {
     scope: Scope,
     transactions: bool,
+    details: bool,
     account: Option<AccountId>,
 }
 
 /// One stream.
-struct Feed {
+pub(crate) struct Feed {
     api: Arc<Api>,
     wants: Wants,
     /// The height whose events come next, and the first position of it that is wanted.
@@ -156,8 +124,59 @@ struct Feed {
 }
 
 impl Feed {
+    /// Opens a stream after `last`, or else where the query says. Also returns the cursor after which it begins.
+    pub(crate) async fn open(
+        api: Arc<Api>,
+        caller: Caller,
+        query: &EventsQuery,
+        last: Option<&str>,
+    ) -> Result<(String, Self), Failure> {
+        let chain = api.shared.chain.to_string();
+        if query.chain.as_ref().is_some_and(|named| *named != chain) {
+            let detail = format!("this node serves another chain, {chain}");
+            return Err(Failure::not_found(detail)
+                .with_field("chain")
+                .with_hint("a cursor is valid only on its own chain"));
+        }
+        let given = last.or(query.after.as_deref());
+        let next = match given {
+            Some(cursor) => api.reached(read_cursor(cursor)?).await?,
+            None => (api.shared.store.head().height.get().saturating_add(1), 0),
+        };
+        let cursor = match next {
+            (height, 0) => format!("{}:{END_OF_BLOCK}", height.saturating_sub(1)),
+            (height, position) => format!("{height}:{}", position - 1),
+        };
+        let account: Option<AccountId> =
+            query.account.as_deref().map(|account| parsed("account", account)).transpose()?;
+        account.map_or(Ok(()), |account| caller.scope.check(Actor::Account(account)))?;
+        // A stream that ends can't say why, and its client would come back for ever.
+        if api.shared.store.origin()?.is_some_and(|origin| next.0 <= origin.height.get()) {
+            api.long_read(move |api| api.executed_block(Height::new(next.0))).await?;
+        }
+        let permit = Arc::clone(&api.event_streams)
+            .try_acquire_owned()
+            .map_err(|_| Failure::new(ProblemKind::TryLater, "too many event streams are open"))?;
+        let details = query.details.unwrap_or_default();
+        let feed = Self {
+            next,
+            wants: Wants {
+                details,
+                transactions: details || account.is_some() || query.transactions.unwrap_or_default(),
+                account,
+                scope: caller.scope,
+            },
+            ready: VecDeque::new(),
+            executed: api.shared.executed.clone(),
+            stopping: api.shared.stopping.clone(),
+            api,
+            _permit: permit,
+        };
+        Ok((cursor, feed))
+    }
+
     /// The next event; none when the node stops or can't read on. The client comes back with its cursor.
-    async fn next(&mut self) -> Option<Event> {
+    pub(crate) async fn next(&mut self) -> Option<Event> {
         loop {
             if *self.stopping.borrow() {
                 return None;
@@ -235,15 +254,18 @@ impl Api {
                 if wants.account.is_none() && !scope.is_concerned_by(receipt, content) {
                     continue;
                 }
-                events.push_back(Event {
+                let event = Event {
                     transaction: Some(receipt.transaction.to_string()),
                     state: Some(state_of(receipt)),
-                    meaning: content
-                        .map(|content| scope.meaning(self.meaning_of(content), content, receipt))
-                        .unwrap_or_default(),
-                    payments: scope.payments(self.payments_of(receipt, content, wants.account)),
                     events: scope.events(ReceiptEvent::all_of(receipt)),
                     ..event(EventKind::Transaction, block, position)
+                };
+                events.push_back(if wants.details {
+                    self.with_details(event, (block, receipt, content), wants)
+                } else {
+                    let meaning = content.map(|content| scope.meaning(self.meaning_of(content), content, receipt));
+                    let payments = scope.payments(self.payments_of(receipt, content, wants.account));
+                    Event { meaning: meaning.unwrap_or_default(), payments, ..event }
                 });
             }
         }
@@ -258,6 +280,27 @@ impl Api {
             });
         }
         Ok(events)
+    }
+
+    fn with_details(
+        &self,
+        event: Event,
+        (block, receipt, content): (&Block, &Receipt, Option<&Transaction>),
+        wants: &Wants,
+    ) -> Event {
+        let is_wanted = |account| wants.scope.has(account) && wants.account.is_none_or(|wanted| wanted == account);
+        let instructions = content.map(|content| &*content.instructions);
+        let accounts = wants.scope.accounts(content, receipt).into_iter().filter(|account| is_wanted(*account));
+        Event {
+            kinds: content.map(|content| wants.scope.kinds(content, receipt)).unwrap_or_default(),
+            accounts: accounts.map(AccountText).collect(),
+            bookings: self.looking_up(|state| Booking::all_of(block, receipt, instructions, is_wanted, state)),
+            refusal: match &receipt.outcome {
+                Outcome::Applied { .. } => None,
+                Outcome::Refused(refusal) => Some(refusal.reason.code().to_owned()),
+            },
+            ..event
+        }
     }
 }
 
@@ -276,5 +319,9 @@ fn event(kind: EventKind, block: &Block, position: u32) -> Event {
         meaning: Vec::new(),
         payments: Vec::new(),
         events: Vec::new(),
+        kinds: Vec::new(),
+        accounts: Vec::new(),
+        bookings: Vec::new(),
+        refusal: None,
     }
 }

@@ -10,6 +10,7 @@ use syndic_api_schema::gift::{ClaimedShare, Gift, GiftStatus};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::routes;
 use syndic_node_core::process::clock;
+use syndic_types::families::campaign;
 use syndic_types::gift::{Claimed, GiftDivision, GiftState};
 use syndic_types::signature::PublicKey;
 use syndic_types::state::{StateKey, StateValue};
@@ -41,19 +42,14 @@ fn describe(api: &Api, key: PublicKey, state: &GiftState) -> Result<Gift, Failur
     let Some(StateValue::Asset(asset)) = store.state(&StateKey::Asset(state.asset))? else {
         return Err(Failure::failed("the gift's asset is missing from the state"));
     };
-    let label = match store.state(&StateKey::Account(state.from))? {
-        Some(StateValue::Account(account)) => Some(account.label.to_string()).filter(|label| !label.is_empty()),
-        _ => None,
-    };
     let sponsored = match store.state(&StateKey::Sponsorship(state.from.institution))? {
         Some(StateValue::Sponsorship(sponsorship)) => sponsorship.accounts,
         _ => 0,
     };
     let is_over = clock::now() >= state.until || state.returned.get() > 0;
-    let claimed = |share: &Claimed| ClaimedShare {
-        by: share.by.to_string(),
-        amount: Whole(share.amount.get()),
-        at: Whole(share.at.get()),
+    let claimed = |share: &Claimed| {
+        let (amount, at) = (Whole(share.amount.get()), Whole(share.at.get()));
+        Ok(ClaimedShare { by: share.by.to_string(), label: api.label_of(share.by)?, amount, at })
     };
     // A hundred at most.
     let count = |shares: usize| u32::try_from(shares).unwrap_or(u32::MAX);
@@ -65,7 +61,7 @@ fn describe(api: &Api, key: PublicKey, state: &GiftState) -> Result<Gift, Failur
             (_, false) => GiftStatus::Open,
         },
         from: state.from.to_string(),
-        from_label: label,
+        from_label: api.label_of(state.from)?,
         asset: state.asset.to_string(),
         asset_name: asset.name.to_string(),
         decimals: asset.decimals,
@@ -75,7 +71,8 @@ fn describe(api: &Api, key: PublicKey, state: &GiftState) -> Result<Gift, Failur
         is_random: state.division == GiftDivision::Random,
         note: Some(state.note.to_string()).filter(|note| !note.is_empty()),
         until: Whole(state.until.get()),
-        claimed: state.claimed.iter().map(claimed).collect(),
+        claimed: state.claimed.iter().map(claimed).collect::<Result<_, Failure>>()?,
+        is_paused: store.state(&StateKey::Campaign(campaign::Key(state.from, state.asset)))?.is_some(),
         returned: Whole(state.returned.get()),
         accounts_sponsored: sponsored,
     })

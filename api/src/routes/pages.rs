@@ -1,26 +1,77 @@
-//! The pages for people, served as they are: no build step, nothing from elsewhere.
+//! The web pages. They are the same for everybody, and get their data from the API.
 
-use crate::query::Api;
 use axum::Router;
-use axum::http::{HeaderName, HeaderValue, header};
-use axum::response::IntoResponse;
+use axum::body::Bytes;
+use axum::http::{HeaderMap, HeaderName, StatusCode, header};
+use axum::response::{IntoResponse, Redirect, Response};
 use axum::routing::get;
-use std::sync::Arc;
-use syndic_web::{ASSETS, CONTENT_SECURITY_POLICY};
+use flate2::Compression;
+use flate2::write::GzEncoder;
+use std::io::Write;
+use std::sync::{LazyLock, OnceLock};
+use syndic_types::hash::{self, Context};
+use syndic_web::{ASSETS, Asset, CONTENT_SECURITY_POLICY};
 
-/// The pages and what they load.
-pub(crate) fn routes() -> Router<Arc<Api>> {
-    ASSETS.iter().fold(Router::new(), |router, asset| {
-        router.route(asset.path, get(async || page(asset.content_type, asset.text)))
+/// An asset with its entity tag and its compressed content, which are computed for its first request.
+struct Served(&'static Asset, OnceLock<(String, Option<Bytes>)>);
+
+static SERVED: LazyLock<Vec<Served>> =
+    LazyLock::new(|| ASSETS.iter().map(|asset| Served(asset, OnceLock::new())).collect());
+
+/// The pages, what they load, and redirects from the spellings that chat applications make of a page's path.
+pub(crate) fn routes<S: Clone + Send + Sync + 'static>() -> Router<S> {
+    let assets = SERVED.iter().fold(Router::new(), |router, served| {
+        router.route(served.0.path, get(async |headers: HeaderMap| served.answer(&headers)))
+    });
+    redirects().fold(assets, |router, (from, to)| router.route(&from, get(async move || Redirect::permanent(&to))))
+}
+
+pub(crate) fn is_page(route: &str) -> bool {
+    let path = if route == "/" { route } else { route.trim_end_matches('/') };
+    ASSETS.iter().any(|asset| asset.path.eq_ignore_ascii_case(path))
+}
+
+/// The targets are relative, because the pages may be under a path prefix. Browsers keep the fragment.
+fn redirects() -> impl Iterator<Item = (String, String)> {
+    let pages = ASSETS.iter().filter(|asset| asset.content_type.starts_with("text/html"));
+    pages.filter_map(|asset| asset.path.get(1..)?.split_at_checked(1)).flat_map(|(first, rest)| {
+        let name = format!("{first}{rest}");
+        let (capitalised, upper) = (first.to_uppercase() + rest, name.to_uppercase());
+        let with_slash = [&name, &capitalised, &upper].map(|spelling| (format!("/{spelling}/"), format!("../{name}")));
+        [capitalised, upper].map(|spelling| (format!("/{spelling}"), name.clone())).into_iter().chain(with_slash)
     })
 }
 
-fn page(kind: &'static str, text: &'static str) -> impl IntoResponse {
-    let headers = [
-        (header::CONTENT_TYPE, HeaderValue::from_static(kind)),
-        (header::CONTENT_SECURITY_POLICY, HeaderValue::from_static(CONTENT_SECURITY_POLICY)),
-        (header::REFERRER_POLICY, HeaderValue::from_static("no-referrer")),
-        (HeaderName::from_static("cross-origin-opener-policy"), HeaderValue::from_static("same-origin")),
-    ];
-    (headers, text)
+impl Served {
+    fn answer(&self, request: &HeaderMap) -> Response {
+        let Self(asset, prepared) = self;
+        let (tag, compressed) = prepared.get_or_init(|| {
+            let mut encoder = GzEncoder::new(Vec::new(), Compression::default());
+            let compressed = encoder.write_all(asset.text.as_bytes()).and_then(|()| encoder.finish());
+            (
+                format!("W/\"{}\"", hash::hash(Context::Document, asset.text.as_bytes())),
+                compressed.ok().map(Bytes::from),
+            )
+        });
+        let lists = |name: HeaderName, wanted: &str| {
+            let values = request.get_all(name).into_iter().filter_map(|value| value.to_str().ok());
+            values.flat_map(|value| value.split(',')).any(|item| item.trim() == wanted)
+        };
+        let headers = [
+            (header::CONTENT_TYPE, asset.content_type),
+            (header::CONTENT_SECURITY_POLICY, CONTENT_SECURITY_POLICY),
+            (header::REFERRER_POLICY, "no-referrer"),
+            (HeaderName::from_static("cross-origin-opener-policy"), "same-origin"),
+            (header::CACHE_CONTROL, "no-cache"),
+            (header::VARY, "accept-encoding"),
+            (header::ETAG, tag),
+        ];
+        match compressed {
+            _ if lists(header::IF_NONE_MATCH, tag) => (StatusCode::NOT_MODIFIED, headers).into_response(),
+            Some(bytes) if lists(header::ACCEPT_ENCODING, "gzip") => {
+                (headers, [(header::CONTENT_ENCODING, "gzip")], bytes.clone()).into_response()
+            }
+            _ => (headers, asset.text).into_response(),
+        }
+    }
 }

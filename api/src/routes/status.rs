@@ -13,7 +13,7 @@ use std::time::{Duration, Instant};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::routes;
 use syndic_api_schema::status::{
-    DiskPart, Peer, Queue, Status, ViewOutcome, ViewReport, Voting, VotingState as ShownVoting,
+    CallerCredential, DiskPart, Peer, Queue, Status, ViewOutcome, ViewReport, Voting, VotingState as ShownVoting,
 };
 use syndic_consensus::agreement::{ViewEnd, VotingState};
 use syndic_network::PeerState;
@@ -79,6 +79,8 @@ pub(crate) async fn get_status(State(api): State<Arc<Api>>, caller: Caller) -> J
         disk_free_bytes: disk_free(shared),
         state_entries: Whole(shared.store.state_entries()),
         state_entries_max: Whole(parameters(shared).state_entries_max),
+        credential:
+            caller.role.map(|role| CallerCredential { role: role.to_string(), scope: caller.scope.to_string() }),
         public_url: api.access.config.public.as_ref().map(|public| public.url.clone()),
     }))
 }

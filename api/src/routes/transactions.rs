@@ -102,7 +102,7 @@ pub(crate) async fn submit_transaction(
 
 impl Api {
     /// Refuses transactions of which one is not the caller's to submit.
-    fn check_scope<'a>(
+    pub(crate) fn check_scope<'a>(
         &self,
         caller: &Caller,
         contents: impl IntoIterator<Item = &'a Transaction>,

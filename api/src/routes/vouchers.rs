@@ -11,11 +11,12 @@ use std::sync::Arc;
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::page::AfterQuery;
 use syndic_api_schema::routes;
-use syndic_api_schema::voucher::{ShownStatus, ShownVoucher, Voucher, VoucherList, VoucherTerms};
+use syndic_api_schema::voucher::{Shop, ShownStatus, ShownVoucher, Voucher, VoucherList, VoucherTerms};
 use syndic_node_core::process::clock;
 use syndic_storage::StatePrefix;
+use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
-use syndic_types::state::{StateKey, StateValue};
+use syndic_types::state::{AssetState, StateKey, StateValue};
 use syndic_types::voucher::{Shown, ShownCode, VoucherTermsState};
 
 /// Lists the voucher assets.
@@ -78,17 +79,27 @@ pub(crate) async fn get_shown(
     api.long_read(move |api| shown(api, code)).await.map(Json)
 }
 
-fn kind_of(api: &Api, asset: AssetCode) -> Result<VoucherTermsState, Failure> {
+pub(super) fn kind_of(api: &Api, asset: AssetCode) -> Result<VoucherTermsState, Failure> {
     match api.shared.store.state(&StateKey::VoucherTerms(asset))? {
         Some(StateValue::VoucherTerms(state)) => Ok(state),
         _ => Err(Failure::not_found(format!("{asset} is not a voucher"))),
     }
 }
 
+pub(super) fn asset_of(api: &Api, code: AssetCode) -> Result<AssetState, Failure> {
+    match api.shared.store.state(&StateKey::Asset(code))? {
+        Some(StateValue::Asset(asset)) => Ok(asset),
+        _ => Err(Failure::failed("the voucher's asset is missing from the state")),
+    }
+}
+
+fn shops(api: &Api, state: &VoucherTermsState) -> Result<Vec<Shop>, Failure> {
+    let shop = |account: &AccountId| Ok(Shop { account: account.to_string(), label: api.label_of(*account)? });
+    state.terms.redeemers.iter().map(shop).collect()
+}
+
 fn describe(api: &Api, code: AssetCode, state: &VoucherTermsState) -> Result<Voucher, Failure> {
-    let Some(StateValue::Asset(asset)) = api.shared.store.state(&StateKey::Asset(code))? else {
-        return Err(Failure::failed("the voucher's asset is missing from the state"));
-    };
+    let asset = asset_of(api, code)?;
     Ok(Voucher {
         asset: code.to_string(),
         name: asset.name.to_string(),
@@ -98,6 +109,7 @@ fn describe(api: &Api, code: AssetCode, state: &VoucherTermsState) -> Result<Vou
         supply: Whole(asset.supply.get()),
         redeemed: Whole(state.redeemed),
         paid: Whole(state.paid.get()),
+        shops: shops(api, state)?,
     })
 }
 
@@ -113,14 +125,19 @@ fn shown(api: &Api, code: ShownCode) -> Result<ShownVoucher, Failure> {
         Shown::Redeemed(redemption) => (ShownStatus::Redeemed, Some(redemption)),
         Shown::Reversed(redemption) => (ShownStatus::Reversed, Some(redemption)),
     };
+    let (asset, kind) = (asset_of(api, state.asset)?, kind_of(api, state.asset)?);
     Ok(ShownVoucher {
+        name: asset.name.to_string(),
+        decimals: asset.decimals,
+        shops: shops(api, &kind)?,
+        spend: redemption.as_ref().map(|redemption| Whole(redemption.spend.get())),
         code: code.to_string(),
         status,
         asset: state.asset.to_string(),
         amount: Whole(state.amount.get()),
         from: state.from.to_string(),
         until: Whole(state.until.get()),
-        terms: VoucherTerms::from(&kind_of(api, state.asset)?.terms),
+        terms: VoucherTerms::from(&kind.terms),
         redeemed_by: redemption.as_ref().map(|redemption| redemption.by.to_string()),
         redeemed_at: redemption.as_ref().map(|redemption| Whole(redemption.at.get())),
         paid: redemption.as_ref().map(|redemption| Whole(redemption.paid.get())),

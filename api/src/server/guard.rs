@@ -99,6 +99,10 @@ fn check(hosts: Hosts, request: &Request) -> Result<(), Failure> {
     let only_reads = matches!(*request.method(), Method::GET | Method::HEAD | Method::OPTIONS);
     // What no page can set itself: the browser says that the page is this node's own.
     let is_own_page = request.headers().get("sec-fetch-site").is_some_and(|site| site == "same-origin");
+    // Safari before 16.4 says it only by the origin.
+    let text = |name| request.headers().get(name).and_then(|value| value.to_str().ok());
+    let origin = text(header::ORIGIN).and_then(|origin| origin.strip_prefix("https://"));
+    let is_own_page = is_own_page || (hosts.is_any && origin.is_some() && origin == text(header::HOST));
     if !only_reads && !is_own_page && request.headers().contains_key(header::ORIGIN) {
         let detail = "cross-origin requests are not allowed: the request has an Origin header and comes from another \
              site";
@@ -107,7 +111,8 @@ fn check(hosts: Hosts, request: &Request) -> Result<(), Failure> {
     Ok(())
 }
 
-async fn answer(request: Request, next: Next) -> Response {
+/// Runs a handler within the deadline, and turns a panic into a problem.
+pub(crate) async fn answer(request: Request, next: Next) -> Response {
     let deadline = if request.uri().path() == routes::AUDIT { AUDIT_DEADLINE } else { ANSWER_DEADLINE };
     let work = AssertUnwindSafe(next.run(request)).catch_unwind();
     match tokio::time::timeout(deadline, work).await {

@@ -129,7 +129,12 @@ pub(crate) async fn run(global: &GlobalArguments, command: &Account) -> Result<(
     let (instruction, signing) = match command {
         Account::Show { account } => return show(global, account).await,
         Account::List { institution, after, limit } => {
-            let query = AccountsQuery { institution: institution.clone(), after: after.clone(), limit: Some(*limit) };
+            let query = AccountsQuery {
+                institution: institution.clone(),
+                after: after.clone(),
+                limit: Some(*limit),
+                label: None,
+            };
             return list(global, &query).await;
         }
         Account::Open { account, holder, label, signing } => {

@@ -246,6 +246,10 @@ async fn make(global: &GlobalArguments, client: &Client, book: &AssetBook, creat
     let signing = with_reference(&create.signing)?;
     let until = signing.begun().saturating_add(create.lasts);
     let kind = match create.kind {
+        // The parser does not count the default kind as given.
+        Kind::English if create.step.is_none() => {
+            return Err(Failure::usage("an English auction needs --step, the minimum bid increment"));
+        }
         Kind::English => AuctionKind::English { step: amount(&create.step)?, extension: create.extension },
         Kind::Dutch => {
             AuctionKind::Dutch { start: amount(&create.start)?, drop: amount(&create.step)?, every: create.every }

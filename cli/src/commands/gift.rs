@@ -11,6 +11,8 @@ use syndic_client::api::gift::{Gift, GiftStatus};
 use syndic_client::client::Client;
 use syndic_client::time_text::{self, duration};
 use syndic_types::account::{AccountId, KeySet};
+use syndic_types::asset::AssetCode;
+use syndic_types::families::campaign;
 use syndic_types::gift::{self as types, GiftDivision, Receiver};
 use syndic_types::hash::parse_hex;
 use syndic_types::instruction::Instruction;
@@ -36,6 +38,21 @@ pub(crate) enum GiftCommand {
         #[command(flatten)]
         signing: SigningArguments,
     },
+    /// Stop the claims of all of an account's gifts in one asset; the links stay valid
+    Pause(Campaign),
+    /// Allow those claims again
+    Resume(Campaign),
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct Campaign {
+    /// Asset code
+    asset: AssetCode,
+    /// Sender's account
+    #[arg(long, value_name = "ACCOUNT")]
+    from: AccountId,
+    #[command(flatten)]
+    signing: SigningArguments,
 }
 
 /// Reserve an amount as a gift and print its link; anyone who has the link can claim it
@@ -97,6 +114,14 @@ pub(crate) async fn run(global: &GlobalArguments, command: &GiftCommand) -> Resu
         GiftCommand::Return { link, signing } => {
             let instruction = Instruction::GiftReturn { gift: key_of(link)? };
             act(global, &client, signing, &AssetBook::load(&client).await?, vec![instruction]).await
+        }
+        GiftCommand::Pause(Campaign { asset, from, signing }) => {
+            let pause = campaign::Instruction::Pause { by: *from, asset: *asset };
+            act(global, &client, signing, &AssetBook::default(), vec![pause.into()]).await
+        }
+        GiftCommand::Resume(Campaign { asset, from, signing }) => {
+            let resume = campaign::Instruction::Resume { by: *from, asset: *asset };
+            act(global, &client, signing, &AssetBook::default(), vec![resume.into()]).await
         }
     }
 }

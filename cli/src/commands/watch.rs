@@ -35,6 +35,7 @@ pub(crate) async fn run(global: &GlobalArguments, watch: &Watch) -> Result<(), F
     let client = global.client()?;
     let query = EventsQuery {
         chain: None,
+        details: None,
         after: watch.after.clone(),
         transactions: watch.transactions.then_some(true),
         account: watch.account.clone(),

@@ -204,6 +204,8 @@ const COMMANDS: &[&str] = &[
     "gift show",
     "gift claim",
     "gift return",
+    "gift pause",
+    "gift resume",
     "offer",
     "offer create",
     "offer list",

@@ -7,9 +7,11 @@
 //! - an agreement or contract is also tried whenever an entry changes that it watches. The dry run says whether it is due.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Bound;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use syndic_ledger::{Reservation, reservation, reservation_prefixes};
 use syndic_storage::{ChainStore, StatePrefix, StorageError};
+use syndic_types::account::AccountId;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::Instruction;
 use syndic_types::numbers::Timestamp;
@@ -54,6 +56,9 @@ struct Open {
     watchers: BTreeMap<StateKey, BTreeSet<Held>>,
     /// What is to be tried: whether that is news, and since when the later try has been waiting.
     woken: BTreeMap<Held, (bool, Option<Timestamp>)>,
+    /// The accounts that are party to each, and the other way round.
+    parties: BTreeMap<Held, Vec<AccountId>>,
+    of_accounts: BTreeMap<AccountId, BTreeSet<Held>>,
 }
 
 /// What was sent.
@@ -78,7 +83,15 @@ impl Open {
                 self.watchers.remove(&key);
             }
         }
-        if let Some(Reservation { until, owner, release, followed_by, is_alone, watches, .. }) = reservation {
+        for account in self.parties.remove(&held).unwrap_or_default() {
+            if self.of_accounts.get_mut(&account).is_some_and(|all| all.remove(&held) && all.is_empty()) {
+                self.of_accounts.remove(&account);
+            }
+        }
+        if let Some(Reservation { until, owner, others, release, followed_by, is_alone, watches, .. }) = reservation {
+            let parties: Vec<AccountId> = others.into_iter().chain([owner]).collect();
+            parties.iter().for_each(|account| _ = self.of_accounts.entry(*account).or_default().insert(held));
+            self.parties.insert(held, parties);
             if !watches.is_empty() {
                 watches.iter().for_each(|key| _ = self.watchers.entry(*key).or_default().insert(held));
                 self.watches.insert(held, watches);
@@ -191,6 +204,13 @@ impl Overdue {
         for held in changes.keys().filter_map(|key| watchers.get(key)).flatten() {
             woken.entry(*held).or_default().0 = true;
         }
+    }
+
+    /// The state keys of up to `limit` reservations that an account is party to, in ascending order after a key.
+    pub fn of_account(&self, account: AccountId, after: Option<Held>, limit: usize) -> Vec<Held> {
+        let (open, start) = (self.lock(), after.map_or(Bound::Unbounded, Bound::Excluded));
+        let own = open.of_accounts.get(&account).into_iter();
+        own.flat_map(|all| all.range((start, Bound::Unbounded))).take(limit).copied().collect()
     }
 
     /// The instructions that release some, as far as they are still open.

@@ -75,6 +75,8 @@ pub struct OidcConfig {
 pub struct AccessConfig {
     /// The API's endpoints; at least one.
     pub api: Vec<Endpoint>,
+    /// The gRPC listener. It is protected like the API.
+    pub grpc: Option<Endpoint>,
     /// The public listener.
     pub public: Option<PublicConfig>,
     /// The metrics listener.
@@ -96,7 +98,12 @@ pub struct AccessConfig {
 impl AccessConfig {
     /// Whether some endpoint of the API requires credentials.
     pub fn is_protected(&self) -> bool {
-        self.api.iter().any(|endpoint| endpoint.has_tls)
+        self.protected().is_some()
+    }
+
+    /// The first endpoint that requires credentials.
+    pub fn protected(&self) -> Option<&Endpoint> {
+        self.api.iter().chain(&self.grpc).find(|endpoint| endpoint.has_tls)
     }
 }
 
@@ -141,6 +148,7 @@ impl Values {
         };
         Ok(AccessConfig {
             api: self.parse("api", api)?,
+            grpc: self.parse("grpc", |text| optional(text, api_endpoint))?,
             public,
             metrics: self.parse("metrics", |text| optional(text, |text| endpoint(text, false)))?,
             certificate,
@@ -184,10 +192,15 @@ fn endpoint(text: &str, has_tls_beyond_loopback: bool) -> Result<Endpoint, Strin
 }
 
 fn api(text: &str) -> Result<Vec<Endpoint>, String> {
-    let endpoints = text.split(',').map(|item| endpoint(item.trim(), true)).collect::<Result<Vec<_>, _>>()?;
-    match endpoints.iter().find(|endpoint| !endpoint.has_tls && !endpoint.address.ip().is_loopback()) {
-        Some(open) => Err(format!("{open} is not a loopback address, so it must use TLS: remove `http://`")),
-        None => Ok(endpoints),
+    text.split(',').map(|item| api_endpoint(item.trim())).collect()
+}
+
+fn api_endpoint(text: &str) -> Result<Endpoint, String> {
+    match endpoint(text, true)? {
+        open if !open.has_tls && !open.address.ip().is_loopback() => {
+            Err(format!("{open} is not a loopback address, so it must use TLS: remove `http://`"))
+        }
+        endpoint => Ok(endpoint),
     }
 }
 
@@ -254,6 +267,7 @@ mod tests {
     fn what_would_leave_a_listener_open_or_useless_is_refused() {
         for (lines, expected) in [
             ("api = \"http://10.0.0.1:1\"", "must use TLS"),
+            ("grpc = \"http://10.0.0.1:1\"", "must use TLS"),
             ("api = \"\"", "expected an IP address"),
             ("public = \"127.0.0.1:1\"", "required when `public` is set"),
             ("public = \"127.0.0.1:1\"\npublic_url = \"pay.example\"", "expected a URL"),

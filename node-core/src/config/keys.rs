@@ -60,6 +60,12 @@ pub const KEYS: &[Key] = &[
     },
     Key { name: "public_tls_key", default: Some(""), meaning: "private key of `public_tls_certificate`" },
     Key {
+        name: "grpc",
+        default: Some(""),
+        meaning: "address and port of the gRPC listener; as with `api`, it requires TLS and a credential beyond loopback, or \
+                  with `https://` in front",
+    },
+    Key {
         name: "metrics",
         default: Some(""),
         meaning: "address and port of the metrics listener, which serves only /metrics and /health/*, without credentials; \

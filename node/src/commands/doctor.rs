@@ -116,6 +116,7 @@ impl Doctor<'_> {
         let access = &self.config.access;
         let mut ports = vec![("listen", self.config.listen)];
         ports.extend(access.api.iter().map(|endpoint| ("api", endpoint.address)));
+        ports.extend(access.grpc.map(|endpoint| ("grpc", endpoint.address)));
         ports.extend(access.public.iter().map(|public| ("public", public.endpoint.address)));
         ports.extend(access.metrics.map(|endpoint| ("metrics", endpoint.address)));
         for (key, address) in ports {

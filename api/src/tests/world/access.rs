@@ -1,5 +1,8 @@
 //! The protected API and the public listener, without their TLS: the system tests have that.
 
+mod grpc;
+mod pages;
+
 use super::*;
 use crate::access::credentials::{self, Credential, Proof};
 use crate::access::{Access, Listener, Role, real_time};
@@ -27,6 +30,7 @@ struct Doors {
     api: Router,
     public: Router,
     metrics: Router,
+    grpc: Router,
     _directory: tempfile::TempDir,
 }
 
@@ -45,7 +49,9 @@ impl Doors {
         let [api, public, metrics] = [Listener::Protected, Listener::Public, Listener::Metrics].map(|listener| {
             router_for(Arc::new(Api::new(world.shared.clone(), access.clone())), listener, Hosts::any())
         });
-        Self { world, config, api, public, metrics, _directory: directory }
+        let grpc =
+            crate::grpc::router(Arc::new(Api::new(world.shared.clone(), access)), Listener::Protected).await.unwrap();
+        Self { world, config, api, public, metrics, grpc, _directory: directory }
     }
 
     /// A new token, as the value of an `Authorization` header.
@@ -158,15 +164,18 @@ const MONITORING: &str = "/metrics /health/live /health/ready";
 const OF_AN_ACCOUNT: &str = "/v1/accounts/{account} /v1/accounts/{account}/balances /v1/accounts/{account}/history \
     /v1/accounts/{account}/orders /v1/accounts/{account}/key-recovery /v1/restricted-keys /v1/orders \
     /v1/requests /v1/holds/lookup /v1/events /v1/bookings /v1/aliases /v1/payouts /v1/standing-orders \
-    /v1/agreements /v1/contracts /v1/contracts/records /v1/holders /v1/kyc";
+    /v1/agreements /v1/contracts /v1/contracts/records /v1/holders /v1/kyc /v1/mandates /v1/redemptions \
+    /v1/campaigns /v1/reservations";
 const PUBLIC: &str = "/v1/status /v1/transactions /v1/transactions/prepare /v1/transactions/{transaction} /v1/assets \
     /v1/assets/{asset} /v1/proofs/steps /v1/gifts/{gift} /v1/offers /v1/offers/{offer} /v1/vouchers /v1/vouchers/{asset} \
-    /v1/requests/{request} /v1/shown/{code} /v1/auctions /v1/auctions/{auction} /v1/sealing-keys /openapi.json";
+    /v1/requests/{request} /v1/shown/{code} /v1/auctions /v1/auctions/{auction} /v1/sealing-keys /v1/wallets/{key} \
+    /openapi.json";
 const FOR_ANY_CREDENTIAL: &str = "/v1/accounts /v1/blocks /v1/blocks/{height} /v1/election /v1/institutions /v1/orders/query \
     /v1/parameters /v1/proofs/receipt /v1/proposals /v1/proposals/trial /v1/proposals/{proposal} /v1/records \
     /v1/transactions/batch /v1/transactions/query /v1/validators /v1/accounts/query /v1/aliases/query \
     /v1/collections/query /v1/proofs/transactions /v1/proofs/line /v1/attestations /v1/contracts/modules /v1/settlement \
-    /v1/settlement/obligations /v1/settlement/reports /v1/settlement/tariffs /v1/quotes /v1/distributions";
+    /v1/settlement/obligations /v1/settlement/reports /v1/settlement/tariffs /v1/quotes /v1/distributions \
+    /v1/assets/{asset}/holders";
 
 #[tokio::test]
 async fn every_route_refuses_a_missing_wrong_expired_or_revoked_credential() {
@@ -183,7 +192,7 @@ async fn every_route_refuses_a_missing_wrong_expired_or_revoked_credential() {
         ["", "Bearer", "Bearer syndic_00", "Bearer a.b.c", "Basic YTpi", &revoked, &expired, &hash.replace('"', "")]
     {
         assert_eq!(routes_with(&doors.api, authorization, account(2), &[401]).await, all_routes(), "{authorization}");
-        for other in ["/", "/nowhere", "/v1/status/"] {
+        for other in ["/nowhere", "/v1/status/"] {
             assert_eq!(ask(&doors.api, authorization, other, None).await.0, 401, "{other}");
         }
     }

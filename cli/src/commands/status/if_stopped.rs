@@ -135,6 +135,7 @@ mod tests {
         };
         let status = Status {
             public_url: None,
+            credential: None,
             chain: String::new(),
             name: String::new(),
             institution: "AB".to_owned(),

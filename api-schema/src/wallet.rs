@@ -1,0 +1,54 @@
+//! Finding a wallet's accounts and its open reservations, which is all that a restored wallet needs.
+
+use crate::instruction::InstructionFields;
+use crate::number::Whole;
+use crate::text::AccountText;
+use serde::{Deserialize, Serialize};
+use utoipa::{IntoParams, ToSchema};
+
+/// Finds the accounts of a wallet's key ([`Wallet`]).
+pub const WALLET: &str = "/v1/wallets/{key}";
+/// Lists an account's open reservations ([`ReservationsQuery`], [`ReservationPage`]).
+pub const RESERVATIONS: &str = "/v1/reservations";
+
+/// The accounts of a wallet's key.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct Wallet {
+    /// The accounts that gift claims opened for the key, and that it still controls.
+    pub accounts: Vec<AccountText>,
+}
+
+/// The reservations to list.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
+pub struct ReservationsQuery {
+    /// The account that made them or is a party to them.
+    pub account: AccountText,
+    /// The `next` of the previous page.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[param(nullable = false)]
+    pub after: Option<String>,
+}
+
+/// An open gift, offer, auction, presented voucher, hold, agreement or the like.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct Reservation {
+    /// A description for people, such as `offer ID`.
+    pub name: String,
+    /// Its deadline, in milliseconds since 1970.
+    pub until: Whole,
+    /// The instruction that ends it. Its `kind` and fields identify the reservation.
+    pub release: InstructionFields,
+}
+
+/// A page of reservations.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct ReservationPage {
+    /// Up to 1000 reservations.
+    pub reservations: Vec<Reservation>,
+    /// Pass it as `after` for the next page. Absent on the last page.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub next: Option<String>,
+}

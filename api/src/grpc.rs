@@ -1,0 +1,112 @@
+//! The gRPC listener. Its calls pass the same admission as HTTP requests, and its methods use the same queries.
+
+mod messages;
+mod service;
+mod submit;
+
+use crate::access::Listener;
+use crate::access::enforce::{Gate, enforce};
+use crate::access::observe::observe;
+use crate::access::policy::Data::{Open, Scoped};
+use crate::access::policy::Right::{Read, Submit};
+use crate::access::policy::Rule;
+use crate::access::policy::Visitors::Private;
+use crate::query::Api;
+use crate::routes::health::get_ready;
+use crate::server::error::Failure;
+use crate::server::guard;
+use axum::Router;
+use axum::body::Body;
+use axum::extract::State;
+use axum::http::{Method, Uri, header};
+use axum::middleware::{from_fn, from_fn_with_state, map_response};
+use axum::response::Response;
+use std::io;
+use std::sync::Arc;
+use std::time::Duration;
+use syndic_api_schema::problem::{PROBLEM_MEDIA_TYPE, Problem};
+use syndic_grpc::ledger_server::{LedgerServer, SERVICE_NAME};
+use syndic_types::transaction::TRANSACTION_BYTES_MAX;
+use tonic::Status;
+use tonic_health::ServingStatus;
+use tonic_health::server::HealthReporter;
+
+/// The largest request message: a transaction and its framing.
+const MESSAGE_BYTES_MAX: usize = TRANSACTION_BYTES_MAX + 1024;
+const HEALTH_INTERVAL: Duration = Duration::from_secs(1);
+
+const REFLECTION: &str = "/grpc.reflection.v1.ServerReflection/ServerReflectionInfo";
+const REFLECTION_ALPHA: &str = "/grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo";
+
+/// The access rule of each method of the service. A method that is not listed is not served.
+pub(crate) const METHODS: &[(&str, Rule)] = &[
+    ("/syndic.v1.Ledger/Submit", Rule(Submit, Scoped, Private)),
+    (syndic_grpc::SUBMIT_STREAM, Rule(Submit, Scoped, Private)),
+    ("/syndic.v1.Ledger/GetOutcome", Rule(Read, Scoped, Private)),
+    ("/syndic.v1.Ledger/GetBalances", Rule(Read, Scoped, Private)),
+    ("/syndic.v1.Ledger/GetHistory", Rule(Read, Scoped, Private)),
+    (syndic_grpc::STREAM_EVENTS, Rule(Read, Scoped, Private)),
+];
+
+fn rule_of(_: &Method, route: &str) -> Option<Rule> {
+    let reflection = matches!(route, REFLECTION | REFLECTION_ALPHA).then_some(Rule(Read, Open, Private));
+    METHODS.iter().find(|(path, _)| *path == route).map(|(_, rule)| *rule).or(reflection)
+}
+
+pub(crate) async fn router(api: Arc<Api>, listener: Listener) -> io::Result<Router> {
+    let (reporter, health) = tonic_health::server::health_reporter();
+    report_health(&api, &reporter).await;
+    tokio::spawn(keep_reporting_health(api.clone(), reporter));
+    let reflection = || {
+        tonic_reflection::server::Builder::configure()
+            .register_encoded_file_descriptor_set(syndic_grpc::DESCRIPTORS)
+            .register_encoded_file_descriptor_set(tonic_health::pb::FILE_DESCRIPTOR_SET)
+    };
+    let (access, shared) = (api.access.clone(), api.shared.clone());
+    let ledger = LedgerServer::new(service::Service(api)).max_decoding_message_size(MESSAGE_BYTES_MAX);
+    let methods = METHODS.iter().fold(Router::new(), |router, (path, _)| router.route_service(path, ledger.clone()));
+    Ok(methods
+        .route_service(REFLECTION, reflection().build_v1().map_err(io::Error::other)?)
+        .route_service(REFLECTION_ALPHA, reflection().build_v1alpha().map_err(io::Error::other)?)
+        .layer(from_fn_with_state(Arc::new(Gate::new(access.clone(), listener, shared, rule_of)), enforce))
+        // Load balancers and probes have no credential, and learn only whether the node is ready.
+        .route_service("/grpc.health.v1.Health/Check", health.clone())
+        .route_service("/grpc.health.v1.Health/Watch", health)
+        .fallback(async |uri: Uri| {
+            Status::unimplemented(format!("unknown method {:.200}", uri.path())).into_http::<Body>()
+        })
+        .layer(from_fn(guard::answer))
+        .layer(from_fn_with_state((access, listener), observe))
+        .layer(map_response(problem_as_status)))
+}
+
+async fn report_health(api: &Arc<Api>, reporter: &HealthReporter) {
+    let is_ready = get_ready(State(api.clone())).await.is_ok();
+    for service in ["", SERVICE_NAME] {
+        let status = if is_ready { ServingStatus::Serving } else { ServingStatus::NotServing };
+        reporter.set_service_status(service, status).await;
+    }
+}
+
+/// Reports each change of readiness until the node stops.
+async fn keep_reporting_health(api: Arc<Api>, reporter: HealthReporter) {
+    let mut reported = None;
+    while !*api.shared.stopping.borrow() {
+        tokio::time::sleep(HEALTH_INTERVAL).await;
+        let is_ready = get_ready(State(api.clone())).await.is_ok();
+        if reported.replace(is_ready) != Some(is_ready) {
+            report_health(&api, &reporter).await;
+        }
+    }
+}
+
+/// Admission answers with problem documents, which gRPC clients cannot read.
+async fn problem_as_status(response: Response) -> Response {
+    if response.headers().get(header::CONTENT_TYPE).is_none_or(|kind| kind != PROBLEM_MEDIA_TYPE) {
+        return response;
+    }
+    let body = axum::body::to_bytes(response.into_body(), usize::MAX).await.unwrap_or_default();
+    let failure =
+        serde_json::from_slice::<Box<Problem>>(&body).map_or_else(|_| Failure::failed("the call failed"), Failure);
+    Status::from(failure).into_http()
+}

@@ -1,0 +1,182 @@
+//! The methods of the gRPC service.
+
+use super::{messages, submit};
+use crate::access::caller::{Caller, forbidden, unauthenticated};
+use crate::access::enforce::Lease;
+use crate::query::Api;
+use crate::routes::events::Feed;
+use crate::routes::{accounts, bookings};
+use crate::server::error::{Failure, parsed};
+use crate::server::extract::{Arguments, Segment};
+use axum::Json;
+use axum::extract::State;
+use futures::stream::{self, BoxStream};
+use futures::{StreamExt, TryStreamExt};
+use std::sync::Arc;
+use std::time::Duration;
+use syndic_api_schema::booking::BookingsQuery;
+use syndic_api_schema::event::{CHAIN_HEADER, CURSOR_HEADER, EventsQuery};
+use syndic_api_schema::page::AfterQuery;
+use syndic_api_schema::problem::ProblemKind;
+use syndic_api_schema::text::AccountText;
+use syndic_api_schema::transaction::BATCH_SUBMIT_MAX;
+use syndic_grpc::ledger_server::Ledger;
+use syndic_grpc::{
+    Balance, Balances, Event, GetBalancesRequest, GetHistoryRequest, GetOutcomeRequest, History, Outcome,
+    StreamEventsRequest, SubmitRequest,
+};
+use syndic_types::instruction::Actor;
+use syndic_types::numbers::Timestamp;
+use tokio::task::JoinSet;
+use tonic::{Request, Response, Status, Streaming};
+
+/// The groups of one stream whose outcomes are awaited at a time.
+const GROUPS_MAX: usize = 8;
+
+pub(super) struct Service(pub(super) Arc<Api>);
+
+/// What admission left in a request.
+fn admitted<T: Clone + Send + Sync + 'static>(request: &Request<impl Sized>) -> Result<T, Failure> {
+    request.extensions().get().cloned().ok_or_else(|| forbidden("the request was not authenticated"))
+}
+
+fn given(text: String) -> Option<String> {
+    Some(text).filter(|text| !text.is_empty())
+}
+
+/// Ends a stream with an error once its credential no longer holds or the node stops.
+fn while_admitted<T: Send + 'static>(
+    api: &Api,
+    lease: &Lease,
+    items: BoxStream<'static, Result<T, Status>>,
+) -> BoxStream<'static, Result<T, Status>> {
+    let state = Some((items, lease.ended.clone(), api.shared.stopping.clone()));
+    let next = stream::unfold(state, |state| async move {
+        let (mut items, mut ended, mut stopping) = state?;
+        let item = tokio::select! {
+            biased;
+            () = &mut ended => Err(unauthenticated("the credential was revoked, has expired or has changed").into()),
+            true = async { stopping.wait_for(|stops| *stops).await.is_ok() } => Err(Status::unavailable("the node is stopping")),
+            item = items.next() => item?,
+        };
+        let state = item.is_ok().then_some((items, ended, stopping));
+        Some((item, state))
+    });
+    next.boxed()
+}
+
+#[tonic::async_trait]
+impl Ledger for Service {
+    type SubmitStreamStream = BoxStream<'static, Result<Outcome, Status>>;
+    type StreamEventsStream = BoxStream<'static, Result<Event, Status>>;
+
+    async fn submit(&self, request: Request<SubmitRequest>) -> Result<Response<Outcome>, Status> {
+        let caller: Caller = admitted(&request)?;
+        let submitted = match submit::submit(&self.0, &caller, vec![request.into_inner()]).await?.pop() {
+            Some(Err((_, failure))) if failure.0.code != ProblemKind::RefusedDryRun => return Err(failure.into()),
+            submitted => Vec::from_iter(submitted),
+        };
+        let outcome = submit::outcomes(&self.0, &caller, submitted).await?.pop();
+        Ok(Response::new(outcome.ok_or_else(|| Failure::failed("the submission produced no result: send it again"))?))
+    }
+
+    /// Whatever has arrived is submitted as one group, so a slow sender gets low latency and a fast one large batches.
+    async fn submit_stream(
+        &self,
+        request: Request<Streaming<SubmitRequest>>,
+    ) -> Result<Response<Self::SubmitStreamStream>, Status> {
+        let lease: Lease = admitted(&request)?;
+        let (api, renewed) = (self.0.clone(), lease.clone());
+        let groups = request.into_inner().try_ready_chunks(BATCH_SUBMIT_MAX).map_err(|error| error.1);
+        let waits = groups.and_then(move |requests| {
+            let (api, lease) = (api.clone(), renewed.clone());
+            async move {
+                let caller = lease.renew().await?;
+                let submitted = submit::submit(&api, &caller, requests).await?;
+                Ok(async move { Ok::<_, Status>(submit::outcomes(&api, &caller, submitted).await?) })
+            }
+        });
+        // Tasks do the work: a client that reads no outcomes must not suspend a group while it holds a shared place.
+        let (sender, mut receiver) = tokio::sync::mpsc::channel(GROUPS_MAX);
+        let mut waits = waits.map_ok(|wait| JoinSet::from_iter([wait])).boxed();
+        let submitter = JoinSet::from_iter([async move {
+            while let (Ok(place), Some(wait)) = (sender.reserve().await, waits.next().await) {
+                place.send(wait);
+            }
+        }]);
+        let waits = stream::poll_fn(move |context| {
+            let _ends_with_the_stream = &submitter;
+            receiver.poll_recv(context)
+        });
+        let groups = waits.and_then(|mut wait| async move {
+            wait.join_next()
+                .await
+                .and_then(Result::ok)
+                .ok_or_else(|| Status::internal("the node failed to read outcomes"))?
+        });
+        let outcomes = groups.map_ok(|outcomes| stream::iter(outcomes).map(Ok)).try_flatten();
+        Ok(Response::new(while_admitted(&self.0, &lease, outcomes.boxed())))
+    }
+
+    async fn get_outcome(&self, request: Request<GetOutcomeRequest>) -> Result<Response<Outcome>, Status> {
+        let (caller, request): (Caller, _) = (admitted(&request)?, request.into_inner());
+        let asked = (parsed("transaction", &request.transaction)?, request.valid_until.map(Timestamp::new));
+        let status = self.0.await_outcome(asked, Duration::ZERO).await?;
+        Ok(Response::new(messages::outcome(caller.scope.outcome(status))))
+    }
+
+    async fn get_balances(&self, request: Request<GetBalancesRequest>) -> Result<Response<Balances>, Status> {
+        let (caller, request): (Caller, _) = (admitted(&request)?, request.into_inner());
+        caller.scope.check(Actor::Account(parsed("account", &request.account)?))?;
+        let query = Arguments(AfterQuery { after: given(request.after) });
+        let Json(page) = accounts::get_balances(State(self.0.clone()), Segment(request.account), query).await?;
+        let balances = page.balances.into_iter().map(|balance| Balance {
+            asset: balance.asset,
+            decimals: balance.decimals.into(),
+            available: balance.available.0,
+            held: balance.held.0,
+        });
+        Ok(Response::new(Balances {
+            height: page.height.0,
+            balances: balances.collect(),
+            next: page.next.unwrap_or_default(),
+        }))
+    }
+
+    async fn get_history(&self, request: Request<GetHistoryRequest>) -> Result<Response<History>, Status> {
+        let (caller, request): (Caller, _) = (admitted(&request)?, request.into_inner());
+        let query = BookingsQuery {
+            account: Some(AccountText(parsed("account", &request.account)?)),
+            after: given(request.after),
+            limit: Some(request.limit).filter(|limit| *limit > 0),
+            newest_first: Some(request.newest_first),
+            ..BookingsQuery::default()
+        };
+        let Json(page) = bookings::list_bookings(State(self.0.clone()), caller, Arguments(query)).await?;
+        Ok(Response::new(History {
+            bookings: page.bookings.into_iter().map(messages::booking).collect(),
+            next: page.next.unwrap_or_default(),
+            missing_through: page.missing_through.map(|height| height.0),
+        }))
+    }
+
+    async fn stream_events(
+        &self,
+        request: Request<StreamEventsRequest>,
+    ) -> Result<Response<Self::StreamEventsStream>, Status> {
+        let (caller, lease): (Caller, Lease) = (admitted(&request)?, admitted(&request)?);
+        let StreamEventsRequest { after, account, chain } = request.into_inner();
+        let [after, account, chain] = [after, account, chain].map(given);
+        let query = EventsQuery { after, account, chain, transactions: None, details: Some(true) };
+        let (cursor, feed) = Feed::open(self.0.clone(), caller, &query, None).await?;
+        let events = stream::unfold(feed, |mut feed| async move {
+            let interrupted = || Status::unavailable("the stream was interrupted: resume it after the last cursor");
+            Some((feed.next().await.map(messages::event).ok_or_else(interrupted), feed))
+        });
+        let mut response = Response::new(while_admitted(&self.0, &lease, events.boxed()));
+        for (name, value) in [(CURSOR_HEADER, cursor), (CHAIN_HEADER, self.0.shared.chain.to_string())] {
+            value.parse().into_iter().for_each(|value| _ = response.metadata_mut().insert(name, value));
+        }
+        Ok(response)
+    }
+}

@@ -1,0 +1,112 @@
+//! Submitting transactions in groups, each with a result of its own, and waiting for their outcomes.
+
+use super::messages;
+use crate::access::caller::Caller;
+use crate::query::Api;
+use crate::query::outcome::{Asked, Found};
+use crate::server::error::Failure;
+use std::sync::Arc;
+use std::time::Duration;
+use syndic_api_schema::transaction::{TransactionState, TransactionStatus};
+use syndic_grpc::{Outcome, SubmitRequest};
+use syndic_ledger::SkipReason;
+use syndic_node_core::mempool::submit::SubmitError;
+use syndic_types::transaction::{SignedTransaction, TransactionId};
+
+/// How long a call waits for an outcome before it answers `unknown`.
+const OUTCOME_WAIT: Duration = Duration::from_secs(30);
+
+/// A transaction that has an outcome or may get one; or why it was not queued.
+pub(super) type Submitted = Result<Asked, (Option<TransactionId>, Failure)>;
+
+/// Submits transactions in their order.
+pub(super) async fn submit(
+    api: &Arc<Api>,
+    caller: &Caller,
+    requests: Vec<SubmitRequest>,
+) -> Result<Vec<Submitted>, Failure> {
+    let places = if requests.len() == 1 { &api.singles } else { &api.batches };
+    let place = Arc::clone(places).acquire_owned().await.ok();
+    let (checker, checked_for) = (Arc::clone(api), caller.clone());
+    // The work goes on if the client hangs up, so it keeps its place until it is done.
+    let check = move || {
+        let (mut results, mut accepted) = (Vec::new(), Vec::new());
+        for request in requests {
+            let checked = check(&checker, &checked_for, &request.transaction);
+            results.push(checked.map(|(asked, signed)| {
+                accepted.push(Ok(signed));
+                asked
+            }));
+        }
+        (results, accepted, place)
+    };
+    let (mut results, accepted, place) = tokio::task::spawn_blocking(check)
+        .await
+        .map_err(|_| Failure::failed("the node failed to decode the transactions"))?;
+    let verdicts = api.shared.submitter.submit_all(accepted, place).await;
+    let places = results.iter().enumerate().filter_map(|(place, result)| Some((place, *result.as_ref().ok()?)));
+    let errors: Vec<_> = places.zip(verdicts).filter_map(|(asked, verdict)| Some((asked, verdict.err()?))).collect();
+    if errors.is_empty() {
+        return Ok(results);
+    }
+    let scope = caller.scope.clone();
+    api.long_read(move |api| {
+        for ((place, asked), error) in errors {
+            if let Some(result) = results.get_mut(place).filter(|_| !has_outcome(api, asked, &error)) {
+                *result = Err((Some(asked.0), Failure::from(scope.refusal(error)).with_instance(asked.0)));
+            }
+        }
+        Ok(results)
+    })
+    .await
+}
+
+fn check(
+    api: &Api,
+    caller: &Caller,
+    bytes: &[u8],
+) -> Result<(Asked, SignedTransaction), (Option<TransactionId>, Failure)> {
+    let undecodable = |error| (None, Failure::malformed(format!("cannot decode the transaction: {error}")));
+    let signed = SignedTransaction::decode(bytes).map_err(undecodable)?;
+    let (id, valid_until) = (signed.content.id(), signed.content.valid_until);
+    let checked = api.check_scope(caller, [&signed.content]).and_then(|()| api.check_returns(caller, &signed));
+    checked.map_err(|failure| (Some(id), failure))?;
+    api.validities.note(id, valid_until);
+    Ok(((id, Some(valid_until)), signed))
+}
+
+/// Whether a transaction that was not queued has, or may get, the outcome of an earlier submission.
+fn has_outcome(api: &Api, asked: Asked, error: &SubmitError) -> bool {
+    match (error, api.find(asked)) {
+        (SubmitError::Malformed(_), _) | (SubmitError::ReferenceReused(_), Ok(Found::Expired)) => false,
+        (SubmitError::Skipped(SkipReason::Duplicate | SkipReason::Expired), _) => true,
+        (_, found) => matches!(found, Ok(Found::Executed(_) | Found::Expired)),
+    }
+}
+
+/// The outcomes, in the same order.
+pub(super) async fn outcomes(
+    api: &Arc<Api>,
+    caller: &Caller,
+    submitted: Vec<Submitted>,
+) -> Result<Vec<Outcome>, Failure> {
+    let asked: Vec<Asked> = submitted.iter().flatten().copied().collect();
+    let mut statuses = api.await_outcomes(asked.clone(), OUTCOME_WAIT).await?;
+    // An answer with very many postings leaves the later outcomes unknown.
+    loop {
+        let is_unknown = |(status, _): &(&mut TransactionStatus, _)| status.state == TransactionState::Unknown;
+        let (unknown, again): (Vec<_>, Vec<Asked>) =
+            statuses.iter_mut().zip(asked.iter().copied()).filter(is_unknown).unzip();
+        let found = if again.is_empty() { Vec::new() } else { api.await_outcomes(again, Duration::ZERO).await? };
+        if found.iter().all(|status| status.state == TransactionState::Unknown) {
+            break;
+        }
+        unknown.into_iter().zip(found).for_each(|(status, found)| *status = found);
+    }
+    let mut statuses = statuses.into_iter();
+    let outcome = |submitted: Submitted| match submitted {
+        Ok(_) => statuses.next().map(|status| messages::outcome(caller.scope.outcome(status))),
+        Err((id, failure)) => Some(messages::rejection(id, failure)),
+    };
+    Ok(submitted.into_iter().filter_map(outcome).collect())
+}

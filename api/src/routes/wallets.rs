@@ -1,0 +1,77 @@
+//! Finding a wallet's accounts and its open reservations.
+
+use super::openapi::Problems;
+use crate::query::Api;
+use crate::server::error::{Failure, parsed};
+use crate::server::extract::{Arguments, Segment};
+use axum::Json;
+use axum::extract::State;
+use std::sync::Arc;
+use syndic_api_schema::number::Whole;
+use syndic_api_schema::page::PAGE_LIMIT_MAX;
+use syndic_api_schema::text::AccountText;
+use syndic_api_schema::wallet::{RESERVATIONS, Reservation, ReservationPage, ReservationsQuery, WALLET, Wallet};
+use syndic_types::account::KeySet;
+use syndic_types::codec;
+use syndic_types::gift::Receiver;
+use syndic_types::state::{STATE_ENTRY_BYTES_MAX, StateKey, StateValue};
+
+/// Finds the accounts of a wallet's key.
+///
+/// These are the accounts that gift claims opened for this one key, so a wallet can be restored from its key alone. An
+/// account whose number an institution chose is not found.
+#[utoipa::path(
+    get,
+    path = WALLET,
+    tag = "accounts",
+    params(("key" = String, Path, description = "The public key.")),
+    responses((status = 200, description = "The accounts, if any.", body = Wallet), Problems)
+)]
+pub(crate) async fn get_wallet(State(api): State<Arc<Api>>, Segment(key): Segment) -> Result<Json<Wallet>, Failure> {
+    let keys = KeySet::single(parsed("key", &key)?);
+    let read = move |api: &Api| {
+        let mut accounts = Vec::new();
+        for institution in api.shared.members.present().keys() {
+            let account = Receiver::New { institution: *institution, keys: keys.clone() }.account();
+            if matches!(api.shared.store.state(&StateKey::Account(account))?, Some(StateValue::Account(state)) if state.keys == keys)
+            {
+                accounts.push(AccountText(account));
+            }
+        }
+        Ok(Wallet { accounts })
+    };
+    api.long_read(read).await.map(Json)
+}
+
+/// Lists an account's open gifts, offers, auctions, presented vouchers, holds and other reservations.
+#[utoipa::path(
+    get,
+    path = RESERVATIONS,
+    tag = "accounts",
+    params(ReservationsQuery),
+    responses((status = 200, description = "A page of reservations.", body = ReservationPage), Problems)
+)]
+pub(crate) async fn list_reservations(
+    State(api): State<Arc<Api>>,
+    Arguments(query): Arguments<ReservationsQuery>,
+) -> Result<Json<ReservationPage>, Failure> {
+    let cursor = |text: &str| {
+        let key = hex::decode(text).ok().and_then(|bytes| codec::decode(&bytes, STATE_ENTRY_BYTES_MAX).ok());
+        key.ok_or_else(|| Failure::malformed("after: expected the `next` of a page").with_field("after"))
+    };
+    let (after, limit) = (query.after.as_deref().map(cursor).transpose()?, PAGE_LIMIT_MAX as usize);
+    let read = move |api: &Api| {
+        let (keys, mut reservations) = (api.shared.reservations.of_account(query.account.0, after, limit), Vec::new());
+        for key in &keys {
+            let open = api.shared.store.state(key)?.and_then(|value| syndic_ledger::reservation(key, &value));
+            reservations.extend(open.map(|open| Reservation {
+                until: Whole(open.until.get()),
+                release: (&open.release).into(),
+                name: open.name,
+            }));
+        }
+        let next = keys.last().filter(|_| keys.len() == limit).map(|key| hex::encode(codec::encode(key)));
+        Ok(ReservationPage { reservations, next })
+    };
+    api.long_read(read).await.map(Json)
+}

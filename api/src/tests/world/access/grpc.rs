@@ -1,0 +1,116 @@
+//! The gRPC methods behind the protected listener's admission. `scripts/demo integration` calls them over TLS.
+
+use super::*;
+use syndic_grpc::event::Subject;
+use syndic_grpc::ledger_client::LedgerClient;
+use syndic_grpc::{GetBalancesRequest, GetHistoryRequest, GetOutcomeRequest, Outcome, State, StreamEventsRequest};
+use tonic::Code;
+
+fn with<T>(authorization: &str, message: T) -> tonic::Request<T> {
+    let mut request = tonic::Request::new(message);
+    request.metadata_mut().insert("authorization", authorization.parse().unwrap());
+    request
+}
+
+fn message(signed: &SignedTransaction) -> syndic_grpc::SubmitRequest {
+    syndic_grpc::SubmitRequest { transaction: encode(signed) }
+}
+
+impl Doors {
+    /// Makes blocks until a call has ended.
+    async fn with_blocks<T>(&mut self, call: impl Future<Output = T>) -> T {
+        let mut call = std::pin::pin!(call);
+        loop {
+            match tokio::time::timeout(Duration::from_millis(20), &mut call).await {
+                Ok(answer) => return answer,
+                Err(_) => self.world.step(),
+            }
+        }
+    }
+
+    /// The status with which each method begins for a caller who asks about an account.
+    async fn codes(&self, authorization: &str, about: AccountId) -> [Code; 6] {
+        fn code<T>(answer: Result<T, tonic::Status>) -> Code {
+            answer.map_or_else(|status| status.code(), |_| Code::Ok)
+        }
+        let (mut client, account) = (LedgerClient::new(self.grpc.clone()), about.to_string());
+        let outcome = GetOutcomeRequest { transaction: "0".repeat(64), valid_until: None };
+        let balances = GetBalancesRequest { account: account.clone(), ..Default::default() };
+        let history = GetHistoryRequest { account: account.clone(), ..Default::default() };
+        [
+            code(client.submit(with(authorization, syndic_grpc::SubmitRequest::default())).await),
+            code(client.submit_stream(with(authorization, futures::stream::empty())).await),
+            code(client.get_outcome(with(authorization, outcome)).await),
+            code(client.get_balances(with(authorization, balances)).await),
+            code(client.get_history(with(authorization, history)).await),
+            code(
+                client.stream_events(with(authorization, StreamEventsRequest { account, ..Default::default() })).await,
+            ),
+        ]
+    }
+}
+
+#[tokio::test]
+async fn every_method_has_the_roles_and_scopes_of_its_route() {
+    use Code::{InvalidArgument, Ok, PermissionDenied as Denied};
+    let methods = include_str!("../../../../../grpc/proto/syndic/v1/ledger.proto").matches("  rpc ").count();
+    assert_eq!([methods, crate::grpc::METHODS.len()], [6, 6], "add the new method to this test");
+    let doors = Doors::new("").await;
+    assert_eq!(doors.codes("Bearer syndic_00", account(2)).await, [Code::Unauthenticated; 6]);
+    for (role, scope, expected) in [
+        (Role::Reader, "all", [Denied, Denied, Ok, Ok, Ok, Ok]),
+        (Role::Auditor, "AA", [Denied, Denied, Ok, Ok, Ok, Ok]),
+        (Role::Submitter, "all", [InvalidArgument, Ok, Ok, Ok, Ok, Ok]),
+        (Role::Operator, &account(1).to_string(), [InvalidArgument, Ok, Ok, Denied, Denied, Denied]),
+    ] {
+        assert_eq!(doors.codes(&doors.token(role, scope, |_| {}), account(2)).await, expected, "{role} of {scope}");
+    }
+}
+
+#[tokio::test]
+async fn a_stream_answers_each_transaction_in_order_and_pays_a_repeat_once() {
+    let mut doors = Doors::new("").await;
+    let (mut client, token) =
+        (LedgerClient::new(doors.grpc.clone()), doors.token(Role::Submitter, &account(1).to_string(), |_| {}));
+    let (paid, too_much) = (doors.world.pay(7, None), doors.world.pay(5_000, None));
+    let foreign = doors.world.sign(transfer(3, 1, 1), clock::now().saturating_add(60_000));
+    let garbage = syndic_grpc::SubmitRequest { transaction: vec![1, 2, 3] };
+    let requests = [message(&paid), garbage, message(&too_much), message(&foreign), message(&paid)];
+    let call = async {
+        let outcomes = client.submit_stream(with(&token, futures::stream::iter(requests))).await.unwrap().into_inner();
+        outcomes.map(Result::unwrap).collect::<Vec<Outcome>>().await
+    };
+    let outcomes = doors.with_blocks(call).await;
+    let code = |outcome: &Outcome| outcome.error.clone().unwrap_or_default().code;
+    assert_eq!(outcomes.iter().map(code).collect::<Vec<_>>(), ["", "malformed", "short", "not-allowed", ""]);
+    assert_eq!((outcomes[0].state(), outcomes[2].state()), (State::Applied, State::Rejected));
+    assert_eq!((&outcomes[0].transaction, &outcomes[0]), (&paid.content.id().to_string(), &outcomes[4]));
+
+    assert_eq!(client.submit(with(&token, message(&paid))).await.unwrap().into_inner(), outcomes[0]);
+    assert_eq!(client.submit(with(&token, message(&too_much))).await.unwrap().into_inner().state(), State::Rejected);
+    let refused = client.submit(with(&token, message(&foreign))).await.unwrap_err();
+    let problem = refused.metadata().get_bin(syndic_grpc::PROBLEM_TRAILER).unwrap().to_bytes().unwrap();
+    assert_eq!(serde_json::from_slice::<Problem>(&problem).unwrap().code, ProblemKind::NotAllowed);
+    let balances = GetBalancesRequest { account: account(1).to_string(), ..Default::default() };
+    assert_eq!(client.get_balances(with(&token, balances)).await.unwrap().into_inner().balances[0].available, 993);
+}
+
+#[tokio::test]
+async fn events_show_only_the_scope_and_end_with_a_status_when_the_token_is_revoked() {
+    let mut doors = Doors::new("").await;
+    let (mut client, token) =
+        (LedgerClient::new(doors.grpc.clone()), doors.token(Role::Reader, &account(1).to_string(), |_| {}));
+    doors.world.submit_directly(doors.world.pay(7, Some("A-1"))).await;
+    doors.world.step();
+    let from_the_start = StreamEventsRequest { after: "0:0".into(), ..Default::default() };
+    let mut events = client.stream_events(with(&token, from_the_start)).await.unwrap().into_inner();
+    let Some(Subject::Transaction(paid)) = events.message().await.unwrap().unwrap().subject else { panic!() };
+    let [own] = &paid.bookings[..] else { panic!("{paid:?}") };
+    assert_eq!(
+        (own.is_debit, own.amount, own.balance, &*own.order, &*paid.kinds[0]),
+        (true, 7, 993, "A-1", "transfer")
+    );
+    assert!(matches!(events.message().await.unwrap().unwrap().subject, Some(Subject::Block(_))));
+    doors.change_credentials(Vec::clear);
+    assert_eq!(events.message().await.unwrap_err().code(), Code::Unauthenticated);
+}

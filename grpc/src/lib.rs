@@ -1,0 +1,14 @@
+//! The messages, client and server trait of the gRPC API, generated from `proto/syndic/v1/ledger.proto`.
+
+/// The encoded descriptors of the service, for server reflection.
+pub const DESCRIPTORS: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/descriptors.bin"));
+
+/// The trailer of a failed call that holds the problem document in JSON.
+pub const PROBLEM_TRAILER: &str = "syndic-problem-bin";
+
+/// The path of the method `SubmitStream`.
+pub const SUBMIT_STREAM: &str = "/syndic.v1.Ledger/SubmitStream";
+/// The path of the method `StreamEvents`.
+pub const STREAM_EVENTS: &str = "/syndic.v1.Ledger/StreamEvents";
+
+tonic::include_proto!("syndic.v1");

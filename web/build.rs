@@ -1,0 +1,35 @@
+//! Lists the built pages in `dist`, so that the library can embed them without Node.js.
+
+use std::fmt::Write;
+use std::path::{Path, PathBuf};
+
+fn main() -> Result<(), Box<dyn std::error::Error>> {
+    println!("cargo::rerun-if-changed=dist");
+    let mut files = Vec::new();
+    for folder in ["", "pages/"] {
+        for entry in std::fs::read_dir(Path::new("dist").join(folder))? {
+            let entry = entry?;
+            if entry.file_type()?.is_file() {
+                files.push(format!("{folder}{}", entry.file_name().display()));
+            }
+        }
+    }
+    files.sort();
+    let mut list = String::new();
+    for file in files {
+        let (name, extension) = file.rsplit_once('.').unwrap_or((&file, ""));
+        let (path, content_type) = match extension {
+            "html" if name == "explorer" => ("", "text/html; charset=utf-8"),
+            "html" => (name, "text/html; charset=utf-8"),
+            "js" => (&*file, "text/javascript; charset=utf-8"),
+            "css" => (&*file, "text/css; charset=utf-8"),
+            "txt" => (&*file, "text/plain; charset=utf-8"),
+            "svg" => (&*file, "image/svg+xml"),
+            "webmanifest" => (&*file, "application/manifest+json"),
+            _ => return Err(format!("dist/{file} has no known content type: add its extension to build.rs").into()),
+        };
+        let text = format!("include_str!(concat!(env!(\"CARGO_MANIFEST_DIR\"), \"/dist/{file}\"))");
+        writeln!(list, "Asset {{ path: \"/{path}\", content_type: {content_type:?}, text: {text} }},")?;
+    }
+    Ok(std::fs::write(PathBuf::from(std::env::var("OUT_DIR")?).join("assets.rs"), format!("&[{list}]"))?)
+}
