@@ -1,0 +1,186 @@
+//! The configuration file. `docs/integrate/bridge.md` describes its keys.
+
+use crate::cloud_event::{EventType, Filter};
+use crate::cursor::Start;
+use crate::error::{Context, Error};
+use serde::Deserialize;
+use std::collections::{BTreeMap, BTreeSet};
+use std::net::SocketAddr;
+use std::num::{NonZeroU8, NonZeroU16};
+use std::path::{Path, PathBuf};
+use syndic_client::api::text::{AccountText, InstitutionText};
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Config {
+    pub(crate) nodes: Vec<String>,
+    pub(crate) token_file: Option<PathBuf>,
+    pub(crate) ca: Option<PathBuf>,
+    /// A PEM file with the certificate and its key.
+    pub(crate) client_certificate: Option<PathBuf>,
+    #[serde(default = "default_data")]
+    pub(crate) data: PathBuf,
+    pub(crate) metrics: Option<SocketAddr>,
+    #[serde(default)]
+    pub(crate) webhook: Vec<WebhookConfig>,
+    #[serde(default)]
+    pub(crate) kafka: Vec<KafkaConfig>,
+    #[serde(default)]
+    pub(crate) postgres: Vec<PostgresConfig>,
+}
+
+/// Declares the table of a sink that has the keys of a filter. Serde's `flatten` would accept misspelt keys.
+macro_rules! filtered_sink {
+    ($Name:ident { $($fields:tt)* }) => {
+        #[derive(Debug, Deserialize)]
+        #[serde(deny_unknown_fields)]
+        pub(crate) struct $Name {
+            pub(crate) name: String,
+            #[serde(default)]
+            pub(crate) after: Start,
+            #[serde(default)]
+            institutions: Vec<InstitutionText>,
+            #[serde(default)]
+            accounts: Vec<AccountText>,
+            #[serde(default)]
+            types: Vec<EventType>,
+            #[serde(default)]
+            kinds: Vec<String>,
+            $($fields)*
+        }
+
+        impl $Name {
+            pub(crate) fn filter(&self) -> Filter {
+                Filter {
+                    institutions: self.institutions.iter().map(|code| code.0).collect(),
+                    accounts: self.accounts.iter().map(|account| account.0).collect(),
+                    types: self.types.clone(),
+                    kinds: self.kinds.clone(),
+                }
+            }
+        }
+    };
+}
+
+filtered_sink!(WebhookConfig {
+    pub(crate) url: String,
+    pub(crate) secret_file: PathBuf,
+    pub(crate) ca: Option<PathBuf>,
+    #[serde(default)]
+    pub(crate) allow_http: bool,
+    pub(crate) timeout_seconds: Option<NonZeroU16>,
+    pub(crate) concurrency: Option<NonZeroU8>,
+});
+
+filtered_sink!(KafkaConfig {
+    pub(crate) topic: String,
+    pub(crate) properties: BTreeMap<String, String>,
+});
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct PostgresConfig {
+    pub(crate) name: String,
+    #[serde(default)]
+    pub(crate) after: Start,
+    pub(crate) url: String,
+    pub(crate) password_file: Option<PathBuf>,
+    pub(crate) ca: Option<PathBuf>,
+    #[serde(default = "default_schema")]
+    pub(crate) schema: String,
+}
+
+fn default_data() -> PathBuf {
+    "bridge-data".into()
+}
+
+fn default_schema() -> String {
+    "syndic".into()
+}
+
+/// The text of a file, without a byte order mark or surrounding white space.
+pub(crate) fn read_text(path: &Path) -> Result<String, Error> {
+    let text = std::fs::read_to_string(path).context(format_args!("cannot read {}", path.display()))?;
+    Ok(text.trim_start_matches('\u{feff}').trim().to_owned())
+}
+
+impl Config {
+    pub(crate) fn read(path: &Path) -> Result<Self, Error> {
+        let text = std::fs::read_to_string(path).context(format_args!("cannot read {}", path.display()))?;
+        Self::parse(&text, path.parent().unwrap_or(Path::new(""))).context(path.display())
+    }
+
+    /// Paths are relative to `directory`.
+    fn parse(text: &str, directory: &Path) -> Result<Self, Error> {
+        let mut config: Self = toml::from_str(text).map_err(|error| Error::new(error.to_string().trim_end()))?;
+        let Self { token_file, ca, client_certificate, data, webhook, postgres, .. } = &mut config;
+        let own = [token_file, ca, client_certificate].into_iter().flatten().chain([data]);
+        let of_webhooks = webhook.iter_mut().flat_map(|own| own.ca.iter_mut().chain([&mut own.secret_file]));
+        let of_mirrors = postgres.iter_mut().flat_map(|own| own.ca.iter_mut().chain(&mut own.password_file));
+        own.chain(of_webhooks).chain(of_mirrors).for_each(|path| *path = directory.join(&path));
+        config.check().map(|()| config)
+    }
+
+    fn check(&self) -> Result<(), Error> {
+        if self.nodes.is_empty() {
+            return Err(Error::new("`nodes` must list the URL of at least one node"));
+        }
+        let mut names = BTreeSet::new();
+        for name in self.names() {
+            let is_plain = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || b"-_".contains(&byte);
+            if !(1..=64).contains(&name.len()) || !name.bytes().all(is_plain) {
+                return Err(Error::new(format!("the sink name {name:?} must be 1 to 64 of a-z, 0-9, - and _")));
+            }
+            if !names.insert(name) {
+                return Err(Error::new(format!("two sinks have the name {name:?}")));
+            }
+        }
+        if names.is_empty() {
+            return Err(Error::new("there is no sink: add a [[webhook]], [[kafka]] or [[postgres]] table"));
+        }
+        Ok(())
+    }
+
+    pub(crate) fn names(&self) -> impl Iterator<Item = &str> {
+        let (webhooks, topics) = (self.webhook.iter().map(|own| &own.name), self.kafka.iter().map(|own| &own.name));
+        webhooks.chain(topics).chain(self.postgres.iter().map(|own| &own.name)).map(String::as_str)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const HOOK: &str = "[[webhook]]\nname = 'shop'\nurl = 'https://shop.example'\nsecret_file = 'hook.secret'\n";
+
+    fn parse(rest: &str) -> Result<Config, Error> {
+        Config::parse(&format!("nodes = ['http://127.0.0.1:1']\n{rest}"), Path::new("/etc/bridge"))
+    }
+
+    #[test]
+    fn the_example_in_the_manual_is_valid_and_its_paths_are_relative_to_the_file() {
+        let page = include_str!("../../docs/integrate/bridge.md");
+        let example = page.split("```toml\n").nth(1).unwrap().split("```").next().unwrap();
+        let config = Config::parse(example, Path::new("/etc/bridge")).unwrap();
+        assert_eq!(config.names().collect::<Vec<_>>(), ["shop", "bus", "reports"]);
+        assert_eq!(config.webhook[0].secret_file, Path::new("/etc/bridge/shop.secret"));
+        assert_eq!(config.data, Path::new("/var/lib/syndic-bridge"));
+    }
+
+    #[test]
+    fn a_mistake_that_would_lose_or_misdirect_events_is_refused() {
+        for (rest, expected) in [
+            (String::new(), "there is no sink"),
+            (HOOK.repeat(2), "two sinks"),
+            (HOOK.replace("'shop'", "'../shop'"), "must be 1 to 64"),
+            (format!("{HOOK}acounts = []"), "unknown field `acounts`"),
+            (format!("{HOOK}accounts = ['YZ00-1']"), "check digits"),
+            (format!("{HOOK}types = ['credit']"), "org.syndic.booking.credit"),
+            (format!("{HOOK}after = '17'"), "HEIGHT:POSITION"),
+            (format!("{HOOK}concurrency = 0"), "nonzero"),
+        ] {
+            let error = parse(&rest).unwrap_err().to_string();
+            assert!(error.contains(expected), "{error}");
+        }
+    }
+}

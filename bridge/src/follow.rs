@@ -1,0 +1,110 @@
+//! The loop of one sink: read events after its cursor, deliver them, and after any failure begin again at the cursor.
+
+use crate::cursor::{Position, Start};
+use crate::error::Error;
+use crate::metrics::Progress;
+use crate::nodes::Nodes;
+use crate::sinks::{Backoff, Sink};
+use std::time::Duration;
+use syndic_client::api::event::{Event, EventsQuery};
+use syndic_client::api::problem::ProblemKind;
+use syndic_client::client::ClientError;
+use syndic_client::events::Events;
+use tokio::time::{Instant, timeout_at};
+
+/// How long a batch waits for more events.
+const LINGER: Duration = Duration::from_millis(50);
+
+enum Interruption {
+    /// The node does not have the events after the cursor.
+    CursorUnavailable(Error),
+    Other(Error),
+}
+
+impl From<Error> for Interruption {
+    fn from(error: Error) -> Self {
+        Self::Other(error)
+    }
+}
+
+/// Returns only when no node has the events that the sink needs next.
+pub(crate) async fn follow(mut sink: impl Sink, start: Start, nodes: Nodes, progress: Progress) -> Error {
+    let (mut backoff, mut unavailable, mut turn) = (Backoff::default(), 0, 0usize);
+    loop {
+        let mut has_delivered = false;
+        let Err(interruption) = run(&mut sink, &start, (&nodes, turn), &progress, &mut has_delivered).await;
+        if has_delivered {
+            (backoff, unavailable) = (Backoff::default(), 0);
+        }
+        let (Interruption::CursorUnavailable(error) | Interruption::Other(error)) = &interruption;
+        progress.failed(error);
+        unavailable = if matches!(interruption, Interruption::CursorUnavailable(_)) { unavailable + 1 } else { 0 };
+        if unavailable == nodes.count() {
+            let advice = "Nothing was skipped. Add a node with the full history to `nodes`, or accept the gap: for a webhook \
+                 or Kafka, run `syndic-bridge replay --after now`; for PostgreSQL, use a new `schema` with `after = \"now\"`";
+            let stopped = Error::new(format!("the sink {} has stopped: {error}. {advice}", progress.name));
+            tracing::error!("{stopped}");
+            return stopped;
+        }
+        turn = turn.wrapping_add(1);
+        backoff.wait().await;
+    }
+}
+
+async fn run<S: Sink>(
+    sink: &mut S,
+    start: &Start,
+    (nodes, turn): (&Nodes, usize),
+    progress: &Progress,
+    has_delivered: &mut bool,
+) -> Result<std::convert::Infallible, Interruption> {
+    let client = nodes.client(turn)?;
+    let mut position = match sink.resume().await? {
+        Some(position) => position,
+        None => {
+            let position = Position::at(start, &client).await?;
+            // A start that the node cannot serve is not stored, so that correcting `after` is enough.
+            open(&client, &position).await?;
+            sink.begin(&position, &client, progress).await?;
+            position
+        }
+    };
+    progress.resumed(position.height());
+    let mut events = open(&client, &position).await?;
+    loop {
+        let batch = next_batch(&mut events, S::BATCH_MAX).await.map_err(Error::from)?;
+        position.cursor = batch.last().map_or(position.cursor, |event| event.cursor.clone());
+        sink.deliver(&batch, &position, &client, progress).await?;
+        progress.reached(position.height());
+        *has_delivered = true;
+    }
+}
+
+async fn open<'a>(client: &'a syndic_client::client::Client, position: &Position) -> Result<Events<'a>, Interruption> {
+    let (after, chain) = (Some(position.cursor.clone()), Some(position.chain.clone()));
+    let mut events =
+        client.events(&EventsQuery { after, chain, details: Some(true), transactions: None, account: None });
+    match events.connect().await {
+        Ok(()) => Ok(events),
+        Err(ClientError::Problem(problem)) if problem.code == ProblemKind::NotFound => {
+            let (node, cursor) = (client.node(), &position.cursor);
+            let message = format!("the node {node} cannot resume after the cursor {cursor}: {}", problem.detail);
+            Err(Interruption::CursorUnavailable(Error::new(message)))
+        }
+        Err(error) => Err(Error::from(error).into()),
+    }
+}
+
+/// At least one event, and those that follow at once, up to about `size_max` events and bookings.
+async fn next_batch(events: &mut Events<'_>, size_max: usize) -> Result<Vec<Event>, ClientError> {
+    let first = events.next().await?;
+    let (deadline, mut size, mut batch) = (Instant::now() + LINGER, 1 + first.bookings.len(), vec![first]);
+    while size < size_max
+        && let Ok(event) = timeout_at(deadline, events.next()).await
+    {
+        let event = event?;
+        size += 1 + event.bookings.len();
+        batch.push(event);
+    }
+    Ok(batch)
+}

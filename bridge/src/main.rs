@@ -1,0 +1,141 @@
+//! `syndic-bridge`: follows a node's events and delivers them to webhooks, Kafka and PostgreSQL.
+//!
+//! It is a program of its own, so that no outside system can slow a validator. Each sink has its own stream and cursor, so
+//! that none can slow another.
+
+mod cloud_event;
+mod config;
+mod cursor;
+mod error;
+mod follow;
+mod metrics;
+mod nodes;
+mod sinks;
+
+use base64::Engine;
+use clap::{Parser, Subcommand};
+use config::Config;
+use cursor::{CursorFiles, Position, Start};
+use error::{Context, Error};
+use follow::follow;
+use metrics::Metrics;
+use nodes::Nodes;
+use sinks::{kafka::Kafka, postgres, postgres::Mirror, webhook::Webhook};
+use std::io::{IsTerminal, Write};
+use std::path::{Path, PathBuf};
+use std::process::ExitCode;
+use tokio::signal::unix::{SignalKind, signal};
+use tokio::task::JoinSet;
+use tracing_subscriber::EnvFilter;
+
+/// Deliver a Syndic node's events to webhooks, Kafka and PostgreSQL
+#[derive(Debug, Parser)]
+#[command(name = "syndic-bridge", version)]
+struct Arguments {
+    #[command(subcommand)]
+    command: Command,
+}
+
+#[derive(Debug, Subcommand)]
+enum Command {
+    /// Deliver events until stopped; each sink resumes at its cursor
+    Run {
+        /// Configuration file
+        #[arg(long, value_name = "FILE", default_value = "bridge.toml")]
+        config: PathBuf,
+    },
+    /// Move the cursor of a webhook or Kafka sink, to deliver events again or to skip some; stop the bridge first
+    Replay {
+        /// Configuration file
+        #[arg(long, value_name = "FILE", default_value = "bridge.toml")]
+        config: PathBuf,
+        /// Name of the sink
+        #[arg(long, value_name = "NAME")]
+        sink: String,
+        /// Deliver the events after this cursor: HEIGHT:POSITION, 0:0 for all, or `now` for none that exist
+        #[arg(long, value_name = "CURSOR")]
+        after: Start,
+    },
+    /// Print a new secret for signing webhooks
+    Secret,
+    /// Print the SQL that creates the tables of the PostgreSQL mirror
+    Schema,
+}
+
+#[tokio::main]
+async fn main() -> ExitCode {
+    let command = Arguments::parse().command;
+    let filter = EnvFilter::try_from_env("SYNDIC_LOG").unwrap_or_else(|_| EnvFilter::new("info,tokio_postgres=warn"));
+    let log = tracing_subscriber::fmt().with_env_filter(filter).with_target(false);
+    log.with_ansi(std::io::stderr().is_terminal()).with_writer(std::io::stderr).init();
+    let _ = rustls::crypto::ring::default_provider().install_default();
+    let result = match command {
+        Command::Run { config } => run(&config).await,
+        Command::Replay { config, sink, after } => replay(&config, &sink, &after).await,
+        Command::Secret => new_secret().and_then(|secret| print(&secret)),
+        Command::Schema => print(postgres::SCHEMA.trim_end()),
+    };
+    result.map_or_else(
+        |error| {
+            eprintln!("error: {error}");
+            ExitCode::FAILURE
+        },
+        |()| ExitCode::SUCCESS,
+    )
+}
+
+fn print(text: &str) -> Result<(), Error> {
+    writeln!(std::io::stdout(), "{text}").context("cannot write to standard output")
+}
+
+fn new_secret() -> Result<String, Error> {
+    let mut bytes = [0; 32];
+    getrandom::fill(&mut bytes).map_err(|error| Error::new(format!("cannot get random bytes: {error}")))?;
+    Ok(format!("whsec_{}", base64::engine::general_purpose::STANDARD.encode(bytes)))
+}
+
+async fn run(path: &Path) -> Result<(), Error> {
+    let config = Config::read(path)?;
+    let (nodes, cursors, metrics) = (Nodes::of(&config)?, CursorFiles::lock(&config.data)?, Metrics::new()?);
+    let mut sinks = JoinSet::new();
+    // No task starts before every sink is known to be usable.
+    let mut tasks: Vec<futures::future::BoxFuture<'static, Error>> = Vec::new();
+    for own in &config.webhook {
+        let sink = Webhook::new(own, cursors.of(&own.name))?;
+        tasks.push(Box::pin(follow(sink, own.after.clone(), nodes.clone(), metrics.of(&own.name))));
+    }
+    for own in &config.kafka {
+        let sink = Kafka::new(own, cursors.of(&own.name))?;
+        tasks.push(Box::pin(follow(sink, own.after.clone(), nodes.clone(), metrics.of(&own.name))));
+    }
+    for own in &config.postgres {
+        tasks.push(Box::pin(follow(Mirror::new(own)?, own.after.clone(), nodes.clone(), metrics.of(&own.name))));
+    }
+    if let Some(address) = config.metrics {
+        metrics.serve(address, nodes).await?;
+    }
+    sinks.extend(tasks);
+    let mut terminate = signal(SignalKind::terminate()).context("cannot handle signals")?;
+    // The bridge can stop at any moment, because a cursor is stored only after its events are delivered.
+    tokio::select! {
+        stopped = sinks.join_all() => Err(Error::new(stopped.iter().map(Error::to_string).collect::<Vec<_>>().join("\n       "))),
+        _ = terminate.recv() => Ok(()),
+        _ = tokio::signal::ctrl_c() => Ok(()),
+    }
+}
+
+async fn replay(path: &Path, sink: &str, after: &Start) -> Result<(), Error> {
+    let config = Config::read(path)?;
+    if config.postgres.iter().any(|own| own.name == sink) {
+        let reason = "its rows are written exactly once. To rebuild the mirror, drop its schema and start the bridge";
+        return Err(Error::new(format!("the sink {sink} cannot be replayed: {reason}")));
+    }
+    if !config.names().any(|name| name == sink) {
+        let names = config.names().collect::<Vec<_>>().join(", ");
+        return Err(Error::new(format!("{} has no sink {sink:?}; its sinks are: {names}", path.display())));
+    }
+    let cursors = CursorFiles::lock(&config.data)?;
+    let position = Position::at(after, &Nodes::of(&config)?.client(0)?).await?;
+    cursors.of(sink).store(&position).await?;
+    print(&format!("{sink} will deliver the events after {} when the bridge starts", position.cursor))
+}

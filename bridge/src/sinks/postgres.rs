@@ -1,0 +1,167 @@
+//! The PostgreSQL mirror. Rows and cursor are written in one transaction, so each event takes effect exactly once.
+
+mod directory;
+mod rows;
+
+use super::Sink;
+use crate::config::{PostgresConfig, read_text};
+use crate::cursor::Position;
+use crate::error::{Context, Error};
+use crate::metrics::Progress;
+use rustls::pki_types::CertificateDer;
+use rustls::pki_types::pem::PemObject;
+use std::collections::BTreeSet;
+use std::time::Duration;
+use syndic_client::api::event::Event;
+use syndic_client::client::Client;
+use tokio::task::JoinSet;
+use tokio_postgres::NoTls;
+use tokio_postgres::config::SslMode;
+use tokio_postgres_rustls::MakeRustlsConnect;
+
+/// The statements that create the tables.
+pub(crate) const SCHEMA: &str = include_str!("../../schema.sql");
+/// The `version` in the table `cursor`.
+const SCHEMA_VERSION: i32 = 1;
+/// How long the database may take for one step before the connection is given up.
+const PATIENCE: Duration = Duration::from_secs(60);
+
+pub(crate) struct Mirror {
+    connection: tokio_postgres::Config,
+    tls: Option<MakeRustlsConnect>,
+    schema: String,
+    session: Option<Session>,
+}
+
+struct Session {
+    database: tokio_postgres::Client,
+    /// The cursor that the database should have.
+    cursor: String,
+    /// The assets that were written in this session.
+    assets: BTreeSet<String>,
+    _connection: JoinSet<Result<(), tokio_postgres::Error>>,
+}
+
+async fn in_time<T>(step: impl Future<Output = Result<T, tokio_postgres::Error>>) -> Result<T, Error> {
+    let late = |_| Error::new(format!("PostgreSQL did not answer within {} seconds", PATIENCE.as_secs()));
+    tokio::time::timeout(PATIENCE, step).await.map_err(late)?.context("PostgreSQL")
+}
+
+impl Mirror {
+    pub(crate) fn new(config: &PostgresConfig) -> Result<Self, Error> {
+        Self::configured(config).context(format_args!("postgres {}", config.name))
+    }
+
+    fn configured(config: &PostgresConfig) -> Result<Self, Error> {
+        let is_plain = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'_';
+        if !(1..=63).contains(&config.schema.len()) || !config.schema.bytes().all(is_plain) {
+            return Err(Error::new("`schema` must be 1 to 63 of a-z, 0-9 and _"));
+        }
+        let mut connection: tokio_postgres::Config = config.url.parse().context("`url`")?;
+        connection.application_name("syndic-bridge");
+        if let Some(path) = &config.password_file {
+            connection.password(read_text(path)?);
+        }
+        let tls = match &config.ca {
+            None if connection.get_ssl_mode() == SslMode::Require => {
+                return Err(Error::new("sslmode=require needs `ca`, the file with the server's certificate authority"));
+            }
+            None => None,
+            Some(path) => {
+                let mut roots = rustls::RootCertStore::empty();
+                roots.add_parsable_certificates(CertificateDer::pem_slice_iter(read_text(path)?.as_bytes()).flatten());
+                if roots.is_empty() {
+                    return Err(Error::new("`ca` has no certificate in PEM form"));
+                }
+                connection.ssl_mode(SslMode::Require);
+                Some(MakeRustlsConnect::new(
+                    rustls::ClientConfig::builder().with_root_certificates(roots).with_no_client_auth(),
+                ))
+            }
+        };
+        Ok(Self { connection, tls, schema: config.schema.clone(), session: None })
+    }
+
+    async fn connect(&self) -> Result<Session, tokio_postgres::Error> {
+        let (database, connection) = match &self.tls {
+            Some(tls) => {
+                self.connection.connect(tls.clone()).await.map(|(own, task)| (own, JoinSet::from_iter([task])))?
+            }
+            None => self.connection.connect(NoTls).await.map(|(own, task)| (own, JoinSet::from_iter([task])))?,
+        };
+        let schema = &self.schema;
+        // Even with IF NOT EXISTS, creating needs privileges that a role with a prepared schema may lack.
+        if database.query_opt("SELECT 1 FROM pg_namespace WHERE nspname = $1", &[schema]).await?.is_none() {
+            database.batch_execute(&format!("CREATE SCHEMA IF NOT EXISTS \"{schema}\"")).await?;
+        }
+        // The time-out releases the cursor's lock if this host dies within a transaction.
+        let settings = format!("SET search_path = \"{schema}\"; SET idle_in_transaction_session_timeout = '60s'");
+        database.batch_execute(&settings).await?;
+        if database.query_one("SELECT to_regclass('balances') IS NULL", &[]).await?.try_get(0)? {
+            database.batch_execute(SCHEMA).await?;
+        }
+        Ok(Session { database, cursor: String::new(), assets: BTreeSet::new(), _connection: connection })
+    }
+
+    fn session(&mut self) -> Result<&mut Session, Error> {
+        self.session.as_mut().ok_or_else(|| Error::new("not connected to PostgreSQL"))
+    }
+}
+
+impl Sink for Mirror {
+    const BATCH_MAX: usize = 10_000;
+
+    async fn resume(&mut self) -> Result<Option<Position>, Error> {
+        self.session = None;
+        let mut session = in_time(self.connect()).await?;
+        let read = async {
+            let row = session.database.query_opt("SELECT chain, cursor, version FROM cursor", &[]).await?;
+            row.map(|row| Ok((Position { chain: row.try_get(0)?, cursor: row.try_get(1)? }, row.try_get(2)?)))
+                .transpose()
+        };
+        let (position, version): (Option<Position>, Option<i32>) = in_time(read).await?.unzip();
+        if let Some(version) = version.filter(|version| *version != SCHEMA_VERSION) {
+            return Err(Error::new(format!("the mirror's tables have version {version}: upgrade the bridge")));
+        }
+        session.cursor = position.as_ref().map(|position| position.cursor.clone()).unwrap_or_default();
+        self.session = Some(session);
+        Ok(position)
+    }
+
+    /// Copies today's accounts and balances first, because no event reports those that never change.
+    async fn begin(&mut self, at: &Position, node: &Client, progress: &Progress) -> Result<(), Error> {
+        let session = self.session()?;
+        directory::copy_all(&session.database, node, &progress.name).await?;
+        let insert = "INSERT INTO cursor (chain, cursor, height) VALUES ($1, $2, $3)";
+        in_time(session.database.execute(insert, &[&at.chain, &at.cursor, &at.height()])).await?;
+        session.cursor.clone_from(&at.cursor);
+        Ok(())
+    }
+
+    async fn deliver(
+        &mut self,
+        events: &[Event],
+        last: &Position,
+        node: &Client,
+        progress: &Progress,
+    ) -> Result<(), Error> {
+        let session = self.session()?;
+        let accounts = directory::changed_accounts(node, events).await?;
+        let assets = directory::new_assets(node, events, &mut session.assets).await?;
+        let write = async {
+            let transaction = session.database.transaction().await?;
+            let advance = "UPDATE cursor SET cursor = $1, height = $2 WHERE cursor = $3";
+            if transaction.execute(advance, &[&last.cursor, &last.height(), &session.cursor]).await? != 1 {
+                return Ok(None);
+            }
+            rows::write_assets(&transaction, &assets).await?;
+            rows::write_accounts(&transaction, &accounts).await?;
+            let postings = rows::write_events(&transaction, events).await?;
+            transaction.commit().await.map(|()| Some(postings))
+        };
+        let moved = || Error::new("the mirror's cursor has moved: another bridge is writing to this schema");
+        progress.delivered.inc_by(in_time(write).await?.ok_or_else(moved)?);
+        session.cursor.clone_from(&last.cursor);
+        Ok(())
+    }
+}
