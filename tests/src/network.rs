@@ -1,6 +1,5 @@
 //! Networks of real processes, and what a test does with them as a user would.
 
-pub mod browser;
 pub mod fixture;
 mod http;
 pub mod market;

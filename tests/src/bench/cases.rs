@@ -22,7 +22,7 @@ pub const ACCOUNTS: u32 = 1000;
 /// Transfers whose signatures are checked for the ceiling: enough for a quarter of a second.
 const CEILING_TRANSFERS: usize = 8000;
 /// Sent before anything is measured, so that connections are open and caches are warm.
-const WARM_UP: u32 = 2000;
+pub(super) const WARM_UP: u32 = 2000;
 /// A leader that is dead is missed after at most so many payments.
 const PAYMENTS_TO_A_MISS: u32 = 64;
 /// Between two payments that are alone.
@@ -92,6 +92,8 @@ pub struct Running {
     asked: usize,
     /// The client to use instead of a plain one.
     pub(super) other_client: Option<Arc<Client>>,
+    /// The gRPC listeners to submit to instead, if any.
+    pub(super) grpc_urls: Vec<String>,
 }
 
 impl Running {
@@ -125,7 +127,16 @@ impl Running {
         let ceiling = ceiling::measure(&transfers, nodes);
         start(&mut founded);
         let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build().unwrap();
-        let mut running = Self { founded, ceiling, runtime, series: 1, links, asked: nodes, other_client: None };
+        let mut running = Self {
+            founded,
+            ceiling,
+            runtime,
+            series: 1,
+            links,
+            asked: nodes,
+            other_client: None,
+            grpc_urls: Vec::new(),
+        };
         running.pay(WARM_UP, payees);
         running
     }
@@ -168,8 +179,14 @@ impl Running {
             let mut watch = Watch::begin(&client).await;
             let room = Arc::new(Semaphore::new(offer.unfinished));
             let begun = Instant::now();
-            let (sent, last) =
-                tokio::join!(send(&client, transfers, offer, &room), watch.until(transfers.len() as u64, &room));
+            let sending = async {
+                if self.grpc_urls.is_empty() {
+                    return send(&client, transfers, offer, &room).await;
+                }
+                super::grpc::send(&self.grpc_urls, transfers, offer, &room).await;
+                vec![begun; transfers.len()]
+            };
+            let (sent, last) = tokio::join!(sending, watch.until(transfers.len() as u64, &room));
             (last - begun, watch.latencies(transfers, &sent).await, watch.full_blocks())
         })
     }

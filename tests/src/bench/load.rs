@@ -44,7 +44,7 @@ pub struct Prepared {
     pub id: String,
     /// The transaction.
     pub signed: SignedTransaction,
-    bytes: Vec<u8>,
+    pub(super) bytes: Vec<u8>,
 }
 
 /// Signs transfers between the accounts of a network. Those of another series are others.

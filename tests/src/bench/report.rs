@@ -86,6 +86,12 @@ pub fn quantile(ascending: &[f64], part: f64) -> f64 {
     ascending.get(place.saturating_sub(1)).copied().unwrap_or_default()
 }
 
+/// The middle one of some values.
+pub fn median(mut values: Vec<f64>) -> f64 {
+    values.sort_by(f64::total_cmp);
+    quantile(&values, 0.5)
+}
+
 /// All that was measured.
 #[derive(Debug, Default)]
 pub struct Report {

@@ -5,7 +5,7 @@
 use super::accounts::found;
 use super::cases::{ACCOUNTS, Extent, Running};
 use super::load::Payees;
-use super::report::{Report, quantile, rounded};
+use super::report::{Report, median, rounded};
 use serde_json::json;
 use std::sync::Arc;
 use syndic_client::client::{Client, ClientOptions};
@@ -32,10 +32,6 @@ pub fn tls(extent: &Extent, report: &mut Report) {
             if is_protected { &mut protected } else { &mut plain }.push(rate);
         }
     }
-    let median = |mut values: Vec<f64>| {
-        values.sort_by(f64::total_cmp);
-        quantile(&values, 0.5)
-    };
     let ratio = median(protected.iter().zip(&plain).map(|(protected, plain)| protected / plain).collect());
     eprintln!("  over TLS with tokens: {ratio:.2} of the plain rate");
     let (plain, protected) = (median(plain).round(), median(protected).round());

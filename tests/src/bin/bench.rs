@@ -7,7 +7,7 @@ use syndic_tests::bench::cases;
 use syndic_tests::bench::cases::Extent;
 use syndic_tests::bench::goals;
 use syndic_tests::bench::report::Report;
-use syndic_tests::bench::{bulk, contracts, file, join, links, members, sustained};
+use syndic_tests::bench::{bulk, contracts, file, grpc, join, links, members, mirror, sustained};
 
 /// What can be measured.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
@@ -16,6 +16,10 @@ enum Case {
     Plain,
     /// Over TLS with tokens, beside the plain rate
     Tls,
+    /// Over gRPC, beside the rate over HTTP
+    Grpc,
+    /// The PostgreSQL mirror catching up, beside the ledger's rate
+    Mirror,
     /// Many who pay one by one
     Singles,
     /// One node killed
@@ -121,6 +125,8 @@ fn main() -> ExitCode {
         match case {
             Case::Plain => cases::plain(&extent, &mut report),
             Case::Tls => syndic_tests::bench::tls::tls(&extent, &mut report),
+            Case::Grpc => grpc::grpc(&extent, &mut report),
+            Case::Mirror => mirror::mirror(&extent, &mut report),
             Case::Singles => cases::singles(&extent, &mut report),
             Case::Dead => cases::one_dead(&extent, &mut report),
             Case::Merchant => cases::merchant(&extent, &mut report),

@@ -42,6 +42,16 @@ mod formats {
     mod wire_format;
 }
 
+mod integration {
+    mod bridge;
+}
+
+mod market {
+    mod auctions;
+    mod gifts;
+    mod vouchers;
+}
+
 mod membership {
     mod bootstrap;
     mod epochs;
@@ -87,10 +97,4 @@ mod usage {
     mod readme;
     mod setup;
     mod testnet;
-}
-
-mod web {
-    mod gifts;
-    mod market;
-    mod merchants;
 }

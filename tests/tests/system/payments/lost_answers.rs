@@ -156,7 +156,8 @@ impl Lossy {
         let proxy = self.runtime.block_on(CuttingProxy::start(self.network.nodes[2].api, SEED));
         let client = Client::new(proxy.url()).unwrap();
         let account = Some(self.payee.to_string());
-        let query = EventsQuery { chain: None, after: Some("0:0".to_owned()), transactions: None, account };
+        let query =
+            EventsQuery { chain: None, details: None, after: Some("0:0".to_owned()), transactions: None, account };
         let events = Arc::<Mutex<Vec<Event>>>::default();
         let told = Arc::clone(&events);
         let task = self.runtime.spawn(async move {

@@ -26,9 +26,6 @@ const LICENCES: &[&str] = &[
 /// Crates in the lock file of which no code is linked on any platform that we build for.
 const NOT_LINKED: &[&str] = &["attohttpc"];
 
-/// Crates under another licence that only the tests use. `webdriver` is MPL-2.0, and comes with the browser client.
-const TESTS_ONLY: &[&str] = &["webdriver"];
-
 fn metadata() -> Value {
     let output = Command::new(env!("CARGO"))
         .args(["metadata", "--format-version", "1", "--locked", "--manifest-path"])
@@ -58,7 +55,7 @@ fn is_allowed(expression: &str) -> bool {
 }
 
 #[test]
-fn the_programs_do_not_link_what_is_allowed_only_in_tests() {
+fn the_node_and_the_command_line_link_no_client_of_an_outside_system() {
     let tree = Command::new(env!("CARGO"))
         .args(["tree", "--locked", "--prefix", "none", "-e", "normal", "-p", "syndic-node", "-p", "syndic-cli"])
         .current_dir(env!("CARGO_MANIFEST_DIR"))
@@ -66,7 +63,8 @@ fn the_programs_do_not_link_what_is_allowed_only_in_tests() {
         .unwrap();
     let tree = String::from_utf8_lossy(&tree.stdout);
     let names: Vec<&str> = tree.lines().filter_map(|line| line.split(' ').next()).collect();
-    assert!(names.contains(&"libp2p") && !names.iter().any(|name| TESTS_ONLY.contains(name)), "{tree}");
+    let of_the_bridge = ["rdkafka-sys", "openssl-sys", "tokio-postgres"];
+    assert!(names.contains(&"libp2p") && !names.iter().any(|name| of_the_bridge.contains(name)), "{tree}");
 }
 
 #[test]
@@ -76,7 +74,7 @@ fn every_licence_is_on_the_list() {
         let name = package["name"].as_str().unwrap();
         let licence = package["license"].as_str().unwrap_or("none");
         assert!(
-            is_allowed(licence) || NOT_LINKED.contains(&name) || TESTS_ONLY.contains(&name),
+            is_allowed(licence) || NOT_LINKED.contains(&name),
             "{name} has the licence {licence:?}: replace the crate, or decide and extend the list"
         );
     }

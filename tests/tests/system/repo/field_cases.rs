@@ -26,7 +26,7 @@ fn named(cell: &str) -> Vec<(&str, &str)> {
 }
 
 fn is_file((file, _): &(&str, &str)) -> bool {
-    file.ends_with(".rs")
+    file.ends_with(".rs") || file.ends_with(".test.ts")
 }
 
 #[test]
@@ -42,6 +42,10 @@ fn every_test_that_is_named_exists() {
         for (file, test) in named(&cell) {
             let text = std::fs::read_to_string(root().join(file));
             let text = text.unwrap_or_else(|error| panic!("case {number}: {file}: {error}"));
+            if file.ends_with(".ts") {
+                assert!(text.contains(&format!("browserTest('{test}'")), "case {number}: {file} has no test {test}");
+                continue;
+            }
             let begin = format!("fn {test}(");
             let before = text.split(&begin).next().filter(|before| before.len() < text.len());
             let before = before.unwrap_or_else(|| panic!("case {number}: {file} has no test {test}"));

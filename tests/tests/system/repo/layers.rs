@@ -46,7 +46,7 @@ fn graph(files: &BTreeMap<&str, &str>) -> Graph {
     let is_product = |path: &&str| !path.ends_with("tests.rs") && !path.contains("tests/") && !path.starts_with("bin/");
     let mut graph: Graph = files.keys().copied().filter(is_product).map(|path| (top(path), BTreeSet::new())).collect();
     // What the root re-exports belongs to the module that it comes from.
-    let root = product_code(files.get("lib.rs").unwrap());
+    let root = product_code(files.get("lib.rs").or(files.get("main.rs")).unwrap());
     let mut owners: BTreeMap<String, String> = BTreeMap::new();
     for export in root.split("pub use ").skip(1).map(|rest| rest.split(';').next().unwrap()) {
         let mut names = words(export).filter(|word| *word != "crate");

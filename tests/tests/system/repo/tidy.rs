@@ -7,7 +7,8 @@ use std::path::{Path, PathBuf};
 /// Which crate may import which: `docs/internals/architecture.md` has the same table. An exception is a decision with a page
 /// in `docs/decisions/`.
 const IMPORTS: &[(&str, &[&str])] = &[
-    ("types", &[]),
+    ("types/derive", &[]),
+    ("types", &["types-derive"]),
     ("consensus", &["types"]),
     ("contract", &["types"]),
     ("ledger", &["types", "contract"]),
@@ -17,15 +18,30 @@ const IMPORTS: &[(&str, &[&str])] = &[
     ("client", &["types", "consensus", "api-schema"]),
     ("node-core", &["types", "consensus", "ledger", "storage", "network", "api-schema"]),
     ("web", &[]),
-    ("api", &["types", "consensus", "ledger", "storage", "network", "api-schema", "node-core", "web"]),
+    ("grpc", &[]),
+    ("api", &["types", "consensus", "ledger", "storage", "network", "api-schema", "node-core", "web", "grpc"]),
     ("node", &["types", "consensus", "ledger", "storage", "network", "api-schema", "client", "node-core", "api"]),
+    ("bridge", &["types", "client"]),
     ("iso20022", &[]),
     ("cli", &["types", "client", "iso20022", "ledger", "contract"]),
     ("sim", &["types", "consensus", "ledger"]),
     ("testkit", &[]),
     (
         "tests",
-        &["types", "consensus", "ledger", "storage", "network", "client", "node", "iso20022", "cli", "sim", "testkit"],
+        &[
+            "types",
+            "consensus",
+            "ledger",
+            "storage",
+            "network",
+            "client",
+            "node",
+            "iso20022",
+            "cli",
+            "sim",
+            "testkit",
+            "grpc",
+        ],
     ),
 ];
 
@@ -38,7 +54,7 @@ const IMPURE_MODULES: &[&str] = &["env", "fs", "io", "net", "os", "process", "th
 const IMPURE_TYPES: &[&str] = &["Instant", "SystemTime", "HashMap", "HashSet", "RandomState", "f32", "f64"];
 
 /// The reasons for which a test may be ignored. `scripts/test` knows each of them, and runs the test where it can.
-const IGNORE_REASONS: &[&str] = &["needs browser", "needs data", "needs python", "needs root", "needs softhsm", "soak"];
+const IGNORE_REASONS: &[&str] = &["needs data", "needs python", "needs root", "needs softhsm", "soak"];
 
 pub(super) fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap().to_owned()
