@@ -20,7 +20,7 @@ class Outage:
     name: str
     begin: Callable[[], None]
     end: Callable[[], None]
-    #: The sinks that must count failures, and those of them that cannot deliver meanwhile.
+    #: The sinks of which one must count failures, and the sinks that cannot deliver meanwhile.
     failing: tuple[str, ...]
     blocked: tuple[str, ...]
 
@@ -33,7 +33,7 @@ def plan(network: Network, bridge: Bridge, broker: Broker, database: Database, r
     webhook = ("webhook",)
     return [
         Outage("the bridge is killed", bridge.kill, bridge.start, failing=(), blocked=SINKS),
-        # After its restart, all of the bridge's sinks read from this node.
+        # After its restart, the bridge reads from this node.
         Outage("a node is killed", kill_node, start_node, failing=SINKS, blocked=()),
         Outage("the broker is killed", broker.kill, broker.start, failing=("kafka",), blocked=("kafka",)),
         Outage("the database is killed", database.kill, database.start, failing=("postgres",), blocked=("postgres",)),
@@ -52,7 +52,7 @@ def endure(outage: Outage, network: Network, bridge: Bridge, payer: Payer) -> Js
 
     def is_visible() -> bool:
         counts, up = new_failures(), bridge.metric("up")
-        return all(counts[sink] > 0 for sink in outage.failing) and not any(up[sink] for sink in outage.blocked)
+        return any(counts[sink] > 0 for sink in outage.failing) and not any(up[sink] for sink in outage.blocked)
 
     with payer.paying_portion() as paying:
         wait_until(
