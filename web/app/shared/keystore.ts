@@ -193,3 +193,10 @@ export async function forgetKey(place: Place): Promise<void> {
     entries: entries.filter(({ publicKey }) => publicKey !== current),
   }));
 }
+
+/** Deletes the current key and every retired key of a page from this browser. */
+export async function forgetAllKeys(place: Place): Promise<void> {
+  // Keys in an earlier format are moved in first, or they would come back at the next visit.
+  await loadRing(place);
+  await store.remove(ringName(place));
+}
