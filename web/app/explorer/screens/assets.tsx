@@ -80,7 +80,7 @@ const HOLDERS = 100;
 type Voucher = Api['Voucher'] & VoucherInfo;
 
 async function withCurrency({ client }: Session, voucher: Api['Voucher']): Promise<Voucher> {
-  return { ...voucher, currency: await unitOf(voucher.terms.currency, client) };
+  return { ...voucher, shops: voucher.shops ?? [], currency: await unitOf(voucher.terms.currency, client) };
 }
 
 export function Assets(): VNode {
