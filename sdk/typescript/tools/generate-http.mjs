@@ -4,12 +4,10 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import process from 'node:process';
 import { URL } from 'node:url';
 import openapiTS, { astToString } from 'openapi-typescript';
-import { addPending } from './pending.mjs';
 
 const HEADER = '// Generated from docs/reference/openapi.json by `npm run generate`. Do not edit.\n\n';
 
 const description = JSON.parse(readFileSync(new URL('../../../docs/reference/openapi.json', import.meta.url), 'utf8'));
-addPending(description);
 // This model has the fields of every instruction. As a subtype of `Instruction` it would get a second, wrong `kind`.
 delete description.components.schemas.InstructionFields.allOf;
 

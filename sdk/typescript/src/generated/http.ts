@@ -284,6 +284,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/assets/{asset}/holders": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Lists the largest holders of an asset.
+         * @description A credential sees only its own accounts. The node reads all balances for this, so it is slow on a large ledger.
+         */
+        get: operations["list_holders"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/attestations": {
         parameters: {
             query?: never;
@@ -404,6 +424,23 @@ export interface paths {
          *     new blocks may answer `not-ready` while it indexes them; repeat it. A credential sees only the bookings of its accounts.
          */
         get: operations["list_bookings"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/campaigns": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Returns a merchant's permission to run campaigns, and its paused campaigns. */
+        get: operations["get_campaigns"];
         put?: never;
         post?: never;
         delete?: never;
@@ -993,6 +1030,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/redemptions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Lists the redemptions that an account accepted or funded, newest first.
+         * @description A redemption is listed for as long as the ledger retains its code, and only if this node has its block.
+         */
+        get: operations["list_redemptions"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/requests": {
         parameters: {
             query?: never;
@@ -1019,6 +1076,23 @@ export interface paths {
         };
         /** Returns a payment request. */
         get: operations["get_request"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/reservations": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists an account's open gifts, offers, auctions, presented vouchers, holds and other reservations. */
+        get: operations["list_reservations"];
         put?: never;
         post?: never;
         delete?: never;
@@ -1348,123 +1422,6 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
-    "/v1/redemptions": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get: {
-            parameters: {
-                query: {
-                    account: string;
-                    sale?: string;
-                    asset?: string;
-                    from?: string;
-                    before?: string;
-                    limit?: number;
-                };
-                header?: never;
-                path?: never;
-                cookie?: never;
-            };
-            requestBody?: never;
-            responses: {
-                /** @description OK */
-                200: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content: {
-                        "application/json": components["schemas"]["RedemptionPage"];
-                    };
-                };
-            };
-        };
-        put?: never;
-        post?: never;
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/v1/reservations": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get: {
-            parameters: {
-                query: {
-                    account: string;
-                    after?: string;
-                };
-                header?: never;
-                path?: never;
-                cookie?: never;
-            };
-            requestBody?: never;
-            responses: {
-                /** @description OK */
-                200: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content: {
-                        "application/json": components["schemas"]["ReservationPage"];
-                    };
-                };
-            };
-        };
-        put?: never;
-        post?: never;
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/v1/campaigns": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get: {
-            parameters: {
-                query: {
-                    account: string;
-                };
-                header?: never;
-                path?: never;
-                cookie?: never;
-            };
-            requestBody?: never;
-            responses: {
-                /** @description OK */
-                200: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content: {
-                        "application/json": components["schemas"]["Campaigns"];
-                    };
-                };
-            };
-        };
-        put?: never;
-        post?: never;
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
     "/v1/wallets/{key}": {
         parameters: {
             query?: never;
@@ -1472,67 +1429,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        get: {
-            parameters: {
-                query?: never;
-                header?: never;
-                path: {
-                    key: string;
-                };
-                cookie?: never;
-            };
-            requestBody?: never;
-            responses: {
-                /** @description OK */
-                200: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content: {
-                        "application/json": components["schemas"]["Wallet"];
-                    };
-                };
-            };
-        };
-        put?: never;
-        post?: never;
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/v1/assets/{asset}/holders": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get: {
-            parameters: {
-                query?: {
-                    limit?: number;
-                };
-                header?: never;
-                path: {
-                    asset: string;
-                };
-                cookie?: never;
-            };
-            requestBody?: never;
-            responses: {
-                /** @description OK */
-                200: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content: {
-                        "application/json": components["schemas"]["AssetHolders"];
-                    };
-                };
-            };
-        };
+        /**
+         * Finds the accounts of a wallet's key.
+         * @description These are the accounts that gift claims opened for this one key, so a wallet can be restored from its key alone. An
+         *     account whose number an institution chose is not found.
+         */
+        get: operations["get_wallet"];
         put?: never;
         post?: never;
         delete?: never;
@@ -1815,6 +1717,50 @@ export interface components {
             terms: components["schemas"]["AgreementTerms"];
         };
         /**
+         * @description Approves a clause.
+         * @example {
+         *       "agreement": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
+         *       "by": "AB11-1001",
+         *       "clause": 1,
+         *       "kind": "agreement-approve"
+         *     }
+         */
+        AgreementApproveInstruction: {
+            /** @description The id of the agreement. */
+            agreement: components["schemas"]["DigestText"];
+            /** @description The account that approves and signs. */
+            by: components["schemas"]["AccountText"];
+            /**
+             * Format: int32
+             * @description The number of the clause, from 1.
+             */
+            clause: number;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "agreement-approve";
+        };
+        /**
+         * @description Agrees to end the agreement. It ends when all parties and payees have.
+         * @example {
+         *       "agreement": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
+         *       "by": "AB11-1001",
+         *       "kind": "agreement-cancel"
+         *     }
+         */
+        AgreementCancelInstruction: {
+            /** @description The id of the agreement. */
+            agreement: components["schemas"]["DigestText"];
+            /** @description The party or payee, who signs. */
+            by: components["schemas"]["AccountText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "agreement-cancel";
+        };
+        /**
          * @description What happened to an agreement.
          * @enum {string}
          */
@@ -1834,12 +1780,12 @@ export interface components {
         };
         /**
          * @description Something that becomes true at a time, and stays true.
-         *     - `After`, with `time`: A time has come.
-         *     - `Preimage`, with `sha256`: Somebody has revealed a secret of 32 bytes.
-         *     - `Approved`, with `at_least`, `by`: Enough accounts have approved the clause.
-         *     - `Attested`, with `institution`, `max`, `min`, `topic`: An institution has attested a value, after the first signature.
-         *     - `Paid`, with `end_to_end_id`, `payment`: Transfers have added up to a payment, after the last signature.
-         *     - `Performed`, with `clause`: An earlier clause was performed.
+         *     - `after`, with `time`: A time has come.
+         *     - `preimage`, with `sha256`: Somebody has revealed a secret of 32 bytes.
+         *     - `approved`, with `at_least`, `by`: Enough accounts have approved the clause.
+         *     - `attested`, with `institution`, `max`, `min`, `topic`: An institution has attested a value, after the first signature.
+         *     - `paid`, with `end_to_end_id`, `payment`: Transfers have added up to a payment, after the last signature.
+         *     - `performed`, with `clause`: An earlier clause was performed.
          */
         AgreementCondition: {
             /**
@@ -1859,7 +1805,7 @@ export interface components {
             /** @description The institution. */
             institution?: components["schemas"]["InstitutionText"];
             /** @enum {string} */
-            kind: "After" | "Preimage" | "Approved" | "Attested" | "Paid" | "Performed";
+            kind: "after" | "preimage" | "approved" | "attested" | "paid" | "performed";
             /** @description The highest value that counts. */
             max?: components["schemas"]["Whole"];
             /** @description The lowest value that counts. */
@@ -1872,6 +1818,37 @@ export interface components {
             time?: components["schemas"]["Whole"];
             /** @description What the attestation is about. */
             topic?: components["schemas"]["TopicText"];
+        };
+        /**
+         * @description Has a share of a clause's payments made, and the rest released.
+         * @example {
+         *       "agreement": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
+         *       "basis_points": 5000,
+         *       "by": "AB11-1001",
+         *       "clause": 1,
+         *       "kind": "agreement-divide"
+         *     }
+         */
+        AgreementDivideInstruction: {
+            /** @description The id of the agreement. */
+            agreement: components["schemas"]["DigestText"];
+            /**
+             * Format: int32
+             * @description The share, from 0 to 10,000.
+             */
+            basis_points: number;
+            /** @description The arbiter, who signs. */
+            by: components["schemas"]["AccountText"];
+            /**
+             * Format: int32
+             * @description The number of the clause, from 1.
+             */
+            clause: number;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "agreement-divide";
         };
         /** @description A page of agreements, in no particular order. */
         AgreementPage: {
@@ -1891,6 +1868,97 @@ export interface components {
             /** @description The account that is paid. */
             to: components["schemas"]["AccountText"];
         };
+        /**
+         * @description Reveals a secret. Any key may sign.
+         * @example {
+         *       "agreement": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
+         *       "kind": "agreement-reveal",
+         *       "preimage": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1"
+         *     }
+         */
+        AgreementRevealInstruction: {
+            /** @description The id of the agreement. */
+            agreement: components["schemas"]["DigestText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "agreement-reveal";
+            /** @description The secret: 32 bytes. */
+            preimage: components["schemas"]["HexText"];
+        };
+        /**
+         * @description Decides the clauses that are due. Any key may sign; nodes send it by themselves.
+         * @example {
+         *       "agreement": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
+         *       "kind": "agreement-run"
+         *     }
+         */
+        AgreementRunInstruction: {
+            /** @description The id of the agreement. */
+            agreement: components["schemas"]["DigestText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "agreement-run";
+        };
+        /**
+         * @description Some keys of a party sign the terms. The first signature creates the draft, and the last reserves the funds.
+         * @example {
+         *       "keys": [
+         *         "ed25519:d75a980182b10ab7d54bfed3c964073a0ee172f3daa62325af021a68f707511a"
+         *       ],
+         *       "kind": "agreement-sign",
+         *       "party": "AB11-1001",
+         *       "terms": {
+         *         "clauses": [
+         *           {
+         *             "deadline": "1798761600000",
+         *             "otherwise": [],
+         *             "then": [
+         *               {
+         *                 "amount": "90000",
+         *                 "asset": "EUR",
+         *                 "from": "AB11-1001",
+         *                 "to": "CD23-2002"
+         *               }
+         *             ],
+         *             "when": [
+         *               [
+         *                 {
+         *                   "at_least": 1,
+         *                   "by": [
+         *                     "AB11-1001"
+         *                   ],
+         *                   "kind": "approved"
+         *                 }
+         *               ]
+         *             ]
+         *           }
+         *         ],
+         *         "parties": [
+         *           "AB11-1001"
+         *         ],
+         *         "reference": "flat-12",
+         *         "sign_by": "1798761600000",
+         *         "title": "Deposit"
+         *       }
+         *     }
+         */
+        AgreementSignInstruction: {
+            /** @description The keys of the party that sign now. Each must also sign the transaction. */
+            keys: components["schemas"]["PublicKeyText"][];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "agreement-sign";
+            /** @description The party's account. */
+            party: components["schemas"]["AccountText"];
+            /** @description The terms. */
+            terms: components["schemas"]["AgreementTerms"];
+        };
         /** @description What the parties of an agreement sign. */
         AgreementTerms: {
             /** @description The clauses, at most 16. */
@@ -1903,6 +1971,25 @@ export interface components {
             sign_by: components["schemas"]["Whole"];
             /** @description What it is about. */
             title: components["schemas"]["ReasonText"];
+        };
+        /**
+         * @description Withdraws a draft. Any one key of a party signs.
+         * @example {
+         *       "agreement": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
+         *       "kind": "agreement-withdraw",
+         *       "party": "AB11-1001"
+         *     }
+         */
+        AgreementWithdrawInstruction: {
+            /** @description The id of the agreement. */
+            agreement: components["schemas"]["DigestText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "agreement-withdraw";
+            /** @description The party's account. */
+            party: components["schemas"]["AccountText"];
         };
         /**
          * @description Registers an alias. The owner's institution signs. Needs protocol 3.
@@ -1954,57 +2041,6 @@ export interface components {
             /** @description The aliases. A request can have 1000, in any spelling. */
             aliases: string[];
         };
-        /**
-         * @description Changes the allow-list. The issuer signs.
-         * @example {
-         *       "account": "AB11-1001",
-         *       "asset": "BOND30",
-         *       "is_allowed": true,
-         *       "kind": "policy-allow"
-         *     }
-         */
-        AllowInstruction: {
-            /** @description The account. */
-            account: components["schemas"]["AccountText"];
-            /** @description The asset. */
-            asset: components["schemas"]["AssetText"];
-            /** @description Whether the account may receive the asset. */
-            is_allowed: boolean;
-            /**
-             * @description discriminator enum property added by openapi-typescript
-             * @enum {string}
-             */
-            kind: "Allow";
-        };
-        /**
-         * @description Announces a dividend, coupons or a redemption. The issuer and the payer sign.
-         * @example {
-         *       "asset": "BOND30",
-         *       "kind": "distribution-announce",
-         *       "terms": {
-         *         "amount": "250",
-         *         "count": 6,
-         *         "currency": "EUR",
-         *         "first": "1798761600000",
-         *         "is_total": false,
-         *         "payer": "AB11-1001",
-         *         "period": "half-year",
-         *         "principal": "10000",
-         *         "reference": "coupon"
-         *       }
-         *     }
-         */
-        AnnounceInstruction: {
-            /** @description The asset. */
-            asset: components["schemas"]["AssetText"];
-            /**
-             * @description discriminator enum property added by openapi-typescript
-             * @enum {string}
-             */
-            kind: "Announce";
-            /** @description The terms. */
-            terms: components["schemas"]["DistributionTerms"];
-        };
         /** @description An announced collection. */
         AnnouncedCollection: {
             /** @description Its amount, in minor units. */
@@ -2017,31 +2053,6 @@ export interface components {
             order: components["schemas"]["IdText"];
             /** @description The run of its order key. */
             run: components["schemas"]["RunText"];
-        };
-        /**
-         * @description Approves a clause.
-         * @example {
-         *       "agreement": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
-         *       "by": "AB11-1001",
-         *       "clause": 1,
-         *       "kind": "agreement-approve"
-         *     }
-         */
-        ApproveInstruction: {
-            /** @description The id of the agreement. */
-            agreement: components["schemas"]["DigestText"];
-            /** @description The account that approves and signs. */
-            by: components["schemas"]["AccountText"];
-            /**
-             * Format: int32
-             * @description The number of the clause, from 1.
-             */
-            clause: number;
-            /**
-             * @description discriminator enum property added by openapi-typescript
-             * @enum {string}
-             */
-            kind: "Approve";
         };
         /** @description An asset. */
         Asset: {
@@ -2204,6 +2215,22 @@ export interface components {
              */
             kind: "asset-freeze-holder";
         };
+        /** @description An account with a balance in an asset. */
+        AssetHolder: {
+            /** @description The account. */
+            account: components["schemas"]["AccountText"];
+            /** @description Its balance, including what is reserved, in minor units. */
+            balance: components["schemas"]["Whole"];
+            /** @description The account's name. */
+            label?: string;
+        };
+        /** @description The largest holders of an asset. */
+        AssetHolders: {
+            /** @description The number of all holders in the credential's scope. */
+            count: components["schemas"]["Whole"];
+            /** @description The holders, largest first. */
+            holders: components["schemas"]["AssetHolder"][];
+        };
         /**
          * @description The type of an asset.
          * @enum {string}
@@ -2263,68 +2290,32 @@ export interface components {
          * @description An asset code, such as `EUR`.
          */
         AssetText: string;
-        /**
-         * @description Attaches a note to the transfer before it. The payer signs.
-         * @example {
-         *       "kind": "sealed-attach",
-         *       "note": {
-         *         "commitment": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
-         *         "envelopes": [
-         *           {
-         *             "ciphertext": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
-         *             "reader": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1"
-         *           }
-         *         ]
-         *       },
-         *       "payee": "CD23-2002",
-         *       "payer": "AB11-1001"
-         *     }
-         */
-        AttachInstruction: {
-            /**
-             * @description discriminator enum property added by openapi-typescript
-             * @enum {string}
-             */
-            kind: "Attach";
-            /** @description The note. */
-            note: components["schemas"]["SealedNote"];
-            /** @description The account that is paid. */
-            payee: components["schemas"]["AccountText"];
-            /** @description The account that pays. */
-            payer: components["schemas"]["AccountText"];
-        };
-        /**
-         * @description Records a customer check. The account's institution signs.
-         * @example {
-         *       "account": "AB11-1001",
-         *       "documents": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
-         *       "expires": "1798761600000",
-         *       "kind": "kyc-attest",
-         *       "level": 2
-         *     }
-         */
-        AttestInstruction: {
-            /** @description The account. */
-            account: components["schemas"]["AccountText"];
-            /** @description The salted hash of the documents. */
-            documents: components["schemas"]["DigestText"];
-            /** @description When it expires, in milliseconds since 1970. */
-            expires: components["schemas"]["Whole"];
-            /**
-             * @description discriminator enum property added by openapi-typescript
-             * @enum {string}
-             */
-            kind: "Attest";
-            /**
-             * Format: int32
-             * @description How thorough the check was, from 1.
-             */
-            level: number;
-        };
         /** @description An attestation. */
         Attestation: {
             /** @description When it was published, in milliseconds since 1970. */
             published: components["schemas"]["Whole"];
+            /** @description What the attestation is about. */
+            topic: components["schemas"]["TopicText"];
+            /** @description The value. */
+            value: components["schemas"]["Whole"];
+        };
+        /**
+         * @description States a value, once for each topic. The institution's operator keys sign.
+         * @example {
+         *       "by": "AB",
+         *       "kind": "attestation-publish",
+         *       "topic": "delivery 4711",
+         *       "value": "1"
+         *     }
+         */
+        AttestationPublishInstruction: {
+            /** @description The institution. */
+            by: components["schemas"]["InstitutionText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "attestation-publish";
             /** @description What the attestation is about. */
             topic: components["schemas"]["TopicText"];
             /** @description The value. */
@@ -2766,48 +2757,71 @@ export interface components {
             /** @description Pass it as `after` for the next page. Absent on the last page. */
             next?: string;
         };
-        /**
-         * @description Runs the code.
-         * @example {
-         *       "call": {
-         *         "arguments": [],
-         *         "by": "AB11-1001",
-         *         "method": "stamp",
-         *         "subject": "CD23-2002"
-         *       },
-         *       "contract": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
-         *       "kind": "contract-call"
-         *     }
-         */
-        CallInstruction: {
-            /** @description The call. */
-            call: components["schemas"]["ContractCall"];
-            /** @description The id of the contract. */
-            contract: components["schemas"]["DigestText"];
-            /**
-             * @description discriminator enum property added by openapi-typescript
-             * @enum {string}
-             */
-            kind: "Call";
+        /** @description The rights of the caller. */
+        CallerCredential: {
+            /** @description `reader`, `auditor`, `submitter` or `operator`. */
+            role: string;
+            /** @description `all`, an institution code, or accounts separated by commas. */
+            scope: string;
+        };
+        /** @description An institution's permission for one of a merchant's keys to create vouchers and points. */
+        CampaignGrant: {
+            /** @description The prefix that its asset codes must have. */
+            asset_prefix: string;
+            /** @description The merchant's key. */
+            key: components["schemas"]["PublicKeyText"];
+            /** @description The expiry time, in milliseconds since 1970. */
+            until: components["schemas"]["Whole"];
         };
         /**
-         * @description A party agrees to end the contract. It ends when all have.
+         * @description Stops the claims of an account's gifts in one asset. The account's keys sign.
          * @example {
-         *       "contract": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
-         *       "kind": "contract-cancel",
-         *       "party": "AB11-1001"
+         *       "asset": "COFFEE",
+         *       "by": "YZ17-87144583",
+         *       "kind": "campaign-pause"
          *     }
          */
-        CancelInstruction: {
-            /** @description The id of the contract. */
-            contract: components["schemas"]["DigestText"];
+        CampaignPauseInstruction: {
+            /** @description The asset. */
+            asset: components["schemas"]["AssetText"];
+            /** @description The sender of the gifts. */
+            by: components["schemas"]["AccountText"];
             /**
              * @description discriminator enum property added by openapi-typescript
              * @enum {string}
              */
-            kind: "Cancel";
-            /** @description The party's account. */
-            party: components["schemas"]["AccountText"];
+            kind: "campaign-pause";
+        };
+        /**
+         * @description Allows the claims again. The account's keys sign.
+         * @example {
+         *       "asset": "COFFEE",
+         *       "by": "YZ17-87144583",
+         *       "kind": "campaign-resume"
+         *     }
+         */
+        CampaignResumeInstruction: {
+            /** @description The asset. */
+            asset: components["schemas"]["AssetText"];
+            /** @description The sender of the gifts. */
+            by: components["schemas"]["AccountText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "campaign-resume";
+        };
+        /** @description A merchant's permission to run campaigns, and its pauses. */
+        Campaigns: {
+            /**
+             * Format: int32
+             * @description The number of accounts that gift claims may still open at the merchant's institution.
+             */
+            accounts_sponsored: number;
+            /** @description The permission; absent if the merchant's institution has granted none. */
+            grant?: components["schemas"]["CampaignGrant"];
+            /** @description The assets in which the merchant's gifts are paused; at most 1000. */
+            paused: components["schemas"]["AssetText"][];
         };
         /** @description The keys that an institution registers to become a candidate. */
         CandidateEntry: {
@@ -2874,6 +2888,7 @@ export interface components {
             at: components["schemas"]["Whole"];
             /** @description The account that received the share. */
             by: string;
+            /** @description The name of that account. */
             label?: string;
         };
         /**
@@ -2887,34 +2902,6 @@ export interface components {
             approvals: components["schemas"]["AccountText"][];
             /** @description What became of it. */
             outcome: components["schemas"]["ClauseOutcome"];
-        };
-        /**
-         * @description Moves available units without their holder. The issuer signs.
-         * @example {
-         *       "amount": "5",
-         *       "asset": "BOND30",
-         *       "from": "AB11-1001",
-         *       "kind": "policy-claw-back",
-         *       "reason": "court order",
-         *       "to": "CD23-2002"
-         *     }
-         */
-        ClawBackInstruction: {
-            /** @description The amount, in minor units. */
-            amount: components["schemas"]["Whole"];
-            /** @description The asset. */
-            asset: components["schemas"]["AssetText"];
-            /** @description The account that pays. */
-            from: components["schemas"]["AccountText"];
-            /**
-             * @description discriminator enum property added by openapi-typescript
-             * @enum {string}
-             */
-            kind: "ClawBack";
-            /** @description Why. */
-            reason: components["schemas"]["ReasonText"];
-            /** @description The account that is paid. */
-            to: components["schemas"]["AccountText"];
         };
         /** @description The clearing of a currency. */
         Clearing: {
@@ -2943,47 +2930,6 @@ export interface components {
             lacks_alone: components["schemas"]["Whole"];
             /** @description The available balance of its settlement account. */
             liquidity: components["schemas"]["Whole"];
-        };
-        /**
-         * @description Closes a cycle whose cut-off has come. Any key may sign; nodes send it by themselves.
-         * @example {
-         *       "currency": "EUR",
-         *       "cycle": "1",
-         *       "kind": "settlement-close"
-         *     }
-         */
-        CloseInstruction: {
-            /** @description The currency. */
-            currency: components["schemas"]["AssetText"];
-            /** @description The number of the cycle, from 1. */
-            cycle: components["schemas"]["Whole"];
-            /**
-             * @description discriminator enum property added by openapi-typescript
-             * @enum {string}
-             */
-            kind: "Close";
-        };
-        /**
-         * @description Lets the institution of the holder's other account have the documents and rely on the check.
-         * @example {
-         *       "account": "AB11-1001",
-         *       "expires": "1798761600000",
-         *       "kind": "kyc-consent",
-         *       "to": "CD23-2002"
-         *     }
-         */
-        ConsentInstruction: {
-            /** @description The checked account, which signs. */
-            account: components["schemas"]["AccountText"];
-            /** @description When the consent expires, in milliseconds since 1970. */
-            expires: components["schemas"]["Whole"];
-            /**
-             * @description discriminator enum property added by openapi-typescript
-             * @enum {string}
-             */
-            kind: "Consent";
-            /** @description The holder's other account. */
-            to: components["schemas"]["AccountText"];
         };
         /** @description A contract. */
         Contract: {
@@ -3031,6 +2977,49 @@ export interface components {
             /** @description The account whose record the code reads and writes, if it is not the caller. */
             subject?: components["schemas"]["AccountText"];
         };
+        /**
+         * @description Runs the code.
+         * @example {
+         *       "call": {
+         *         "arguments": [],
+         *         "by": "AB11-1001",
+         *         "method": "stamp",
+         *         "subject": "CD23-2002"
+         *       },
+         *       "contract": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
+         *       "kind": "contract-call"
+         *     }
+         */
+        ContractCallInstruction: {
+            /** @description The call. */
+            call: components["schemas"]["ContractCall"];
+            /** @description The id of the contract. */
+            contract: components["schemas"]["DigestText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "contract-call";
+        };
+        /**
+         * @description A party agrees to end the contract. It ends when all have.
+         * @example {
+         *       "contract": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
+         *       "kind": "contract-cancel",
+         *       "party": "AB11-1001"
+         *     }
+         */
+        ContractCancelInstruction: {
+            /** @description The id of the contract. */
+            contract: components["schemas"]["DigestText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "contract-cancel";
+            /** @description The party's account. */
+            party: components["schemas"]["AccountText"];
+        };
         /** @description The most that the code can pay from a party's account. */
         ContractCap: {
             /** @description The asset. */
@@ -3060,8 +3049,8 @@ export interface components {
         };
         /**
          * @description A value of the ledger that the code reads. The contract runs when it changes.
-         *     - `Balance`, with `account`, `asset`: A party's balance, including what is reserved.
-         *     - `Attestation`, with `institution`, `topic`: The value of an attestation.
+         *     - `balance`, with `account`, `asset`: A party's balance, including what is reserved.
+         *     - `attestation`, with `institution`, `topic`: The value of an attestation.
          */
         ContractInput: {
             /** @description The account. */
@@ -3071,7 +3060,7 @@ export interface components {
             /** @description The institution. */
             institution?: components["schemas"]["InstitutionText"];
             /** @enum {string} */
-            kind: "Balance" | "Attestation";
+            kind: "balance" | "attestation";
             /** @description What the attestation is about. */
             topic?: components["schemas"]["TopicText"];
         };
@@ -3098,10 +3087,10 @@ export interface components {
         };
         /**
          * @description A value that the parties fix for the code.
-         *     - `Number`, with `name`, `value`: A whole number.
-         *     - `Money`, with `amount`, `asset`, `name`: An amount.
-         *     - `Account`, with `account`, `name`: An account.
-         *     - `Time`, with `name`, `time`: A time.
+         *     - `number`, with `name`, `value`: A whole number.
+         *     - `money`, with `amount`, `asset`, `name`: An amount.
+         *     - `account`, with `account`, `name`: An account.
+         *     - `time`, with `name`, `time`: A time.
          */
         ContractParameter: {
             /** @description The account. */
@@ -3111,7 +3100,7 @@ export interface components {
             /** @description The asset. */
             asset?: components["schemas"]["AssetText"];
             /** @enum {string} */
-            kind: "Number" | "Money" | "Account" | "Time";
+            kind: "number" | "money" | "account" | "time";
             /** @description Its name. */
             name?: components["schemas"]["NameText"];
             /** @description The time, in milliseconds since 1970. */
@@ -3123,6 +3112,80 @@ export interface components {
         ContractRecord: {
             /** @description The bytes; empty if there are none. */
             record: components["schemas"]["HexText"];
+        };
+        /**
+         * @description Runs the code for its timer or a changed input, or ends the contract. Any key may sign; nodes send it by themselves.
+         * @example {
+         *       "contract": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
+         *       "kind": "contract-run"
+         *     }
+         */
+        ContractRunInstruction: {
+            /** @description The id of the contract. */
+            contract: components["schemas"]["DigestText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "contract-run";
+        };
+        /**
+         * @description Some keys of a party sign the terms. The first signature creates the draft, and the last starts the code.
+         * @example {
+         *       "keys": [
+         *         "ed25519:d75a980182b10ab7d54bfed3c964073a0ee172f3daa62325af021a68f707511a"
+         *       ],
+         *       "kind": "contract-sign",
+         *       "party": "AB11-1001",
+         *       "terms": {
+         *         "caps": [],
+         *         "code": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
+         *         "fuel": 100000,
+         *         "inputs": [],
+         *         "is_public": false,
+         *         "parameters": [],
+         *         "parties": [
+         *           "AB11-1001"
+         *         ],
+         *         "records_max": 1000,
+         *         "reference": "",
+         *         "sign_by": "1798761600000",
+         *         "title": "Stamp card",
+         *         "until": "1798761600000"
+         *       }
+         *     }
+         */
+        ContractSignInstruction: {
+            /** @description The keys of the party that sign now. Each must also sign the transaction. */
+            keys: components["schemas"]["PublicKeyText"][];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "contract-sign";
+            /** @description The party's account. */
+            party: components["schemas"]["AccountText"];
+            /** @description The terms. */
+            terms: components["schemas"]["ContractTerms"];
+        };
+        /**
+         * @description Ends the contract at once, as under a legal order.
+         * @example {
+         *       "by": "AB",
+         *       "contract": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
+         *       "kind": "contract-stop"
+         *     }
+         */
+        ContractStopInstruction: {
+            /** @description The institution of a party, whose operator keys sign. */
+            by: components["schemas"]["InstitutionText"];
+            /** @description The id of the contract. */
+            contract: components["schemas"]["DigestText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "contract-stop";
         };
         /** @description What the parties of a contract sign. */
         ContractTerms: {
@@ -3158,32 +3221,42 @@ export interface components {
             until: components["schemas"]["Whole"];
         };
         /**
-         * @description Converts points at a tariff. The holder signs.
+         * @description Stores a module.
          * @example {
-         *       "account": "AB11-1001",
-         *       "amount": "200",
-         *       "from_asset": "STARS",
-         *       "kind": "settlement-convert",
-         *       "receive": "100",
-         *       "to_asset": "MILES"
+         *       "by": "AB",
+         *       "code": "0061736d01000000",
+         *       "kind": "contract-upload"
          *     }
          */
-        ConvertInstruction: {
-            /** @description The account. */
-            account: components["schemas"]["AccountText"];
-            /** @description The amount, in minor units. */
-            amount: components["schemas"]["Whole"];
-            /** @description The asset that is given. */
-            from_asset: components["schemas"]["AssetText"];
+        ContractUploadInstruction: {
+            /** @description The institution, whose operator keys sign. */
+            by: components["schemas"]["InstitutionText"];
+            /** @description The WebAssembly module, at most 48 KiB. */
+            code: components["schemas"]["HexText"];
             /**
              * @description discriminator enum property added by openapi-typescript
              * @enum {string}
              */
-            kind: "Convert";
-            /** @description The least that the holder accepts, in minor units. */
-            receive: components["schemas"]["Whole"];
-            /** @description The asset that is received. */
-            to_asset: components["schemas"]["AssetText"];
+            kind: "contract-upload";
+        };
+        /**
+         * @description Withdraws a draft. Any one key of a party signs.
+         * @example {
+         *       "contract": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
+         *       "kind": "contract-withdraw",
+         *       "party": "AB11-1001"
+         *     }
+         */
+        ContractWithdrawInstruction: {
+            /** @description The id of the contract. */
+            contract: components["schemas"]["DigestText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "contract-withdraw";
+            /** @description The party's account. */
+            party: components["schemas"]["AccountText"];
         };
         /** @description The report of a cycle. */
         CycleReport: {
@@ -3204,31 +3277,6 @@ export interface components {
             amount: components["schemas"]["Whole"];
             /** @description The asset. */
             asset: components["schemas"]["AssetText"];
-        };
-        /**
-         * @description Sets the rules of the asset that the instruction before it creates. The issuer signs.
-         * @example {
-         *       "asset": "BOND30",
-         *       "kind": "policy-declare",
-         *       "terms": {
-         *         "can_claw_back": false,
-         *         "can_pause": false,
-         *         "has_allow_list": true,
-         *         "is_security": true,
-         *         "kyc_level": 0
-         *       }
-         *     }
-         */
-        DeclareInstruction: {
-            /** @description The asset. */
-            asset: components["schemas"]["AssetText"];
-            /**
-             * @description discriminator enum property added by openapi-typescript
-             * @enum {string}
-             */
-            kind: "Declare";
-            /** @description The rules. */
-            terms: components["schemas"]["PolicyTerms"];
         };
         /**
          * @description Delegates an institution's stake to candidates. The institution signs.
@@ -3297,6 +3345,70 @@ export interface components {
             /** @description Its terms. */
             terms: components["schemas"]["DistributionTerms"];
         };
+        /**
+         * @description Announces a dividend, coupons or a redemption. The issuer and the payer sign.
+         * @example {
+         *       "asset": "BOND30",
+         *       "kind": "distribution-announce",
+         *       "terms": {
+         *         "amount": "250",
+         *         "count": 6,
+         *         "currency": "EUR",
+         *         "first": "1798761600000",
+         *         "is_total": false,
+         *         "payer": "AB11-1001",
+         *         "period": "half-year",
+         *         "principal": "10000",
+         *         "reference": "coupon"
+         *       }
+         *     }
+         */
+        DistributionAnnounceInstruction: {
+            /** @description The asset. */
+            asset: components["schemas"]["AssetText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "distribution-announce";
+            /** @description The terms. */
+            terms: components["schemas"]["DistributionTerms"];
+        };
+        /**
+         * @description Cancels the dates whose payment has not begun. The issuer signs.
+         * @example {
+         *       "asset": "BOND30",
+         *       "kind": "distribution-cancel"
+         *     }
+         */
+        DistributionCancelInstruction: {
+            /** @description The asset. */
+            asset: components["schemas"]["AssetText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "distribution-cancel";
+        };
+        /**
+         * @description Pays the next holders. Any key may sign; nodes send it by themselves.
+         * @example {
+         *       "asset": "BOND30",
+         *       "kind": "distribution-pay",
+         *       "reference": "coupon"
+         *     }
+         */
+        DistributionPayInstruction: {
+            /** @description The asset. */
+            asset: components["schemas"]["AssetText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "distribution-pay";
+            /** @description The reference of the terms. */
+            reference: components["schemas"]["IdText"];
+        };
         /** @description What a distribution pays, and when. */
         DistributionTerms: {
             /** @description What is paid on each date, in minor units: for each whole unit of the security, or in all. */
@@ -3320,37 +3432,6 @@ export interface components {
             principal?: components["schemas"]["Whole"];
             /** @description The end-to-end id of the payments. */
             reference: components["schemas"]["IdText"];
-        };
-        /**
-         * @description Has a share of a clause's payments made, and the rest released.
-         * @example {
-         *       "agreement": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
-         *       "basis_points": 5000,
-         *       "by": "AB11-1001",
-         *       "clause": 1,
-         *       "kind": "agreement-divide"
-         *     }
-         */
-        DivideInstruction: {
-            /** @description The id of the agreement. */
-            agreement: components["schemas"]["DigestText"];
-            /**
-             * Format: int32
-             * @description The share, from 0 to 10,000.
-             */
-            basis_points: number;
-            /** @description The arbiter, who signs. */
-            by: components["schemas"]["AccountText"];
-            /**
-             * Format: int32
-             * @description The number of the clause, from 1.
-             */
-            clause: number;
-            /**
-             * @description discriminator enum property added by openapi-typescript
-             * @enum {string}
-             */
-            kind: "Divide";
         };
         /** @description A validator that would be elected. */
         Elected: {
@@ -3376,30 +3457,10 @@ export interface components {
          * @description Encoded signed transactions, each prefixed with its length as a 4-byte little-endian integer.
          */
         EncodedTransactions: string;
-        /**
-         * @description Ends a tariff.
-         * @example {
-         *       "by": "AB",
-         *       "from_asset": "STARS",
-         *       "kind": "settlement-end-tariff",
-         *       "to_asset": "MILES"
-         *     }
-         */
-        EndTariffInstruction: {
-            /** @description One of the two issuers, which signs. */
-            by: components["schemas"]["InstitutionText"];
-            /** @description The asset that is given. */
-            from_asset: components["schemas"]["AssetText"];
-            /**
-             * @description discriminator enum property added by openapi-typescript
-             * @enum {string}
-             */
-            kind: "EndTariff";
-            /** @description The asset that is received. */
-            to_asset: components["schemas"]["AssetText"];
-        };
         /** @description An event. */
         Event: {
+            /** @description With `details`: the accounts in the credential's scope that the transaction names or posts to. */
+            accounts?: components["schemas"]["AccountText"][];
             /**
              * Format: int32
              * @description Block events: the number of transactions applied.
@@ -3407,6 +3468,8 @@ export interface components {
             applied?: number;
             /** @description Block events: the block digest. */
             block?: string;
+            /** @description With `details`: the debits and credits of those accounts. */
+            bookings?: components["schemas"]["Booking"][];
             /** @description `height:position`; also the SSE id. */
             cursor: string;
             /** @description What its instructions did beyond postings, such as reserving a hold. */
@@ -3415,12 +3478,16 @@ export interface components {
             height: components["schemas"]["Whole"];
             /** @description The event type. */
             kind: components["schemas"]["EventKind"];
+            /** @description With `details`: the kind of each instruction that the credential may see. */
+            kinds?: string[];
             /** @description Block events: the institution that proposed the block. */
             leader?: string;
             /** @description Transaction events: a human-readable description of each instruction. */
             meaning?: string[];
             /** @description For a transaction: its payments, with their references; only those of `account` if the stream has one. */
             payments?: components["schemas"]["Movement"][];
+            /** @description With `details`: the refusal code of a refused transaction. */
+            refusal?: string;
             /** @description Transaction events: the outcome. */
             state?: components["schemas"]["TransactionState"];
             /** @description The time of the block, in milliseconds since 1970. */
@@ -3432,10 +3499,6 @@ export interface components {
              * @description Block events: the number of transactions executed.
              */
             transactions?: number;
-            kinds?: string[];
-            accounts?: string[];
-            bookings?: components["schemas"]["Booking"][];
-            refusal?: components["schemas"]["Refusal"];
         };
         /** @description An event. Its `kind` says which other fields it has. Later versions add kinds. */
         EventDetail: {
@@ -3451,8 +3514,8 @@ export interface components {
             amount?: components["schemas"]["Whole"];
             /** @description The asset. */
             asset?: components["schemas"]["AssetText"];
-            /** @description The institution. */
-            by?: components["schemas"]["InstitutionText"];
+            /** @description The sender of the gifts. */
+            by?: components["schemas"]["AccountText"];
             /** @description What happened to the agreement. */
             change?: components["schemas"]["AgreementChange"];
             /**
@@ -3508,7 +3571,7 @@ export interface components {
             /** @description The issuer. */
             issuer?: components["schemas"]["InstitutionText"];
             /** @enum {string} */
-            kind: "hold" | "payout" | "payout-line-refused" | "payout-chunk-discarded" | "payment-returned" | "payment-recalled" | "mandate" | "standing-order" | "Published" | "Changed" | "Decided" | "Membership" | "Queued" | "Amended" | "Closed" | "Quoted" | "Paid" | "Set" | "Allowed" | "Paused" | "ClawedBack" | "Expired" | "Announced" | "Unfunded" | "Unpaid" | "Paid" | "Cancelled" | "Checked" | "Revoked" | "Consented" | "Registered" | "Uploaded" | "Changed" | "Ran";
+            kind: "hold" | "payout" | "payout-line-refused" | "payout-chunk-discarded" | "payment-returned" | "payment-recalled" | "mandate" | "standing-order" | "attestation-published" | "agreement-changed" | "agreement-decided" | "settlement-membership" | "settlement-queued" | "settlement-amended" | "settlement-closed" | "fx-quoted" | "fx-paid" | "policy-set" | "policy-allowed" | "policy-paused" | "policy-clawed-back" | "policy-expired" | "distribution-announced" | "distribution-unfunded" | "distribution-unpaid" | "distribution-paid" | "distribution-cancelled" | "kyc-checked" | "kyc-revoked" | "kyc-consented" | "sealed-registered" | "contract-uploaded" | "contract-changed" | "contract-ran" | "campaign-paused" | "campaign-resumed";
             /**
              * Format: int32
              * @description The level of the check.
@@ -3595,25 +3658,6 @@ export interface components {
             transactions: components["schemas"]["DigestText"][];
         };
         /**
-         * @description Burns a holder's expired points. Any key may sign; nodes send it by themselves.
-         * @example {
-         *       "account": "AB11-1001",
-         *       "asset": "MILES",
-         *       "kind": "policy-expire"
-         *     }
-         */
-        ExpireInstruction: {
-            /** @description The account. */
-            account: components["schemas"]["AccountText"];
-            /** @description The asset. */
-            asset: components["schemas"]["AssetText"];
-            /**
-             * @description discriminator enum property added by openapi-typescript
-             * @enum {string}
-             */
-            kind: "Expire";
-        };
-        /**
          * @description The grade of a freeze: `hold-new` blocks debits, and `hold-all` blocks debits and credits.
          * @enum {string}
          */
@@ -3624,6 +3668,49 @@ export interface components {
             asset: components["schemas"]["AssetText"];
             /** @description The provider's account. */
             provider: components["schemas"]["AccountText"];
+        };
+        /**
+         * @description Pays in one asset, and has the payee receive another: all legs or none. The payer signs.
+         * @example {
+         *       "asset": "EUR",
+         *       "from": "AB11-1001",
+         *       "is_receive_exact": false,
+         *       "kind": "fx-pay",
+         *       "pay": "10000",
+         *       "receive": "10800",
+         *       "route": [
+         *         {
+         *           "asset": "USD",
+         *           "provider": "CD23-2002"
+         *         }
+         *       ],
+         *       "to": "AB11-1001"
+         *     }
+         */
+        FxPayInstruction: {
+            /** @description The asset in which the payer pays. */
+            asset: components["schemas"]["AssetText"];
+            /** @description The payer's reference. */
+            end_to_end_id?: components["schemas"]["IdText"];
+            /** @description The account that pays. */
+            from: components["schemas"]["AccountText"];
+            /** @description Whether `receive` is exact, rather than `pay`. */
+            is_receive_exact: boolean;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "fx-pay";
+            /** @description The most that the payer pays, in minor units. */
+            pay: components["schemas"]["Whole"];
+            /** @description The least that the payee receives, in minor units. */
+            receive: components["schemas"]["Whole"];
+            /** @description A text for the payee. */
+            remittance?: components["schemas"]["RemittanceText"];
+            /** @description One or two exchanges. */
+            route: components["schemas"]["FxHop"][];
+            /** @description The account that is paid. */
+            to: components["schemas"]["AccountText"];
         };
         /** @description A provider's offer to pay one asset for another. */
         FxQuote: {
@@ -3642,6 +3729,60 @@ export interface components {
             limit: components["schemas"]["Whole"];
             /** @description The provider pays `gives` minor units for every `takes` minor units that it gets, after fees. */
             takes: components["schemas"]["Whole"];
+        };
+        /**
+         * @description Publishes a quote for a pair, in place of any earlier one. The provider signs.
+         * @example {
+         *       "from_asset": "EUR",
+         *       "kind": "fx-quote",
+         *       "provider": "AB11-1001",
+         *       "quote": {
+         *         "expires": "1798761600000",
+         *         "fee": "0",
+         *         "fee_basis_points": 25,
+         *         "gives": "10842",
+         *         "limit": "100000000",
+         *         "takes": "10000"
+         *       },
+         *       "to_asset": "USD"
+         *     }
+         */
+        FxQuoteInstruction: {
+            /** @description The asset that is given. */
+            from_asset: components["schemas"]["AssetText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "fx-quote";
+            /** @description The provider's account. */
+            provider: components["schemas"]["AccountText"];
+            /** @description The quote. */
+            quote: components["schemas"]["FxQuote"];
+            /** @description The asset that is received. */
+            to_asset: components["schemas"]["AssetText"];
+        };
+        /**
+         * @description Withdraws a quote. The provider signs.
+         * @example {
+         *       "from_asset": "EUR",
+         *       "kind": "fx-withdraw",
+         *       "provider": "AB11-1001",
+         *       "to_asset": "USD"
+         *     }
+         */
+        FxWithdrawInstruction: {
+            /** @description The asset that is given. */
+            from_asset: components["schemas"]["AssetText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "fx-withdraw";
+            /** @description The provider's account. */
+            provider: components["schemas"]["AccountText"];
+            /** @description The asset that is received. */
+            to_asset: components["schemas"]["AssetText"];
         };
         /** @description The genesis in JSON form. */
         GenesisFile: {
@@ -3686,6 +3827,8 @@ export interface components {
             from_label?: string;
             /** @description The public key that corresponds to the secret in the gift link. */
             gift: string;
+            /** @description Whether the sender has paused the claims. */
+            is_paused?: boolean;
             /** @description Whether the share amounts are random. */
             is_random: boolean;
             /** @description A note from the sender. */
@@ -3706,7 +3849,6 @@ export interface components {
             status: components["schemas"]["GiftStatus"];
             /** @description The deadline for claims (exclusive). */
             until: components["schemas"]["Whole"];
-            is_paused: boolean;
         };
         /**
          * @description Claims a share into `to`, or into a new account at `institution` with `keys`. The gift's key signs.
@@ -4203,7 +4345,7 @@ export interface components {
             institution: string;
         };
         /** @description An instruction, by its `kind`. Later versions add kinds. */
-        Instruction: components["schemas"]["AllowInstruction"] | components["schemas"]["AnnounceInstruction"] | components["schemas"]["ApproveInstruction"] | components["schemas"]["AttachInstruction"] | components["schemas"]["AttestInstruction"] | components["schemas"]["CallInstruction"] | components["schemas"]["CancelInstruction"] | components["schemas"]["ClawBackInstruction"] | components["schemas"]["CloseInstruction"] | components["schemas"]["ConsentInstruction"] | components["schemas"]["ConvertInstruction"] | components["schemas"]["DeclareInstruction"] | components["schemas"]["DivideInstruction"] | components["schemas"]["EndTariffInstruction"] | components["schemas"]["ExpireInstruction"] | components["schemas"]["JoinInstruction"] | components["schemas"]["LeaveInstruction"] | components["schemas"]["LimitInstruction"] | components["schemas"]["OpenInstruction"] | components["schemas"]["OweInstruction"] | components["schemas"]["PauseInstruction"] | components["schemas"]["PayInstruction"] | components["schemas"]["PublishInstruction"] | components["schemas"]["QuoteInstruction"] | components["schemas"]["RegisterInstruction"] | components["schemas"]["RelyInstruction"] | components["schemas"]["RenounceInstruction"] | components["schemas"]["ReprioritiseInstruction"] | components["schemas"]["RevealInstruction"] | components["schemas"]["RevokeInstruction"] | components["schemas"]["RunInstruction"] | components["schemas"]["SignInstruction"] | components["schemas"]["StopInstruction"] | components["schemas"]["TariffInstruction"] | components["schemas"]["UploadInstruction"] | components["schemas"]["VoucherInstruction"] | components["schemas"]["WaiveInstruction"] | components["schemas"]["WithdrawInstruction"] | components["schemas"]["AccountCloseInstruction"] | components["schemas"]["AccountFreezeInstruction"] | components["schemas"]["AccountLabelInstruction"] | components["schemas"]["AccountOpenInstruction"] | components["schemas"]["AccountSetKeysInstruction"] | components["schemas"]["AccountUnfreezeInstruction"] | components["schemas"]["AccuseInstruction"] | components["schemas"]["AliasAddInstruction"] | components["schemas"]["AliasRemoveInstruction"] | components["schemas"]["AssetBurnInstruction"] | components["schemas"]["AssetCreateInstruction"] | components["schemas"]["AssetFreezeHolderInstruction"] | components["schemas"]["AssetMintInstruction"] | components["schemas"]["AuctionBidInstruction"] | components["schemas"]["AuctionCreateInstruction"] | components["schemas"]["AuctionRevealInstruction"] | components["schemas"]["AuctionSealInstruction"] | components["schemas"]["AuctionSettleInstruction"] | components["schemas"]["DelegateInstruction"] | components["schemas"]["GiftClaimInstruction"] | components["schemas"]["GiftCreateInstruction"] | components["schemas"]["GiftReturnInstruction"] | components["schemas"]["HoldCaptureInstruction"] | components["schemas"]["HoldExpireInstruction"] | components["schemas"]["HoldIncreaseInstruction"] | components["schemas"]["HoldReleaseInstruction"] | components["schemas"]["HoldReserveInstruction"] | components["schemas"]["IdempotencyKeyInstruction"] | components["schemas"]["KeyRecoveryCompleteInstruction"] | components["schemas"]["KeyRecoveryObjectInstruction"] | components["schemas"]["KeyRecoveryStartInstruction"] | components["schemas"]["KeyRecoveryWithdrawInstruction"] | components["schemas"]["MandateAmendInstruction"] | components["schemas"]["MandateAnnounceInstruction"] | components["schemas"]["MandateCeilingInstruction"] | components["schemas"]["MandateCollectInstruction"] | components["schemas"]["MandateGrantInstruction"] | components["schemas"]["MandateGuaranteeInstruction"] | components["schemas"]["MandatePauseInstruction"] | components["schemas"]["MandateRefundInstruction"] | components["schemas"]["MandateRefuseInstruction"] | components["schemas"]["MandateResumeInstruction"] | components["schemas"]["MandateRevokeInstruction"] | components["schemas"]["MandateSurrenderInstruction"] | components["schemas"]["OfferCreateInstruction"] | components["schemas"]["OfferReturnInstruction"] | components["schemas"]["OfferTakeInstruction"] | components["schemas"]["PaymentReturnRecallInstruction"] | components["schemas"]["PaymentReturnSendInstruction"] | components["schemas"]["PayoutCancelInstruction"] | components["schemas"]["PayoutChunkInstruction"] | components["schemas"]["PayoutLineInstruction"] | components["schemas"]["PayoutOpenInstruction"] | components["schemas"]["ProposeInstruction"] | components["schemas"]["ReadyInstruction"] | components["schemas"]["RecordBatchInstruction"] | components["schemas"]["RecordPutInstruction"] | components["schemas"]["RefundInstruction"] | components["schemas"]["RequestCancelInstruction"] | components["schemas"]["RequestCreateInstruction"] | components["schemas"]["RequestPayInstruction"] | components["schemas"]["RequireInstruction"] | components["schemas"]["RestrictedKeyGrantInstruction"] | components["schemas"]["RestrictedKeyRevokeInstruction"] | components["schemas"]["SplitInstruction"] | components["schemas"]["SponsorInstruction"] | components["schemas"]["StandInstruction"] | components["schemas"]["StandingOrderCancelInstruction"] | components["schemas"]["StandingOrderCreateInstruction"] | components["schemas"]["StandingOrderRunInstruction"] | components["schemas"]["TransferInstruction"] | components["schemas"]["UnjailInstruction"] | components["schemas"]["VoteInstruction"] | components["schemas"]["VoucherAcceptInstruction"] | components["schemas"]["VoucherReverseInstruction"] | components["schemas"]["VoucherShowInstruction"] | components["schemas"]["VoucherTermsInstruction"] | components["schemas"]["VoucherWithdrawInstruction"];
+        Instruction: components["schemas"]["AccountCloseInstruction"] | components["schemas"]["AccountFreezeInstruction"] | components["schemas"]["AccountLabelInstruction"] | components["schemas"]["AccountOpenInstruction"] | components["schemas"]["AccountSetKeysInstruction"] | components["schemas"]["AccountUnfreezeInstruction"] | components["schemas"]["AccuseInstruction"] | components["schemas"]["AgreementApproveInstruction"] | components["schemas"]["AgreementCancelInstruction"] | components["schemas"]["AgreementDivideInstruction"] | components["schemas"]["AgreementRevealInstruction"] | components["schemas"]["AgreementRunInstruction"] | components["schemas"]["AgreementSignInstruction"] | components["schemas"]["AgreementWithdrawInstruction"] | components["schemas"]["AliasAddInstruction"] | components["schemas"]["AliasRemoveInstruction"] | components["schemas"]["AssetBurnInstruction"] | components["schemas"]["AssetCreateInstruction"] | components["schemas"]["AssetFreezeHolderInstruction"] | components["schemas"]["AssetMintInstruction"] | components["schemas"]["AttestationPublishInstruction"] | components["schemas"]["AuctionBidInstruction"] | components["schemas"]["AuctionCreateInstruction"] | components["schemas"]["AuctionRevealInstruction"] | components["schemas"]["AuctionSealInstruction"] | components["schemas"]["AuctionSettleInstruction"] | components["schemas"]["CampaignPauseInstruction"] | components["schemas"]["CampaignResumeInstruction"] | components["schemas"]["ContractCallInstruction"] | components["schemas"]["ContractCancelInstruction"] | components["schemas"]["ContractRunInstruction"] | components["schemas"]["ContractSignInstruction"] | components["schemas"]["ContractStopInstruction"] | components["schemas"]["ContractUploadInstruction"] | components["schemas"]["ContractWithdrawInstruction"] | components["schemas"]["DelegateInstruction"] | components["schemas"]["DistributionAnnounceInstruction"] | components["schemas"]["DistributionCancelInstruction"] | components["schemas"]["DistributionPayInstruction"] | components["schemas"]["FxPayInstruction"] | components["schemas"]["FxQuoteInstruction"] | components["schemas"]["FxWithdrawInstruction"] | components["schemas"]["GiftClaimInstruction"] | components["schemas"]["GiftCreateInstruction"] | components["schemas"]["GiftReturnInstruction"] | components["schemas"]["HoldCaptureInstruction"] | components["schemas"]["HoldExpireInstruction"] | components["schemas"]["HoldIncreaseInstruction"] | components["schemas"]["HoldReleaseInstruction"] | components["schemas"]["HoldReserveInstruction"] | components["schemas"]["IdempotencyKeyInstruction"] | components["schemas"]["KeyRecoveryCompleteInstruction"] | components["schemas"]["KeyRecoveryObjectInstruction"] | components["schemas"]["KeyRecoveryStartInstruction"] | components["schemas"]["KeyRecoveryWithdrawInstruction"] | components["schemas"]["KycAttestInstruction"] | components["schemas"]["KycConsentInstruction"] | components["schemas"]["KycRelyInstruction"] | components["schemas"]["KycRevokeInstruction"] | components["schemas"]["KycWithdrawInstruction"] | components["schemas"]["MandateAmendInstruction"] | components["schemas"]["MandateAnnounceInstruction"] | components["schemas"]["MandateCeilingInstruction"] | components["schemas"]["MandateCollectInstruction"] | components["schemas"]["MandateGrantInstruction"] | components["schemas"]["MandateGuaranteeInstruction"] | components["schemas"]["MandatePauseInstruction"] | components["schemas"]["MandateRefundInstruction"] | components["schemas"]["MandateRefuseInstruction"] | components["schemas"]["MandateResumeInstruction"] | components["schemas"]["MandateRevokeInstruction"] | components["schemas"]["MandateSurrenderInstruction"] | components["schemas"]["OfferCreateInstruction"] | components["schemas"]["OfferReturnInstruction"] | components["schemas"]["OfferTakeInstruction"] | components["schemas"]["PaymentReturnRecallInstruction"] | components["schemas"]["PaymentReturnSendInstruction"] | components["schemas"]["PayoutCancelInstruction"] | components["schemas"]["PayoutChunkInstruction"] | components["schemas"]["PayoutLineInstruction"] | components["schemas"]["PayoutOpenInstruction"] | components["schemas"]["PolicyAllowInstruction"] | components["schemas"]["PolicyClawBackInstruction"] | components["schemas"]["PolicyDeclareInstruction"] | components["schemas"]["PolicyExpireInstruction"] | components["schemas"]["PolicyPauseInstruction"] | components["schemas"]["PolicyRenounceInstruction"] | components["schemas"]["ProposeInstruction"] | components["schemas"]["ReadyInstruction"] | components["schemas"]["RecordBatchInstruction"] | components["schemas"]["RecordPutInstruction"] | components["schemas"]["RefundInstruction"] | components["schemas"]["RequestCancelInstruction"] | components["schemas"]["RequestCreateInstruction"] | components["schemas"]["RequestPayInstruction"] | components["schemas"]["RequireInstruction"] | components["schemas"]["RestrictedKeyGrantInstruction"] | components["schemas"]["RestrictedKeyRevokeInstruction"] | components["schemas"]["SealedAttachInstruction"] | components["schemas"]["SealedRegisterInstruction"] | components["schemas"]["SettlementCloseInstruction"] | components["schemas"]["SettlementConvertInstruction"] | components["schemas"]["SettlementEndTariffInstruction"] | components["schemas"]["SettlementJoinInstruction"] | components["schemas"]["SettlementLeaveInstruction"] | components["schemas"]["SettlementLimitInstruction"] | components["schemas"]["SettlementOpenInstruction"] | components["schemas"]["SettlementOweInstruction"] | components["schemas"]["SettlementReprioritiseInstruction"] | components["schemas"]["SettlementTariffInstruction"] | components["schemas"]["SettlementVoucherInstruction"] | components["schemas"]["SettlementWaiveInstruction"] | components["schemas"]["SplitInstruction"] | components["schemas"]["SponsorInstruction"] | components["schemas"]["StandInstruction"] | components["schemas"]["StandingOrderCancelInstruction"] | components["schemas"]["StandingOrderCreateInstruction"] | components["schemas"]["StandingOrderRunInstruction"] | components["schemas"]["TransferInstruction"] | components["schemas"]["UnjailInstruction"] | components["schemas"]["VoteInstruction"] | components["schemas"]["VoucherAcceptInstruction"] | components["schemas"]["VoucherReverseInstruction"] | components["schemas"]["VoucherShowInstruction"] | components["schemas"]["VoucherTermsInstruction"] | components["schemas"]["VoucherWithdrawInstruction"];
         /**
          * @description An instruction: its `kind`, and the fields that `InstructionKind` lists for that kind. Any other field is
          *     rejected. Amounts are in minor units, and times are in milliseconds since 1970.
@@ -4285,7 +4427,7 @@ export interface components {
             /** @description The keys that will control the account. */
             keys?: components["schemas"]["WeightedKey"][];
             /** @enum {string} */
-            kind: "Allow" | "Announce" | "Approve" | "Attach" | "Attest" | "Call" | "Cancel" | "ClawBack" | "Close" | "Consent" | "Convert" | "Declare" | "Divide" | "EndTariff" | "Expire" | "Join" | "Leave" | "Limit" | "Open" | "Owe" | "Pause" | "Pay" | "Publish" | "Quote" | "Register" | "Rely" | "Renounce" | "Reprioritise" | "Reveal" | "Revoke" | "Run" | "Sign" | "Stop" | "Tariff" | "Upload" | "Voucher" | "Waive" | "Withdraw" | "account-close" | "account-freeze" | "account-label" | "account-open" | "account-set-keys" | "account-unfreeze" | "accuse" | "alias-add" | "alias-remove" | "asset-burn" | "asset-create" | "asset-freeze-holder" | "asset-mint" | "auction-bid" | "auction-create" | "auction-reveal" | "auction-seal" | "auction-settle" | "delegate" | "gift-claim" | "gift-create" | "gift-return" | "hold-capture" | "hold-expire" | "hold-increase" | "hold-release" | "hold-reserve" | "idempotency-key" | "key-recovery-complete" | "key-recovery-object" | "key-recovery-start" | "key-recovery-withdraw" | "mandate-amend" | "mandate-announce" | "mandate-ceiling" | "mandate-collect" | "mandate-grant" | "mandate-guarantee" | "mandate-pause" | "mandate-refund" | "mandate-refuse" | "mandate-resume" | "mandate-revoke" | "mandate-surrender" | "offer-create" | "offer-return" | "offer-take" | "payment-return-recall" | "payment-return-send" | "payout-cancel" | "payout-chunk" | "payout-line" | "payout-open" | "propose" | "ready" | "record-batch" | "record-put" | "refund" | "request-cancel" | "request-create" | "request-pay" | "require" | "restricted-key-grant" | "restricted-key-revoke" | "split" | "sponsor" | "stand" | "standing-order-cancel" | "standing-order-create" | "standing-order-run" | "transfer" | "unjail" | "vote" | "voucher-accept" | "voucher-reverse" | "voucher-show" | "voucher-terms" | "voucher-withdraw";
+            kind: "account-close" | "account-freeze" | "account-label" | "account-open" | "account-set-keys" | "account-unfreeze" | "accuse" | "agreement-approve" | "agreement-cancel" | "agreement-divide" | "agreement-reveal" | "agreement-run" | "agreement-sign" | "agreement-withdraw" | "alias-add" | "alias-remove" | "asset-burn" | "asset-create" | "asset-freeze-holder" | "asset-mint" | "attestation-publish" | "auction-bid" | "auction-create" | "auction-reveal" | "auction-seal" | "auction-settle" | "campaign-pause" | "campaign-resume" | "contract-call" | "contract-cancel" | "contract-run" | "contract-sign" | "contract-stop" | "contract-upload" | "contract-withdraw" | "delegate" | "distribution-announce" | "distribution-cancel" | "distribution-pay" | "fx-pay" | "fx-quote" | "fx-withdraw" | "gift-claim" | "gift-create" | "gift-return" | "hold-capture" | "hold-expire" | "hold-increase" | "hold-release" | "hold-reserve" | "idempotency-key" | "key-recovery-complete" | "key-recovery-object" | "key-recovery-start" | "key-recovery-withdraw" | "kyc-attest" | "kyc-consent" | "kyc-rely" | "kyc-revoke" | "kyc-withdraw" | "mandate-amend" | "mandate-announce" | "mandate-ceiling" | "mandate-collect" | "mandate-grant" | "mandate-guarantee" | "mandate-pause" | "mandate-refund" | "mandate-refuse" | "mandate-resume" | "mandate-revoke" | "mandate-surrender" | "offer-create" | "offer-return" | "offer-take" | "payment-return-recall" | "payment-return-send" | "payout-cancel" | "payout-chunk" | "payout-line" | "payout-open" | "policy-allow" | "policy-claw-back" | "policy-declare" | "policy-expire" | "policy-pause" | "policy-renounce" | "propose" | "ready" | "record-batch" | "record-put" | "refund" | "request-cancel" | "request-create" | "request-pay" | "require" | "restricted-key-grant" | "restricted-key-revoke" | "sealed-attach" | "sealed-register" | "settlement-close" | "settlement-convert" | "settlement-end-tariff" | "settlement-join" | "settlement-leave" | "settlement-limit" | "settlement-open" | "settlement-owe" | "settlement-reprioritise" | "settlement-tariff" | "settlement-voucher" | "settlement-waive" | "split" | "sponsor" | "stand" | "standing-order-cancel" | "standing-order-create" | "standing-order-run" | "transfer" | "unjail" | "vote" | "voucher-accept" | "voucher-reverse" | "voucher-show" | "voucher-terms" | "voucher-withdraw";
             /** @description The account's display name. */
             label?: string;
             /** @description The asset's display name. */
@@ -4434,25 +4576,6 @@ export interface components {
          * @enum {string}
          */
         IssuerPower: "allow-list" | "pause" | "claw-back";
-        /**
-         * @description Joins a clearing, or changes the settlement account. The institution and the account sign.
-         * @example {
-         *       "account": "AB11-1001",
-         *       "currency": "EUR",
-         *       "kind": "settlement-join"
-         *     }
-         */
-        JoinInstruction: {
-            /** @description The settlement account. */
-            account: components["schemas"]["AccountText"];
-            /** @description The currency. */
-            currency: components["schemas"]["AssetText"];
-            /**
-             * @description discriminator enum property added by openapi-typescript
-             * @enum {string}
-             */
-            kind: "Join";
-        };
         /** @description The owner's name for a restricted key, such as `till 3`. At most 64 bytes of UTF-8. */
         KeyLabelText: string;
         /**
@@ -4599,6 +4722,34 @@ export interface components {
              */
             level: number;
         };
+        /**
+         * @description Records a customer check. The account's institution signs.
+         * @example {
+         *       "account": "AB11-1001",
+         *       "documents": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
+         *       "expires": "1798761600000",
+         *       "kind": "kyc-attest",
+         *       "level": 2
+         *     }
+         */
+        KycAttestInstruction: {
+            /** @description The account. */
+            account: components["schemas"]["AccountText"];
+            /** @description The salted hash of the documents. */
+            documents: components["schemas"]["DigestText"];
+            /** @description When it expires, in milliseconds since 1970. */
+            expires: components["schemas"]["Whole"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "kyc-attest";
+            /**
+             * Format: int32
+             * @description How thorough the check was, from 1.
+             */
+            level: number;
+        };
         /** @description A customer check. */
         KycCheck: {
             /** @description The salted hash of the documents. */
@@ -4623,23 +4774,83 @@ export interface components {
             to: components["schemas"]["AccountText"];
         };
         /**
-         * @description Leaves a clearing. The institution signs.
+         * @description Lets the institution of the holder's other account have the documents and rely on the check.
          * @example {
-         *       "currency": "EUR",
-         *       "institution": "AB",
-         *       "kind": "settlement-leave"
+         *       "account": "AB11-1001",
+         *       "expires": "1798761600000",
+         *       "kind": "kyc-consent",
+         *       "to": "CD23-2002"
          *     }
          */
-        LeaveInstruction: {
-            /** @description The currency. */
-            currency: components["schemas"]["AssetText"];
-            /** @description The institution. */
-            institution: components["schemas"]["InstitutionText"];
+        KycConsentInstruction: {
+            /** @description The checked account, which signs. */
+            account: components["schemas"]["AccountText"];
+            /** @description When the consent expires, in milliseconds since 1970. */
+            expires: components["schemas"]["Whole"];
             /**
              * @description discriminator enum property added by openapi-typescript
              * @enum {string}
              */
-            kind: "Leave";
+            kind: "kyc-consent";
+            /** @description The holder's other account. */
+            to: components["schemas"]["AccountText"];
+        };
+        /**
+         * @description Adopts the check of the same customer's other account. The account's institution signs.
+         * @example {
+         *       "account": "CD23-2002",
+         *       "documents": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
+         *       "kind": "kyc-rely",
+         *       "on": "AB11-1001"
+         *     }
+         */
+        KycRelyInstruction: {
+            /** @description The account. */
+            account: components["schemas"]["AccountText"];
+            /** @description The salted hash of the documents that the institution has received. */
+            documents: components["schemas"]["DigestText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "kyc-rely";
+            /** @description The account whose holder has consented. */
+            on: components["schemas"]["AccountText"];
+        };
+        /**
+         * @description Revokes a check. The account's institution signs.
+         * @example {
+         *       "account": "AB11-1001",
+         *       "kind": "kyc-revoke"
+         *     }
+         */
+        KycRevokeInstruction: {
+            /** @description The account. */
+            account: components["schemas"]["AccountText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "kyc-revoke";
+        };
+        /**
+         * @description Withdraws a consent.
+         * @example {
+         *       "account": "AB11-1001",
+         *       "kind": "kyc-withdraw",
+         *       "to": "CD23-2002"
+         *     }
+         */
+        KycWithdrawInstruction: {
+            /** @description The checked account, which signs. */
+            account: components["schemas"]["AccountText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "kyc-withdraw";
+            /** @description The holder's other account. */
+            to: components["schemas"]["AccountText"];
         };
         /** @description A candidate that would not be elected. */
         LeftOut: {
@@ -4661,33 +4872,6 @@ export interface components {
             amount: components["schemas"]["Whole"];
             /** @description The asset code. */
             asset: string;
-        };
-        /**
-         * @description Sets a member's limits towards another. Its settlement account signs.
-         * @example {
-         *       "by": "AB",
-         *       "counterparty": "CD",
-         *       "credit_line": "100000",
-         *       "currency": "EUR",
-         *       "kind": "settlement-limit"
-         *     }
-         */
-        LimitInstruction: {
-            /** @description The member. */
-            by: components["schemas"]["InstitutionText"];
-            /** @description The other member. */
-            counterparty: components["schemas"]["InstitutionText"];
-            /** @description Up to what debt of it voucher redemptions and point conversions are cleared. */
-            credit_line: components["schemas"]["Whole"];
-            /** @description The currency. */
-            currency: components["schemas"]["AssetText"];
-            /**
-             * @description discriminator enum property added by openapi-typescript
-             * @enum {string}
-             */
-            kind: "Limit";
-            /** @description The most that one cycle pays to it, net; absent for no limit. */
-            net_debit?: components["schemas"]["Whole"];
         };
         /** @description A limit, and how much of it the present period has used. */
         LimitUsage: {
@@ -5310,28 +5494,6 @@ export interface components {
              */
             offer: string;
         };
-        /**
-         * @description Opens the clearing of a currency, or changes its cut-offs. The issuer signs.
-         * @example {
-         *       "anchor": "0",
-         *       "currency": "EUR",
-         *       "interval": "3600000",
-         *       "kind": "settlement-open"
-         *     }
-         */
-        OpenInstruction: {
-            /** @description One of the cut-offs, in milliseconds since 1970. */
-            anchor: components["schemas"]["Whole"];
-            /** @description The currency. */
-            currency: components["schemas"]["AssetText"];
-            /** @description How far apart they are, in milliseconds. */
-            interval: components["schemas"]["Whole"];
-            /**
-             * @description discriminator enum property added by openapi-typescript
-             * @enum {string}
-             */
-            kind: "Open";
-        };
         /** @description A payer and one of its idempotency keys (a run and an order id). */
         OrderQuery: {
             /** @description The order id within the run. */
@@ -5391,35 +5553,6 @@ export interface components {
             payment: components["schemas"]["PaymentText"];
             /** @description The time of its block, in milliseconds since 1970. */
             time: components["schemas"]["Whole"];
-        };
-        /**
-         * @description Queues obligations. The debtor's settlement account signs.
-         * @example {
-         *       "currency": "EUR",
-         *       "debtor": "AB",
-         *       "kind": "settlement-owe",
-         *       "obligations": [
-         *         {
-         *           "amount": "50000",
-         *           "creditor": "CD",
-         *           "priority": 5,
-         *           "reference": "batch-7"
-         *         }
-         *       ]
-         *     }
-         */
-        OweInstruction: {
-            /** @description The currency. */
-            currency: components["schemas"]["AssetText"];
-            /** @description The institution that owes. */
-            debtor: components["schemas"]["InstitutionText"];
-            /**
-             * @description discriminator enum property added by openapi-typescript
-             * @enum {string}
-             */
-            kind: "Owe";
-            /** @description At most 1,000 obligations. */
-            obligations: components["schemas"]["SettlementObligation"][];
         };
         /** @description An order that the ledger paid. */
         PaidOrder: {
@@ -5532,44 +5665,6 @@ export interface components {
             key: components["schemas"]["PublicKeyText"];
             /** @description The party's account. */
             party: components["schemas"]["AccountText"];
-        };
-        /**
-         * @description Stops all transfers, or lets them go on. The issuer signs.
-         * @example {
-         *       "asset": "BOND30",
-         *       "is_paused": true,
-         *       "kind": "policy-pause"
-         *     }
-         */
-        PauseInstruction: {
-            /** @description The asset. */
-            asset: components["schemas"]["AssetText"];
-            /** @description Whether transfers are stopped. */
-            is_paused: boolean;
-            /**
-             * @description discriminator enum property added by openapi-typescript
-             * @enum {string}
-             */
-            kind: "Pause";
-        };
-        /**
-         * @description Pays the next holders. Any key may sign; nodes send it by themselves.
-         * @example {
-         *       "asset": "BOND30",
-         *       "kind": "distribution-pay",
-         *       "reference": "coupon"
-         *     }
-         */
-        PayInstruction: {
-            /** @description The asset. */
-            asset: components["schemas"]["AssetText"];
-            /**
-             * @description discriminator enum property added by openapi-typescript
-             * @enum {string}
-             */
-            kind: "Pay";
-            /** @description The reference of the terms. */
-            reference: components["schemas"]["IdText"];
         };
         /** @description Why a payment was not made. */
         PaymentFailure: {
@@ -5951,6 +6046,138 @@ export interface components {
              */
             utc_offset: number;
         };
+        /**
+         * @description Changes the allow-list. The issuer signs.
+         * @example {
+         *       "account": "AB11-1001",
+         *       "asset": "BOND30",
+         *       "is_allowed": true,
+         *       "kind": "policy-allow"
+         *     }
+         */
+        PolicyAllowInstruction: {
+            /** @description The account. */
+            account: components["schemas"]["AccountText"];
+            /** @description The asset. */
+            asset: components["schemas"]["AssetText"];
+            /** @description Whether the account may receive the asset. */
+            is_allowed: boolean;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "policy-allow";
+        };
+        /**
+         * @description Moves available units without their holder. The issuer signs.
+         * @example {
+         *       "amount": "5",
+         *       "asset": "BOND30",
+         *       "from": "AB11-1001",
+         *       "kind": "policy-claw-back",
+         *       "reason": "court order",
+         *       "to": "CD23-2002"
+         *     }
+         */
+        PolicyClawBackInstruction: {
+            /** @description The amount, in minor units. */
+            amount: components["schemas"]["Whole"];
+            /** @description The asset. */
+            asset: components["schemas"]["AssetText"];
+            /** @description The account that pays. */
+            from: components["schemas"]["AccountText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "policy-claw-back";
+            /** @description Why. */
+            reason: components["schemas"]["ReasonText"];
+            /** @description The account that is paid. */
+            to: components["schemas"]["AccountText"];
+        };
+        /**
+         * @description Sets the rules of the asset that the instruction before it creates. The issuer signs.
+         * @example {
+         *       "asset": "BOND30",
+         *       "kind": "policy-declare",
+         *       "terms": {
+         *         "can_claw_back": false,
+         *         "can_pause": false,
+         *         "has_allow_list": true,
+         *         "is_security": true,
+         *         "kyc_level": 0
+         *       }
+         *     }
+         */
+        PolicyDeclareInstruction: {
+            /** @description The asset. */
+            asset: components["schemas"]["AssetText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "policy-declare";
+            /** @description The rules. */
+            terms: components["schemas"]["PolicyTerms"];
+        };
+        /**
+         * @description Burns a holder's expired points. Any key may sign; nodes send it by themselves.
+         * @example {
+         *       "account": "AB11-1001",
+         *       "asset": "MILES",
+         *       "kind": "policy-expire"
+         *     }
+         */
+        PolicyExpireInstruction: {
+            /** @description The account. */
+            account: components["schemas"]["AccountText"];
+            /** @description The asset. */
+            asset: components["schemas"]["AssetText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "policy-expire";
+        };
+        /**
+         * @description Stops all transfers, or lets them go on. The issuer signs.
+         * @example {
+         *       "asset": "BOND30",
+         *       "is_paused": true,
+         *       "kind": "policy-pause"
+         *     }
+         */
+        PolicyPauseInstruction: {
+            /** @description The asset. */
+            asset: components["schemas"]["AssetText"];
+            /** @description Whether transfers are stopped. */
+            is_paused: boolean;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "policy-pause";
+        };
+        /**
+         * @description Gives up a power for good. The issuer signs.
+         * @example {
+         *       "asset": "BOND30",
+         *       "kind": "policy-renounce",
+         *       "power": "pause"
+         *     }
+         */
+        PolicyRenounceInstruction: {
+            /** @description The asset. */
+            asset: components["schemas"]["AssetText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "policy-renounce";
+            /** @description The power. */
+            power: components["schemas"]["IssuerPower"];
+        };
         /** @description The rules of an asset. */
         PolicyTerms: {
             /** @description Whether the issuer can take units from a holder. */
@@ -6257,28 +6484,6 @@ export interface components {
          * @description A public key: `ed25519:` and 64 hexadecimal digits.
          */
         PublicKeyText: string;
-        /**
-         * @description States a value, once for each topic. The institution's operator keys sign.
-         * @example {
-         *       "by": "AB",
-         *       "kind": "attestation-publish",
-         *       "topic": "delivery 4711",
-         *       "value": "1"
-         *     }
-         */
-        PublishInstruction: {
-            /** @description The institution. */
-            by: components["schemas"]["InstitutionText"];
-            /**
-             * @description discriminator enum property added by openapi-typescript
-             * @enum {string}
-             */
-            kind: "Publish";
-            /** @description What the attestation is about. */
-            topic: components["schemas"]["TopicText"];
-            /** @description The value. */
-            value: components["schemas"]["Whole"];
-        };
         /** @description A queue and its capacity. */
         Queue: {
             /** @description The number of queued items. */
@@ -6304,38 +6509,6 @@ export interface components {
             number: components["schemas"]["Whole"];
             /** @description What is owed. */
             obligation: components["schemas"]["SettlementObligation"];
-        };
-        /**
-         * @description Publishes a quote for a pair, in place of any earlier one. The provider signs.
-         * @example {
-         *       "from_asset": "EUR",
-         *       "kind": "fx-quote",
-         *       "provider": "AB11-1001",
-         *       "quote": {
-         *         "expires": "1798761600000",
-         *         "fee": "0",
-         *         "fee_basis_points": 25,
-         *         "gives": "10842",
-         *         "limit": "100000000",
-         *         "takes": "10000"
-         *       },
-         *       "to_asset": "USD"
-         *     }
-         */
-        QuoteInstruction: {
-            /** @description The asset that is given. */
-            from_asset: components["schemas"]["AssetText"];
-            /**
-             * @description discriminator enum property added by openapi-typescript
-             * @enum {string}
-             */
-            kind: "Quote";
-            /** @description The provider's account. */
-            provider: components["schemas"]["AccountText"];
-            /** @description The quote. */
-            quote: components["schemas"]["FxQuote"];
-            /** @description The asset that is received. */
-            to_asset: components["schemas"]["AssetText"];
         };
         /** @description A page of quotes. */
         QuotePage: {
@@ -6483,6 +6656,40 @@ export interface components {
             /** @description The topic of the record. At most 70 bytes of UTF-8. */
             topic?: string;
         };
+        /** @description The redemption of a voucher. */
+        Redemption: {
+            /** @description The voucher asset. */
+            asset: components["schemas"]["AssetText"];
+            /** @description The time of the redemption, in milliseconds since 1970. */
+            at: components["schemas"]["Whole"];
+            /** @description The public key of the redemption code. */
+            code: components["schemas"]["PublicKeyText"];
+            /** @description The asset of `spend` and `paid`. */
+            currency: components["schemas"]["AssetText"];
+            /** @description The customer's account. */
+            holder: components["schemas"]["AccountText"];
+            /** @description The merchant's account. */
+            merchant: components["schemas"]["AccountText"];
+            /** @description The voucher's name. */
+            name: string;
+            /** @description The discount, in minor units. */
+            paid: components["schemas"]["Whole"];
+            /** @description The deadline for reversing it (exclusive). */
+            reversible_until: components["schemas"]["Whole"];
+            /** @description The merchant's sale number. */
+            sale?: string;
+            /** @description The purchase amount, in minor units. */
+            spend: components["schemas"]["Whole"];
+            /** @description `redeemed` or `reversed`. */
+            status: components["schemas"]["ShownStatus"];
+        };
+        /** @description A page of redemptions, newest first. It can be empty even if more pages follow. */
+        RedemptionPage: {
+            /** @description Pass it as `before` for the next page. Absent on the last page. */
+            next?: string;
+            /** @description The redemptions. */
+            redemptions: components["schemas"]["Redemption"][];
+        };
         /** @description The issuer's right to redeem a security. */
         RedemptionRight: {
             /** @description The currency in which it must pay. */
@@ -6557,99 +6764,9 @@ export interface components {
          * @description Why the ledger refused a transaction. Later versions add codes.
          * @enum {string}
          */
-        RefusalCode: "unauthorised" | "no_institution" | "no_account" | "account_exists" | "account_closed" | "account_frozen" | "not_frozen" | "account_not_empty" | "bad_keys" | "no_asset" | "asset_exists" | "asset_code_reserved" | "too_many_decimals" | "supply_exceeded" | "no_power" | "holding_frozen" | "holding_not_frozen" | "holding_overflow" | "short" | "amount_zero" | "self_transfer" | "amount_bounds" | "order_repeated" | "time_passed" | "time_too_far" | "parts_differ" | "parts_malformed" | "part_zero" | "no_payment" | "refund_sequence" | "refund_exceeds" | "required_balance" | "required_supply" | "required_time" | "record_exists" | "no_record" | "record_count_zero" | "approvals_malformed" | "no_candidate" | "institution_inactive" | "institution_exists" | "too_many_institutions" | "key_in_use" | "candidate_without_node" | "no_change" | "parameter_refused" | "too_few_candidates" | "no_proposal" | "proposal_over" | "no_offence" | "barred_already" | "reveal_malformed" | "gift_exists" | "no_gift" | "no_link" | "shares_malformed" | "gift_claimed" | "gift_over" | "gift_empty" | "not_sponsored" | "claim_not_last" | "offer_malformed" | "no_offer" | "offer_taken" | "offer_over" | "offer_for_another" | "offer_short" | "terms_fixed" | "terms_malformed" | "no_voucher" | "code_used" | "no_code" | "code_over" | "not_yet_valid" | "expired" | "voucher_redeemed" | "no_redeemer" | "spend_too_little" | "not_redeemed" | "one_at_a_time" | "one_per_sale" | "sale_covered" | "budget_spent" | "redeemed_enough" | "passed_enough" | "auction_malformed" | "no_auction" | "auction_over" | "auction_running" | "bid_too_low" | "other_bids" | "no_sealed_bid" | "auction_full" | "price_higher" | "settle_not_last" | "no_request" | "request_paid" | "request_over" | "request_for_another" | "request_amount" | "protocol_not_active" | "too_many_postings" | "state_full" | "invariant_violated" | "idempotency_key_repeated" | "idempotency_key_conflict" | "idempotency_key_malformed" | "hold_reference_empty" | "no_hold" | "hold_exists" | "released_before" | "hold_captured" | "hold_released" | "hold_expired" | "hold_not_expired" | "hold_payee_releases" | "capture_repeated" | "capture_out_of_order" | "capture_exceeds_hold" | "hold_not_increasable" | "hold_total_not_higher" | "account_has_incoming_holds" | "key_not_permitted" | "key_expired" | "key_daily_limit" | "key_terms_malformed" | "no_restricted_key" | "no_key_recovery" | "key_recovery_pending" | "key_recovery_delay" | "key_recovery_too_early" | "key_recovery_unsigned" | "alias_malformed" | "alias_taken" | "too_many_aliases" | "no_alias" | "payout_malformed" | "no_payout" | "payout_chunk_malformed" | "payout_lines_not_signed" | "payout_chunk_repeated" | "payout_not_yet_valid" | "payout_expired" | "payout_cancelled" | "payout_keys_changed" | "payout_totals_differ" | "payout_not_committed" | "payout_final" | "order_pending" | "account_has_incoming_payouts" | "return_too_late" | "return_original_differs" | "already_returned" | "return_sequence" | "return_repeated" | "return_exceeds_payment" | "mandate_malformed" | "mandate_exists" | "no_mandate" | "mandate_revoked" | "mandate_paused" | "mandate_not_yet_valid" | "mandate_expired" | "mandate_dormant" | "mandate_used" | "mandate_other_asset" | "mandate_other_payee" | "notice_too_short" | "collection_announced" | "collection_not_announced" | "collection_not_due" | "collection_refused" | "mandate_collection_limit" | "collection_too_soon" | "mandate_period_limit" | "mandate_count_limit" | "mandate_ceiling" | "collection_not_refundable" | "refund_unfunded" | "collection_due_too_late" | "mandate_change_with_collection" | "standing_order_malformed" | "standing_order_exists" | "no_standing_order" | "standing_order_not_due" | "attestation_topic_empty" | "attestation_exists" | "agreement_malformed" | "no_agreement" | "agreement_no_role" | "agreement_step_repeated" | "agreement_already_signed" | "agreement_not_signed" | "agreement_ended" | "agreement_clause_closed" | "agreement_wrong_secret" | "agreement_not_due" | "agreement_attested_before" | "agreement_payment_expected" | "settlement_malformed" | "no_clearing" | "no_clearing_member" | "clearing_full" | "clearing_obligations_open" | "settlement_queue_full" | "no_obligation" | "settlement_not_due" | "no_tariff" | "tariff_not_met" | "credit_line_exceeded" | "fx_malformed" | "no_quote" | "quote_limit_exceeded" | "fx_amount_out_of_range" | "fx_rate_worse" | "policy_malformed" | "policy_no_power" | "holder_not_allowed" | "asset_paused" | "asset_redeemed" | "asset_restricted" | "no_expired_points" | "points_expired" | "distribution_malformed" | "no_security" | "distribution_exists" | "no_distribution" | "distribution_not_due" | "distribution_in_progress" | "distribution_not_last" | "security_not_redeemable" | "kyc_malformed" | "no_kyc_check" | "no_kyc_consent" | "kyc_documents_differ" | "kyc_level_too_low" | "sealed_note_misplaced" | "contract_code_invalid" | "contract_code_exists" | "no_contract_code" | "contract_malformed" | "no_contract" | "contract_no_party" | "contract_step_repeated" | "contract_already_signed" | "contract_not_signed" | "contract_ended" | "contract_not_due" | "contract_deposits_full" | "contract_failed" | "reference_reused" | "campaign_paused" | "campaign_not_paused";
-        /**
-         * @description Publishes an institution's sealing key. Its operator keys sign.
-         * @example {
-         *       "institution": "AB",
-         *       "key": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
-         *       "kind": "sealed-register"
-         *     }
-         */
-        RegisterInstruction: {
-            /** @description That of its auditor. */
-            auditor?: components["schemas"]["HexText"];
-            /** @description The institution. */
-            institution: components["schemas"]["InstitutionText"];
-            /** @description Its X25519 public key. */
-            key: components["schemas"]["HexText"];
-            /**
-             * @description discriminator enum property added by openapi-typescript
-             * @enum {string}
-             */
-            kind: "Register";
-        };
-        /**
-         * @description Adopts the check of the same customer's other account. The account's institution signs.
-         * @example {
-         *       "account": "CD23-2002",
-         *       "documents": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
-         *       "kind": "kyc-rely",
-         *       "on": "AB11-1001"
-         *     }
-         */
-        RelyInstruction: {
-            /** @description The account. */
-            account: components["schemas"]["AccountText"];
-            /** @description The salted hash of the documents that the institution has received. */
-            documents: components["schemas"]["DigestText"];
-            /**
-             * @description discriminator enum property added by openapi-typescript
-             * @enum {string}
-             */
-            kind: "Rely";
-            /** @description The account whose holder has consented. */
-            on: components["schemas"]["AccountText"];
-        };
+        RefusalCode: "unauthorised" | "no_institution" | "no_account" | "account_exists" | "account_closed" | "account_frozen" | "not_frozen" | "account_not_empty" | "bad_keys" | "no_asset" | "asset_exists" | "asset_code_reserved" | "too_many_decimals" | "supply_exceeded" | "no_power" | "holding_frozen" | "holding_not_frozen" | "holding_overflow" | "short" | "amount_zero" | "self_transfer" | "amount_bounds" | "order_repeated" | "time_passed" | "time_too_far" | "parts_differ" | "parts_malformed" | "part_zero" | "no_payment" | "refund_sequence" | "refund_exceeds" | "required_balance" | "required_supply" | "required_time" | "record_exists" | "no_record" | "record_count_zero" | "approvals_malformed" | "no_candidate" | "institution_inactive" | "institution_exists" | "too_many_institutions" | "key_in_use" | "candidate_without_node" | "no_change" | "parameter_refused" | "too_few_candidates" | "no_proposal" | "proposal_over" | "no_offence" | "barred_already" | "reveal_malformed" | "gift_exists" | "no_gift" | "no_link" | "shares_malformed" | "gift_claimed" | "gift_over" | "gift_empty" | "not_sponsored" | "claim_not_last" | "offer_malformed" | "no_offer" | "offer_taken" | "offer_over" | "offer_for_another" | "offer_short" | "terms_fixed" | "terms_malformed" | "no_voucher" | "code_used" | "no_code" | "code_over" | "not_yet_valid" | "expired" | "voucher_redeemed" | "no_redeemer" | "spend_too_little" | "not_redeemed" | "one_at_a_time" | "one_per_sale" | "sale_covered" | "budget_spent" | "redeemed_enough" | "passed_enough" | "auction_malformed" | "no_auction" | "auction_over" | "auction_running" | "bid_too_low" | "other_bids" | "no_sealed_bid" | "auction_full" | "price_higher" | "settle_not_last" | "no_request" | "request_paid" | "request_over" | "request_for_another" | "request_amount" | "protocol_not_active" | "too_many_postings" | "state_full" | "invariant_violated" | "idempotency_key_repeated" | "idempotency_key_conflict" | "idempotency_key_malformed" | "hold_reference_empty" | "no_hold" | "hold_exists" | "released_before" | "hold_captured" | "hold_released" | "hold_expired" | "hold_not_expired" | "hold_payee_releases" | "capture_repeated" | "capture_out_of_order" | "capture_exceeds_hold" | "hold_not_increasable" | "hold_total_not_higher" | "account_has_incoming_holds" | "key_not_permitted" | "key_expired" | "key_daily_limit" | "key_terms_malformed" | "no_restricted_key" | "no_key_recovery" | "key_recovery_pending" | "key_recovery_delay" | "key_recovery_too_early" | "key_recovery_unsigned" | "alias_malformed" | "alias_taken" | "too_many_aliases" | "no_alias" | "payout_malformed" | "no_payout" | "payout_chunk_malformed" | "payout_lines_not_signed" | "payout_chunk_repeated" | "payout_not_yet_valid" | "payout_expired" | "payout_cancelled" | "payout_keys_changed" | "payout_totals_differ" | "payout_not_committed" | "payout_final" | "order_pending" | "account_has_incoming_payouts" | "return_too_late" | "return_original_differs" | "already_returned" | "return_sequence" | "return_repeated" | "return_exceeds_payment" | "mandate_malformed" | "mandate_exists" | "no_mandate" | "mandate_revoked" | "mandate_paused" | "mandate_not_yet_valid" | "mandate_expired" | "mandate_dormant" | "mandate_used" | "mandate_other_asset" | "mandate_other_payee" | "notice_too_short" | "collection_announced" | "collection_not_announced" | "collection_not_due" | "collection_refused" | "mandate_collection_limit" | "collection_too_soon" | "mandate_period_limit" | "mandate_count_limit" | "mandate_ceiling" | "collection_not_refundable" | "refund_unfunded" | "collection_due_too_late" | "mandate_change_with_collection" | "standing_order_malformed" | "standing_order_exists" | "no_standing_order" | "standing_order_not_due" | "attestation_topic_empty" | "attestation_exists" | "agreement_malformed" | "no_agreement" | "agreement_no_role" | "agreement_step_repeated" | "agreement_already_signed" | "agreement_not_signed" | "agreement_ended" | "agreement_clause_closed" | "agreement_wrong_secret" | "agreement_not_due" | "agreement_attested_before" | "agreement_payment_expected" | "settlement_malformed" | "no_clearing" | "no_clearing_member" | "clearing_full" | "clearing_obligations_open" | "settlement_queue_full" | "no_obligation" | "settlement_not_due" | "no_tariff" | "tariff_not_met" | "credit_line_exceeded" | "fx_malformed" | "no_quote" | "quote_limit_exceeded" | "fx_amount_out_of_range" | "fx_rate_worse" | "policy_malformed" | "policy_no_power" | "holder_not_allowed" | "asset_paused" | "asset_redeemed" | "asset_restricted" | "no_expired_points" | "points_expired" | "distribution_malformed" | "no_security" | "distribution_exists" | "no_distribution" | "distribution_not_due" | "distribution_in_progress" | "distribution_not_last" | "security_not_redeemable" | "kyc_malformed" | "no_kyc_check" | "no_kyc_consent" | "kyc_documents_differ" | "kyc_level_too_low" | "sealed_note_misplaced" | "contract_code_invalid" | "contract_code_exists" | "no_contract_code" | "contract_malformed" | "no_contract" | "contract_no_party" | "contract_step_repeated" | "contract_already_signed" | "contract_not_signed" | "contract_ended" | "contract_not_due" | "contract_deposits_full" | "contract_failed" | "campaign_paused" | "campaign_not_paused" | "reference_reused";
         /** @description Remittance information for the payee. */
         RemittanceText: string;
-        /**
-         * @description Gives up a power for good. The issuer signs.
-         * @example {
-         *       "asset": "BOND30",
-         *       "kind": "policy-renounce",
-         *       "power": "pause"
-         *     }
-         */
-        RenounceInstruction: {
-            /** @description The asset. */
-            asset: components["schemas"]["AssetText"];
-            /**
-             * @description discriminator enum property added by openapi-typescript
-             * @enum {string}
-             */
-            kind: "Renounce";
-            /** @description The power. */
-            power: components["schemas"]["IssuerPower"];
-        };
-        /**
-         * @description Changes the priority of a queued obligation. The debtor's settlement account signs.
-         * @example {
-         *       "currency": "EUR",
-         *       "debtor": "AB",
-         *       "kind": "settlement-reprioritise",
-         *       "number": "1",
-         *       "priority": 9
-         *     }
-         */
-        ReprioritiseInstruction: {
-            /** @description The currency. */
-            currency: components["schemas"]["AssetText"];
-            /** @description The institution that owes. */
-            debtor: components["schemas"]["InstitutionText"];
-            /**
-             * @description discriminator enum property added by openapi-typescript
-             * @enum {string}
-             */
-            kind: "Reprioritise";
-            /** @description The number of the obligation among its debtor's, from 1. */
-            number: components["schemas"]["Whole"];
-            /**
-             * Format: int32
-             * @description Lower numbers settle first.
-             */
-            priority: number;
-        };
         /**
          * @description Cancels a request. The payee signs.
          * @example {
@@ -6802,6 +6919,22 @@ export interface components {
          * @enum {string}
          */
         RequirementKind: "balance-at-least" | "balance-at-most" | "account-active" | "supply-is" | "time";
+        /** @description An open gift, offer, auction, presented voucher, hold, agreement or the like. */
+        Reservation: {
+            /** @description A description for people, such as `offer ID`. */
+            name: string;
+            /** @description The instruction that ends it. Its `kind` and fields identify the reservation. */
+            release: components["schemas"]["InstructionFields"];
+            /** @description Its deadline, in milliseconds since 1970. */
+            until: components["schemas"]["Whole"];
+        };
+        /** @description A page of reservations. */
+        ReservationPage: {
+            /** @description Pass it as `after` for the next page. Absent on the last page. */
+            next?: string;
+            /** @description Up to 1000 reservations. */
+            reservations: components["schemas"]["Reservation"][];
+        };
         /** @description An account that is frozen or closed. */
         RestrictedAccount: {
             /** @description The account. */
@@ -6879,59 +7012,38 @@ export interface components {
             /** @description The account or institution, whose own keys must sign. */
             owner: components["schemas"]["ActorText"];
         };
-        /**
-         * @description Reveals a secret. Any key may sign.
-         * @example {
-         *       "agreement": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
-         *       "kind": "agreement-reveal",
-         *       "preimage": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1"
-         *     }
-         */
-        RevealInstruction: {
-            /** @description The id of the agreement. */
-            agreement: components["schemas"]["DigestText"];
-            /**
-             * @description discriminator enum property added by openapi-typescript
-             * @enum {string}
-             */
-            kind: "Reveal";
-            /** @description The secret: 32 bytes. */
-            preimage: components["schemas"]["HexText"];
-        };
-        /**
-         * @description Revokes a check. The account's institution signs.
-         * @example {
-         *       "account": "AB11-1001",
-         *       "kind": "kyc-revoke"
-         *     }
-         */
-        RevokeInstruction: {
-            /** @description The account. */
-            account: components["schemas"]["AccountText"];
-            /**
-             * @description discriminator enum property added by openapi-typescript
-             * @enum {string}
-             */
-            kind: "Revoke";
-        };
-        /**
-         * @description Runs the code for its timer or a changed input, or ends the contract. Any key may sign; nodes send it by themselves.
-         * @example {
-         *       "contract": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
-         *       "kind": "contract-run"
-         *     }
-         */
-        RunInstruction: {
-            /** @description The id of the contract. */
-            contract: components["schemas"]["DigestText"];
-            /**
-             * @description discriminator enum property added by openapi-typescript
-             * @enum {string}
-             */
-            kind: "Run";
-        };
         /** @description The run label of an order key. At most 35 bytes of UTF-8. */
         RunText: string;
+        /**
+         * @description Attaches a note to the transfer before it. The payer signs.
+         * @example {
+         *       "kind": "sealed-attach",
+         *       "note": {
+         *         "commitment": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
+         *         "envelopes": [
+         *           {
+         *             "ciphertext": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
+         *             "reader": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1"
+         *           }
+         *         ]
+         *       },
+         *       "payee": "CD23-2002",
+         *       "payer": "AB11-1001"
+         *     }
+         */
+        SealedAttachInstruction: {
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "sealed-attach";
+            /** @description The note. */
+            note: components["schemas"]["SealedNote"];
+            /** @description The account that is paid. */
+            payee: components["schemas"]["AccountText"];
+            /** @description The account that pays. */
+            payer: components["schemas"]["AccountText"];
+        };
         /** @description A note, encrypted for one reader. */
         SealedEnvelope: {
             /** @description The encapsulated key of HPKE, followed by the ciphertext. */
@@ -6945,6 +7057,27 @@ export interface components {
             commitment: components["schemas"]["DigestText"];
             /** @description One for each reader, at most 4. */
             envelopes: components["schemas"]["SealedEnvelope"][];
+        };
+        /**
+         * @description Publishes an institution's sealing key. Its operator keys sign.
+         * @example {
+         *       "institution": "AB",
+         *       "key": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
+         *       "kind": "sealed-register"
+         *     }
+         */
+        SealedRegisterInstruction: {
+            /** @description That of its auditor. */
+            auditor?: components["schemas"]["HexText"];
+            /** @description The institution. */
+            institution: components["schemas"]["InstitutionText"];
+            /** @description Its X25519 public key. */
+            key: components["schemas"]["HexText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "sealed-register";
         };
         /** @description The sealing keys of all institutions that have published one. */
         SealingKeyList: {
@@ -6960,6 +7093,140 @@ export interface components {
             /** @description Its X25519 public key. */
             key: components["schemas"]["HexText"];
         };
+        /**
+         * @description Closes a cycle whose cut-off has come. Any key may sign; nodes send it by themselves.
+         * @example {
+         *       "currency": "EUR",
+         *       "cycle": "1",
+         *       "kind": "settlement-close"
+         *     }
+         */
+        SettlementCloseInstruction: {
+            /** @description The currency. */
+            currency: components["schemas"]["AssetText"];
+            /** @description The number of the cycle, from 1. */
+            cycle: components["schemas"]["Whole"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "settlement-close";
+        };
+        /**
+         * @description Converts points at a tariff. The holder signs.
+         * @example {
+         *       "account": "AB11-1001",
+         *       "amount": "200",
+         *       "from_asset": "STARS",
+         *       "kind": "settlement-convert",
+         *       "receive": "100",
+         *       "to_asset": "MILES"
+         *     }
+         */
+        SettlementConvertInstruction: {
+            /** @description The account. */
+            account: components["schemas"]["AccountText"];
+            /** @description The amount, in minor units. */
+            amount: components["schemas"]["Whole"];
+            /** @description The asset that is given. */
+            from_asset: components["schemas"]["AssetText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "settlement-convert";
+            /** @description The least that the holder accepts, in minor units. */
+            receive: components["schemas"]["Whole"];
+            /** @description The asset that is received. */
+            to_asset: components["schemas"]["AssetText"];
+        };
+        /**
+         * @description Ends a tariff.
+         * @example {
+         *       "by": "AB",
+         *       "from_asset": "STARS",
+         *       "kind": "settlement-end-tariff",
+         *       "to_asset": "MILES"
+         *     }
+         */
+        SettlementEndTariffInstruction: {
+            /** @description One of the two issuers, which signs. */
+            by: components["schemas"]["InstitutionText"];
+            /** @description The asset that is given. */
+            from_asset: components["schemas"]["AssetText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "settlement-end-tariff";
+            /** @description The asset that is received. */
+            to_asset: components["schemas"]["AssetText"];
+        };
+        /**
+         * @description Joins a clearing, or changes the settlement account. The institution and the account sign.
+         * @example {
+         *       "account": "AB11-1001",
+         *       "currency": "EUR",
+         *       "kind": "settlement-join"
+         *     }
+         */
+        SettlementJoinInstruction: {
+            /** @description The settlement account. */
+            account: components["schemas"]["AccountText"];
+            /** @description The currency. */
+            currency: components["schemas"]["AssetText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "settlement-join";
+        };
+        /**
+         * @description Leaves a clearing. The institution signs.
+         * @example {
+         *       "currency": "EUR",
+         *       "institution": "AB",
+         *       "kind": "settlement-leave"
+         *     }
+         */
+        SettlementLeaveInstruction: {
+            /** @description The currency. */
+            currency: components["schemas"]["AssetText"];
+            /** @description The institution. */
+            institution: components["schemas"]["InstitutionText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "settlement-leave";
+        };
+        /**
+         * @description Sets a member's limits towards another. Its settlement account signs.
+         * @example {
+         *       "by": "AB",
+         *       "counterparty": "CD",
+         *       "credit_line": "100000",
+         *       "currency": "EUR",
+         *       "kind": "settlement-limit"
+         *     }
+         */
+        SettlementLimitInstruction: {
+            /** @description The member. */
+            by: components["schemas"]["InstitutionText"];
+            /** @description The other member. */
+            counterparty: components["schemas"]["InstitutionText"];
+            /** @description Up to what debt of it voucher redemptions and point conversions are cleared. */
+            credit_line: components["schemas"]["Whole"];
+            /** @description The currency. */
+            currency: components["schemas"]["AssetText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "settlement-limit";
+            /** @description The most that one cycle pays to it, net; absent for no limit. */
+            net_debit?: components["schemas"]["Whole"];
+        };
         /** @description What an institution owes another. */
         SettlementObligation: {
             /** @description The amount, in minor units. */
@@ -6973,6 +7240,57 @@ export interface components {
             priority: number;
             /** @description The debtor's reference; empty for none. */
             reference: components["schemas"]["IdText"];
+        };
+        /**
+         * @description Opens the clearing of a currency, or changes its cut-offs. The issuer signs.
+         * @example {
+         *       "anchor": "0",
+         *       "currency": "EUR",
+         *       "interval": "3600000",
+         *       "kind": "settlement-open"
+         *     }
+         */
+        SettlementOpenInstruction: {
+            /** @description One of the cut-offs, in milliseconds since 1970. */
+            anchor: components["schemas"]["Whole"];
+            /** @description The currency. */
+            currency: components["schemas"]["AssetText"];
+            /** @description How far apart they are, in milliseconds. */
+            interval: components["schemas"]["Whole"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "settlement-open";
+        };
+        /**
+         * @description Queues obligations. The debtor's settlement account signs.
+         * @example {
+         *       "currency": "EUR",
+         *       "debtor": "AB",
+         *       "kind": "settlement-owe",
+         *       "obligations": [
+         *         {
+         *           "amount": "50000",
+         *           "creditor": "CD",
+         *           "priority": 5,
+         *           "reference": "batch-7"
+         *         }
+         *       ]
+         *     }
+         */
+        SettlementOweInstruction: {
+            /** @description The currency. */
+            currency: components["schemas"]["AssetText"];
+            /** @description The institution that owes. */
+            debtor: components["schemas"]["InstitutionText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "settlement-owe";
+            /** @description At most 1,000 obligations. */
+            obligations: components["schemas"]["SettlementObligation"][];
         };
         /** @description What a cycle does for one member. Amounts are in minor units. */
         SettlementPosition: {
@@ -6999,6 +7317,34 @@ export interface components {
             /** @description Its queue is settled up to and including this place, except for obligations to excluded members. */
             settled_through?: components["schemas"]["QueuePlace"];
         };
+        /**
+         * @description Changes the priority of a queued obligation. The debtor's settlement account signs.
+         * @example {
+         *       "currency": "EUR",
+         *       "debtor": "AB",
+         *       "kind": "settlement-reprioritise",
+         *       "number": "1",
+         *       "priority": 9
+         *     }
+         */
+        SettlementReprioritiseInstruction: {
+            /** @description The currency. */
+            currency: components["schemas"]["AssetText"];
+            /** @description The institution that owes. */
+            debtor: components["schemas"]["InstitutionText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "settlement-reprioritise";
+            /** @description The number of the obligation among its debtor's, from 1. */
+            number: components["schemas"]["Whole"];
+            /**
+             * Format: int32
+             * @description Lower numbers settle first.
+             */
+            priority: number;
+        };
         /** @description The terms on which two issuers convert points. */
         SettlementTariff: {
             /** @description One block gives so many minor units of the other points. */
@@ -7007,6 +7353,92 @@ export interface components {
             price: components["schemas"]["Whole"];
             /** @description Points are converted in blocks of so many minor units. */
             takes: components["schemas"]["Whole"];
+        };
+        /**
+         * @description Sets the tariff from one kind of points to another. Both issuers sign.
+         * @example {
+         *       "currency": "EUR",
+         *       "from_asset": "STARS",
+         *       "kind": "settlement-tariff",
+         *       "tariff": {
+         *         "gives": "50",
+         *         "price": "40",
+         *         "takes": "100"
+         *       },
+         *       "to_asset": "MILES"
+         *     }
+         */
+        SettlementTariffInstruction: {
+            /** @description The currency. */
+            currency: components["schemas"]["AssetText"];
+            /** @description The asset that is given. */
+            from_asset: components["schemas"]["AssetText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "settlement-tariff";
+            /** @description The terms. */
+            tariff: components["schemas"]["SettlementTariff"];
+            /** @description The asset that is received. */
+            to_asset: components["schemas"]["AssetText"];
+        };
+        /**
+         * @description Has a voucher's redemptions at other institutions cleared. The settlement account of its fund's institution signs.
+         * @example {
+         *       "by": "AB",
+         *       "currency": "EUR",
+         *       "is_cleared": true,
+         *       "kind": "settlement-voucher",
+         *       "voucher": "COFFEE"
+         *     }
+         */
+        SettlementVoucherInstruction: {
+            /** @description The institution of the voucher's fund. */
+            by: components["schemas"]["InstitutionText"];
+            /** @description The currency. */
+            currency: components["schemas"]["AssetText"];
+            /** @description Whether its redemptions are cleared from now on. */
+            is_cleared: boolean;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "settlement-voucher";
+            /** @description The voucher. */
+            voucher: components["schemas"]["AssetText"];
+        };
+        /**
+         * @description Gives up a queued obligation. The creditor's settlement account signs.
+         * @example {
+         *       "creditor": "CD",
+         *       "currency": "EUR",
+         *       "debtor": "AB",
+         *       "kind": "settlement-waive",
+         *       "number": "1"
+         *     }
+         */
+        SettlementWaiveInstruction: {
+            /** @description The institution that is owed. */
+            creditor: components["schemas"]["InstitutionText"];
+            /** @description The currency. */
+            currency: components["schemas"]["AssetText"];
+            /** @description The institution that owes. */
+            debtor: components["schemas"]["InstitutionText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "settlement-waive";
+            /** @description The number of the obligation among its debtor's, from 1. */
+            number: components["schemas"]["Whole"];
+        };
+        /** @description A merchant that redeems a voucher. */
+        Shop: {
+            /** @description The merchant's account. */
+            account: string;
+            /** @description The account's name. */
+            label?: string;
         };
         /**
          * @description The status of a redemption code.
@@ -7021,8 +7453,15 @@ export interface components {
             asset: string;
             /** @description The public key of the redemption code. */
             code: string;
+            /**
+             * Format: int32
+             * @description The number of decimal places of `amount`.
+             */
+            decimals?: number;
             /** @description The holder's account. */
             from: string;
+            /** @description The voucher's name. */
+            name?: string;
             /** @description The amount paid to the merchant, in minor units of the currency. */
             paid?: components["schemas"]["Whole"];
             /** @description The time of the redemption. */
@@ -7031,58 +7470,16 @@ export interface components {
             redeemed_by?: string;
             /** @description The merchant's sale number. */
             sale?: string;
+            /** @description The merchants that redeem it, with their names. */
+            shops?: components["schemas"]["Shop"][];
+            /** @description The purchase amount, in minor units of the currency. */
+            spend?: components["schemas"]["Whole"];
             /** @description The current status. */
             status: components["schemas"]["ShownStatus"];
             /** @description The voucher's terms. */
             terms: components["schemas"]["VoucherTerms"];
             /** @description The expiry time of the code (exclusive). */
             until: components["schemas"]["Whole"];
-            shops: {
-                account: string;
-                label?: string;
-            }[];
-            name: string;
-            decimals: number;
-            spend?: string;
-        };
-        /**
-         * @description Some keys of a party sign the terms. The first signature creates the draft, and the last starts the code.
-         * @example {
-         *       "keys": [
-         *         "ed25519:d75a980182b10ab7d54bfed3c964073a0ee172f3daa62325af021a68f707511a"
-         *       ],
-         *       "kind": "contract-sign",
-         *       "party": "AB11-1001",
-         *       "terms": {
-         *         "caps": [],
-         *         "code": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
-         *         "fuel": 100000,
-         *         "inputs": [],
-         *         "is_public": false,
-         *         "parameters": [],
-         *         "parties": [
-         *           "AB11-1001"
-         *         ],
-         *         "records_max": 1000,
-         *         "reference": "",
-         *         "sign_by": "1798761600000",
-         *         "title": "Stamp card",
-         *         "until": "1798761600000"
-         *       }
-         *     }
-         */
-        SignInstruction: {
-            /** @description The keys of the party that sign now. Each must also sign the transaction. */
-            keys: components["schemas"]["PublicKeyText"][];
-            /**
-             * @description discriminator enum property added by openapi-typescript
-             * @enum {string}
-             */
-            kind: "Sign";
-            /** @description The party's account. */
-            party: components["schemas"]["AccountText"];
-            /** @description The terms. */
-            terms: components["schemas"]["ContractTerms"];
         };
         /**
          * @description Divides one payment among several payees. The payer signs.
@@ -7356,6 +7753,8 @@ export interface components {
              * @description The offset of the node's clock from the median of its peers' clocks, in milliseconds. Positive means ahead.
              */
             clock_offset_milliseconds?: number;
+            /** @description The caller's role and scope; absent for a visitor of the public listener. */
+            credential?: components["schemas"]["CallerCredential"];
             /** @description Disk usage of the data directory, by component. */
             disk: components["schemas"]["DiskPart"][];
             /** @description Free space on the disk of the data directory, in bytes. */
@@ -7413,10 +7812,6 @@ export interface components {
             voting: components["schemas"]["Voting"];
             /** @description Conditions that need an operator's attention but do not stop the node yet. */
             warnings?: string[];
-            credential?: {
-                role: string;
-                scope: string;
-            };
         };
         /**
          * @description The outcomes, in request order. A response holds about 20,000 postings at most, and outcomes that do not fit are
@@ -7444,25 +7839,6 @@ export interface components {
              */
             steps: string[];
         };
-        /**
-         * @description Ends the contract at once, as under a legal order.
-         * @example {
-         *       "by": "AB",
-         *       "contract": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
-         *       "kind": "contract-stop"
-         *     }
-         */
-        StopInstruction: {
-            /** @description The institution of a party, whose operator keys sign. */
-            by: components["schemas"]["InstitutionText"];
-            /** @description The id of the contract. */
-            contract: components["schemas"]["DigestText"];
-            /**
-             * @description discriminator enum property added by openapi-typescript
-             * @enum {string}
-             */
-            kind: "Stop";
-        };
         /** @description One transaction: either `transaction`, or `content` with `signatures`. */
         SubmitRequest: {
             /** @description The encoded unsigned content, in hexadecimal digits, as returned by `/v1/transactions/prepare`. */
@@ -7482,35 +7858,6 @@ export interface components {
             stake_needed: components["schemas"]["Whole"];
             /** @description The votes, with the stake of each. */
             votes: components["schemas"]["Ballot"][];
-        };
-        /**
-         * @description Sets the tariff from one kind of points to another. Both issuers sign.
-         * @example {
-         *       "currency": "EUR",
-         *       "from_asset": "STARS",
-         *       "kind": "settlement-tariff",
-         *       "tariff": {
-         *         "gives": "50",
-         *         "price": "40",
-         *         "takes": "100"
-         *       },
-         *       "to_asset": "MILES"
-         *     }
-         */
-        TariffInstruction: {
-            /** @description The currency. */
-            currency: components["schemas"]["AssetText"];
-            /** @description The asset that is given. */
-            from_asset: components["schemas"]["AssetText"];
-            /**
-             * @description discriminator enum property added by openapi-typescript
-             * @enum {string}
-             */
-            kind: "Tariff";
-            /** @description The terms. */
-            tariff: components["schemas"]["SettlementTariff"];
-            /** @description The asset that is received. */
-            to_asset: components["schemas"]["AssetText"];
         };
         /** @description A text document. */
         Text: string;
@@ -7686,25 +8033,6 @@ export interface components {
              */
             kind: "unjail";
         };
-        /**
-         * @description Stores a module.
-         * @example {
-         *       "by": "AB",
-         *       "code": "0061736d01000000",
-         *       "kind": "contract-upload"
-         *     }
-         */
-        UploadInstruction: {
-            /** @description The institution, whose operator keys sign. */
-            by: components["schemas"]["InstitutionText"];
-            /** @description The WebAssembly module, at most 48 KiB. */
-            code: components["schemas"]["HexText"];
-            /**
-             * @description discriminator enum property added by openapi-typescript
-             * @enum {string}
-             */
-            kind: "Upload";
-        };
         /** @description A validator. */
         Validator: {
             /**
@@ -7830,14 +8158,12 @@ export interface components {
             paid: components["schemas"]["Whole"];
             /** @description The number of redemptions, excluding reversed ones. */
             redeemed: components["schemas"]["Whole"];
+            /** @description The merchants that redeem it, with their names. */
+            shops?: components["schemas"]["Shop"][];
             /** @description The current supply, in minor units. */
             supply: components["schemas"]["Whole"];
             /** @description The voucher's terms. */
             terms: components["schemas"]["VoucherTerms"];
-            shops: {
-                account: string;
-                label?: string;
-            }[];
         };
         /**
          * @description Redeems a presented voucher for a purchase of `amount`. The merchant and the code's key sign.
@@ -7869,31 +8195,6 @@ export interface components {
             kind: "voucher-accept";
             /** @description The merchant's sale number. At most 35 bytes of UTF-8. */
             sale?: string;
-        };
-        /**
-         * @description Has a voucher's redemptions at other institutions cleared. The settlement account of its fund's institution signs.
-         * @example {
-         *       "by": "AB",
-         *       "currency": "EUR",
-         *       "is_cleared": true,
-         *       "kind": "settlement-voucher",
-         *       "voucher": "COFFEE"
-         *     }
-         */
-        VoucherInstruction: {
-            /** @description The institution of the voucher's fund. */
-            by: components["schemas"]["InstitutionText"];
-            /** @description The currency. */
-            currency: components["schemas"]["AssetText"];
-            /** @description Whether its redemptions are cleared from now on. */
-            is_cleared: boolean;
-            /**
-             * @description discriminator enum property added by openapi-typescript
-             * @enum {string}
-             */
-            kind: "Voucher";
-            /** @description The voucher. */
-            voucher: components["schemas"]["AssetText"];
         };
         /** @description A page of voucher assets, sorted by code. */
         VoucherList: {
@@ -8052,30 +8353,10 @@ export interface components {
              */
             kind: "voucher-withdraw";
         };
-        /**
-         * @description Gives up a queued obligation. The creditor's settlement account signs.
-         * @example {
-         *       "creditor": "CD",
-         *       "currency": "EUR",
-         *       "debtor": "AB",
-         *       "kind": "settlement-waive",
-         *       "number": "1"
-         *     }
-         */
-        WaiveInstruction: {
-            /** @description The institution that is owed. */
-            creditor: components["schemas"]["InstitutionText"];
-            /** @description The currency. */
-            currency: components["schemas"]["AssetText"];
-            /** @description The institution that owes. */
-            debtor: components["schemas"]["InstitutionText"];
-            /**
-             * @description discriminator enum property added by openapi-typescript
-             * @enum {string}
-             */
-            kind: "Waive";
-            /** @description The number of the obligation among its debtor's, from 1. */
-            number: components["schemas"]["Whole"];
+        /** @description The accounts of a wallet's key. */
+        Wallet: {
+            /** @description The accounts that gift claims opened for the key, and that it still controls. */
+            accounts: components["schemas"]["AccountText"][];
         };
         /** @description A public key and its signing weight. */
         WeightedKey: {
@@ -8089,71 +8370,6 @@ export interface components {
         };
         /** @description An unsigned 64-bit integer, encoded as a string of decimal digits. */
         Whole: string;
-        /**
-         * @description Withdraws a draft. Any one key of a party signs.
-         * @example {
-         *       "contract": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
-         *       "kind": "contract-withdraw",
-         *       "party": "AB11-1001"
-         *     }
-         */
-        WithdrawInstruction: {
-            /** @description The id of the contract. */
-            contract: components["schemas"]["DigestText"];
-            /**
-             * @description discriminator enum property added by openapi-typescript
-             * @enum {string}
-             */
-            kind: "Withdraw";
-            /** @description The party's account. */
-            party: components["schemas"]["AccountText"];
-        };
-        RedemptionPage: {
-            redemptions: {
-                /** @enum {string} */
-                status: "redeemed" | "reversed";
-                code: string;
-                asset: string;
-                name: string;
-                currency: string;
-                holder: string;
-                merchant: string;
-                spend: string;
-                paid: string;
-                at: string;
-                reversible_until: string;
-                sale?: string;
-            }[];
-            next?: string;
-        };
-        ReservationPage: {
-            reservations: {
-                name: string;
-                until: string;
-                release: components["schemas"]["Instruction"];
-            }[];
-            next?: string;
-        };
-        Campaigns: {
-            paused: string[];
-            accounts_sponsored: number;
-            grant?: {
-                key: string;
-                asset_prefix: string;
-                until: string;
-            };
-        };
-        Wallet: {
-            accounts: string[];
-        };
-        AssetHolders: {
-            holders: {
-                account: string;
-                balance: string;
-                label?: string;
-            }[];
-            count: string;
-        };
     };
     responses: never;
     parameters: never;
@@ -8795,6 +9011,7 @@ export interface operations {
                 after?: string;
                 /** @description Maximum number of accounts to return (default 100). Values are clamped to the range 1 to 1000. */
                 limit?: number;
+                /** @description Return only accounts whose name contains this text, in any case. A page can then be empty even if more follow. */
                 label?: string;
             };
             header?: {
@@ -10742,6 +10959,170 @@ export interface operations {
             };
         };
     };
+    list_holders: {
+        parameters: {
+            query?: {
+                /** @description The most holders to return, up to 1000. The default is 100. */
+                limit?: number;
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path: {
+                /** @description The asset's code, such as `CZK`. */
+                asset: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The largest holders. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AssetHolders"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     get_attestation: {
         parameters: {
             query: {
@@ -11898,6 +12279,167 @@ export interface operations {
             };
         };
     };
+    get_campaigns: {
+        parameters: {
+            query: {
+                /** @description The merchant's account. */
+                account: components["schemas"]["AccountText"];
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The permission and the pauses. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Campaigns"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     query_collections: {
         parameters: {
             query?: never;
@@ -12891,6 +13433,10 @@ export interface operations {
                 account?: string;
                 /** @description The chain id that the cursor belongs to. A node of another chain refuses the stream. */
                 chain?: string;
+                /**
+                 * @description Give transaction events `kinds`, `accounts`, `bookings` and `refusal` instead of `meaning` and `payments`. Implies
+                 *     `transactions`.
+                 */
                 details?: boolean;
             };
             header?: {
@@ -16953,6 +17499,177 @@ export interface operations {
             };
         };
     };
+    list_redemptions: {
+        parameters: {
+            query: {
+                /** @description The merchant that accepted them, or the account that funds them. */
+                account: components["schemas"]["AccountText"];
+                /** @description Only those with this sale number. */
+                sale?: string;
+                /** @description Only those of this voucher. */
+                asset?: components["schemas"]["AssetText"];
+                /** @description Only those from this time on, in milliseconds since 1970. */
+                from?: components["schemas"]["Whole"];
+                /** @description The `next` of the previous page. */
+                before?: string;
+                /** @description The approximate size of a page, at most 1000. The default is 100. */
+                limit?: number;
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of redemptions. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RedemptionPage"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     list_requests: {
         parameters: {
             query: {
@@ -17136,6 +17853,169 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["PaymentRequest"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    list_reservations: {
+        parameters: {
+            query: {
+                /** @description The account that made them or is a party to them. */
+                account: components["schemas"]["AccountText"];
+                /** @description The `next` of the previous page. */
+                after?: string;
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of reservations. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ReservationPage"];
                 };
             };
             /** @description `malformed`: the request is invalid. */
@@ -19893,6 +20773,167 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Voucher"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_wallet: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path: {
+                /** @description The public key. */
+                key: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The accounts, if any. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Wallet"];
                 };
             };
             /** @description `malformed`: the request is invalid. */
