@@ -13,28 +13,36 @@ use crate::access::policy::Rule;
 use crate::access::policy::Visitors::Private;
 use crate::query::Api;
 use crate::routes::health::get_ready;
+use crate::server::connection_limit::Seat;
 use crate::server::error::Failure;
 use crate::server::guard;
 use axum::Router;
 use axum::body::Body;
-use axum::extract::State;
+use axum::extract::{Request, State};
 use axum::http::{Method, Uri, header};
-use axum::middleware::{from_fn, from_fn_with_state, map_response};
+use axum::middleware::{Next, from_fn, from_fn_with_state, map_request, map_response};
 use axum::response::Response;
+use axum::routing::post_service;
 use std::io;
 use std::sync::Arc;
 use std::time::Duration;
-use syndic_api_schema::problem::{PROBLEM_MEDIA_TYPE, Problem};
+use syndic_api_schema::problem::{PROBLEM_MEDIA_TYPE, Problem, ProblemKind};
 use syndic_grpc::ledger_server::{LedgerServer, SERVICE_NAME};
 use syndic_types::transaction::TRANSACTION_BYTES_MAX;
+use tokio::sync::Semaphore;
 use tonic::Status;
 use tonic_health::ServingStatus;
 use tonic_health::server::HealthReporter;
 
 /// The largest request message: a transaction and its framing.
 const MESSAGE_BYTES_MAX: usize = TRANSACTION_BYTES_MAX + 1024;
+const SMALL_MESSAGE_BYTES_MAX: usize = 1024;
+/// The health checks that are answered at a time, and how long one may take to arrive.
+const PROBES_MAX: usize = 64;
+const PROBE_DEADLINE: Duration = Duration::from_secs(5);
 const HEALTH_INTERVAL: Duration = Duration::from_secs(1);
 
+const HEALTH_WATCH: &str = "/grpc.health.v1.Health/Watch";
 const REFLECTION: &str = "/grpc.reflection.v1.ServerReflection/ServerReflectionInfo";
 const REFLECTION_ALPHA: &str = "/grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo";
 
@@ -49,8 +57,8 @@ pub(crate) const METHODS: &[(&str, Rule)] = &[
 ];
 
 fn rule_of(_: &Method, route: &str) -> Option<Rule> {
-    let reflection = matches!(route, REFLECTION | REFLECTION_ALPHA).then_some(Rule(Read, Open, Private));
-    METHODS.iter().find(|(path, _)| *path == route).map(|(_, rule)| *rule).or(reflection)
+    let standard = matches!(route, REFLECTION | REFLECTION_ALPHA | HEALTH_WATCH).then_some(Rule(Read, Open, Private));
+    METHODS.iter().find(|(path, _)| *path == route).map(|(_, rule)| *rule).or(standard)
 }
 
 pub(crate) async fn router(api: Arc<Api>, listener: Listener) -> io::Result<Router> {
@@ -62,22 +70,39 @@ pub(crate) async fn router(api: Arc<Api>, listener: Listener) -> io::Result<Rout
             .register_encoded_file_descriptor_set(syndic_grpc::DESCRIPTORS)
             .register_encoded_file_descriptor_set(tonic_health::pb::FILE_DESCRIPTOR_SET)
     };
+    let reflection_alpha = reflection().build_v1alpha().map_err(io::Error::other)?;
+    let reflection = reflection().build_v1().map_err(io::Error::other)?;
+    let health = health.max_decoding_message_size(SMALL_MESSAGE_BYTES_MAX);
+    let probes = from_fn_with_state(Arc::new(Semaphore::new(PROBES_MAX)), bound_probes);
     let (access, shared) = (api.access.clone(), api.shared.clone());
     let ledger = LedgerServer::new(service::Service(api)).max_decoding_message_size(MESSAGE_BYTES_MAX);
     let methods = METHODS.iter().fold(Router::new(), |router, (path, _)| router.route_service(path, ledger.clone()));
     Ok(methods
-        .route_service(REFLECTION, reflection().build_v1().map_err(io::Error::other)?)
-        .route_service(REFLECTION_ALPHA, reflection().build_v1alpha().map_err(io::Error::other)?)
+        .route_service(REFLECTION, reflection.max_decoding_message_size(SMALL_MESSAGE_BYTES_MAX))
+        .route_service(REFLECTION_ALPHA, reflection_alpha.max_decoding_message_size(SMALL_MESSAGE_BYTES_MAX))
+        .route_service(HEALTH_WATCH, health.clone())
+        .layer(map_request(keep_seat))
         .layer(from_fn_with_state(Arc::new(Gate::new(access.clone(), listener, shared, rule_of)), enforce))
         // Load balancers and probes have no credential, and learn only whether the node is ready.
-        .route_service("/grpc.health.v1.Health/Check", health.clone())
-        .route_service("/grpc.health.v1.Health/Watch", health)
+        .route("/grpc.health.v1.Health/Check", post_service(health).layer(probes))
         .fallback(async |uri: Uri| {
             Status::unimplemented(format!("unknown method {:.200}", uri.path())).into_http::<Body>()
         })
         .layer(from_fn(guard::answer))
         .layer(from_fn_with_state((access, listener), observe))
         .layer(map_response(problem_as_status)))
+}
+
+/// A connection carries many calls, so once one was admitted the connection never counts as idle.
+async fn keep_seat(request: Request) -> Request {
+    request.extensions().get::<Arc<Seat>>().inspect(|seat| seat.keep());
+    request
+}
+
+async fn bound_probes(State(places): State<Arc<Semaphore>>, request: Request, next: Next) -> Result<Response, Failure> {
+    let busy = || Failure::new(ProblemKind::TryLater, "too many or too slow health checks");
+    let _place = places.try_acquire().map_err(|_| busy())?;
+    tokio::time::timeout(PROBE_DEADLINE, next.run(request)).await.map_err(|_| busy())
 }
 
 async fn report_health(api: &Arc<Api>, reporter: &HealthReporter) {

@@ -68,6 +68,7 @@ impl Scope {
         let instructions = content.iter().flat_map(|content| &content.instructions);
         self.is_all()
             || postings(receipt).iter().any(|posting| self.has_place(posting.place))
+            || !self.events(ReceiptEvent::all_of(receipt)).is_empty()
             || instructions.flat_map(|each| named(&InstructionFields::from(each))).any(|actor| self.covers(actor))
     }
 

@@ -28,9 +28,12 @@ impl From<Failure> for Status {
         let mut metadata = MetadataMap::new();
         let document = serde_json::to_vec(&problem).unwrap_or_default();
         metadata.insert_bin(proto::PROBLEM_TRAILER, MetadataValue::from_bytes(&document));
-        let hint = problem.hint.map(|hint| format!("; {hint}")).unwrap_or_default();
-        Self::with_metadata(code, problem.detail + &hint, metadata)
+        Self::with_metadata(code, with_hint(problem.detail, problem.hint), metadata)
     }
+}
+
+fn with_hint(detail: String, hint: Option<String>) -> String {
+    hint.into_iter().fold(detail, |detail, hint| format!("{detail}; {hint}"))
 }
 
 fn state(state: TransactionState) -> i32 {
@@ -57,7 +60,7 @@ pub(super) fn rejection(id: Option<TransactionId>, Failure(problem): Failure) ->
     proto::Outcome {
         transaction: id.map(|id| id.to_string()).unwrap_or_default(),
         state: proto::State::Rejected.into(),
-        error: Some(proto::Error { code, message: problem.detail }),
+        error: Some(proto::Error { code, message: with_hint(problem.detail, problem.hint) }),
         ..proto::Outcome::default()
     }
 }

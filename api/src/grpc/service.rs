@@ -10,7 +10,7 @@ use crate::server::error::{Failure, parsed};
 use crate::server::extract::{Arguments, Segment};
 use axum::Json;
 use axum::extract::State;
-use futures::stream::{self, BoxStream};
+use futures::stream::{self, BoxStream, TryReadyChunksError};
 use futures::{StreamExt, TryStreamExt};
 use std::sync::Arc;
 use std::time::Duration;
@@ -32,6 +32,8 @@ use tonic::{Request, Response, Status, Streaming};
 
 /// The groups of one stream whose outcomes are awaited at a time.
 const GROUPS_MAX: usize = 8;
+/// The messages of one stream that wait for the client.
+const UNREAD_MAX: usize = 64;
 
 pub(super) struct Service(pub(super) Arc<Api>);
 
@@ -44,23 +46,36 @@ fn given(text: String) -> Option<String> {
     Some(text).filter(|text| !text.is_empty())
 }
 
-/// Ends a stream with an error once its credential no longer holds or the node stops.
+/// Ends a stream with an error once its credential no longer holds or the node stops. A task drives the stream, so that
+/// this also happens while the client does not read.
 fn while_admitted<T: Send + 'static>(
     api: &Api,
     lease: &Lease,
-    items: BoxStream<'static, Result<T, Status>>,
+    mut items: BoxStream<'static, Result<T, Status>>,
 ) -> BoxStream<'static, Result<T, Status>> {
-    let state = Some((items, lease.ended.clone(), api.shared.stopping.clone()));
-    let next = stream::unfold(state, |state| async move {
-        let (mut items, mut ended, mut stopping) = state?;
-        let item = tokio::select! {
-            biased;
-            () = &mut ended => Err(unauthenticated("the credential was revoked, has expired or has changed").into()),
+    let (sender, receiver) = tokio::sync::mpsc::channel(UNREAD_MAX);
+    let forward = async move {
+        while let Some(item) = items.try_next().await?
+            && sender.send(item).await.is_ok()
+        {}
+        Ok(())
+    };
+    let (ended, mut stopping) = (lease.ended.clone(), api.shared.stopping.clone());
+    let task = JoinSet::from_iter([async move {
+        tokio::select! {
+            () = ended => Err(unauthenticated("the credential was revoked, has expired or has changed").into()),
             true = async { stopping.wait_for(|stops| *stops).await.is_ok() } => Err(Status::unavailable("the node is stopping")),
-            item = items.next() => item?,
+            result = forward => result,
+        }
+    }]);
+    let next = stream::unfold((receiver, task), |(mut receiver, mut task)| async move {
+        let item = match receiver.recv().await {
+            Some(item) => Ok(item),
+            None => {
+                Err(task.join_next().await?.unwrap_or_else(|_| Err(Status::internal("the stream failed"))).err()?)
+            }
         };
-        let state = item.is_ok().then_some((items, ended, stopping));
-        Some((item, state))
+        Some((item, (receiver, task)))
     });
     next.boxed()
 }
@@ -87,7 +102,13 @@ impl Ledger for Service {
     ) -> Result<Response<Self::SubmitStreamStream>, Status> {
         let lease: Lease = admitted(&request)?;
         let (api, renewed) = (self.0.clone(), lease.clone());
-        let groups = request.into_inner().try_ready_chunks(BATCH_SUBMIT_MAX).map_err(|error| error.1);
+        let groups = request.into_inner().try_ready_chunks(BATCH_SUBMIT_MAX).flat_map(|group| {
+            stream::iter(match group {
+                Ok(requests) => vec![Ok(requests)],
+                // What arrived before a message that is too large still gets its outcomes.
+                Err(TryReadyChunksError(requests, status)) => vec![Ok(requests), Err(status)],
+            })
+        });
         let waits = groups.and_then(move |requests| {
             let (api, lease) = (api.clone(), renewed.clone());
             async move {

@@ -251,6 +251,10 @@ impl Api {
             let contents = if wanted.is_empty() { BTreeMap::new() } else { self.contents_of(block, &wanted) };
             for (position, receipt) in wanted {
                 let (content, scope) = (contents.get(&receipt.transaction), &wants.scope);
+                // Whoever asks for details stores them, so an incomplete event must not pass the cursor.
+                if wants.details && content.is_none() {
+                    return Err(Failure::failed(format!("this node cannot read the transactions of block {height}")));
+                }
                 if wants.account.is_none() && !scope.is_concerned_by(receipt, content) {
                     continue;
                 }

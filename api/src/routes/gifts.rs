@@ -10,8 +10,9 @@ use syndic_api_schema::gift::{ClaimedShare, Gift, GiftStatus};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::routes;
 use syndic_node_core::process::clock;
+use syndic_types::account::AccountId;
 use syndic_types::families::campaign;
-use syndic_types::gift::{Claimed, GiftDivision, GiftState};
+use syndic_types::gift::{Claimed, GiftDivision, GiftState, Receiver};
 use syndic_types::signature::PublicKey;
 use syndic_types::state::{StateKey, StateValue};
 
@@ -49,7 +50,7 @@ fn describe(api: &Api, key: PublicKey, state: &GiftState) -> Result<Gift, Failur
     let is_over = clock::now() >= state.until || state.returned.get() > 0;
     let claimed = |share: &Claimed| {
         let (amount, at) = (Whole(share.amount.get()), Whole(share.at.get()));
-        Ok(ClaimedShare { by: share.by.to_string(), label: api.label_of(share.by)?, amount, at })
+        Ok(ClaimedShare { by: share.by.to_string(), label: nickname(api, share.by)?, amount, at })
     };
     // A hundred at most.
     let count = |shares: usize| u32::try_from(shares).unwrap_or(u32::MAX);
@@ -76,4 +77,12 @@ fn describe(api: &Api, key: PublicKey, state: &GiftState) -> Result<Gift, Failur
         returned: Whole(state.returned.get()),
         accounts_sponsored: sponsored,
     })
+}
+
+/// The name that a wallet chose for itself. Anyone can claim a share into any account, so the name of an account that a bank
+/// opened must not be shown.
+fn nickname(api: &Api, account: AccountId) -> Result<Option<String>, Failure> {
+    let state = api.account_state(account)?;
+    let is_wallet = Receiver::New { institution: account.institution, keys: state.keys }.account() == account;
+    Ok(Some(state.label.to_string()).filter(|label| is_wallet && !label.is_empty()))
 }

@@ -15,6 +15,7 @@ use axum_server::accept::Accept;
 use std::future::Future;
 use std::io;
 use std::pin::Pin;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex};
 use std::task::{Context, Poll};
 use std::time::Duration;
@@ -121,6 +122,7 @@ impl Seats {
             waited_for: self.waited_for.clone(),
             place: Mutex::new(None),
             closed: CancellationToken::new(),
+            is_kept: AtomicBool::new(false),
             _permit: permit,
         };
         seat.is_waited_for();
@@ -133,15 +135,24 @@ pub(crate) struct Seat {
     waited_for: Places,
     place: Mutex<Option<Place>>,
     closed: CancellationToken,
+    is_kept: AtomicBool,
     _permit: OwnedSemaphorePermit,
 }
 
 impl Seat {
     /// From now on the node waits for the peer.
     fn is_waited_for(&self) {
-        if let Ok(mut place) = self.place.lock() {
+        if let Ok(mut place) = self.place.lock()
+            && !self.is_kept.load(Ordering::Relaxed)
+        {
             *place = Some(self.waited_for.enter(self.closed.clone()));
         }
+    }
+
+    /// From now on the connection is not evicted.
+    pub(crate) fn keep(&self) {
+        self.is_kept.store(true, Ordering::Relaxed);
+        self.has_asked();
     }
 
     /// The whole request is there: from now on the peer waits for the node.

@@ -58,7 +58,17 @@ async fn a_wallet_is_found_by_its_key_and_an_open_gift_by_its_sender() {
     let open: Value = world.get(&path(1)).await;
     assert_eq!(open["reservations"][0]["release"], json!({"kind": "gift-return", "gift": link.to_string()}));
     assert_eq!(world.get::<Value>(&path(3)).await, json!({"reservations": []}));
-    apply(&mut world, &[9], vec![Instruction::GiftReturn { gift: link }]).await;
+
+    let label = Instruction::AccountLabel { account: to.account(), label: "Mei".parse().unwrap() };
+    let resume = campaign::Instruction::Resume { by: account(1), asset }.into();
+    let last = Instruction::GiftClaim { gift: link, to: Receiver::Account(account(2)) };
+    apply(&mut world, &[9, 20, 21], vec![label, resume, last]).await;
+    let claimed = world.get::<Value>(&format!("/v1/gifts/{link}")).await["claimed"].take();
+    assert_eq!(
+        [&claimed[0]["label"], &claimed[1]["label"]],
+        [&json!("Mei"), &Value::Null],
+        "a bank's customer is not named"
+    );
     assert_eq!(world.get::<Value>(&path(1)).await, json!({"reservations": []}));
 }
 
