@@ -8,12 +8,15 @@ use crate::sinks::{Backoff, Sink};
 use std::time::Duration;
 use syndic_client::api::event::{Event, EventsQuery};
 use syndic_client::api::problem::ProblemKind;
-use syndic_client::client::ClientError;
+use syndic_client::client::{Client, ClientError};
 use syndic_client::events::Events;
-use tokio::time::{Instant, timeout_at};
+use tokio::time::{Instant, timeout, timeout_at};
 
 /// How long a batch waits for more events.
 const LINGER: Duration = Duration::from_millis(50);
+
+/// After this long without an event, the node is asked whether it is healthy.
+const SILENCE: Duration = Duration::from_secs(15);
 
 enum Interruption {
     /// The node does not have the events after the cursor.
@@ -72,7 +75,7 @@ async fn run<S: Sink>(
     progress.resumed(position.height());
     let mut events = open(&client, &position).await?;
     loop {
-        let batch = next_batch(&mut events, S::BATCH_MAX).await.map_err(Error::from)?;
+        let batch = next_batch(&client, &mut events, S::BATCH_MAX).await?;
         position.cursor = batch.last().map_or(position.cursor, |event| event.cursor.clone());
         sink.deliver(&batch, &position, &client, progress).await?;
         progress.reached(position.height());
@@ -80,7 +83,7 @@ async fn run<S: Sink>(
     }
 }
 
-async fn open<'a>(client: &'a syndic_client::client::Client, position: &Position) -> Result<Events<'a>, Interruption> {
+async fn open<'a>(client: &'a Client, position: &Position) -> Result<Events<'a>, Interruption> {
     let (after, chain) = (Some(position.cursor.clone()), Some(position.chain.clone()));
     let mut events =
         client.events(&EventsQuery { after, chain, details: Some(true), transactions: None, account: None });
@@ -96,8 +99,16 @@ async fn open<'a>(client: &'a syndic_client::client::Client, position: &Position
 }
 
 /// At least one event, and those that follow at once, up to about `size_max` events and bookings.
-async fn next_batch(events: &mut Events<'_>, size_max: usize) -> Result<Vec<Event>, ClientError> {
-    let first = events.next().await?;
+async fn next_batch(client: &Client, events: &mut Events<'_>, size_max: usize) -> Result<Vec<Event>, Error> {
+    let first = loop {
+        if let Ok(event) = timeout(SILENCE, events.next()).await {
+            break event?;
+        }
+        // A node that is cut off keeps the stream open.
+        if let Some(problem) = client.status().await?.problem {
+            return Err(Error::new(format!("the node {} is not following the chain: {problem}", client.node())));
+        }
+    };
     let (deadline, mut size, mut batch) = (Instant::now() + LINGER, 1 + first.bookings.len(), vec![first]);
     while size < size_max
         && let Ok(event) = timeout_at(deadline, events.next()).await

@@ -46,7 +46,7 @@ impl Metrics {
             let gauge = IntGaugeVec::new(options(name, help), &["sink"])?;
             registry.register(Box::new(gauge.clone())).map(|()| gauge)
         };
-        let node_height = IntGauge::with_opts(options("node_height", "The latest block that a node has reported."))?;
+        let node_height = IntGauge::with_opts(options("node_height", "The latest block that any node has reported."))?;
         registry.register(Box::new(node_height.clone()))?;
         Ok(Self {
             delivered: counter("delivered_total", "Events delivered; for PostgreSQL, postings written.")?,
@@ -78,17 +78,20 @@ impl Metrics {
             ([(header::CONTENT_TYPE, prometheus::TEXT_FORMAT)], text)
         };
         tokio::spawn(axum::serve(listener, Router::new().route("/metrics", get(text))).into_future());
-        tokio::spawn(async move {
-            for turn in 0.. {
-                if let Ok(client) = nodes.client(turn) {
-                    while let Ok(status) = client.status().await {
-                        node_height.set(i64::try_from(status.height.0).unwrap_or(i64::MAX));
-                        tokio::time::sleep(NODE_HEIGHT_INTERVAL).await;
+        for turn in 0..nodes.count() {
+            let (nodes, highest) = (nodes.clone(), node_height.clone());
+            tokio::spawn(async move {
+                loop {
+                    if let Ok(client) = nodes.client(turn) {
+                        while let Ok(status) = client.status().await {
+                            highest.set(highest.get().max(i64::try_from(status.height.0).unwrap_or(i64::MAX)));
+                            tokio::time::sleep(NODE_HEIGHT_INTERVAL).await;
+                        }
                     }
+                    tokio::time::sleep(NODE_HEIGHT_INTERVAL).await;
                 }
-                tokio::time::sleep(NODE_HEIGHT_INTERVAL).await;
-            }
-        });
+            });
+        }
         Ok(())
     }
 }

@@ -131,6 +131,8 @@ impl Sink for Mirror {
     /// Copies today's accounts and balances first, because no event reports those that never change.
     async fn begin(&mut self, at: &Position, node: &Client, progress: &Progress) -> Result<(), Error> {
         let session = self.session()?;
+        // A copy that was interrupted may have left balances that have since become zero.
+        in_time(session.database.batch_execute("DELETE FROM balances")).await?;
         directory::copy_all(&session.database, node, &progress.name).await?;
         let insert = "INSERT INTO cursor (chain, cursor, height) VALUES ($1, $2, $3)";
         in_time(session.database.execute(insert, &[&at.chain, &at.cursor, &at.height()])).await?;
@@ -147,6 +149,7 @@ impl Sink for Mirror {
     ) -> Result<(), Error> {
         let session = self.session()?;
         let accounts = directory::changed_accounts(node, events).await?;
+        directory::copy_unknown(&session.database, node, events, &accounts).await?;
         let assets = directory::new_assets(node, events, &mut session.assets).await?;
         let write = async {
             let transaction = session.database.transaction().await?;

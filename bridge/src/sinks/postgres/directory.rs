@@ -31,18 +31,41 @@ async fn patiently<T, F: Future<Output = Result<T, ClientError>>>(request: impl 
     }
 }
 
+/// Writes accounts with their present balances. The balances go first, because a row in `accounts` marks a finished copy.
+async fn copy(database: &tokio_postgres::Client, node: &Client, accounts: &[Account]) -> Result<(), Error> {
+    let holders: Vec<String> = accounts.iter().filter(|own| own.holdings > 0).map(|own| own.account.clone()).collect();
+    let requests = stream::iter(holders).map(|holder| async move { patiently(|| node.balances(&holder)).await });
+    let balances: Vec<_> = requests.buffer_unordered(REQUESTS_MAX).try_collect().await?;
+    in_time(rows::write_first_balances(database, &balances)).await?;
+    in_time(rows::write_accounts(database, accounts)).await.map(drop)
+}
+
+/// Copies the accounts that have bookings but no row, and are not about to get one. A node's list of accounts can lag
+/// behind its chain, so the first copy may have missed them.
+pub(super) async fn copy_unknown(
+    database: &tokio_postgres::Client,
+    node: &Client,
+    events: &[Event],
+    changed: &[Account],
+) -> Result<(), Error> {
+    let booked: BTreeSet<_> = events.iter().flat_map(|event| &event.bookings).map(|own| own.account.0).collect();
+    let mut booked: BTreeSet<String> = booked.iter().map(ToString::to_string).collect();
+    changed.iter().for_each(|own| _ = booked.remove(&own.account));
+    if booked.is_empty() {
+        return Ok(());
+    }
+    let select = "SELECT id FROM unnest($1::text[]) AS id WHERE NOT EXISTS (SELECT FROM accounts WHERE account = id)";
+    let rows = in_time(database.query(select, &[&Vec::from_iter(booked)])).await?;
+    copy(database, node, &read_accounts(node, rows.iter().filter_map(|row| row.try_get(0).ok()).collect()).await?).await
+}
+
 pub(super) async fn copy_all(database: &tokio_postgres::Client, node: &Client, sink: &str) -> Result<(), Error> {
     in_time(rows::write_assets(database, &patiently(|| node.assets()).await?.assets)).await?;
     let mut query = AccountsQuery { institution: None, after: None, limit: Some(PAGE_LIMIT_MAX), label: None };
     let mut copied = 0;
     loop {
         let page = patiently(|| node.accounts(&query)).await?;
-        let holders = page.accounts.iter().filter(|account| account.holdings > 0);
-        let holders: Vec<String> = holders.map(|holder| holder.account.clone()).collect();
-        let requests = stream::iter(holders).map(|holder| async move { patiently(|| node.balances(&holder)).await });
-        let balances: Vec<_> = requests.buffer_unordered(REQUESTS_MAX).try_collect().await?;
-        in_time(rows::write_accounts(database, &page.accounts)).await?;
-        in_time(rows::write_first_balances(database, &balances)).await?;
+        copy(database, node, &page.accounts).await?;
         copied += page.accounts.len();
         tracing::info!("{sink}: copied {copied} accounts with their balances");
         query.after = page.next;
@@ -56,7 +79,10 @@ pub(super) async fn copy_all(database: &tokio_postgres::Client, node: &Client, s
 pub(super) async fn changed_accounts(node: &Client, events: &[Event]) -> Result<Vec<Account>, Error> {
     let changes = |kind: &String| kind.starts_with("account-") || kind == "gift-claim";
     let changing = events.iter().filter(|event| event.refusal.is_none() && event.kinds.iter().any(changes));
-    let accounts: BTreeSet<String> = changing.flat_map(|event| &event.accounts).map(|own| own.0.to_string()).collect();
+    read_accounts(node, changing.flat_map(|event| &event.accounts).map(|own| own.0.to_string()).collect()).await
+}
+
+async fn read_accounts(node: &Client, accounts: BTreeSet<String>) -> Result<Vec<Account>, Error> {
     let requests = stream::iter(accounts).map(|account| async move {
         let answer = patiently(|| node.account(&account)).await;
         // Another instruction of the transaction may name an account that does not exist.
