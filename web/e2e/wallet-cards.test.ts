@@ -1,21 +1,25 @@
 // Cards: showing them, presenting them at a till, and giving them away.
 import assert from 'node:assert/strict';
-import { fromHex, parseGiftLink, signerFromSeed, toHex } from '@syndic/sdk';
+import { derivedAccount, fromHex, generateSigner, parseGiftLink, signerFromSeed, singleKey, toHex } from '@syndic/sdk';
 import type { Page } from 'playwright-core';
 import { readRedemptionCode } from '../app/shared/redemption-code.ts';
 import { balanceOf, browserTest, type Holder, network, newAccount, newVoucher } from './harness/index.ts';
 import { readQr, send, transfer } from './harness/index.ts';
 import { button, check, closeResult, confirm, customerWithVouchers, fill, follow, press } from './wallet-steps.ts';
-import { see, twoAccounts, visit } from './wallet-steps.ts';
+import { see, visit } from './wallet-steps.ts';
 
 async function redeem(seed: Uint8Array, shop: Holder, spend: bigint): Promise<void> {
   const code = await signerFromSeed(seed);
   await send([{ type: 'VoucherAccept', code: code.publicKey, by: shop.account, spend, sale: '' }], [shop.signer, code]);
 }
 
-async function claim(link: string, account: string): Promise<void> {
-  const gift = await signerFromSeed(parseGiftLink(link));
-  await send([{ type: 'GiftClaim', gift: gift.publicKey, to: { type: 'Account', value: account } }], [gift]);
+/** Claims into a new wallet, because a gift shows only the nicknames of wallets. Returns the account. */
+async function claimAs(link: string, label: string): Promise<string> {
+  const [gift, own] = await Promise.all([signerFromSeed(parseGiftLink(link)), generateSigner()]);
+  const account = derivedAccount(network.institution, own.publicKey);
+  const to = { type: 'New', institution: network.institution, keys: singleKey(own.publicKey) } as const;
+  await send([{ type: 'GiftClaim', gift: gift.publicKey, to }, { type: 'AccountLabel', account, label }], [gift, own]);
+  return account;
 }
 
 const linkOn = (page: Page, label = 'Link'): Promise<string> => page.getByLabel(label, { exact: true }).inputValue();
@@ -70,10 +74,7 @@ browserTest('a card shows its terms, and its code survives a reload and reports 
 });
 
 browserTest('in Chinese and without WebCrypto, a forwarded voucher keeps its link on any device', async ({ open }) => {
-  const [{ customer, asset }, friend] = await Promise.all([
-    customerWithVouchers(1n, { name: '冬日咖啡券', spendMin: 2000n }, ''),
-    newAccount({ label: '小红' }),
-  ]);
+  const { customer, asset } = await customerWithVouchers(1n, { name: '冬日咖啡券', spendMin: 2000n }, '');
   const options = { identity: customer, language: 'zh', legacyBrowser: true } as const;
   const { page } = await open('wallet', options);
   await press(page, '冬日咖啡券');
@@ -102,14 +103,13 @@ browserTest('in Chinese and without WebCrypto, a forwarded voucher keeps its lin
   await follow(other.page, /冬日咖啡券/);
   assert.equal(await linkOn(other.page, '链接'), link);
 
-  await claim(link, friend.account);
-  assert.equal(await balanceOf(friend.account, asset), 1n);
+  assert.equal(await balanceOf(await claimAs(link, '小红'), asset), 1n);
   await see(page, '小红');
   assert.equal(await page.getByLabel('链接', { exact: true }).count(), 0);
 });
 
 browserTest('a red packet shows who got what, and the rest can be taken back', async ({ open }) => {
-  const [alice, bob] = await twoAccounts();
+  const alice = await newAccount({ label: 'Alice', funds: 5000n });
   const { page } = await open('wallet', { identity: alice });
   await follow(page, 'Red packet');
   await fill(page, 'Total', '0.02');
@@ -126,8 +126,7 @@ browserTest('a red packet shows who got what, and the rest can be taken back', a
   await button(page, 'Copied').waitFor();
   assert.equal(await page.evaluate(() => navigator.clipboard.readText()), link);
 
-  await claim(link, bob.account);
-  const share = (await balanceOf(bob.account)) - 5000n;
+  const share = await balanceOf(await claimAs(link, 'Bob'));
   const shareText = `€${share / 100n}.${String(share % 100n).padStart(2, '0')}`;
   await page.getByRole('listitem').filter({ hasText: 'Bob' }).filter({ hasText: shareText }).waitFor();
   await see(page, '1 of 3 claimed');
@@ -164,4 +163,26 @@ browserTest('a refused gift shows its reason and no link, and hostile text stays
   await closeResult(page, '返回');
   assert.doesNotMatch(await page.content(), /gift#|qr-code/);
   assert.equal(await balanceOf(holder.account, asset), 1n);
+});
+
+browserTest('tabs that were open together make different gifts, and report a repeated one', async ({ open }) => {
+  const alice = await newAccount({ funds: 5000n });
+  const { page, newTab } = await open('wallet', { identity: alice });
+  const [same, different] = [await newTab('wallet'), await newTab('wallet')];
+  for (const tab of [page, same, different]) {
+    await follow(tab, 'Red packet');
+    await fill(tab, 'Total', '5');
+    await fill(tab, 'Number of people', '2');
+    await fill(tab, 'Greeting', tab === different ? 'For the team' : 'For the family');
+    await press(tab, 'Continue');
+  }
+  await press(page, 'Fill the red packet');
+  const link = await linkOn(page);
+  await press(same, 'Fill the red packet');
+  await see(same, 'it was not sent a second time');
+  await closeResult(same);
+  assert.equal(await linkOn(same), link);
+  await press(different, 'Fill the red packet');
+  assert.notEqual(await linkOn(different), link);
+  assert.equal(await balanceOf(alice.account), 4000n);
 });

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { derivedAccount, formatKeyFile, fromHex, generateSigner, signerFromSeed, singleKey, toHex } from '@syndic/sdk';
 import type { Page } from 'playwright-core';
 import { browserTest, network, newAccount, newGift, send } from './harness/index.ts';
-import { check, fill, follow, press, see, twoAccounts } from './wallet-steps.ts';
+import { button, check, fill, follow, press, see, twoAccounts, visit } from './wallet-steps.ts';
 
 type File = Parameters<Page['setInputFiles']>[1];
 
@@ -103,4 +103,41 @@ browserTest('a bank account opens with its key file, locks with a PIN and is bac
   await press(other, 'Me');
   await press(other, `Switch to ${bob.account}`);
   await other.getByRole('region', { name: 'Balances' }).getByText(bob.account).waitFor();
+});
+
+browserTest('removing a wallet deletes the key on the screen, and earlier wallets stay reachable', async ({ open }) => {
+  const [[alice, bob], carol] = await Promise.all([twoAccounts(), newAccount()]);
+  // Release 0.1 did not record the account of a key that it replaced.
+  const localStorage = { 'syndic.key.1700000000000': toHex(bob.seed) };
+  const { page, newTab } = await open('wallet#/me', { identity: alice, localStorage });
+  await press(page, 'Remove from this device');
+
+  const second = await newTab('wallet#/me');
+  await press(second, 'Switch to an earlier key');
+  await see(second, 'This device has a key without an account');
+  await see(second, `Switch to ${alice.account}`);
+  await check(second, 'stored-key');
+  await fill(second, 'Account', carol.account);
+  await button(second, 'Open the wallet').first().click();
+  await see(second, `This key does not belong to account ${carol.account}`);
+  await fill(second, 'Account', bob.account);
+  await button(second, 'Open the wallet').first().click();
+  await see(second, '€50.00');
+
+  // The first tab still shows Alice's wallet, although Bob's key is now the current one.
+  await press(page, 'Delete the key');
+  await page.getByRole('region', { name: 'Balances' }).getByText(bob.account).waitFor();
+
+  await visit(page, '/restore');
+  await chooseKeyFile(page, carol.keyFile);
+  await fill(page, 'Account', carol.account);
+  await press(page, 'Open the wallet');
+  await press(page, 'Me');
+  await press(page, 'Remove from this device');
+  await press(page, 'Delete the key');
+  await see(page, 'No wallet on this device yet');
+  await see(page, `Switch to ${bob.account}`);
+  assert.equal(await page.getByText(/^Switch to/).count(), 1);
+  await press(page, `Switch to ${bob.account}`);
+  await see(page, '€50.00');
 });

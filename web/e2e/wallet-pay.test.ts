@@ -1,7 +1,7 @@
 // Payments: each is confirmed, has a result, and is made once.
 import assert from 'node:assert/strict';
 import { transfer } from '@syndic/sdk';
-import type { Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import { readPaymentCode, writePaymentCode } from '../app/shared/emv.ts';
 import { api, balanceOf, browserTest, eventually, network, readQr, send } from './harness/index.ts';
 import { button, check, closeResult, confirm, fill, follow, inMilliseconds, press, see } from './wallet-steps.ts';
@@ -11,6 +11,12 @@ async function fillPayment(page: Page, to: string, amount: string): Promise<void
   await fill(page, 'Account to pay', to);
   await fill(page, 'Amount', amount);
   await press(page, 'Continue');
+}
+
+/** The rows that show the payee's account and name. */
+function payeeOn(screen: Locator): Promise<(string | null)[]> {
+  const valueOf = (label: string) => screen.locator(`dt:text-is("${label}") + dd`).textContent();
+  return Promise.all([valueOf('To'), valueOf('Name (not verified)')]);
 }
 
 browserTest('a double tap, a reload and a second tab pay once', async ({ open }) => {
@@ -102,7 +108,7 @@ browserTest('a request is paid once by its link, even after a chat has damaged i
 
   const { page } = await open(`${address}#${fragment.toUpperCase()}?from=chat。`, { identity: alice });
   await see(page, 'Two cups');
-  await see(page, `Bob (${bob.account})`);
+  assert.deepEqual(await payeeOn(page.getByRole('main')), [bob.account, 'Bob']);
   await check(page, 'request');
   await press(page, 'Pay');
   await confirm(page, 'Pay now', 'Paid');
@@ -152,4 +158,24 @@ browserTest('scanning pays the request of a till, or the account in a printed co
   await press(page, 'Continue');
   await confirm(page, 'Pay now', 'Paid');
   assert.equal(await balanceOf(shop.account), 5720n);
+});
+
+browserTest('two equal invoices are both paid, and a name cannot pose as the account', async ({ open }) => {
+  const [alice, shop] = await twoAccounts();
+  const name = 'Cafe (AB11-1001)';
+  const { page, newTab } = await open('wallet#/scan', { identity: alice });
+  const tabs = Object.entries({ 'INV-1': page, 'INV-2': await newTab('wallet#/scan') });
+  for (const [reference, tab] of tabs) {
+    const code = writePaymentCode({ account: shop.account, asset: network.currency, amount: '3.00', name, reference });
+    await fill(tab, 'Or paste a link, code or account number', code);
+    await press(tab, 'Open');
+    await press(tab, 'Continue');
+    assert.deepEqual(await payeeOn(tab.getByRole('dialog')), [shop.account, name]);
+  }
+  for (const [, tab] of tabs) {
+    await press(tab, 'Pay now');
+    assert.deepEqual(await payeeOn(tab.getByRole('dialog', { name: 'Paid' })), [shop.account, name]);
+    await closeResult(tab);
+  }
+  assert.equal(await balanceOf(shop.account), 5600n);
 });

@@ -1,4 +1,4 @@
-// The keys of this browser. A key is only ever deleted by `forgetKey`; one that is replaced is retired.
+// The keys of this browser. Only `forgetKey` and `forgetAllKeys` delete keys; one that is replaced is retired.
 import type { LocalSigner } from '@syndic/sdk';
 import { defineMessages } from './i18n.ts';
 import { addDeviceKey, canEncrypt, openSeed, removeDeviceKey, sealUnderPin, type SealedSeed } from './sealed-seed.ts';
@@ -161,10 +161,10 @@ export async function importKey(place: Place, seed: Uint8Array, accounts: string
   return unlockKey(place);
 }
 
-/** Records an account of the current key, as its first. */
-export async function addAccount(place: Place, account: string): Promise<void> {
+/** Records an account as the first of a key. The default is the current key, which another tab can change. */
+export async function addAccount(place: Place, account: string, key?: string): Promise<void> {
   await change(place, (ring) => {
-    const entry = currentOf(ring);
+    const entry = ring.entries.find(({ publicKey }) => publicKey === (key ?? ring.current));
     return entry ? withEntry(ring, { ...entry, accounts: [account] }) : ring;
   });
 }
@@ -187,11 +187,13 @@ export async function restoreKey(place: Place, publicKey: string): Promise<void>
   );
 }
 
-/** Deletes the current key from this browser. */
-export async function forgetKey(place: Place): Promise<void> {
-  await change(place, ({ current, entries }) => ({
-    entries: entries.filter(({ publicKey }) => publicKey !== current),
-  }));
+/** Deletes a key from this browser. The default is the current key, which another tab can change. */
+export async function forgetKey(place: Place, key?: string): Promise<void> {
+  await change(place, (ring) => {
+    const deleted = key ?? ring.current;
+    const entries = ring.entries.filter(({ publicKey }) => publicKey !== deleted);
+    return deleted === ring.current ? { entries } : { ...ring, entries };
+  });
 }
 
 /** Deletes the current key and every retired key of a page from this browser. */

@@ -108,8 +108,11 @@ async function attempt(signed: Signed, isFirst: boolean): Promise<{ result?: Res
 /** Sends the transaction until it has a result. The lock only saves requests; `senders` keeps this safe without it. */
 function settle(key: string, pending: Entry): Promise<Entry> {
   return withLock(key, async () => {
-    let entry = await edit(key, pending, (stored) => ({ ...stored, senders: stored.senders + 1 }));
-    for (let isFirst = entry.senders === 1; !entry.result; isFirst = false) {
+    const count = (stored: Entry): Entry => ({ ...stored, senders: stored.senders + 1 });
+    // The transaction is already stored, so a later visit would send it. A failed write must not report it as unsent.
+    const counted = await edit(key, pending, count).catch(() => undefined);
+    let entry = counted ?? pending;
+    for (let isFirst = counted?.senders === 1; !entry.result; isFirst = false) {
       const { result, isFinal } = await attempt(entry.signed, isFirst);
       const finish = (stored: Entry): Entry =>
         result && !stored.result && (isFinal || (isFirst && stored.senders === 1))

@@ -9,11 +9,15 @@ const t = defineMessages(
 
 const TABLE = 'values';
 const FALLBACK_PREFIX = 'syndic.store.';
+/** Set in localStorage once IndexedDB has worked in this browser. */
+const HAS_DATABASE = 'syndic.has-database';
+/** The key store moves these values into the database itself, because it encrypts them on the way. */
+const KEYRING_PREFIX = 'keys.';
 
 let opening: Promise<IDBDatabase | undefined> | undefined;
 
-function database(): Promise<IDBDatabase | undefined> {
-  opening ??= new Promise<IDBDatabase>((resolve, reject) => {
+function connect(): Promise<IDBDatabase> {
+  return new Promise((resolve, reject) => {
     const request = indexedDB.open('syndic', 1);
     request.onupgradeneeded = () => request.result.createObjectStore(TABLE);
     request.onsuccess = () => {
@@ -22,8 +26,44 @@ function database(): Promise<IDBDatabase | undefined> {
       resolve(request.result);
     };
     request.onerror = () => reject(new UserError(t.blocked));
-  }).catch(() => undefined);
-  return opening;
+  });
+}
+
+/** Moves in the values that were stored before IndexedDB first worked. They replace nothing. */
+async function importFallback(db: IDBDatabase): Promise<void> {
+  for (const key of fallback.keys('').filter((name) => !name.startsWith(KEYRING_PREFIX))) {
+    await transact(db, 'readwrite', (table) => {
+      const request = table.count(key);
+      request.onsuccess = () => {
+        const value = fallback.get(key);
+        if (request.result === 0 && value !== undefined) table.put(value, key);
+      };
+      return () => undefined;
+    });
+    fallback.remove(key);
+  }
+}
+
+async function openDatabase(): Promise<IDBDatabase | undefined> {
+  const db = await connect().catch(() => undefined);
+  if (!db) return undefined;
+  try {
+    localStorage.setItem(HAS_DATABASE, 'true');
+  } catch {
+    // Where localStorage is blocked or full, nothing can fall back to it either.
+  }
+  // What cannot be moved now stays in localStorage until the next visit.
+  await importFallback(db).catch(() => undefined);
+  return db;
+}
+
+/** Once the database has worked, an outage is an error: falling back would hide its keys and pending payments. */
+async function database(): Promise<IDBDatabase | undefined> {
+  opening ??= openDatabase();
+  const db = await opening;
+  if (db || local.get(HAS_DATABASE) === undefined) return db;
+  opening = undefined;
+  throw new UserError(t.blocked);
 }
 
 /** Runs one transaction. `work` returns a function that gives the result once the transaction is on the disk. */
@@ -72,6 +112,10 @@ export const fallback = {
     }
   },
   remove: (key: string): void => local.remove(FALLBACK_PREFIX + key),
+  keys(prefix: string): string[] {
+    const names = local.keys().filter((name) => name.startsWith(FALLBACK_PREFIX + prefix));
+    return names.map((name) => name.slice(FALLBACK_PREFIX.length));
+  },
 };
 
 /** Runs `work` while no other tab holds the lock. Without Web Locks, it runs at once. */
@@ -115,10 +159,7 @@ async function update<T>(key: string, change: (old: T | undefined) => T): Promis
 
 async function entries<T>(prefix: string): Promise<[string, T][]> {
   const db = await database();
-  if (!db) {
-    const keys = local.keys().filter((key) => key.startsWith(FALLBACK_PREFIX + prefix));
-    return keys.map((key) => key.slice(FALLBACK_PREFIX.length)).map((key) => [key, fallback.get(key) as T]);
-  }
+  if (!db) return fallback.keys(prefix).map((key) => [key, fallback.get(key) as T]);
   return transact(db, 'readonly', (table) => {
     const range = IDBKeyRange.bound(prefix, `${prefix}\uffff`);
     const [keys, values] = [table.getAllKeys(range), table.getAll(range)];

@@ -40,11 +40,18 @@ const SCOPE = 'wallet';
 
 export type Fact = [string, ComponentChildren] | false | undefined;
 
+/** The account has its own row, so that a name can neither imitate it nor reorder its characters. */
+export function payeeFacts(account: string, name: string | undefined): Fact[] {
+  return [[words.to, account], name ? [words.unverifiedName, <Text key="name">{name}</Text>] : undefined];
+}
+
 /** What the result screen needs. It is stored, so that a reload shows the same result. */
 export interface Receipt {
   result: ResultKind;
   amount?: string;
   to?: string;
+  /** The name that the payee gave. Nobody has verified it. */
+  toName?: string | undefined;
   /** The route to continue at. `{id}` stands for the id of what the first instruction created. */
   next: string;
   /** The screen at `next` is itself the result, such as a gift with its link. */
@@ -117,12 +124,14 @@ export function useFlow({ account, identity }: Session, route: string, go: Walle
     if (isAcknowledged) resume().catch(report);
   }
 
-  async function follow(receipt: Receipt | undefined, submit: () => Promise<Outcome>): Promise<void> {
+  async function follow(receipt: Receipt | undefined, submit: () => Promise<Outcome>, isNew = false): Promise<void> {
     if (isBusy.current) return;
     isBusy.current = true;
     setStage({ name: 'pending', receipt });
     const outcome = await submit().finally(() => (isBusy.current = false));
-    if (outcome.state === 'applied' && receiptOf(outcome.note)?.isShownByNext) await leave(outcome);
+    // The user must learn that a new request was taken for an earlier one.
+    const needsNotice = isNew && outcome.isRepeat;
+    if (outcome.state === 'applied' && receiptOf(outcome.note)?.isShownByNext && !needsNotice) await leave(outcome);
     else setStage({ name: 'ended', outcome });
   }
 
@@ -142,7 +151,7 @@ export function useFlow({ account, identity }: Session, route: string, go: Walle
       signers: [identity.signer],
     });
     const request = { scope: SCOPE, id: `${account}:${id}`, since: openedAt.current, note: receipt, build };
-    follow(receipt, () => submitOnce(request)).catch(async (error: unknown) => {
+    follow(receipt, () => submitOnce(request), true).catch(async (error: unknown) => {
       await undoBid(receipt);
       setStage({ name: 'unsent', error });
     });
@@ -226,7 +235,7 @@ function Ended({ outcome, onDone }: { outcome: Outcome; onDone: () => void }): J
   }
   const time = outcome.status?.time;
   const facts: Fact[] = [
-    receipt?.to !== undefined && [words.to, <Text key="to">{receipt.to}</Text>],
+    ...(receipt?.to === undefined ? [] : payeeFacts(receipt.to, receipt.toName)),
     time !== undefined && [words.time, dateTime(time)],
     [words.transaction, outcome.transaction.slice(0, 16)],
   ];

@@ -104,7 +104,7 @@ export function Give({ asset, isPacket }: { asset: string; isPacket: boolean }):
     if (newLabel) instructions.push({ type: 'AccountLabel', account, label: newLabel });
     const sum = { amount, of: holding };
     review({
-      id: `gift:${holding.asset}:${amount}:${shares}`,
+      id: `gift:${holding.asset}:${amount}:${shares}:${division}:${typed}`,
       title,
       confirm: isPacket ? t.makePacket : t.makeGift,
       facts: [

@@ -8,25 +8,31 @@ import { mount } from '../shared/mount.tsx';
 import { ErrorNotice, Loading, Page } from '../shared/ui/index.ts';
 import { routeOfFragment } from './links.ts';
 import { Unlock } from './pin.tsx';
-import { accountsOfKey, Restore } from './restore.tsx';
+import { accountsOfKey, Restore, StoredKeyAccount } from './restore.tsx';
 import { hrefOf } from './screen.tsx';
 import { useSealedBids } from './sealed-bids.ts';
 import { Shell } from './shell.tsx';
 import { words } from './words.ts';
 import './wallet.css';
 
-type Access = { name: 'none' } | { name: 'locked' } | { name: 'open'; identity: Identity; account: string };
+type Access =
+  | { name: 'none' }
+  | { name: 'locked' }
+  | { name: 'withoutAccount'; identity: Identity }
+  | { name: 'open'; identity: Identity; account: string };
 
 async function loadAccess(unlocked: Identity | undefined): Promise<Access> {
   // The status also gives the node's clock and public address, which deadlines and links need.
   const [key] = await Promise.all([loadKey('wallet'), chainId()]);
   if (!key) return { name: 'none' };
-  // A key has no account yet if the answer to its first claim was lost.
-  const account = key.accounts[0] ?? (await accountsOfKey(key.publicKey))[0];
-  if (!account) return { name: 'none' };
-  if (key.accounts.length === 0) await addAccount('wallet', account);
-  if (unlocked?.publicKey === key.publicKey) return { name: 'open', identity: { ...unlocked, ...key }, account };
-  return key.hasPin ? { name: 'locked' } : { name: 'open', identity: await unlockKey('wallet'), account };
+  const known = unlocked?.publicKey === key.publicKey ? { ...unlocked, ...key } : undefined;
+  if (!known && key.hasPin) return { name: 'locked' };
+  const identity = known ?? (await unlockKey('wallet'));
+  // A key has no account if the answer to its first claim was lost, or if release 0.1 retired it.
+  const account = identity.accounts[0] ?? (await accountsOfKey(identity.publicKey))[0];
+  if (!account) return { name: 'withoutAccount', identity };
+  if (identity.accounts.length === 0) await addAccount('wallet', account, identity.publicKey);
+  return { name: 'open', identity, account };
 }
 
 function App(): JSX.Element {
@@ -55,6 +61,10 @@ function App(): JSX.Element {
   }
   if (access.data.name === 'none') return <Restore onRestored={reopen} />;
   if (access.data.name === 'locked') return <Unlock onUnlocked={reopen} />;
+  if (access.data.name === 'withoutAccount') {
+    const notice = <StoredKeyAccount identity={access.data.identity} onAdded={reopen} />;
+    return <Restore onRestored={reopen} notice={notice} />;
+  }
   const { identity, account } = access.data;
   return <Shell key={identity.publicKey + account} account={account} identity={identity} reopen={reopen} bids={bids} />;
 }

@@ -13,13 +13,14 @@ import { NAME_BYTES } from './give.tsx';
 import { mandateWords } from './mandate-words.ts';
 import { RestoreForm } from './restore.tsx';
 import { hrefOf, Screen, Tab } from './screen.tsx';
+import { words } from './words.ts';
 
 const t = defineMessages(
   {
     title: 'Me',
     copy: 'Copy account number',
     name: 'Your name',
-    nameHint: 'Shown on your gifts and requests, and to the members of the network.',
+    nameHint: 'Shown on your requests, on gifts that you send or claim, and to the members of the network.',
     backup: 'Backup',
     backedUp: 'Done',
     notBackedUp: 'Not yet',
@@ -28,8 +29,6 @@ const t = defineMessages(
     off: 'Off',
     lock: 'Lock now',
     plain: 'This browser cannot encrypt the key by itself. Set a PIN to protect it.',
-    switchTo: (account: string) => `Switch to ${account}`,
-    earlierKey: 'an earlier key',
     other: 'Open another wallet',
     otherHint: 'Your current wallet stays on this device, and you can switch back to it.',
     remove: 'Remove from this device',
@@ -41,7 +40,7 @@ const t = defineMessages(
     title: '我的',
     copy: '复制账号',
     name: '昵称',
-    nameHint: '会显示在你的红包、转赠和收款页面上，联盟成员机构也能看到。',
+    nameHint: '会显示在你的红包、转赠、收款页面和领取记录中，联盟成员机构也能看到。',
     backup: '备份卡包',
     backedUp: '已备份',
     notBackedUp: '未备份',
@@ -50,8 +49,6 @@ const t = defineMessages(
     off: '未开启',
     lock: '立即锁定',
     plain: '此浏览器无法自动加密密钥，建议设置解锁密码。',
-    switchTo: (account) => `切换到 ${account}`,
-    earlierKey: '以前的密钥',
     other: '打开其他卡包',
     otherHint: '当前卡包仍保留在本机，可随时切换回来。',
     remove: '从本机移除',
@@ -71,8 +68,13 @@ export function Me(): JSX.Element {
     go('', { replace: true });
     reopen(identity);
   });
+  // Another tab may have made a different key the current one.
+  const switchAccount = async (other: string) => {
+    await addAccount('wallet', other, identity.publicKey);
+    await restoreKey('wallet', identity.publicKey);
+  };
   const switchRow = (key: string, name: string, act: () => Promise<void>) => (
-    <Row key={key} icon="users" title={t.switchTo(name)} onClick={() => change.run(act)} />
+    <Row key={key} icon="users" title={words.switchTo(name)} onClick={() => change.run(act)} />
   );
   return (
     <Tab id="me" title={t.title}>
@@ -97,9 +99,9 @@ export function Me(): JSX.Element {
         {identity.hasPin && <Row icon="lock" title={t.lock} onClick={() => reopen()} />}
       </ul>
       <ul class="list">
-        {identity.accounts.slice(1).map((other) => switchRow(other, other, () => addAccount('wallet', other)))}
+        {identity.accounts.slice(1).map((other) => switchRow(other, other, () => switchAccount(other)))}
         {retired.map(({ publicKey, accounts }) =>
-          switchRow(publicKey, accounts[0] ?? t.earlierKey, () => restoreKey('wallet', publicKey)),
+          switchRow(publicKey, accounts[0] ?? words.earlierKey, () => restoreKey('wallet', publicKey)),
         )}
         <Row icon="plus" title={t.other} href={hrefOf('restore')} />
         <Row icon="trash" title={t.remove} onClick={() => setRemoving(true)} />
@@ -111,7 +113,7 @@ export function Me(): JSX.Element {
           confirm={t.removeNow}
           danger
           busy={change.busy}
-          onConfirm={() => change.run(() => forgetKey('wallet'))}
+          onConfirm={() => change.run(() => forgetKey('wallet', identity.publicKey))}
           onClose={() => setRemoving(false)}
         >
           <p>{t.removeRule}</p>

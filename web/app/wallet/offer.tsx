@@ -44,7 +44,7 @@ const t = defineMessages(
     forAnother: '该交换仅限指定账户参与。',
     short: '余额不足，无法交换。',
     budget: '最多支付',
-    tooLittle: '金额太少，换不到任何东西。',
+    tooLittle: '金额过低，无法成交。',
     tooMuch: (left) => `仅剩 ${left}。`,
     take: '我要交换',
     confirmTitle: '确认交换',

@@ -20,7 +20,7 @@ import {
   useHoldingChoice,
   useInput,
 } from './fields.tsx';
-import type { Intent } from './flow.tsx';
+import { type Intent, payeeFacts } from './flow.tsx';
 import { RequestScreen } from './request.tsx';
 import { Screen } from './screen.tsx';
 import { words } from './words.ts';
@@ -74,12 +74,12 @@ function SimilarPayment({ to, sum }: { to: string; sum: Sum }): JSX.Element | nu
 function paymentIntent(from: string, to: string, sum: Sum, note: string, code?: PaymentCode): Intent {
   const { amount, of } = sum;
   const references = { ...(note && { remittance: note }), ...(code?.reference && { endToEndId: code.reference }) };
-  const payee = code?.name && code.name !== to ? `${code.name} (${to})` : to;
+  const toName = code?.name === to ? undefined : code?.name;
   return {
-    id: `pay:${to}:${of.asset}:${amount}`,
+    id: `pay:${to}:${of.asset}:${amount}:${JSON.stringify([code?.reference ?? '', note])}`,
     title: t.confirmTitle,
     confirm: t.confirm,
-    facts: [[words.to, <Text key="to">{payee}</Text>], note !== '' && [words.note, <Text key="note">{note}</Text>]],
+    facts: [...payeeFacts(to, toName), note !== '' && [words.note, <Text key="note">{note}</Text>]],
     details: (
       <>
         <SimilarPayment to={to} sum={sum} />
@@ -87,7 +87,7 @@ function paymentIntent(from: string, to: string, sum: Sum, note: string, code?: 
       </>
     ),
     spends: [sum],
-    receipt: { result: 'paid', amount: sumText(sum), to: payee, next: '' },
+    receipt: { result: 'paid', amount: sumText(sum), to, toName, next: '' },
     instructions: [transfer({ from, to, asset: of.asset, amount, ...references })],
   };
 }

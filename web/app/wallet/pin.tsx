@@ -7,6 +7,7 @@ import { defineMessages } from '../shared/i18n.ts';
 import { type Identity, setPin, unlockKey } from '../shared/keystore.ts';
 import { Button, Empty, ErrorNotice, Field, Form, Page, toast } from '../shared/ui/index.ts';
 import { MINUTE, type Session, useWallet } from './context.ts';
+import { EarlierWallets } from './earlier-wallets.tsx';
 import { bind, useInput } from './fields.tsx';
 import { RestoreForm } from './restore.tsx';
 import { Screen } from './screen.tsx';
@@ -61,7 +62,7 @@ export function useAutoLock({ identity, reopen }: Session): void {
   }, [identity.hasPin]);
 }
 
-export function Unlock({ onUnlocked }: { onUnlocked: (identity: Identity) => void }): JSX.Element {
+export function Unlock({ onUnlocked }: { onUnlocked: (identity?: Identity) => void }): JSX.Element {
   const [pin, setText] = useState('');
   const unlock = useAction(async () => onUnlocked(await unlockKey('wallet', pin.normalize('NFKC'))));
   const error = unlock.error === undefined ? undefined : errorText(unlock.error);
@@ -75,6 +76,7 @@ export function Unlock({ onUnlocked }: { onUnlocked: (identity: Identity) => voi
             {t.unlock}
           </Button>
         </Form>
+        <EarlierWallets onSwitched={onUnlocked} />
         <details>
           <summary>{t.forgot}</summary>
           <div class="stack">

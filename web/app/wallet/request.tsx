@@ -10,7 +10,7 @@ import { ShareLink } from '../shared/ui/qr.tsx';
 import { type Asset, availableOf, loadAsset, sumText } from './assets.ts';
 import { useWallet } from './context.ts';
 import { AmountField, readAmount, useInput } from './fields.tsx';
-import type { Fact } from './flow.tsx';
+import { type Fact, payeeFacts } from './flow.tsx';
 import { Screen } from './screen.tsx';
 import { words } from './words.ts';
 
@@ -63,11 +63,9 @@ export function requestedText({ request, of }: Props): string {
   return request.amount ? sumText({ amount: BigInt(request.amount), of }) : `${t.anyAmount} (${of.name})`;
 }
 
-const payeeOf = ({ to, to_label: label }: Api['PaymentRequest']) => (label ? `${label} (${to})` : to);
-
 function factsOf(request: Api['PaymentRequest']): Fact[] {
   return [
-    [words.to, <Text key="to">{payeeOf(request)}</Text>],
+    ...payeeFacts(request.to, request.to_label),
     request.reference !== undefined && [words.reference, <Text key="reference">{request.reference}</Text>],
     request.note !== undefined && [words.note, <Text key="note">{request.note}</Text>],
   ];
@@ -147,7 +145,7 @@ function Answer({ request, of }: Props): JSX.Element {
       facts: factsOf(request),
       details: warning,
       spends: [{ amount, of }],
-      receipt: { result: 'paid', amount: sumText({ amount, of }), to: payeeOf(request), next: '' },
+      receipt: { result: 'paid', amount: sumText({ amount, of }), to: request.to, toName: request.to_label, next: '' },
       instructions: [{ type: 'RequestPay', request: id, by: account, amount }],
     });
   };

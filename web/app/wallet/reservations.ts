@@ -17,7 +17,7 @@ type Listed = Api['ReservationPage']['reservations'][number];
 
 async function describe(client: Client, account: string, listed: Listed): Promise<Reservation> {
   const { until, name } = listed;
-  const { kind, gift, code, offer, auction, agreement } = listed.release as Record<string, string | undefined>;
+  const { kind, gift, code, offer, auction } = listed.release;
   if (kind === 'gift-return' && gift) {
     const found = await client.get('/v1/gifts/{gift}', { path: { gift } });
     const left = found.claimed.reduce((rest, share) => rest - BigInt(share.amount), BigInt(found.amount));
@@ -38,6 +38,8 @@ async function describe(client: Client, account: string, listed: Listed): Promis
     const sums = [await loadSum(found.lot)];
     return { kind: 'auction', id: auction, until, isOwn: found.from === account, sums, auction: found };
   }
+  // The type lists only the fields that instructions share.
+  const { agreement } = listed.release as { kind: string; agreement?: string };
   if (agreement) return { kind: 'agreement', id: agreement, until, isOwn: false, sums: [] };
   return { kind: 'other', id: name, until, isOwn: false, sums: [], note: name };
 }

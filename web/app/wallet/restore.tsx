@@ -5,12 +5,13 @@ import { useState } from 'preact/hooks';
 import { errorText, UserError } from '../shared/errors.ts';
 import { useAction } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { type Identity, importKey } from '../shared/keystore.ts';
+import { addAccount, type Identity, importKey } from '../shared/keystore.ts';
 import { ledger, ledgerAs } from '../shared/ledger.ts';
 import { publicKeyOf, signerOf } from '../shared/secrets.ts';
 import { Button, Empty, ErrorNotice, Field, Form, Notice, Page, Segmented } from '../shared/ui/index.ts';
 import { KeyFileField } from '../shared/ui/key-file-field.tsx';
 import { markBackedUp } from './backup.tsx';
+import { EarlierWallets } from './earlier-wallets.tsx';
 import { AccountField, readAccount, useInput } from './fields.tsx';
 import { words } from './words.ts';
 
@@ -26,6 +27,7 @@ const t = defineMessages(
     fileLabel: 'Backup file or key file',
     open: 'Open the wallet',
     needsAccount: 'No account was found for this key alone. If an institution opened your account, enter its number.',
+    storedKey: 'This device has a key without an account. If an institution opened your account, enter its number.',
     otherKey: (account: string) => `This key does not belong to account ${account}.`,
   },
   {
@@ -39,6 +41,7 @@ const t = defineMessages(
     fileLabel: '备份文件或密钥文件',
     open: '打开卡包',
     needsAccount: '仅凭此密钥未找到账户。如果账户是机构为你开立的，请输入账号。',
+    storedKey: '本机有一个密钥，但没有对应的账号。如果账户是机构为你开立的，请输入账号。',
     otherKey: (account) => `此密钥不属于账户 ${account}。`,
   },
 );
@@ -59,15 +62,46 @@ async function controls(seed: Uint8Array, account: string): Promise<boolean> {
   }
 }
 
-interface Props {
-  onRestored: (identity: Identity) => void;
+interface AccountFormProps {
+  seed: Uint8Array;
+  prompt: string;
+  onAccount: (account: string) => Promise<void>;
 }
 
-export function RestoreForm({ onRestored }: Props): JSX.Element {
+/** Asks for the account of a key, and checks that the key belongs to it. */
+function AccountForm({ seed, prompt, onAccount }: AccountFormProps): JSX.Element {
+  const typed = useInput();
+  const submit = useAction(async () => {
+    const account = readAccount(typed);
+    if (!account) return;
+    if (await controls(seed, account)) await onAccount(account);
+    else typed.fail(t.otherKey(account));
+  });
+  return (
+    <Form onSubmit={submit.run}>
+      <Notice>{prompt}</Notice>
+      <AccountField label={words.account} input={typed} />
+      <ErrorNotice error={submit.error} />
+      <Button type="submit" kind="primary" block busy={submit.busy}>
+        {t.open}
+      </Button>
+    </Form>
+  );
+}
+
+export function StoredKeyAccount(props: { identity: Identity; onAdded: (identity: Identity) => void }): JSX.Element {
+  const { identity, onAdded } = props;
+  const add = async (account: string) => {
+    await addAccount('wallet', account, identity.publicKey);
+    onAdded(identity);
+  };
+  return <AccountForm seed={identity.seed} prompt={t.storedKey} onAccount={add} />;
+}
+
+export function RestoreForm({ onRestored }: { onRestored: (identity: Identity) => void }): JSX.Element {
   const [method, setMethod] = useState<'phrase' | 'file'>('phrase');
   const [phrase, setPhrase] = useState('');
   const [seed, setSeed] = useState<Uint8Array>();
-  const typed = useInput();
 
   const keep = async (found: Uint8Array, accounts: string[]) => {
     const identity = await importKey('wallet', found, accounts);
@@ -83,12 +117,6 @@ export function RestoreForm({ onRestored }: Props): JSX.Element {
     }
     if (accounts.length > 0) await keep(key.seed, accounts);
     else setSeed(key.seed);
-  });
-  const openAccount = useAction(async () => {
-    const account = readAccount(typed);
-    if (!seed || !account) return;
-    if (await controls(seed, account)) await keep(seed, [account]);
-    else typed.fail(t.otherKey(account));
   });
   const readPhrase = async () => ({ seed: (await import('../shared/phrase.ts')).seedOfPhrase(phrase), accounts: [] });
   const choose = (chosen: 'phrase' | 'file') => {
@@ -125,21 +153,18 @@ export function RestoreForm({ onRestored }: Props): JSX.Element {
         </Form>
       )}
       {open.error !== undefined && !isPhraseWrong && <ErrorNotice error={open.error} />}
-      {seed && (
-        <Form onSubmit={openAccount.run}>
-          <Notice>{t.needsAccount}</Notice>
-          <AccountField label={words.account} input={typed} />
-          <ErrorNotice error={openAccount.error} />
-          <Button type="submit" kind="primary" block busy={openAccount.busy}>
-            {t.open}
-          </Button>
-        </Form>
-      )}
+      {seed && <AccountForm seed={seed} prompt={t.needsAccount} onAccount={(account) => keep(seed, [account])} />}
     </>
   );
 }
 
-export function Restore({ onRestored, notice }: Props & { notice?: ComponentChildren }): JSX.Element {
+interface Props {
+  /** Has no identity after a switch to an earlier wallet, which may be locked. */
+  onRestored: (identity?: Identity) => void;
+  notice?: ComponentChildren;
+}
+
+export function Restore({ onRestored, notice }: Props): JSX.Element {
   return (
     <Page title={words.wallet}>
       <div class="stack">
@@ -148,6 +173,7 @@ export function Restore({ onRestored, notice }: Props & { notice?: ComponentChil
             {t.noneHint}
           </Empty>
         )}
+        <EarlierWallets onSwitched={onRestored} />
         <h2>{t.restore}</h2>
         <RestoreForm onRestored={onRestored} />
       </div>

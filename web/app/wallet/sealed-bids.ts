@@ -1,7 +1,7 @@
 // Sealed bids that this device has placed, and revealing them. A reveal needs no key, so it works in a locked wallet.
 import type { Api } from '@syndic/sdk';
 import { useEffect, useState } from 'preact/hooks';
-import { ledger, ledgerNow } from '../shared/ledger.ts';
+import { ledger } from '../shared/ledger.ts';
 import { fromHex, randomSeed, signerOf } from '../shared/secrets.ts';
 import { local, store } from '../shared/store.ts';
 
@@ -35,8 +35,8 @@ const LOOK_EVERY = 2000;
 
 export async function rememberBid(auction: string, by: string, candidate: Candidate): Promise<void> {
   await store.update<StoredBid>(`${PREFIX}${auction}.${by}`, (old) => {
-    const earlier = old?.state === 'sealed' ? old.candidates : [];
-    return { auction, by, candidates: [candidate, ...earlier], state: 'sealed' };
+    // Earlier candidates always stay: a salt that release 0.1 chose at random cannot be derived again.
+    return { auction, by, candidates: [candidate, ...(old?.candidates ?? [])], state: 'sealed' };
   });
 }
 
@@ -91,8 +91,10 @@ async function advance(bid: StoredBid): Promise<SealedBid> {
   if (bid.state !== 'sealed') return bid;
   if (await wasRevealed(bid)) return settle(bid, { state: 'revealed' });
   const current = await ledger.find('/v1/auctions/{auction}', { path: { auction: bid.auction } });
-  if (current?.status === 'open') return { ...bid, current };
-  if (current?.status === 'revealing' && ledgerNow() < Number(current.reveal_until)) return reveal(bid, current);
+  // A node that is catching up may not know the auction yet. Only its report that the auction has ended is final.
+  if (!current) return bid;
+  if (current.status === 'open') return { ...bid, current };
+  if (current.status === 'revealing') return reveal(bid, current);
   return settle(bid, { state: 'missed' });
 }
 

@@ -8,6 +8,7 @@ export const words = defineMessages(
     amount: 'Amount',
     quantity: 'Quantity',
     to: 'To',
+    unverifiedName: 'Name (not verified)',
     note: 'Note',
     optionalNote: 'Note (optional)',
     reference: 'Reference',
@@ -24,6 +25,8 @@ export const words = defineMessages(
     wrongAccount: 'This is not an account number. It looks like AB11-1001.',
     mistypedAccount: 'The check digits do not match. Look for a typing error.',
     tooLong: 'This text is too long. Please shorten it.',
+    switchTo: (account: string) => `Switch to ${account}`,
+    earlierKey: 'an earlier key',
   },
   {
     wallet: '卡包',
@@ -31,6 +34,7 @@ export const words = defineMessages(
     amount: '金额',
     quantity: '数量',
     to: '收款方',
+    unverifiedName: '名称（未经核实）',
     note: '备注',
     optionalNote: '备注（选填）',
     reference: '单号',
@@ -47,5 +51,7 @@ export const words = defineMessages(
     wrongAccount: '账号格式不对，应类似 AB11-1001。',
     mistypedAccount: '账号校验未通过，请检查是否输错。',
     tooLong: '内容太长，请删减一些。',
+    switchTo: (account) => `切换到 ${account}`,
+    earlierKey: '以前的密钥',
   },
 );
