@@ -71,6 +71,7 @@ async function servePages(context: BrowserContext, directory: string): Promise<v
     const name = pattern.exec(route.request().url())?.[1] || 'explorer';
     const path = join(directory, name.startsWith('pages/') ? name : `${name}.html`);
     const contentType = name.endsWith('.js') ? 'text/javascript' : undefined;
+    if (!existsSync(path)) return route.fulfill({ status: 404 });
     await route.fulfill({ path, contentType, headers: { 'content-security-policy': policy } });
   });
 }
