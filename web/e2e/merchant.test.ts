@@ -97,7 +97,8 @@ browserTest(
     await enterCode(till.page, code.shortCode, '10');
     await shows(till.page, 'Accepted', 'Still due €6.50');
     assert.equal(await balanceOf(shop.account), 5000n);
-    assert.ok(!(await storedKeys(till.page)).includes(seed));
+    const stored = await storedKeys(till.page);
+    assert.ok(stored.includes(shop.account) && !stored.includes(seed));
 
     await page.reload();
     await press(page, 'Pairing code');
@@ -201,7 +202,7 @@ browserTest('prints codes again on another device, and pauses, tops up and takes
   await fill(page, 'How many more to issue', '50');
   await review(page, 'desk-top-up');
   await button(page, 'Add to the stock').dblclick();
-  await eventually(async () => assert.equal((await voucherOf(asset)).supply, '150'), 8000);
+  await eventually(async () => assert.equal((await voucherOf(asset)).supply, '150'));
   await page.reload();
   await restore();
   await shows(page, 'Issued 150 Claimed 2', 'Printed batch 1 1 unclaimed', 'The last 14 days');
@@ -257,6 +258,7 @@ browserTest(
     await page.reload();
     await shows(page, 'Issued €5,000.00 Claimed €50.00', 'Issued 10,000 Claimed 100 Redeemed 0');
     await review(page, 'desk-dashboard-full');
+    assert.ok((await storedKeys(page)).includes(shop.signer.publicKey));
     await press(page, 'Sign out');
     await press(page, 'Sign out');
     await shows(page, 'Sign in to your shop');

@@ -59,7 +59,6 @@ export async function storedKeys(page: Page): Promise<string> {
   const databases = origins.flatMap((origin) => (origin as { indexedDB?: Database[] }).indexedDB ?? []);
   const records = databases.flatMap(({ stores }) => stores.flatMap(({ records }) => records));
   const keyStores = records.filter(({ key }) => String(key).startsWith('keys.'));
-  assert.equal(keyStores.length, 1);
   return JSON.stringify([keyStores, origins.map(({ localStorage }) => localStorage)]);
 }
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { revokeRestrictedKey, toHex } from '@syndic/sdk';
+import { generateSigner, revokeRestrictedKey, toHex } from '@syndic/sdk';
 import { decode } from 'emvqr';
 import type { Page } from 'playwright-core';
 import { readPaymentCode } from '../app/shared/emv.ts';
@@ -9,6 +9,7 @@ import {
   balanceOf,
   browserTest,
   eventually,
+  network,
   newAccount,
   newMerchant,
   newVoucher,
@@ -120,9 +121,20 @@ browserTest(
     await review(other.page, 'till-return');
     await other.page.getByRole('listitem').filter({ hasText: 'Coffee voucher' }).getByRole('button').click();
     await review(other.page, 'till-return-confirmation');
+    await press(page, 'Today');
+    await press(page, /^Coffee voucher/);
+    await page
+      .getByRole('listitem')
+      .filter({ hasText: 'Coffee voucher' })
+      .getByRole('button', { name: 'Return', exact: true })
+      .click();
     await button(other.page, 'Confirm the return').dblclick();
     await shows(other.page, 'Return complete', '€5.00');
     await review(other.page, 'till-returned');
+    await press(page, 'Confirm the return');
+    await shows(page, 'Already returned', 'Do not refund');
+    assert.equal(await dialogColour(page), 'red');
+    await press(page, 'Done');
     assert.equal(await balanceOf(customer.account, asset), 5n);
 
     await press(page, 'Today');
@@ -132,7 +144,13 @@ browserTest(
 );
 
 browserTest('a lost answer and a reload lose nothing and redeem nothing twice', async ({ open }) => {
-  const { shop, customer, asset } = await shopWithCustomer();
+  const [mall, shop, customer] = await Promise.all([
+    newMerchant({ label: 'Central Mall', funds: 5000n }),
+    newAccount(),
+    newAccount(),
+  ]);
+  const asset = await newVoucher(mall, { shops: [mall, shop] });
+  await transfer(mall, customer.account, asset, 2n);
   const [code, till] = await Promise.all([present(customer, asset), openTill(open, shop)]);
   const { page } = till;
   const restore = await till.loseAnswers(SUBMISSIONS);
@@ -145,8 +163,8 @@ browserTest('a lost answer and a reload lose nothing and redeem nothing twice', 
   await restore();
   await shows(page, 'Accepted', 'Still due €3.00');
   await page.reload();
-  await shows(page, 'Accepted', 'Still due €3.00');
-  assert.equal(await redeemedOf(asset), '1');
+  await shows(page, 'Accepted', 'Still due €3.00', 'Central Mall reimburses');
+  assert.equal(await balanceOf(shop.account), 500n);
 
   // The Enter of a scan does not press a button of the result, and the scan is not added to this sale unasked.
   await button(page, 'Finish: paid by cash or card').focus();
@@ -198,6 +216,7 @@ browserTest('explains each refusal in Chinese, and keeps marked-up names as text
   }
   await press(page, '修改');
   await fill(page, '销售单号', '小票/17');
+  await review(page, 'till-sale-number');
   await enterCode(page, own.shortCode, '30');
   await shows(page, '核销成功', name, '还需支付 €25.00');
   await press(page, '已收现金或刷卡，结单');
@@ -205,9 +224,46 @@ browserTest('explains each refusal in Chinese, and keeps marked-up names as text
   await fill(page, '销售单号', '小票/17');
   await enterCode(page, unfunded.shortCode, '30');
   await shows(page, '已有订单使用该单号');
+  await press(page, '收银台信息');
+  await review(page, 'till-about');
+  await press(page, '关闭');
   await press(page, '今日');
   await press(page, /小票\/17/);
   await shows(page, '单号 小票/17', name);
+});
+
+browserTest("takes a payment in the shop's points, and starts the next sale in its currency", async ({ open }) => {
+  const [shop, customer] = await Promise.all([newMerchant(), newAccount()]);
+  const asset = `${shop.prefix}P`;
+  await send(
+    [
+      {
+        type: 'AssetCreate',
+        asset,
+        issuer: network.institution,
+        kind: 'Points',
+        decimals: 0,
+        name: 'Beans',
+        powers: { freeze: 'Never' },
+      },
+      { type: 'AssetMint', asset, to: customer.account, amount: 100n },
+    ],
+    [shop.signer],
+  );
+  const { page } = await openTill(open, shop, { desktop: true });
+  await press(page, 'Change');
+  await page.getByLabel('Currency or points').selectOption(asset);
+  await fill(page, 'Bill total', '60');
+  await press(page, `Charge 60 ${asset} by QR code`);
+  await shows(page, 'Waiting for the payment');
+  const { requests } = await api.get('/v1/requests', { query: { account: shop.account } });
+  await send(
+    [{ type: 'RequestPay', request: requests[0]?.request ?? '', by: customer.account, amount: 60n }],
+    [customer.signer],
+  );
+  await shows(page, `Paid 60 ${asset}`);
+  await press(page, 'Next sale');
+  await shows(page, `Bill total ${network.currency}`);
 });
 
 browserTest('says when a pairing link is damaged, and when its key was revoked or has expired', async ({ open }) => {
@@ -251,6 +307,7 @@ browserTest('says when a pairing link is damaged, and when its key was revoked o
   // The till must see the key's expiry while the key still works, which takes longer on a busy machine.
   await fill(page, 'Pairing link', first.link);
   await press(page, 'Pair');
+  await press(page, 'Change the pairing');
   await press(page, 'Start a new sale');
   for (let lifetime = 1500; ; lifetime *= 2) {
     const until = Date.now() + lifetime;
@@ -267,8 +324,12 @@ browserTest('says when a pairing link is damaged, and when its key was revoked o
 });
 
 browserTest("replaces the shop's spending key that an earlier till stored", async ({ open }) => {
-  const shop = await newAccount({ label: 'Corner Café' });
-  const { page } = await open('cashier', { identity: shop, prefix: true });
+  const [shop, earlier] = await Promise.all([newAccount({ label: 'Corner Café' }), generateSigner()]);
+  const { page } = await open('cashier', {
+    identity: shop,
+    prefix: true,
+    localStorage: { 'syndic.key.cashier.1700000000000': toHex(earlier.seed) },
+  });
   await shows(page, 'holds a key that can spend');
   await review(page, 'till-spending-key');
   await press(page, 'Replace it with a till key');
@@ -280,5 +341,6 @@ browserTest("replaces the shop's spending key that an earlier till stored", asyn
   );
   const stored = await storedKeys(page);
   assert.ok(stored.includes(keys[0]?.key ?? 'no key'));
-  assert.ok(!stored.includes(shop.signer.publicKey) && !stored.includes(toHex(shop.seed)));
+  for (const { publicKey, seed } of [shop.signer, earlier])
+    assert.ok(!stored.includes(publicKey) && !stored.includes(toHex(seed)));
 });

@@ -1,7 +1,7 @@
 // The till's home screen: the bill total, the vouchers applied so far, and the ways to finish the sale.
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { UserError } from '../shared/errors.ts';
-import { decimalText, money, type Unit } from '../shared/format.ts';
+import { decimalText, money } from '../shared/format.ts';
 import { useAction } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { chainId, ledgerNow } from '../shared/ledger.ts';
@@ -11,7 +11,7 @@ import { Button, ErrorNotice, Field, Form, Select, Sheet, Text } from '../shared
 import { Scanner } from '../shared/ui/scanner.tsx';
 import { splitScan, useKeyboardScanner } from './keyboard-scanner.ts';
 import { dueOf, newSale, type Sale, SALE_NUMBER_BYTES_MAX, totalOf } from './sale.ts';
-import type { Till } from './session.ts';
+import type { SaleUnit, Till } from './session.ts';
 import { DAY, loadRedemptions } from './takings.ts';
 
 const t = defineMessages(
@@ -97,7 +97,7 @@ export const requestingStep = (sale: Sale): Sale => ({ ...sale, step: { name: 'r
 /** The ways to settle what is still due on a sale that has vouchers. */
 export function FinishButtons({ till, sale, advance }: SaleProps) {
   const due = dueOf(sale);
-  const finish = () => void advance(newSale(sale.unit));
+  const finish = () => void advance(newSale(sale.currency));
   if (due === 0n) {
     return (
       <Button kind="primary" block onClick={finish}>
@@ -112,7 +112,7 @@ export function FinishButtons({ till, sale, advance }: SaleProps) {
           {t.charge(money(due, sale.unit))}
         </Button>
       )}
-      <Button kind="secondary" icon="check" block onClick={finish}>
+      <Button kind="secondary" block onClick={finish}>
         {t.finish}
       </Button>
     </>
@@ -131,7 +131,7 @@ async function checkNumber(till: Till, sale: Sale): Promise<void> {
 }
 
 interface BillProps extends SaleProps {
-  units: Unit[];
+  units: SaleUnit[];
   /** Shows the sale at once, and stores it afterwards. */
   edit: (sale: Sale) => void;
   code: string;
@@ -281,7 +281,10 @@ function SaleDetails({ sale, units, edit }: Pick<BillProps, 'sale' | 'units' | '
           label={t.unit}
           value={sale.unit.asset}
           options={units.map(({ asset, name }) => ({ value: asset, label: `${name ?? ''} (${asset})` }))}
-          onValue={(asset) => edit({ ...sale, unit: units.find((unit) => unit.asset === asset) ?? sale.unit })}
+          onValue={(asset) => {
+            const unit = units.find((each) => each.asset === asset);
+            if (unit) edit({ ...sale, unit, currency: unit.isPoints ? sale.currency : unit });
+          }}
         />
       )}
     </>

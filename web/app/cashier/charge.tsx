@@ -157,7 +157,7 @@ export function Paid({ sale, advance, payer, at }: SaleProps & { payer: string; 
           [t.sale, <Text key="sale">{sale.number}</Text>],
         ]}
       />
-      <Button kind="primary" block onClick={() => void advance(newSale(sale.unit))}>
+      <Button kind="primary" block onClick={() => void advance(newSale(sale.currency))}>
         {t.next}
       </Button>
     </ResultScreen>

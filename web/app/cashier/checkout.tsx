@@ -1,7 +1,6 @@
 // Shows the step that the sale in progress has reached.
 import { useEffect, useState } from 'preact/hooks';
 import { errorText } from '../shared/errors.ts';
-import type { Unit } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { Empty, Loaded, toast } from '../shared/ui/index.ts';
@@ -9,7 +8,7 @@ import { Bill } from './bill.tsx';
 import { Paid, Requesting, Waiting } from './charge.tsx';
 import { useKeyboardScanner } from './keyboard-scanner.ts';
 import { atBill, dueOf, loadSale, newSale, type Sale, saveSale } from './sale.ts';
-import { loadUnits, type Till } from './session.ts';
+import { loadUnits, type SaleUnit, type Till } from './session.ts';
 import { Accepted, Redeeming, Refused } from './verdict.tsx';
 
 const t = defineMessages({ noCurrency: 'This ledger has no currency yet' }, { noCurrency: '账本上还没有任何币种' });
@@ -33,7 +32,7 @@ export function Checkout(props: CheckoutProps) {
   );
 }
 
-function Steps({ till, onRefused, units, first }: CheckoutProps & { units: Unit[]; first: Sale }) {
+function Steps({ till, onRefused, units, first }: CheckoutProps & { units: SaleUnit[]; first: Sale }) {
   const [sale, setSale] = useState(first);
   const [code, setCode] = useState('');
   const { step } = sale;
@@ -58,7 +57,7 @@ function Steps({ till, onRefused, units, first }: CheckoutProps & { units: Unit[
     if (step.name !== 'accepted' && step.name !== 'refused' && step.name !== 'paid') return;
     const isSettled = step.name === 'paid' || dueOf(sale) === 0n;
     setCode(scanned);
-    edit(isSettled ? newSale(sale.unit) : atBill(sale));
+    edit(isSettled ? newSale(sale.currency) : atBill(sale));
   });
 
   const shared = { till, sale, advance };

@@ -3,7 +3,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { date } from '../shared/format.ts';
 import { useAction, useLoad, useRoute } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { forgetKey } from '../shared/keystore.ts';
+import { forgetAllKeys } from '../shared/keystore.ts';
 import { ledgerNow } from '../shared/ledger.ts';
 import { onFragment } from '../shared/links.ts';
 import { mount } from '../shared/mount.tsx';
@@ -70,7 +70,7 @@ function PairedTill({ till, recheck }: { till: Till; recheck: () => void }) {
   const [isAboutOpen, setAboutOpen] = useState(false);
   const resumed = useLoad(finishSubmissions, []);
   const unpair = useAction(async () => {
-    await forgetKey('cashier');
+    await forgetAllKeys('cashier');
     recheck();
   });
   const [section, ...rest] = route.split('/');

@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks';
 import { dateTime } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { common, defineMessages } from '../shared/i18n.ts';
-import { forgetKey } from '../shared/keystore.ts';
+import { forgetAllKeys } from '../shared/keystore.ts';
 import { Button, ErrorNotice, Facts, Field, Form, Loading, Notice, Sheet, Text } from '../shared/ui/index.ts';
 import { Scanner } from '../shared/ui/scanner.tsx';
 import { readPairing } from './pairing.ts';
@@ -27,6 +27,7 @@ const t = defineMessages(
     remove: 'Delete the key and pair instead',
     changeTitle: 'Change this till’s pairing?',
     change: 'Vouchers and payments will go to the shop below. Continue only if this link came from your own shop.',
+    deletesShopKey: 'This deletes the shop’s own key from this device. Check that you still have its key file.',
     now: 'Paired now',
     next: 'New pairing',
     confirm: 'Change the pairing',
@@ -46,6 +47,7 @@ const t = defineMessages(
     remove: '删除密钥，改用绑定码',
     changeTitle: '更换绑定？',
     change: '更换后，核销和收款都将计入下面的店铺。请确认链接来自本店。',
+    deletesShopKey: '店铺密钥将从本设备删除，请先确认密钥文件已妥善保存。',
     now: '当前绑定',
     next: '新的绑定',
     confirm: '确认更换',
@@ -90,16 +92,17 @@ interface PairingProps {
 
 const describe = (till: Till) => <Text>{`${till.shop} (${till.account}) · ${till.label}`}</Text>;
 
-/** A working till asks before it changes its key: a stranger's link would send its takings to the stranger. */
+/** A till asks before it changes its key: a stranger's link would send its takings to the stranger. */
 export function PairWithLink({ link, session, onDone }: PairingProps) {
-  const current = session.state === 'ready' ? session.till : undefined;
+  const current = session.state === 'ready' ? describe(session.till) : session.state !== 'unpaired' && session.account;
   const accept = useAction(async () => {
     await pair(readPairing(link));
     onDone();
   });
   const offered = useLoad(async () => {
     const till = await inspectPairing(readPairing(link));
-    if (current && current.signer.publicKey !== till.signer.publicKey) return till;
+    const isSameKey = session.state === 'ready' && session.till.signer.publicKey === till.signer.publicKey;
+    if (current && !isSameKey) return till;
     accept.run();
     return undefined;
   }, [link]);
@@ -113,9 +116,10 @@ export function PairWithLink({ link, session, onDone }: PairingProps) {
         <>
           <h2>{t.changeTitle}</h2>
           <Notice tone="warning">{t.change}</Notice>
+          {session.state === 'unsafe' && <Notice tone="danger">{t.deletesShopKey}</Notice>}
           <Facts
             items={[
-              [t.now, describe(current)],
+              [t.now, current],
               [t.next, describe(offered.data)],
             ]}
           />
@@ -144,7 +148,7 @@ export function UnsafeKey({ onDone }: { onDone: () => void }) {
       <Button kind="primary" block busy={change.busy} onClick={() => change.run(replaceShopKey)}>
         {t.replace}
       </Button>
-      <Button kind="quiet" block onClick={() => change.run(() => forgetKey('cashier'))}>
+      <Button kind="quiet" block onClick={() => change.run(() => forgetAllKeys('cashier'))}>
         {t.remove}
       </Button>
     </section>

@@ -10,7 +10,7 @@ import type { Till } from './session.ts';
 type Shown = Api['ShownVoucher'];
 
 function shopName(shown: Shown, account = ''): string {
-  return shown.shops.find((shop) => shop.account === account)?.label ?? account;
+  return shown.shops?.find((shop) => shop.account === account)?.label ?? account;
 }
 
 /** The refusals that the till can explain better than their codes do, because it has the values at hand. */
@@ -43,7 +43,7 @@ function accept(till: Till, sale: Sale, shown: Shown | undefined): Sale | undefi
   if (shown?.status !== 'redeemed' || shown.redeemed_by !== till.account || shown.sale !== sale.number)
     return undefined;
   const fund = shown.terms.fund === till.account ? undefined : shopName(shown, shown.terms.fund);
-  const voucher = { code: shown.code, name: shown.name, paid: shown.paid ?? '0', fund };
+  const voucher = { code: shown.code, name: shown.name ?? shown.asset, paid: shown.paid ?? '0', fund };
   return { ...sale, vouchers: [...sale.vouchers, voucher], step: { name: 'accepted', voucher } };
 }
 
@@ -56,7 +56,8 @@ export async function redeem(till: Till, sale: Sale, { secret, wasOpen }: Redeem
   const code = codeSigner.publicKey;
   const look = () => ledger.find('/v1/shown/{code}', { path: { code } });
   const before = await look();
-  const known = (wasOpen ? accept(till, sale, before) : undefined) ?? refuse(till, sale, before);
+  // Once a submission may be on its way, only its outcome can refuse the voucher.
+  const known = wasOpen ? accept(till, sale, before) : refuse(till, sale, before);
   if (known) return known;
   if (!wasOpen) return { ...sale, step: { name: 'redeeming', secret, wasOpen: true } };
 
@@ -80,20 +81,22 @@ export async function redeem(till: Till, sale: Sale, { secret, wasOpen }: Redeem
   return accept(till, sale, shown) ?? refuse(till, sale, shown) ?? failed;
 }
 
-/** Reverses redemptions in one transaction. Those that were already reversed, by any till, are left out. */
-export async function reverse(till: Till, codes: string[]): Promise<void> {
+/** Reverses redemptions in one transaction. Returns those that this call reversed, and no other till or tab. */
+export async function reverse(till: Till, codes: string[]): Promise<string[]> {
   const stillRedeemed = async (): Promise<string[]> => {
     const all = await Promise.all(codes.map((code) => ledger.get('/v1/shown/{code}', { path: { code } })));
     return all.filter(({ status }) => status === 'redeemed').map(({ code }) => code);
   };
   const open = await stillRedeemed();
-  if (open.length === 0) return;
+  if (open.length === 0) return [];
   const id = `reverse:${open.join()}`;
-  const { state, error } = await submitOnce({
+  const { state, error, isRepeat } = await submitOnce({
     scope: 'cashier',
     id,
     build: () => ({ instructions: open.map((code) => ({ type: 'VoucherReverse', code })), signers: [till.signer] }),
   });
   await acknowledge('cashier', id);
-  if (state !== 'applied' && (await stillRedeemed()).length > 0) throw error;
+  if (state === 'applied') return isRepeat ? [] : open;
+  if ((await stillRedeemed()).length > 0) throw error;
+  return [];
 }

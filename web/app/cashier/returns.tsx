@@ -21,7 +21,7 @@ import {
 import { reverse } from './redeem.ts';
 import { SALE_NUMBER_BYTES_MAX } from './sale.ts';
 import type { Till } from './session.ts';
-import { isSalePayment, loadBookings, loadRedemptions, type Payment, type Redemption, totalsText } from './takings.ts';
+import { isSalePayment, loadBookings, loadRedemptions, type Payment, type Redemption } from './takings.ts';
 
 const t = defineMessages(
   {
@@ -42,6 +42,9 @@ const t = defineMessages(
     explain: 'The customer can use the vouchers again. Refund only what the customer paid on top of them.',
     confirm: 'Confirm the return',
     done: 'Return complete',
+    already: 'Already returned',
+    alreadyText: (names: string) =>
+      `Already returned, perhaps at another till: ${names}. Do not refund that part again.`,
     short: 'The shop’s account has too little money to repay the voucher’s issuer.',
   },
   {
@@ -62,6 +65,8 @@ const t = defineMessages(
     explain: '卡券将退回顾客卡包，可再次使用。退款时只需退还顾客实付的部分。',
     confirm: '确认退券',
     done: '退券成功',
+    already: '此前已退券',
+    alreadyText: (names) => `${names} 此前已退券，可能是在其他收银台办理的，请勿重复退款。`,
     short: '本店账户余额不足，无法退还发券商家的补贴。',
   },
 );
@@ -92,6 +97,10 @@ async function findCode(till: Till, code: string): Promise<FoundSale | undefined
   return { redemptions: since.filter((each) => each.code === code), payments: [] };
 }
 
+/** Not a headline amount, which a cashier could take for cash to pay out. */
+const voucherFacts = (redemptions: Redemption[]) =>
+  redemptions.map(({ code, name, paid, unit }) => [<Text key={code}>{name}</Text>, money(paid, unit)]);
+
 const isCode = (text: string): boolean => /^ed25519:[0-9a-f]{64}$/.test(text);
 
 export function Returns({ till, number, onFind }: { till: Till; number: string; onFind: (number: string) => void }) {
@@ -119,16 +128,19 @@ export function Returns({ till, number, onFind }: { till: Till; number: string; 
 function SaleToReturn({ till, number }: { till: Till; number: string }) {
   const found = useLoad(async () => ({ sale: await (isCode(number) ? findCode : findSale)(till, number) }), [number]);
   const [chosen, setChosen] = useState<Redemption[]>();
-  const [returned, setReturned] = useState<Redemption[]>();
+  const [result, setResult] = useState<{ returned: Redemption[]; earlier: Redemption[] }>();
   const confirm = useAction(async (redemptions: Redemption[]) => {
-    await reverse(
+    const reversed = await reverse(
       till,
       redemptions.map(({ code }) => code),
     ).catch((error: unknown) => {
       throw errorCode(error) === 'short' ? new UserError(t.short) : error;
     });
     setChosen(undefined);
-    setReturned(redemptions);
+    setResult({
+      returned: redemptions.filter(({ code }) => reversed.includes(code)),
+      earlier: redemptions.filter(({ code }) => !reversed.includes(code)),
+    });
     found.reload();
   });
   const choose = (redemptions: Redemption[] | undefined): void => {
@@ -138,11 +150,23 @@ function SaleToReturn({ till, number }: { till: Till; number: string }) {
   const isReturnable = ({ status, reversible_until }: Redemption): boolean =>
     status === 'redeemed' && Number(reversible_until) > ledgerNow();
 
-  if (returned) {
-    const amount = totalsText(returned, ({ paid }) => paid);
+  if (result) {
+    const { returned, earlier } = result;
+    const isDone = returned.length > 0;
     return (
-      <ResultScreen tone="success" title={t.done} amount={amount} onDone={() => setReturned(undefined)}>
-        <p>{t.explain}</p>
+      <ResultScreen
+        tone={isDone ? 'success' : 'danger'}
+        solid={!isDone}
+        title={isDone ? t.done : t.already}
+        facts={voucherFacts(returned)}
+        onDone={() => setResult(undefined)}
+      >
+        {isDone && <p>{t.explain}</p>}
+        {earlier.length > 0 && (
+          <Notice tone="danger">
+            <Text>{t.alreadyText(earlier.map(({ name }) => name).join(', '))}</Text>
+          </Notice>
+        )}
       </ResultScreen>
     );
   }
@@ -160,7 +184,7 @@ function SaleToReturn({ till, number }: { till: Till; number: string }) {
           <section class="card stack">
             {!isCode(number) && (
               <h2>
-                {t.sale} <Text>{number}</Text>
+                {t.sale} <Text>{sale.redemptions[0]?.sale ?? number}</Text>
               </h2>
             )}
             <ul class="list">
@@ -196,7 +220,7 @@ function SaleToReturn({ till, number }: { till: Till; number: string }) {
             {chosen && (
               <ConfirmSheet
                 title={t.confirmTitle}
-                amount={totalsText(chosen, ({ paid }) => paid)}
+                facts={voucherFacts(chosen)}
                 confirm={t.confirm}
                 busy={confirm.busy}
                 error={confirm.error}

@@ -44,7 +44,10 @@ export interface Sale {
   number: string;
   /** Whether the cashier typed the number, in which case it may already be in use. */
   isNumberTyped: boolean;
+  /** What the bill is in: the currency, or the shop's points. */
   unit: Unit;
+  /** The currency with which the next sale starts. */
+  currency: Unit;
   /** The bill total as typed. */
   total: string;
   vouchers: AppliedVoucher[];
@@ -58,8 +61,16 @@ function newSaleNumber(): string {
   return `${day}-${Array.from(randomBytes(6), (byte) => ALPHABET.charAt(byte % ALPHABET.length)).join('')}`;
 }
 
-export function newSale(unit: Unit): Sale {
-  return { number: newSaleNumber(), isNumberTyped: false, unit, total: '', vouchers: [], step: { name: 'bill' } };
+export function newSale(currency: Unit): Sale {
+  return {
+    number: newSaleNumber(),
+    isNumberTyped: false,
+    unit: currency,
+    currency,
+    total: '',
+    vouchers: [],
+    step: { name: 'bill' },
+  };
 }
 
 const saleKey = (account: string): string => `cashier:sale:${account}`;

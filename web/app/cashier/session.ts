@@ -3,7 +3,7 @@ import { type Api, grantRestrictedKey, parseAccount, type Signer } from '@syndic
 import { UserError } from '../shared/errors.ts';
 import type { Unit } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { forgetKey, importKey, loadKey, unlockKey } from '../shared/keystore.ts';
+import { forgetAllKeys, importKey, loadKey, unlockKey } from '../shared/keystore.ts';
 import { ledgerAs, ledgerNow } from '../shared/ledger.ts';
 import { submitNow } from '../shared/once.ts';
 import { publicKeyOf, randomSeed, signerOf } from '../shared/secrets.ts';
@@ -38,7 +38,10 @@ export interface Till extends Reader {
 }
 
 export type Session =
-  { state: 'unpaired' | 'revoked' | 'unsafe' } | { state: 'expired'; until: number } | { state: 'ready'; till: Till };
+  | { state: 'unpaired' }
+  | { state: 'revoked' | 'unsafe'; account: string }
+  | { state: 'expired'; account: string; until: number }
+  | { state: 'ready'; till: Till };
 
 const isTillKey = ({ permissions }: Api['KeyTerms']): boolean =>
   permissions.includes('redeem') && permissions.every((permission) => TILL_PERMISSIONS.includes(permission));
@@ -72,11 +75,13 @@ export async function loadSession(): Promise<Session> {
   const { signer } = await unlockKey('cashier');
   try {
     const till = await openTill(account, signer);
-    return till ? { state: 'ready', till } : { state: 'unsafe' };
+    return till ? { state: 'ready', till } : { state: 'unsafe', account };
   } catch (error) {
     if (!isKeyRejected(error)) throw error;
     const until = await store.get<number>(expiryKey(signer.publicKey));
-    return until !== undefined && until <= ledgerNow() ? { state: 'expired', until } : { state: 'revoked' };
+    return until !== undefined && until <= ledgerNow()
+      ? { state: 'expired', account, until }
+      : { state: 'revoked', account };
   }
 }
 
@@ -90,8 +95,8 @@ export async function inspectPairing({ account, seed }: Pairing): Promise<Till> 
 }
 
 export async function pair({ account, seed }: Pairing): Promise<void> {
-  // Forgetting first deletes the previous key, which importing would only retire.
-  await forgetKey('cashier');
+  // Forgetting first deletes the previous keys, which importing would only retire.
+  await forgetAllKeys('cashier');
   await importKey('cashier', seed, [account]);
 }
 
@@ -112,8 +117,10 @@ export async function replaceShopKey(): Promise<void> {
   await pair({ account, seed });
 }
 
+export type SaleUnit = Unit & { isPoints: boolean };
+
 /** What a sale can be priced in: the currencies, the most likely one first, and then the shop's own points. */
-export async function loadUnits(till: Reader): Promise<Unit[]> {
+export async function loadUnits(till: Reader): Promise<SaleUnit[]> {
   const { account, client } = till;
   const [assets, vouchers, balances, { grant }] = await Promise.all([
     loadAssets(),
@@ -123,5 +130,5 @@ export async function loadUnits(till: Reader): Promise<Unit[]> {
   ]);
   const points = pointsOf(assets, parseAccount(account).institution, grant?.asset_prefix);
   const all = [...currenciesOf(account, assets, vouchers, balances), ...points];
-  return all.map(({ asset, decimals, name }) => ({ asset, decimals, name }));
+  return all.map(({ asset, decimals, name, kind }) => ({ asset, decimals, name, isPoints: kind === 'points' }));
 }

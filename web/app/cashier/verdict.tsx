@@ -62,7 +62,7 @@ const t = defineMessages(
     when: '核销时间',
     inSale: '核销单号',
     validAt: '适用门店',
-    reused: '该券已被使用',
+    reused: '该券已核销',
     'in-this-sale': '该券已计入本单',
     'unknown-code': '券码不存在。请核对，或请顾客重新出示。',
     'code-expired': '券码已失效，请顾客重新出示。',
@@ -138,7 +138,14 @@ export function Refused({ sale, advance, refusal, voucher }: SaleProps & { refus
         items={[
           voucher !== undefined && [t.voucher, <Text key="name">{voucher}</Text>],
           reuse && [t.where, <Text key="shop">{reuse.shop}</Text>],
-          reuse && [t.when, `${dateTime(reuse.at)} (${relativeTime(reuse.at, ledgerNow())})`],
+          reuse && [
+            t.when,
+            <>
+              {dateTime(reuse.at)}
+              <br />
+              {relativeTime(reuse.at, Math.max(ledgerNow(), Number(reuse.at) + 1000))}
+            </>,
+          ],
           reuse && reuse.sale !== undefined && [t.inSale, <Text key="sale">{reuse.sale}</Text>],
           refusal.reason === 'other-shop' && [t.validAt, <Text key="shops">{refusal.shops.join(', ')}</Text>],
         ]}
@@ -148,7 +155,7 @@ export function Refused({ sale, advance, refusal, voucher }: SaleProps & { refus
         {t.back}
       </Button>
       {sale.vouchers.length === 0 && (
-        <Button kind="secondary" block onClick={() => void advance(newSale(sale.unit))}>
+        <Button kind="secondary" block onClick={() => void advance(newSale(sale.currency))}>
           {t.next}
         </Button>
       )}

@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks';
 import { startOfDay, sum } from '../cashier/takings.ts';
 import { decimalText, money } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
-import { defineMessages, language } from '../shared/i18n.ts';
+import { defineMessages, locale } from '../shared/i18n.ts';
 import { BarChart } from '../shared/ui/charts.tsx';
 import { Button, ConfirmSheet, ErrorNotice, Loaded, Notice, Row, Stat, toast } from '../shared/ui/index.ts';
 import { loadActivity } from './activity.ts';
@@ -15,7 +15,7 @@ import { exportActivity } from './export.ts';
 import { figures, FUNNEL, StatusBadges } from './figures.tsx';
 import { FundingNotice, fundingOf, hasPartners } from './funding.tsx';
 import { HandoutSheet, TopUpSheet } from './handout.tsx';
-import { allOpenKeys, type Issue, loadIssues, serialText, type Series, shareOf, takeBack } from './links.ts';
+import { allOpenKeys, type Issue, loadIssues, numberOf, serialText, type Series, shareOf, takeBack } from './links.ts';
 import { apply } from './session.ts';
 
 const t = defineMessages(
@@ -28,12 +28,11 @@ const t = defineMessages(
     export: 'Export CSV',
     paused: 'Paused: nobody can claim the links and printed codes. What customers already hold stays valid.',
     issues: 'Links and printed codes',
-    noIssues: 'No links or printed codes yet.',
+    noIssues: 'No open links or printed codes.',
     link: (number: number) => `Share link ${number}`,
     batch: (number: number) => `Printed batch ${number}`,
     claimedOf: (claimed: number, shares: number) => `${claimed} of ${shares} claimed`,
     unclaimed: (codes: number) => `${codes} unclaimed`,
-    closed: 'closed',
     share: 'Share',
     reprint: 'Reprint',
     takeBack: 'Take back',
@@ -54,12 +53,11 @@ const t = defineMessages(
     export: '导出 CSV',
     paused: '已暂停发放：链接和纸质券暂时无法领取，顾客已领到的不受影响。',
     issues: '领取链接与纸质券',
-    noIssues: '还没有领取链接或纸质券。',
+    noIssues: '暂无可领取的链接或纸质券。',
     link: (number) => `领取链接 ${number}`,
     batch: (number) => `纸质券第 ${number} 批`,
     claimedOf: (claimed, shares) => `已领 ${claimed}/${shares} 份`,
     unclaimed: (codes) => `${codes} 张待领取`,
-    closed: '已结束',
     share: '分享',
     reprint: '补打',
     takeBack: '收回',
@@ -82,7 +80,7 @@ const versionOf = ({ asset, issued, stock, offered, redeemed }: Campaign): strin
 function DailyChart({ shop, campaign }: CampaignProps) {
   const activity = useLoad(() => loadActivity(shop, campaign, startOfDay(CHART_DAYS - 1)), [versionOf(campaign)]);
   const daysAgo = Array.from({ length: CHART_DAYS }, (_, index) => CHART_DAYS - 1 - index);
-  const dayFormat = new Intl.DateTimeFormat(language(), { month: 'numeric', day: 'numeric' });
+  const dayFormat = new Intl.DateTimeFormat(locale(), { month: 'numeric', day: 'numeric' });
   const { decimals } = quantityUnit(campaign);
   return (
     <section class="card">
@@ -117,12 +115,9 @@ function IssueList({ shop, campaign, refresh, go, issues }: CampaignProps & { is
     setTarget(undefined);
     toast(t.takenBack);
   });
-  const titleOf = ({ series, number }: Issue): string => (series === 'link' ? t.link(number) : t.batch(number));
-  const detailOf = ({ series, gift, open }: Issue): string => {
-    if (series === 'sheet') return open.length > 0 ? t.unclaimed(open.length) : t.closed;
-    const claimed = t.claimedOf(gift.claimed.length, gift.shares);
-    return open.length > 0 ? claimed : `${claimed} · ${t.closed}`;
-  };
+  const titleOf = (issue: Issue): string => (issue.series === 'link' ? t.link : t.batch)(numberOf(issue));
+  const detailOf = ({ series, gift, open }: Issue): string =>
+    series === 'link' ? t.claimedOf(gift.claimed.length, gift.shares) : t.unclaimed(open.length);
   return (
     <>
       {issues.length === 0 && <p class="muted">{t.noIssues}</p>}
@@ -134,20 +129,16 @@ function IssueList({ shop, campaign, refresh, go, issues }: CampaignProps & { is
             title={titleOf(issue)}
             detail={detailOf(issue)}
           >
-            {issue.open.length > 0 && (
-              <>
-                <Button
-                  kind="secondary"
-                  small
-                  onClick={() => go(`campaign/${campaign.asset}/${issue.series}/${serialText(issue)}`)}
-                >
-                  {issue.series === 'link' ? t.share : t.reprint}
-                </Button>
-                <Button kind="quiet" small onClick={() => setTarget(issue)}>
-                  {t.takeBack}
-                </Button>
-              </>
-            )}
+            <Button
+              kind="secondary"
+              small
+              onClick={() => go(`campaign/${campaign.asset}/${issue.series}/${serialText(issue)}`)}
+            >
+              {issue.series === 'link' ? t.share : t.reprint}
+            </Button>
+            <Button kind="quiet" small onClick={() => setTarget(issue)}>
+              {t.takeBack}
+            </Button>
           </Row>
         ))}
       </ul>

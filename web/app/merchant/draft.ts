@@ -19,7 +19,7 @@ import {
   readRate,
   readWhole,
 } from './inputs.ts';
-import { firstSerial, handoutInstructions, SHARES_MAX } from './links.ts';
+import { handoutInstructions, type Serial, SHARES_MAX } from './links.ts';
 import type { Shop } from './session.ts';
 import { type Template, TEMPLATE_DEFAULTS } from './templates.ts';
 
@@ -242,7 +242,11 @@ function worthOf({ worth, basis_points }: Api['VoucherTerms']): Worth {
 }
 
 /** One transaction creates the asset, fixes its terms, issues the stock and makes the first share link. */
-export function planInstructions(shop: Shop, { asset, name, voucher, each, count, firstLink }: Plan): Instruction[] {
+export function planInstructions(
+  shop: Shop,
+  { asset, name, voucher, each, count, firstLink }: Plan,
+  link: Serial,
+): Instruction[] {
   const instructions: Instruction[] = [
     {
       type: 'AssetCreate',
@@ -275,6 +279,6 @@ export function planInstructions(shop: Shop, { asset, name, voucher, each, count
   }
   instructions.push({ type: 'AssetMint', asset, to: shop.account, amount: each * BigInt(count) });
   if (firstLink === 0) return instructions;
-  const handout = { asset, until: voucher?.terms.until, each, count: firstLink, note: '' };
-  return [...instructions, ...handoutInstructions(shop, firstSerial('link'), handout)];
+  const handout = { asset, each, count: firstLink, note: '' };
+  return [...instructions, ...handoutInstructions(shop, link, handout)];
 }

@@ -9,7 +9,16 @@ import type { CampaignProps } from './campaign.tsx';
 import { quantityText, quantityUnit } from './campaigns.ts';
 import { exposureOf, FundingNotice, fundingOf, hasPartners, isShort } from './funding.tsx';
 import { FieldErrors, readAmount, readText, readWhole } from './inputs.ts';
-import { BATCH_SIZE, handoutInstructions, nextSerial, serialText, type Series, SHARES_MAX } from './links.ts';
+import {
+  BATCH_SIZE,
+  handoutInstructions,
+  serialAfter,
+  serialText,
+  type Series,
+  SHARES_MAX,
+  unusedSerial,
+  withLatestSerial,
+} from './links.ts';
 import { apply } from './session.ts';
 
 const t = defineMessages(
@@ -60,7 +69,7 @@ const CODES_MAX = 10 * BATCH_SIZE;
 
 interface HandoutProps extends CampaignProps {
   series: Series;
-  /** What each customer got from the campaign's first link. */
+  /** What each customer got from one of the campaign's open links. */
   usual?: bigint;
   onClose: () => void;
 }
@@ -85,23 +94,20 @@ export function HandoutSheet({ shop, campaign, refresh, go, series, usual, onClo
 
   const create = useAction(async () => {
     if (!units || !total || greeting === undefined) return;
-    const first = await nextSerial(shop, asset, series);
     const size = series === 'link' ? total : BATCH_SIZE;
-    const serials = Array.from({ length: Math.ceil(total / size) }, (_, index) => ({
-      ...first,
-      number: first.number + index,
-    }));
-    const route = `campaign/${asset}/${series}/${serials.map(serialText).join('+')}`;
-    for (const [index, serial] of serials.entries()) {
-      const handout = { asset, until: voucher?.terms.until, each: units, note: greeting };
-      const instructions = handoutInstructions(shop, serial, {
-        ...handout,
-        count: Math.min(size, total - index * size),
-      });
-      await apply(shop, { id: `${series}:${asset}:${serialText(serial)}`, since, route, instructions });
-    }
+    const shown = await withLatestSerial(series, voucher?.terms.until, async (latest) => {
+      const first = await unusedSerial(shop, asset, latest);
+      const serials = Array.from({ length: Math.ceil(total / size) }, (_, index) => serialAfter(first, index));
+      const route = `campaign/${asset}/${series}/${serials.map(serialText).join('+')}`;
+      for (const [index, serial] of serials.entries()) {
+        const handout = { asset, each: units, note: greeting, count: Math.min(size, total - index * size) };
+        const instructions = handoutInstructions(shop, serial, handout);
+        await apply(shop, { id: `${series}:${asset}:${serialText(serial)}`, since, route, instructions });
+      }
+      return route;
+    });
     await refresh();
-    go(route);
+    go(shown);
   });
 
   return (

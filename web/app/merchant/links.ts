@@ -1,7 +1,9 @@
-// Share links and printed codes. Each is a gift whose secret derives from the shop's key and a serial number, so any
-// device with that key finds them again by counting up until the ledger has no such gift.
+// Share links and printed codes. Each is a gift whose secret derives from the shop's key and the gift's deadline, which
+// the ledger lists, so any device with that key finds them again. The ledger forgets a gift only after its deadline,
+// so it refuses any reuse of a secret.
 import type { Api, Instruction } from '@syndic/sdk';
 import { collect, DAY, sum } from '../cashier/takings.ts';
+import { errorCode } from '../shared/errors.ts';
 import { ledger, ledgerNow } from '../shared/ledger.ts';
 import { publicKeyOf } from '../shared/secrets.ts';
 import type { Campaign } from './campaigns.ts';
@@ -10,19 +12,15 @@ import { apply, type Shop } from './session.ts';
 export const SHARES_MAX = 100;
 /** The codes of a batch are made by one transaction, so a batch is either complete or absent. */
 export const BATCH_SIZE = 60;
-/**
- * Counting restarts in each period, and a gift lasts at most one period. The ledger remembers a gift for longer than
- * that, so the two latest periods hold every open gift, and neither has a gap at which counting would stop.
- */
-const PERIOD = 365 * DAY;
+/** A consortium limits how far ahead a deadline can be, and does not publish the limit to shops. */
+const LIFETIMES = [365 * DAY, 90 * DAY, 30 * DAY, 7 * DAY, DAY, DAY / 24];
 
 export type Series = 'link' | 'sheet';
 
-/** A share link, or a batch of printed codes. */
+/** A share link, or a batch of printed codes. Those with the same deadline count down through its milliseconds. */
 export interface Serial {
   series: Series;
-  period: number;
-  number: number;
+  until: number;
 }
 
 export interface Issue extends Serial {
@@ -32,58 +30,76 @@ export interface Issue extends Serial {
   open: { position: number; secret: Uint8Array; key: string }[];
 }
 
-export const serialText = ({ period, number }: Serial): string => `${period}-${number}`;
+export const serialText = ({ until }: Serial): string => String(until);
+export const numberOf = ({ until }: Serial): number => 1000 - (until % 1000);
+export const serialAfter = ({ series, until }: Serial, steps = 1): Serial => ({ series, until: until - steps });
 
 export function readSerial(series: Series, text: string): Serial | undefined {
-  const [, period, number] = /^(\d{1,4})-(\d{1,6})$/.exec(text) ?? [];
-  return period && number ? { series, period: Number(period), number: Number(number) } : undefined;
+  return /^\d{1,15}$/.test(text) ? { series, until: Number(text) } : undefined;
 }
 
-export function secretOf(shop: Shop, asset: string, { series, period, number }: Serial, position = 0): Uint8Array {
-  return shop.derive(`campaign ${series}`, asset, period, number, position);
+export function secretOf(shop: Shop, asset: string, { series, until }: Serial, position = 0): Uint8Array {
+  return shop.derive(`campaign ${series}`, asset, until, position);
 }
 
 export const findGift = (gift: string) => ledger.find('/v1/gifts/{gift}', { path: { gift } });
-const currentPeriod = (): number => Math.floor(ledgerNow() / PERIOD);
-export const firstSerial = (series: Series): Serial => ({ series, period: currentPeriod(), number: 1 });
 
-async function walk(shop: Shop, asset: string, series: Series, period: number): Promise<Omit<Issue, 'open'>[]> {
-  const found = [];
-  for (let number = 1; ; number++) {
-    const serial = { series, period, number };
-    const gift = await findGift(publicKeyOf(secretOf(shop, asset, serial)));
-    if (!gift) return found;
-    found.push({ ...serial, gift });
+/** Calls `create` with the first serial that ends with the campaign, or as late before it as the ledger allows. */
+export async function withLatestSerial<T>(
+  series: Series,
+  end: string | undefined,
+  create: (first: Serial) => Promise<T>,
+): Promise<T> {
+  let refusal: unknown;
+  for (const lifetime of LIFETIMES) {
+    // Rounding gives the links of a while the same deadline, and so consecutive numbers.
+    const step = lifetime / 24;
+    const deadline = Math.min(Number(end ?? Infinity), Math.floor((ledgerNow() + lifetime) / step) * step);
+    try {
+      return await create({ series, until: Math.floor((deadline + 1) / 1000) * 1000 - 1 });
+    } catch (error) {
+      if (errorCode(error) !== 'time_too_far') throw error;
+      refusal = error;
+    }
   }
+  throw refusal;
 }
 
-export async function nextSerial(shop: Shop, asset: string, series: Series): Promise<Serial> {
-  const first = firstSerial(series);
-  return { ...first, number: (await walk(shop, asset, series, first.period)).length + 1 };
+export async function unusedSerial(shop: Shop, asset: string, first: Serial): Promise<Serial> {
+  let serial = first;
+  while (await findGift(publicKeyOf(secretOf(shop, asset, serial)))) serial = serialAfter(serial);
+  return serial;
 }
 
-/** The keys of all of the account's gifts that still reserve something. */
-async function loadOpenGifts({ account, client }: Shop): Promise<Set<string>> {
+/** The deadlines of all of the account's gifts that still reserve something, by their keys. */
+async function loadOpenGifts({ account, client }: Shop): Promise<Map<string, number>> {
   const all = await collect(client.list('/v1/reservations', 'reservations', { query: { account } }));
-  return new Set(all.flatMap(({ release }) => (release.kind === 'gift-return' && release.gift ? [release.gift] : [])));
+  return new Map(
+    all.flatMap(({ release, until }) =>
+      release.kind === 'gift-return' && release.gift ? [[release.gift, Number(until)] as const] : [],
+    ),
+  );
 }
 
-/** The campaign's links and batches, oldest first. */
+/** The campaign's links and batches that can still be claimed. */
 export async function loadIssues(shop: Shop, asset: string): Promise<Issue[]> {
-  const periods = [currentPeriod() - 1, currentPeriod()];
-  const walks = (['link', 'sheet'] as const).flatMap((series) =>
-    periods.map((each) => walk(shop, asset, series, each)),
-  );
-  const found = (await Promise.all(walks)).flat();
   const openGifts = await loadOpenGifts(shop);
-  return found.map((issue) => {
-    const codes = Array.from({ length: issue.series === 'link' ? 1 : BATCH_SIZE }, (_, position) => {
-      const secret = secretOf(shop, asset, issue, position);
-      return { position, secret, key: publicKeyOf(secret) };
-    });
-    const isLive = Number(issue.gift.until) > ledgerNow();
-    return { ...issue, open: codes.filter(({ key }) => isLive && openGifts.has(key)) };
-  });
+  const codeAt = (serial: Serial, position: number) => {
+    const secret = secretOf(shop, asset, serial, position);
+    return { position, secret, key: publicKeyOf(secret) };
+  };
+  const find = async (serial: Serial): Promise<Issue[]> => {
+    const { key } = codeAt(serial, 0);
+    const isLink = serial.series === 'link';
+    const gift = isLink && !openGifts.has(key) ? undefined : await findGift(key);
+    if (!gift) return [];
+    const codes = Array.from({ length: isLink ? 1 : BATCH_SIZE }, (_, position) => codeAt(serial, position));
+    const open = codes.filter((code) => openGifts.has(code.key));
+    return open.length > 0 ? [{ ...serial, gift, open }] : [];
+  };
+  const deadlines = [...new Set(openGifts.values())].filter((until) => until > ledgerNow()).sort((a, b) => b - a);
+  const serials = (['link', 'sheet'] as const).flatMap((series) => deadlines.map((until) => ({ series, until })));
+  return (await Promise.all(serials.map(find))).flat();
 }
 
 /** What one customer gets from a gift. */
@@ -91,16 +107,13 @@ export const shareOf = (gift: Api['Gift']): bigint => BigInt(gift.amount) / BigI
 
 export interface Handout {
   asset: string;
-  /** The end of the campaign, if it has one. */
-  until?: string;
   each: bigint;
   /** The number of customers who can claim the link, or of codes in the batch. */
   count: number;
   note: string;
 }
 
-export function handoutInstructions(shop: Shop, serial: Serial, { asset, until, each, count, note }: Handout) {
-  const deadline = BigInt(Math.min(Number(until ?? Infinity), ledgerNow() + PERIOD));
+export function handoutInstructions(shop: Shop, serial: Serial, { asset, each, count, note }: Handout) {
   const gift = (position: number, shares: number): Instruction => ({
     type: 'GiftCreate',
     from: shop.account,
@@ -109,7 +122,7 @@ export function handoutInstructions(shop: Shop, serial: Serial, { asset, until, 
     shares,
     division: 'Equal',
     key: publicKeyOf(secretOf(shop, asset, serial, position)),
-    until: deadline,
+    until: BigInt(serial.until),
     note,
   });
   return serial.series === 'link'
@@ -135,7 +148,7 @@ export async function allOpenKeys(shop: Shop, campaign: Campaign, issues: Issue[
     shareOf(gift) * BigInt(open.length * (series === 'link' ? gift.shares_left : 1));
   if (sum(issues.map(unclaimed)) === campaign.offered) return known;
   const keys = [...known];
-  for (const key of await loadOpenGifts(shop)) {
+  for (const key of (await loadOpenGifts(shop)).keys()) {
     if (!known.includes(key) && (await findGift(key))?.asset === campaign.asset) keys.push(key);
   }
   return keys;

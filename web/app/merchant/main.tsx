@@ -3,7 +3,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { mentionsPairing, type Pairing } from '../cashier/pairing.ts';
 import { errorText } from '../shared/errors.ts';
 import { useLoad } from '../shared/hooks.ts';
-import { forgetKey, loadKey, unlockKey } from '../shared/keystore.ts';
+import { forgetAllKeys, loadKey, unlockKey } from '../shared/keystore.ts';
 import { onFragment } from '../shared/links.ts';
 import { mount } from '../shared/mount.tsx';
 import { ErrorNotice, Loading, Page, toast } from '../shared/ui/index.ts';
@@ -33,7 +33,7 @@ function App() {
     setCredentials(signedIn);
   };
   const signOut = (): void => {
-    forgetKey('merchant').then(
+    forgetAllKeys('merchant').then(
       () => setCredentials(undefined),
       (error: unknown) => toast(errorText(error)),
     );

@@ -19,7 +19,7 @@ import {
 } from './draft.ts';
 import { exposureOf, FundingNotice, fundingOf, hasPartners, isShort } from './funding.tsx';
 import { FULL_PRICE, rateText } from './inputs.ts';
-import { firstSerial, serialText } from './links.ts';
+import { serialText, withLatestSerial } from './links.ts';
 import { apply } from './session.ts';
 import type { Template } from './templates.ts';
 
@@ -167,16 +167,17 @@ export function NewCampaign({ shop, portfolio: latest, refresh, go, template }: 
     }
     if ((isDeep && !confirmed.deep) || (isUnderfunded && !confirmed.short)) throw new UserError(t.needsConfirmation);
     const home = `campaign/${plan.asset}`;
-    const route = plan.firstLink > 0 ? `${home}/link/${serialText(firstSerial('link'))}` : home;
     setFrozen(portfolio);
-    try {
-      await apply(shop, { id: `create:${plan.asset}`, since, route, instructions: planInstructions(shop, plan) });
-    } catch (error) {
+    const shown = await withLatestSerial('link', voucher?.terms.until, async (link) => {
+      const route = plan.firstLink > 0 ? `${home}/link/${serialText(link)}` : home;
+      await apply(shop, { id: `create:${plan.asset}`, since, route, instructions: planInstructions(shop, plan, link) });
+      return route;
+    }).catch((error: unknown) => {
       setFrozen(undefined);
       throw errorCode(error) === 'no_account' ? new UserError(t.noPartner) : error;
-    }
+    });
     await refresh();
-    go(route, { replace: true });
+    go(shown, { replace: true });
   });
 
   const confirm = (changes: Partial<typeof confirmed>): void => {

@@ -7,11 +7,11 @@ import { giftUrl } from '../shared/ledger.ts';
 import { publicKeyOf } from '../shared/secrets.ts';
 import { Button, Empty, Loaded, Notice, Text } from '../shared/ui/index.ts';
 import { QrCode, ShareLink } from '../shared/ui/qr.tsx';
-import { voucherConditions, voucherValue } from '../shared/voucher.ts';
+import { voucherConditions, voucherValidity, voucherValue } from '../shared/voucher.ts';
 import { SponsorNeeded } from './bank-notices.tsx';
 import type { CampaignProps } from './campaign.tsx';
 import { CustomerCard, pointsConditions, pointsText } from './customer-card.tsx';
-import { findGift, loadIssues, readSerial, secretOf, serialText, shareOf } from './links.ts';
+import { findGift, loadIssues, numberOf, readSerial, secretOf, serialText, shareOf } from './links.ts';
 
 const t = defineMessages(
   {
@@ -26,7 +26,6 @@ const t = defineMessages(
       `${count === 1 ? '1 unclaimed code' : `${count} unclaimed codes`}. Whoever scans a code ` +
       'first gets it. You can print them again at any time, on any device with the shop’s key.',
     shops: (shops: string) => `Valid at ${shops}`,
-    until: (day: string) => `Valid until ${day}`,
     claimBy: (day: string) => `Claim by ${day}`,
     scan: 'Scan to claim',
   },
@@ -40,7 +39,6 @@ const t = defineMessages(
     campaign: '查看活动',
     codes: (count) => `共 ${count} 张待领取，每张先扫先得。用店铺密钥登录任何设备，都可以随时补打。`,
     shops: (shops) => `适用门店：${shops}`,
-    until: (day) => `有效期至 ${day}`,
     claimBy: (day) => `请在 ${day} 前领取`,
     scan: '扫码领取',
   },
@@ -56,9 +54,9 @@ interface TicketProps extends Pick<CampaignProps, 'shop' | 'campaign'> {
 function Ticket({ shop, campaign: { name, voucher }, gift, secret, serial }: TicketProps) {
   const shops = voucher?.shops.map(({ account, label }) => label ?? account).join(', ');
   const lines = voucher
-    ? [...voucherConditions(voucher), t.shops(shops ?? ''), t.until(date(Number(voucher.terms.until) - 1))]
+    ? [...voucherConditions(voucher), t.shops(shops ?? ''), voucherValidity(voucher)]
     : [pointsConditions(shop.name)];
-  if (gift.until !== voucher?.terms.until) lines.push(t.claimBy(date(gift.until)));
+  if (!voucher || Number(voucher.terms.until) - Number(gift.until) > 60_000) lines.push(t.claimBy(date(gift.until)));
   return (
     <li class="ticket">
       <div class="ticket-text">
@@ -143,7 +141,9 @@ export function SheetScreen({ shop, campaign, serials }: CampaignProps & { seria
         const batches = issues.filter(
           (issue) => issue.series === 'sheet' && serials.split('+').includes(serialText(issue)),
         );
-        const codes = batches.flatMap(({ gift, number, open }) => open.map((code) => ({ ...code, gift, number })));
+        const codes = batches.flatMap((batch) =>
+          batch.open.map((code) => ({ ...code, gift: batch.gift, number: numberOf(batch) })),
+        );
         if (codes.length === 0)
           return (
             <Empty icon="print" title={t.closed}>

@@ -4,7 +4,7 @@ import { type Pairing, readPairing } from '../cashier/pairing.ts';
 import { UserError } from '../shared/errors.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { common, defineMessages } from '../shared/i18n.ts';
-import { forgetKey, importKey } from '../shared/keystore.ts';
+import { forgetAllKeys, importKey } from '../shared/keystore.ts';
 import { Button, Checkbox, ErrorNotice, Facts, Field, Form, Loading, Notice, Text } from '../shared/ui/index.ts';
 import { KeyFileField } from '../shared/ui/key-file-field.tsx';
 import { readAccount } from './inputs.ts';
@@ -106,7 +106,7 @@ export function Invitation({
     return { credentials, shop: await openShop(credentials.account, credentials.seed) };
   }, [link]);
   const accept = useAction(async (credentials: Pairing) => {
-    await forgetKey('merchant');
+    await forgetAllKeys('merchant');
     await importKey('merchant', credentials.seed, [credentials.account]);
     onSignedIn(credentials);
   });
