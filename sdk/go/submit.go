@@ -78,7 +78,9 @@ func (c *Client) submitOnce(ctx context.Context, n *node, t *Transaction) (Outco
 		wait := waitFor(ctx)
 		query := url.Values{"wait": {milliseconds(wait)}, "valid_until": {t.validUntil.String()}}
 		lookup := request{path: "/v1/transactions/" + t.id.String(), query: query}
-		if outcome, _ := call[Outcome](ctx, c, n, lookup, wait+waitGrace); outcome.settles(t) {
+		outcome, _ := call[Outcome](ctx, c, n, lookup, wait+waitGrace)
+		// A node of another chain calls the transaction malformed, and has never executed it.
+		if outcome.settles(t) && (outcome.State != Expired || problem.Code != ProblemMalformed) {
 			return outcome, nil
 		}
 	}

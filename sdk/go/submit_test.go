@@ -34,6 +34,10 @@ func TestSubmit(t *testing.T) {
 			answers{reports(Unknown), short, reports(Unknown), problem(410, ProblemExpired), reports(Expired)},
 			Expired, ErrExpired,
 		},
+		"expired on another chain": {
+			answers{dropConnection, problem(400, ProblemMalformed), reports(Expired), reports(Applied)},
+			Applied, nil,
+		},
 		"paid by another":   {answers{dropConnection, paidByAnother}, Refused, ErrRefused},
 		"duplicate":         {answers{problem(409, ProblemDuplicate), reports(Applied)}, Applied, nil},
 		"old, but executed": {answers{problem(410, ProblemExpired), reports(Applied)}, Applied, nil},
