@@ -270,6 +270,8 @@ impl Client {
             // An earlier sending may be on its way into a block, through a node of another clock or version, and
             // be the very reason of this refusal.
             _ if may_be_queued => {
+                // A node of another chain calls it malformed. Told when it expires, that node would call it expired.
+                let valid_until = valid_until.filter(|_| problem.code != ProblemKind::Malformed);
                 let status = self.transaction(id, valid_until, wait).await.ok()?;
                 outcome(id, status)
             }

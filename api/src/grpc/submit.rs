@@ -71,7 +71,7 @@ fn check(
     let (id, valid_until) = (signed.content.id(), signed.content.valid_until);
     let checked = api.check_scope(caller, [&signed.content]).and_then(|()| api.check_returns(caller, &signed));
     checked.map_err(|failure| (Some(id), failure))?;
-    api.validities.note(id, valid_until);
+    api.note_validity(id, &signed.content);
     Ok(((id, Some(valid_until)), signed))
 }
 

@@ -79,7 +79,7 @@ pub(crate) async fn submit_transaction(
     }
     let (id, content) = (signed.content.id(), signed.content.clone());
     let asked = (id, Some(content.valid_until));
-    api.validities.note(id, content.valid_until);
+    api.note_validity(id, &content);
     let place = Arc::clone(&api.singles).acquire_owned().await.ok();
     let visitors = api.access.config.public.as_ref().filter(|_| caller.role.is_none());
     visitors.map_or(Ok(()), |public| api.access.public_transactions.check(public.transaction_limit))?;
@@ -101,6 +101,14 @@ pub(crate) async fn submit_transaction(
 }
 
 impl Api {
+    /// Remembers when a transaction expires. One of another chain must never be reported as expired: it may have been
+    /// executed there.
+    pub(crate) fn note_validity(&self, id: TransactionId, content: &Transaction) {
+        if content.chain == self.shared.chain {
+            self.validities.note(id, content.valid_until);
+        }
+    }
+
     /// Refuses transactions of which one is not the caller's to submit.
     pub(crate) fn check_scope<'a>(
         &self,
@@ -240,8 +248,8 @@ pub(crate) async fn submit_batch(
         .iter()
         .map(|(id, signed)| Some(((*id)?, signed.as_ref().ok().map(|signed| signed.content.valid_until))))
         .collect();
-    for (id, valid_until) in asked.iter().flatten() {
-        valid_until.iter().for_each(|until| api.validities.note(*id, *until));
+    for (id, signed) in &decoded {
+        id.zip(signed.as_ref().ok()).inspect(|(id, signed)| api.note_validity(*id, &signed.content));
     }
     let signed = decoded.into_iter().map(|(_, signed)| signed).collect();
     let results = api.shared.submitter.submit_all(signed, place).await;

@@ -168,3 +168,16 @@ async fn who_waits_for_what_a_block_passes_over_is_told_at_once_that_its_outcome
     let waits = tokio::time::timeout(Duration::from_secs(20), world.get::<TransactionStatus>(&path));
     assert_eq!(tokio::join!(waits, passes_over).0.unwrap().state, TransactionState::Unknown);
 }
+
+#[tokio::test]
+async fn a_transaction_of_another_chain_is_never_reported_as_expired() {
+    let mut world = World::new().await;
+    world.step();
+    let own = Transaction { valid_until: clock::now().saturating_sub(500), ..world.pay(1, None).content };
+    let foreign = Transaction { chain: five_banks().chain(), ..own.clone() };
+    for (content, expected) in [(own, TransactionState::Expired), (foreign, TransactionState::Unknown)] {
+        let path = routes::path(routes::TRANSACTION, &content.id().to_string());
+        world.submit::<Problem>(&content.sign(&[key(9)])).await;
+        assert_eq!(world.get::<TransactionStatus>(&path).await.state, expected);
+    }
+}
