@@ -28,6 +28,9 @@ use tokio::signal::unix::{SignalKind, signal};
 use tokio::task::JoinSet;
 use tracing_subscriber::EnvFilter;
 
+/// librdkafka reports each failure twice: once in its log, and once as an error.
+const LOG_DEFAULT: &str = "info,tokio_postgres=warn,librdkafka=off";
+
 /// Deliver a Syndic node's events to webhooks, Kafka and PostgreSQL
 #[derive(Debug, Parser)]
 #[command(name = "syndic-bridge", version)]
@@ -65,7 +68,7 @@ enum Command {
 #[tokio::main]
 async fn main() -> ExitCode {
     let command = Arguments::parse().command;
-    let filter = EnvFilter::try_from_env("SYNDIC_LOG").unwrap_or_else(|_| EnvFilter::new("info,tokio_postgres=warn"));
+    let filter = EnvFilter::try_from_env("SYNDIC_LOG").unwrap_or_else(|_| EnvFilter::new(LOG_DEFAULT));
     let log = tracing_subscriber::fmt().with_env_filter(filter).with_target(false);
     log.with_ansi(std::io::stderr().is_terminal()).with_writer(std::io::stderr).init();
     let _ = rustls::crypto::ring::default_provider().install_default();

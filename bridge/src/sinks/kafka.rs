@@ -43,6 +43,7 @@ impl Kafka {
         let mut properties = ClientConfig::new();
         // Java's partitioner, so that other producers and stream processors agree on an account's partition.
         properties.set("partitioner", "murmur2_random").set("client.id", "syndic-bridge");
+        properties.set("reconnect.backoff.ms", "1000");
         let own = config.properties.iter().map(|(name, value)| (name.as_str(), value.as_str()));
         own.chain(FIXED).for_each(|(name, value)| _ = properties.set(name, value));
         // The library's own message would repeat the value, which may be a password.
