@@ -237,10 +237,16 @@ syndic_install_disk_tools() {
   syndic_apt_install 'to make disks and links fail in tests' "${wanted[@]}"
 }
 
-# What the tests of the pages need: a real browser and its driver.
+# What the tests of the pages need: a real browser.
 syndic_install_browser() {
-  command -v chromedriver > /dev/null && return 0
-  syndic_apt_install 'to test the pages in a real browser' chromium chromium-driver
+  command -v chromium > /dev/null && return 0
+  syndic_apt_install 'to test the pages in a real browser' chromium
+}
+
+# What a build of the whole workspace needs beyond the node: the bridge's Kafka client links to OpenSSL.
+syndic_install_bridge_tools() {
+  pkg-config --exists openssl 2> /dev/null && return 0
+  syndic_apt_install "the bridge's Kafka client needs OpenSSL" pkg-config libssl-dev
 }
 
 # Cargo judges by file times whether a crate is up to date, and would take what another checkout has built into the same
