@@ -7,6 +7,7 @@ import {
   pauseCampaign,
   resumeCampaign,
   signerFromSeed,
+  singleKey,
   toHex,
 } from '@syndic/sdk';
 import type { Page } from 'playwright-core';
@@ -17,9 +18,13 @@ const see = (page: Page, text: string | RegExp): Promise<void> => page.getByText
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const claimsOf = async (gift: string) => (await api.get('/v1/gifts/{gift}', { path: { gift } })).claimed;
 
-async function claimElsewhere(gift: { key: string; secret: string }, account: string): Promise<void> {
-  const signer = await signerFromSeed(fromHex(gift.secret));
-  await send([{ type: 'GiftClaim', gift: gift.key, to: { type: 'Account', value: account } }], [signer]);
+/** Claims into a new wallet, which gives itself a nickname. */
+async function claimAs(label: string, gift: { key: string; secret: string }): Promise<void> {
+  const [link, wallet] = await Promise.all([signerFromSeed(fromHex(gift.secret)), generateSigner()]);
+  const { institution } = network;
+  const to = { type: 'New', institution, keys: singleKey(wallet.publicKey) } as const;
+  await send([{ type: 'GiftClaim', gift: gift.key, to }], [link]);
+  await send([{ type: 'AccountLabel', account: derivedAccount(institution, wallet.publicKey), label }], [wallet]);
 }
 
 browserTest('a voucher shows its terms, is claimed with one tap, and survives a reload', async ({ open }) => {
@@ -83,10 +88,7 @@ browserTest('the page and all that it loads are under 100 kB compressed', async 
 });
 
 browserTest('a red packet in Chinese, in a browser without Ed25519, shows who got what', async ({ open }) => {
-  const [giver, friend] = await Promise.all([
-    newAccount({ label: '王小明', funds: 8888n }),
-    newAccount({ label: '李娜' }),
-  ]);
+  const giver = await newAccount({ label: '王小明', funds: 8888n });
   const gift = await newGift(giver, { amount: 8888n, shares: 2, random: true, note: '新年快乐，万事如意' });
   const { page } = await open(gift.url, { language: 'zh', legacyBrowser: true });
   await see(page, '王小明 的红包');
@@ -96,7 +98,8 @@ browserTest('a red packet in Chinese, in a browser without Ed25519, shows who go
   await button(page, '已复制').waitFor();
   await button(page, '开').click();
   await see(page, '已存入卡包');
-  await claimElsewhere(gift, friend.account);
+  await claimAs('李娜', gift);
+  await see(page, '李娜');
   await see(page, '已领取 2/2 份，共 €88.88');
   const claims = await claimsOf(gift.key);
   const rows = await page.getByRole('listitem').allInnerTexts();
@@ -295,6 +298,6 @@ browserTest(
     await see(page, 'It is in your wallet');
     await enable('IndexedDB');
     await see(page, 'It is in your wallet');
-    assert.deepEqual(await page.evaluate(() => Object.keys(localStorage)), []);
+    assert.deepEqual(await page.evaluate(() => Object.keys(localStorage)), ['syndic.has-database']);
   },
 );

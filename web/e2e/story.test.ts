@@ -80,7 +80,7 @@ const CHINESE: typeof ENGLISH = {
   saved: '已优惠 €5.00',
   closeSale: '已收现金或刷卡，结单',
   refused: '核销失败',
-  reused: '该券已被使用',
+  reused: '该券已核销',
   newSale: '开始下一单',
   returns: '退货',
   saleNumber: '销售单号',

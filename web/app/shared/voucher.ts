@@ -22,7 +22,7 @@ const t = defineMessages(
   },
   {
     off: (amount) => `减${amount}`,
-    storedValue: '储值卡',
+    storedValue: '礼品卡',
     minimum: (amount) => `满${amount}可用`,
     noMinimum: '无门槛',
     cap: (amount) => `最多优惠${amount}`,
