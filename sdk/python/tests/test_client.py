@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 import syndic
-from syndic import Applied, Client, Refused, Unknown
+from syndic import Applied, Client, Expired, Refused, Unknown
 
 CHAIN = "11" * 32
 KEY = syndic.Key(bytes(32))
@@ -90,6 +90,18 @@ def test_an_inconclusive_response_leads_to_a_repeat(node: ScriptedNode, client: 
     node.responses = [first, APPLIED]
     assert client.submit(SIGNED) == Applied(transaction=ID, height=7)
     assert [each.body for each in node.requests] == [syndic.wire.SIGNED_TRANSACTION.encode(SIGNED)] * 2
+
+
+@pytest.mark.parametrize(
+    ("status", "expected"),
+    [((200, {"chain": CHAIN}), Expired), ((200, {"chain": "22" * 32}), Applied), (problem(500, "failed"), Applied)],
+)
+def test_only_a_node_of_the_same_chain_can_report_expiry(
+    node: ScriptedNode, client: Client, status: Response, expected: type
+) -> None:
+    node.responses = [problem(410, "expired"), (200, {"id": ID, "state": "expired"}), status, APPLIED]
+    assert isinstance(client.submit(SIGNED), expected)
+    assert node.requests[2].path == "/v1/status"
 
 
 @pytest.mark.parametrize("rejection", [SHORT, problem(401, "not-allowed"), problem(422, "too-far-ahead")])

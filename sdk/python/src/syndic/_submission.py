@@ -12,7 +12,7 @@ from syndic import _json, wire
 from syndic._transport import Node, Transport, pauses
 from syndic.errors import ApiError, NodeError
 from syndic.models import Problem
-from syndic.outcomes import Outcome, Refused, Unknown, parse_outcome
+from syndic.outcomes import Expired, Outcome, Refused, Unknown, parse_outcome
 from syndic.transactions import transaction_id
 
 #: The longest that a node is asked to wait for an outcome, in seconds.
@@ -33,6 +33,7 @@ class Pending:
     def __init__(self, signed: wire.SignedTransaction) -> None:
         self.id = transaction_id(signed)
         self.encoded = wire.SIGNED_TRANSACTION.encode(signed)
+        self.chain = signed.content.chain
         self.valid_until = signed.content.valid_until
         #: Whether any node may have queued it, in this call or an earlier one.
         self.may_be_queued = False
@@ -109,7 +110,7 @@ class Submission:
                 raise
             self._look_up(node, pending, self._wait())
         else:
-            pending.may_be_queued, pending.outcome = True, outcome
+            pending.may_be_queued, pending.outcome = True, self._confirm_expiry(node, pending, outcome)
 
     def _look_up(self, node: Node, pending: Pending, wait: float) -> None:
         query = {"wait": int(wait * 1000), "valid_until": pending.valid_until}
@@ -120,7 +121,19 @@ class Submission:
             # The rejection that led here explains the unknown outcome better.
             return
         if not isinstance(outcome, Unknown):
-            pending.outcome = outcome
+            pending.outcome = self._confirm_expiry(node, pending, outcome)
+
+    def _confirm_expiry(self, node: Node, pending: Pending, outcome: Outcome) -> Outcome:
+        """A node of another chain calls every old transaction expired, even one that was applied on its own chain."""
+        if not isinstance(outcome, Expired):
+            return outcome
+        try:
+            chain = self._transport.call(node, "/v1/status", {}, None, WAIT_MAX, lambda status: str(status["chain"]))
+        except (NodeError, ApiError) as error:
+            return Unknown(transaction=pending.id, reason=str(error))
+        if chain != pending.chain.hex():
+            return Unknown(transaction=pending.id, reason=f"{node.url} is a node of another chain")
+        return outcome
 
     def _attempt_batches(self, node: Node) -> None:
         for batch in _batches([each for each in self._transactions if each.is_open]):

@@ -13,6 +13,7 @@ import org.syndic.wire.Wire;
 /** What is known about one transaction while it is being submitted. A lost response never counts as a refusal. */
 final class Submission {
     private final Digest id;
+    private final Digest chain;
     private final byte[] bytes;
     private final Instant validUntil;
     /** Whether the caller may have submitted the transaction before. */
@@ -26,6 +27,7 @@ final class Submission {
 
     Submission(Wire.SignedTransaction transaction, boolean isRepeat, Set<String> conclusive) {
         this.id = Transactions.id(transaction.content());
+        this.chain = transaction.content().chain();
         this.bytes = transaction.encode();
         this.validUntil = transaction.content().validUntil();
         this.isRepeat = isRepeat;
@@ -34,6 +36,10 @@ final class Submission {
 
     Digest id() {
         return id;
+    }
+
+    Digest chain() {
+        return chain;
     }
 
     byte[] bytes() {

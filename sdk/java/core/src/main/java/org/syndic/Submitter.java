@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.syndic.api.Problem;
+import org.syndic.api.TransactionState;
 import org.syndic.api.TransactionStatus;
+import org.syndic.wire.Digest;
 import org.syndic.wire.Wire;
 
 /** Sends the same bytes again, to one node after another, until every outcome is known or the timeout passes. */
@@ -161,8 +163,18 @@ final class Submitter {
     }
 
     private void take(Submission submission, TransactionStatus status) {
+        if (status.state() == TransactionState.EXPIRED) {
+            requireChain(submission.chain());
+        }
         submission.onStatus(status);
         status.height().ifPresent(transport::requireHeight);
+    }
+
+    /** A node of another chain calls every old transaction expired, even one that was applied on its own chain. */
+    private void requireChain(Digest chain) {
+        if (!chain.toString().equals(call(Request.get("/v1/status")).path("chain").asText())) {
+            throw new NoResponseException("the node belongs to another chain");
+        }
     }
 
     private JsonNode call(Request request) {

@@ -70,9 +70,18 @@ class SubmissionTest {
     void aRefusalOfARepeatIsNotFinal() {
         node.reply(422, dryRun("short", OTHER)).reply(202, status(transaction, "unknown"));
         node.problem(410, "expired").reply(200, status(transaction, "expired"));
+        node.reply(200, "{'chain': '%s'}".formatted(transaction.content().chain()));
         assertInstanceOf(Outcome.Expired.class, client.resubmit(transaction, PATIENT));
         long validUntil = transaction.content().validUntil().toEpochMilli();
         assertTrue(node.received().get(1).target().endsWith("valid_until=" + validUntil));
+    }
+
+    @Test
+    void aNodeOfAnotherChainCannotReportExpiry() {
+        node.problem(410, "expired").reply(200, status(transaction, "expired"));
+        node.reply(200, "{'chain': '%s'}".formatted(OTHER)).reply(200, status(transaction, "applied"));
+        assertInstanceOf(Outcome.Applied.class, client.resubmit(transaction, PATIENT));
+        assertEquals("/v1/status", node.received().get(2).target());
     }
 
     @Test
