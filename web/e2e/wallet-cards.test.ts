@@ -18,7 +18,8 @@ async function claimAs(link: string, label: string): Promise<string> {
   const [gift, own] = await Promise.all([signerFromSeed(parseGiftLink(link)), generateSigner()]);
   const account = derivedAccount(network.institution, own.publicKey);
   const to = { type: 'New', institution: network.institution, keys: singleKey(own.publicKey) } as const;
-  await send([{ type: 'GiftClaim', gift: gift.publicKey, to }, { type: 'AccountLabel', account, label }], [gift, own]);
+  await send([{ type: 'GiftClaim', gift: gift.publicKey, to }], [gift]);
+  await send([{ type: 'AccountLabel', account, label }], [own]);
   return account;
 }
 
