@@ -41,7 +41,7 @@ async function walletAccounts(gift: Api['Gift']): Promise<string[]> {
   if (!key) return [];
   const opened = derivedAccount(institutionOf(gift), key.publicKey);
   if (key.accounts.includes(opened) || !gift.claimed.some(({ by }) => by === opened)) return key.accounts;
-  await addAccount('wallet', opened);
+  await addAccount('wallet', opened, key.publicKey);
   return [opened, ...key.accounts];
 }
 
