@@ -208,6 +208,13 @@ browserTest('prints codes again on another device, and pauses, tops up and takes
   await shows(page, 'Issued 150 Claimed 2', 'Printed batch 1 1 unclaimed', 'The last 14 days');
   await review(page, 'desk-campaign');
 
+  for (const number of [1, 2]) {
+    await press(page, 'New link');
+    await press(page, 'Create the link');
+    await shows(page, 'ready to share');
+    await press(page, 'Go to the campaign');
+    await shows(page, `Share link ${number} 0 of 12 claimed`);
+  }
   await press(page, 'Take back all unclaimed');
   await review(page, 'desk-take-back');
   await press(page, 'Take back');

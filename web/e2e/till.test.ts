@@ -133,6 +133,7 @@ browserTest(
     await review(other.page, 'till-returned');
     await press(page, 'Confirm the return');
     await shows(page, 'Already returned', 'Do not refund');
+    await review(page, 'till-already-returned');
     assert.equal(await dialogColour(page), 'red');
     await press(page, 'Done');
     assert.equal(await balanceOf(customer.account, asset), 5n);
