@@ -95,8 +95,7 @@ impl Listeners {
     /// A listener fails.
     pub async fn serve(self, workers: &Handle, shared: Arc<Shared>, stopping: watch::Receiver<bool>) -> io::Result<()> {
         let Self { access, sockets, grpc } = self;
-        let new_api = || Arc::new(Api::new(shared.clone(), access.clone()));
-        let (own_api, mut visitors, mut tasks) = (new_api(), None, Vec::new());
+        let (own_api, mut visitors, mut tasks) = (Arc::new(Api::new(shared.clone(), access.clone())), None, Vec::new());
         let mut spawn = |workers: &Handle, service: Service, socket| {
             let (stopping, board) = (stopping.clone(), shared.board.clone());
             let task = workers.spawn(async move {
@@ -106,7 +105,9 @@ impl Listeners {
         };
         for (listener, socket) in sockets {
             let (api, workers, prefix) = match access.config.public.as_ref().filter(|_| listener == Listener::Public) {
-                Some(public) => (new_api(), visitors.insert(public_runtime()?).handle(), public.prefix()),
+                Some(public) => {
+                    (Arc::new(own_api.for_visitors()), visitors.insert(public_runtime()?).handle(), public.prefix())
+                }
                 None => (own_api.clone(), workers, ""),
             };
             let router = router_for(api, listener, hosts_of(listener, socket.local_addr()?));

@@ -56,7 +56,8 @@ pub(crate) struct Api {
     debtors: debtors::Debtors,
     pub(crate) leaders: leaders::Leaders,
     pub(crate) accounts: account_index::AccountIndex,
-    pub(crate) search: search::Search,
+    /// Shared by all listeners, because the index can be opened only once.
+    pub(crate) search: Arc<search::Search>,
     pub(crate) last_way: LastWay,
     pub(crate) disk: DiskCache,
     pub(crate) readiness: readiness::Readiness,
@@ -89,13 +90,18 @@ impl Api {
             debtors: debtors::Debtors::default(),
             leaders: leaders::Leaders::default(),
             accounts: account_index::AccountIndex::default(),
-            search: search::Search::default(),
+            search: Arc::default(),
             last_way: LastWay::default(),
             disk: DiskCache::default(),
             readiness: readiness::Readiness::new(shared.ready),
             shared,
             access,
         }
+    }
+
+    /// The same node for the public listener, with queues and caches of its own.
+    pub(crate) fn for_visitors(&self) -> Self {
+        Self { search: self.search.clone(), ..Self::new(self.shared.clone(), self.access.clone()) }
     }
 
     /// Runs a read that goes through all objects of a kind, in its turn.
