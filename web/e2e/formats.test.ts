@@ -105,7 +105,8 @@ test('a short code survives sloppy typing, and any one wrong or swapped characte
 
 test('payment codes are EMVCo codes to another parser', () => {
   setLanguage('en');
-  const request = `${toHex(randomBytes(32))}:12`;
+  // A fixed id: `emvqr` does not pad a CRC below 0x0100, and would reject such a code although it is valid.
+  const request = `${'ab'.repeat(32)}:12`;
   const account = 'ABCDEFGH12-12345678901234567890';
   const code = { account, asset: 'EUR', request, amount: '12.50', name: '街角咖啡', reference: 'S-17' };
   const payload = writePaymentCode(code);

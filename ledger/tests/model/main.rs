@@ -295,7 +295,13 @@ fn any_program_about(family: u8) -> impl Strategy<Value = Program> {
     let steps = vec((advance, vec(any_submission(family), 0..5)), 1..24);
     // Terms come before the first unit, so that many programs begin with them.
     let share = if family == 2 { 0.9 } else { 0.2 };
-    (proptest::option::weighted(share, any_usable_terms()), steps).prop_map(|(terms, mut steps)| {
+    // A bid is revealed only if bidder, amount and time all fit, which independent orders almost never do.
+    let bid = proptest::option::weighted(if family == 5 { 0.2 } else { 0.01 }, (0u8..3, 10u64..40));
+    (proptest::option::weighted(share, any_usable_terms()), bid, steps).prop_map(|(terms, bid, mut steps)| {
+        if let Some((by, amount)) = bid {
+            let opening = [(1, sealed_auction()), (1, Order::Seal(0, by, amount)), (20_000, Order::Reveal(0, by, amount))];
+            steps.splice(..0, opening.map(alone));
+        }
         if let Some(terms) = terms {
             let number = if let Order::Terms(number @ 3.., ..) = terms { number } else { 3 };
             let units = Instruction::AssetMint { asset: asset(number), to: account(2), amount: Amount::new(5) };
@@ -373,27 +379,35 @@ fn the_ledger_does_what_the_model_does_where_room_is_short() {
     assert!(counts.iter().all(|count| *count >= programs() / 20), "programs that met each bound: {counts:?}");
 }
 
-/// Who issues what is bid in freezes a bidder while bids are revealed, and lifts the freeze before the end.
-#[test]
-fn a_freeze_brings_nobody_the_deposit_of_a_sealed_bid() {
+/// A sealed auction with 20 seconds for bids, and as many to reveal them.
+fn sealed_auction() -> Order {
     use syndic_types::auction::{Auction, AuctionKind};
     use syndic_types::offer::Leg;
     let leg = |number: u8, units: u64| Leg { asset: asset(number), amount: Amount::new(units) };
     let reveal_until = Timestamp::new(20_000);
     let kind = AuctionKind::Sealed { deposit: Amount::new(7), reveal_until, is_second_price: false };
     let (from, until, note) = (account(3), Timestamp::ZERO, "note".parse().unwrap());
-    let auction = Auction { from, lot: leg(1, 4), least: leg(0, 10), kind, until, note };
+    Order::Auction(Auction { from, lot: leg(1, 4), least: leg(0, 10), kind, until, note }, 20_000)
+}
+
+/// A block with one order, so many milliseconds after the last.
+fn alone((after, order): (u64, Order)) -> (Advance, Vec<Submission>) {
+    (Advance::By(after), vec![Submission::Fresh { orders: vec![order], signers: Signers::Exact, validity: 60_000 }])
+}
+
+/// Who issues what is bid in freezes a bidder while bids are revealed, and lifts the freeze before the end.
+#[test]
+fn a_freeze_brings_nobody_the_deposit_of_a_sealed_bid() {
     let freeze = |grade| Order::Plain(Instruction::AssetFreezeHolder { asset: asset(0), account: account(0), grade });
     let steps = [
-        (1, Order::Auction(auction, 20_000)),
+        (1, sealed_auction()),
         (1, Order::Seal(0, 0, 30)),
         (1, freeze(Some(FreezeGrade::HoldNew))),
         (20_000, Order::Reveal(0, 0, 30)),
         (1, freeze(None)),
         (20_000, Order::Settle(0)),
     ];
-    let alone = |order| vec![Submission::Fresh { orders: vec![order], signers: Signers::Exact, validity: 60_000 }];
-    let program: Program = steps.into_iter().map(|(after, order)| (Advance::By(after), alone(order))).collect();
+    let program: Program = steps.into_iter().map(alone).collect();
     let world = run(&program, START, Division::Batches(1));
     assert_eq!([0, 3].map(|number| world.model.free(account(number), asset(0))), [100, 100]);
 }
