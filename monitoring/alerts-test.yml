@@ -493,11 +493,11 @@ tests:
   - name: SyndicStateNearlyFull
     interval: 1m
     input_series:
-      - series: syndic_state_entries{job="syndic", instance="bad"}
+      - series: syndic_state_quota_used{job="syndic", instance="bad"}
         values: 910x20
       - series: syndic_state_entries_max{job="syndic", instance="bad"}
         values: 1000x20
-      - series: syndic_state_entries{job="syndic", instance="good"}
+      - series: syndic_state_quota_used{job="syndic", instance="good"}
         values: 890x20
       - series: syndic_state_entries_max{job="syndic", instance="good"}
         values: 1000x20
@@ -510,7 +510,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: syndic, instance: bad}
             exp_annotations:
-              summary: "The state on bad has more than 90% of the maximum number of entries"
+              summary: "More than 90% of the state quota on bad is used"
               runbook: docs/operate/alerts.md#syndicstatenearlyfull
 
   - name: SyndicLogLinesDropped

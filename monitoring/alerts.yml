@@ -212,12 +212,12 @@ groups:
           runbook: docs/operate/alerts.md#syndicopenfileshigh
 
       - alert: SyndicStateNearlyFull
-        expr: syndic_state_entries{job="syndic"} > 0.9 * syndic_state_entries_max{job="syndic"}
+        expr: syndic_state_quota_used{job="syndic"} > 0.9 * syndic_state_entries_max{job="syndic"}
         for: 15m
         labels:
           severity: warning
         annotations:
-          summary: "The state on {{ $labels.instance }} has more than 90% of the maximum number of entries"
+          summary: "More than 90% of the state quota on {{ $labels.instance }} is used"
           runbook: docs/operate/alerts.md#syndicstatenearlyfull
 
       - alert: SyndicLogLinesDropped

@@ -168,7 +168,7 @@ impl ProofDocument {
         let attestation = &proof.attested.attestation;
         let is_format_1 = match &proof.statement {
             Statement::Receipt { receipt, .. } => receipt.is_of_first_release(),
-            Statement::State(state) => state.key.is_of_first_release(),
+            Statement::State(state) => state.is_of_first_release(),
             Statement::Line(_) => false,
         };
         let document = Self {

@@ -76,7 +76,8 @@ pub struct Status {
     pub disk_free_bytes: Option<Whole>,
     /// The number of state entries. Each uses about 100 bytes of the node's memory.
     pub state_entries: Whole,
-    /// The maximum number of state entries: the parameter `state_entries_max`.
+    /// The parameter `state_entries_max`: each institution's daily state quota, or before protocol 3 the maximum number of
+    /// state entries.
     pub state_entries_max: Whole,
     /// The URL of the node's public listener, which links and QR codes begin with.
     #[serde(default, skip_serializing_if = "Option::is_none")]

@@ -7,16 +7,15 @@
 mod garbage_collection;
 mod read_budget;
 mod replay_protection;
-mod state_quota;
 mod work_budget;
 
 use crate::context::Moment;
 use crate::families::{self, Class};
+use crate::growth::Growth;
 use crate::state::{Overlay, StateRead, Unreadable};
 use crate::transaction::run_transaction;
 use read_budget::LongEntries;
 use replay_protection::Replay;
-use state_quota::Growth;
 use std::collections::BTreeMap;
 use syndic_types::account::AccountId;
 use syndic_types::batch::CheckedBatch;
@@ -31,7 +30,7 @@ use syndic_types::protocol::ProtocolConfig;
 use syndic_types::receipt::{Outcome, Receipt};
 use syndic_types::receipt_tree;
 use syndic_types::reveal;
-use syndic_types::state::{ChainState, StateKey, StateValue};
+use syndic_types::state::{ChainState, DeepTreeState, StateKey, StateValue};
 use syndic_types::transaction::{IdentifiedTransaction, Transaction, TransactionId};
 use work_budget::Work;
 
@@ -152,7 +151,7 @@ pub fn execute(
     let mut run = BlockRun {
         overlay,
         replay,
-        growth: Growth::at(block.timestamp, &chain, share),
+        growth: Some(Growth::at(block.timestamp, &chain, &parameters, config)),
         long_entries: LongEntries::new(config.read_budget_bytes),
         work: Work::new(config.work_budget_steps),
         config,
@@ -176,9 +175,15 @@ pub fn execute(
         timestamp: block.timestamp,
         randomness,
         ended_until,
-        growth: growth.into_state(),
+        growth: growth.map(Growth::into_state).unwrap_or_default(),
     };
     overlay.set(StateKey::Chain, Some(StateValue::Chain(after)))?;
+    if config.deep_tree_entries.is_some_and(|entries| overlay.count() > entries)
+        && overlay.get(StateKey::DeepTree)?.is_none()
+    {
+        let deep = DeepTreeState { version: Version, since: block.height };
+        overlay.set(StateKey::DeepTree, Some(StateValue::DeepTree(deep)))?;
+    }
     let leaves: Vec<Digest> = receipts.iter().map(Receipt::leaf).collect();
     let receipts_root = receipt_tree::receipts_root(&leaves);
     let changes = overlay.into_changes();
@@ -198,7 +203,7 @@ pub fn dry_run(
     let mut overlay = Overlay::new(state);
     let content = &transaction.signed.content;
     overlay.read_ahead(keys_of_payment(content).into_iter().flatten())?;
-    Ok(run_transaction(&mut overlay, moment, transaction.id, content)?.outcome)
+    Ok(run_transaction(&mut overlay, &mut None, moment, transaction.id, content)?.outcome)
 }
 
 /// Why a transaction would be passed over if it were executed at `now`, if it would; a full table of ids is left
@@ -220,16 +225,18 @@ pub fn skip_reason(
 }
 
 /// Whether transactions of an author's batches would be passed over at `now`, because there are as many that are not yet
-/// expired, or because they added as much to the state within an hour, as `ids_per_institution_max` of the parameters allows.
+/// expired, or, before protocol 3, because they added as much to the state within an hour, as `ids_per_institution_max` of the parameters allows.
 /// Of the latter it says so a little earlier, so that there is room for what the author's node took in before.
 ///
 /// # Errors
 /// The state could not be read.
 pub fn is_share_used_up(state: &impl StateRead, now: Timestamp, author: InstitutionCode) -> Result<bool, Unreadable> {
     let mut overlay = Overlay::new(state);
-    let share = overlay.parameters()?.ok_or(Unreadable)?.parameters.ids_per_institution_max;
-    let growth = Growth::at(now, overlay.chain()?.ok_or(Unreadable)?, share);
-    Ok(growth.is_nearly_used_up(author) || replay_protection::ids_in_use(state, now, author)? >= share)
+    let parameters = overlay.parameters()?.ok_or(Unreadable)?.parameters;
+    let config = ProtocolConfig::for_version(parameters.protocol);
+    let has_grown =
+        !config.state_quotas && crate::quota::growth_at(&mut overlay, now, config)?.is_nearly_used_up(author);
+    Ok(has_grown || replay_protection::ids_in_use(state, now, author)? >= parameters.ids_per_institution_max)
 }
 
 /// Whether a transaction is about nothing but the consortium and its validators. It is executed also where its author's share is used
@@ -242,7 +249,8 @@ pub fn governs(transaction: &Transaction) -> bool {
 struct BlockRun<'a, S> {
     overlay: Overlay<'a, S>,
     replay: Replay,
-    growth: Growth,
+    /// Always set: only a dry run leaves it to be read when it is needed.
+    growth: Option<Growth>,
     long_entries: LongEntries,
     work: Work,
     config: &'static ProtocolConfig,
@@ -278,7 +286,9 @@ impl<S: StateRead> BlockRun<'_, S> {
     fn lack_of_room(&self, author: InstitutionCode, content: &Transaction) -> Option<SkipReason> {
         let governs = governs(content);
         let reserve = if governs { self.config.governance_reserve } else { 0 };
-        if self.replay.is_used_up(author, reserve) || self.growth.is_used_up(author, reserve) {
+        let by_author = self.growth.as_ref().filter(|_| !self.config.state_quotas);
+        if self.replay.is_used_up(author, reserve) || by_author.is_some_and(|growth| growth.is_used_up(author, reserve))
+        {
             return Some(SkipReason::IdTableFull);
         }
         (self.long_entries.must_wait(author, content, governs) || self.work.must_wait(author, content))
@@ -295,11 +305,13 @@ impl<S: StateRead> BlockRun<'_, S> {
     ) -> Result<(), Unreadable> {
         let valid_until = content.valid_until;
         self.long_entries.count(&mut self.overlay, author, content)?;
-        let ran = run_transaction(&mut self.overlay, self.moment, id, content)?;
+        let ran = run_transaction(&mut self.overlay, &mut self.growth, self.moment, id, content)?;
         self.work.add(author, ran.work);
         self.replay.consume(author, &id, valid_until);
-        if !content.instructions.iter().all(|instruction| families::profile(instruction).class == Class::Releases) {
-            self.growth.add(author, self.overlay.added());
+        if let Some(growth) = self.growth.as_mut().filter(|_| !self.config.state_quotas)
+            && !content.instructions.iter().all(|instruction| families::profile(instruction).class == Class::Releases)
+        {
+            growth.add(author, self.overlay.added());
         }
         // A block of at most 256 batches of at most 2048 transactions.
         let position = u32::try_from(self.receipts.len()).unwrap_or(u32::MAX);

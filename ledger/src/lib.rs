@@ -19,6 +19,7 @@ mod preview;
 mod transaction;
 
 mod invariants;
+mod quota;
 
 mod families;
 
@@ -26,6 +27,7 @@ mod checks;
 mod execution;
 
 mod context;
+mod growth;
 pub mod netting;
 mod state;
 
@@ -41,6 +43,7 @@ pub use families::settlement::cycle::{Forecast, settlement_preview};
 pub use families::{reservation, reservation_prefixes};
 pub use genesis::{found, genesis_state};
 pub use preview::{is_void, preview};
+pub use quota::quota_used;
 pub use sandbox::Sandbox;
 pub use state::{StateRead, Unreadable};
 pub use transaction::actors;

@@ -128,7 +128,7 @@ impl Sandbox {
         };
         let moment = Moment { now: self.now, epoch: Epoch::ZERO, protocol: PROTOCOL_NEWEST, randomness: Digest::ZERO };
         let (id, mut overlay) = (transaction.id(), Overlay::new(self));
-        let ran = run_transaction(&mut overlay, moment, id, &transaction)?;
+        let ran = run_transaction(&mut overlay, &mut None, moment, id, &transaction)?;
         for (key, value) in overlay.into_changes() {
             self.values.remove(&key);
             self.values.extend(value.map(|value| (key, value)));

@@ -23,8 +23,8 @@ use syndic_types::request::RequestState;
 use syndic_types::signature::PublicKey;
 use syndic_types::state::{
     AccountState, AssetState, ChainState, EndingItemState, EndingState, FormerVoteKeysState, HoldingState,
-    InstitutionState, OrderState, ParametersState, PaymentState, ProposalState, RecordState, RosterState, SlotState,
-    SponsorshipState, StateKey, StateValue,
+    InstitutionState, OrderState, ParametersState, PaymentState, ProposalState, QuotaUseState, RecordState,
+    RosterState, SlotState, SponsorshipState, StateKey, StateValue,
 };
 use syndic_types::transaction::TransactionId;
 use syndic_types::voucher::{SaleState, ShownCode, ShownState, VoucherHolderState, VoucherTermsState};
@@ -353,6 +353,7 @@ impl<'a, S: StateRead> Overlay<'a, S> {
         former_vote_keys(code: InstitutionCode) = StateKey::FormerVoteKeys(code) => FormerVoteKeys(FormerVoteKeysState);
         last_change(setting: Setting) = StateKey::LastChange(setting) => LastChange(LastChangeState);
         asset_code(asset: AssetCode) = StateKey::AssetCode(asset) => AssetCode(AssetCodeState);
+        quota_use(account: AccountId) = StateKey::QuotaUse(account) => QuotaUse(QuotaUseState);
         alias(key: alias::Key) = StateKey::Alias(key) => Alias(alias::State);
         payout(key: payout::Key) = StateKey::Payout(key) => Payout(payout::State);
         payment_return(key: payment_return::Key) = StateKey::PaymentReturn(key) => PaymentReturn(payment_return::State);

@@ -6,13 +6,16 @@ use crate::execution::restricted::Need;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
 use crate::families::{self, Class};
+use crate::growth::Growth;
 use crate::invariants;
+use crate::quota;
 use crate::state::{Overlay, StateRead, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::codec::{self, List};
 use syndic_types::families::restricted_key;
 use syndic_types::instruction::{Actor, Instruction};
 use syndic_types::numbers::Timestamp;
+use syndic_types::protocol::ProtocolConfig;
 use syndic_types::receipt::{
     EVENTS_MAX, Event, Outcome, POSTINGS_MAX, Place, Posting, RECEIPT_BYTES_MAX, Refusal, RefusalReason,
 };
@@ -38,6 +41,20 @@ struct Applied {
     concerned: Vec<AccountId>,
 }
 
+impl Applied {
+    /// The account of the first posting, or else the first one that it concerns.
+    fn first_account(&self) -> Option<AccountId> {
+        self.posted().chain(self.concerned.iter().copied()).next()
+    }
+
+    fn posted(&self) -> impl Iterator<Item = AccountId> {
+        self.postings.iter().filter_map(|posting| match posting.place {
+            Place::Account(account) => Some(account),
+            Place::Issue => None,
+        })
+    }
+}
+
 /// The accounts and institutions on whose behalf a transaction acts: those that would have to sign it now.
 ///
 /// # Errors
@@ -52,9 +69,10 @@ pub fn actors(state: &impl StateRead, now: Timestamp, transaction: &Transaction)
     Ok(signers.named.unwrap_or_default())
 }
 
-/// Runs a transaction on the overlay.
+/// Runs a transaction on the overlay. `growth` has what the block's earlier transactions used of the state quotas.
 pub(crate) fn run_transaction<S: StateRead>(
     overlay: &mut Overlay<'_, S>,
+    growth: &mut Option<Growth>,
     moment: Moment,
     id: TransactionId,
     content: &Transaction,
@@ -71,24 +89,29 @@ pub(crate) fn run_transaction<S: StateRead>(
         }
     }
     let Signers { met, restricted, missing, .. } = signers;
+    let signer = met.first().copied().or_else(|| restricted.first().map(|(_, key)| key.owner));
     let accounts = met.into_iter().chain(restricted.iter().map(|(_, key)| key.owner)).filter_map(|actor| match actor {
         Actor::Account(account) => Some(account),
         Actor::Institution(_) => None,
     });
     let mut concerned: Vec<AccountId> = accounts.collect();
     let mut work = 0;
-    let result = match missing {
+    let mut result = match missing {
         Some(refusal) => Err(refusal),
         None => run_instructions(overlay, moment, id, instructions, &restricted, &mut work)?,
     };
+    if let Ok(applied) = &result
+        && ProtocolConfig::for_version(moment.protocol).state_quotas
+        && let Some(payer) = signer.or_else(|| applied.first_account().map(Actor::Account))
+        && !quota::charge(overlay, growth, moment, payer, instructions)?
+    {
+        let last = u8::try_from(instructions.len().saturating_sub(1)).unwrap_or(u8::MAX);
+        result = Err(Refusal { instruction: last, reason: RefusalReason::StateFull });
+    }
     let (outcome, events) = match result {
-        Ok(Applied { postings, events, concerned: others }) => {
-            concerned.extend(others);
-            concerned.extend(postings.iter().filter_map(|posting| match posting.place {
-                Place::Account(account) => Some(account),
-                Place::Issue => None,
-            }));
-            (Outcome::Applied { postings }, events)
+        Ok(applied) => {
+            concerned.extend(applied.posted().chain(applied.concerned.iter().copied()));
+            (Outcome::Applied { postings: applied.postings }, applied.events)
         }
         Err(refusal) => {
             overlay.undo();
@@ -129,7 +152,7 @@ fn run_instructions<S: StateRead>(
             Err(Stop::Unreadable) => return Err(Unreadable),
         }
     }
-    let Execution { instruction: last, parameters, postings, events, concerned, .. } = execution;
+    let Execution { instruction: last, parameters, config, postings, events, concerned, .. } = execution;
     let refuse = |reason| Ok(Err(Refusal { instruction: last, reason }));
     let (Ok(postings), Ok(events)) = (List::try_from(postings), List::try_from(events)) else {
         return refuse(RefusalReason::TooManyPostings);
@@ -145,7 +168,8 @@ fn run_instructions<S: StateRead>(
         return refuse(RefusalReason::InvariantViolated(invariant));
     }
     let is_ordinary = |instruction| families::profile(instruction).class == Class::Ordinary;
-    if overlay.added() > parameters.state_entries_max.saturating_sub(entries) && instructions.iter().any(is_ordinary) {
+    let has_room = config.state_quotas || overlay.added() <= parameters.state_entries_max.saturating_sub(entries);
+    if !has_room && instructions.iter().any(is_ordinary) {
         return refuse(RefusalReason::StateFull);
     }
     Ok(Ok(Applied { postings, events, concerned }))

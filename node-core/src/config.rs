@@ -114,6 +114,8 @@ pub struct Config {
     pub ready: ReadyBounds,
     /// Of so many bytes of what blocks change table files are made.
     pub table_every: usize,
+    /// The memory for the state tree, in bytes.
+    pub state_cache: usize,
     /// Whether every jump of the system clock is believed.
     pub follows_clock_jumps: bool,
     /// Set while the chain's time is ahead of real time.
@@ -372,6 +374,10 @@ impl Values {
             table_every: self.parse("table_every", |text| match text.parse::<u16>() {
                 Ok(kilobytes) if kilobytes > 0 => Ok(usize::from(kilobytes) * 1024),
                 _ => Err("expected a size in KiB from 1 to 65535".to_owned()),
+            })?,
+            state_cache: self.parse("state_cache", |text| match text.parse::<u32>() {
+                Ok(mebibytes) if mebibytes <= 1 << 20 => Ok(mebibytes as usize * 1024 * 1024),
+                _ => Err("expected a size in MiB from 0 to 1048576".to_owned()),
             })?,
             follows_clock_jumps: self.parse("clock_jumps", |text| match text {
                 "ignore" => Ok(false),

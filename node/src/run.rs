@@ -89,8 +89,9 @@ impl Stores {
         } else {
             None
         };
-        let (chain, start) =
-            ChainStore::open_or_found(&config.data, chain_id, || founding.map_or_else(|| read_genesis(config), Ok))?;
+        let (chain, start) = ChainStore::open_with_cache(&config.data, chain_id, config.state_cache, || {
+            founding.map_or_else(|| read_genesis(config), Ok)
+        })?;
         let chain = chain.with_runs_of(config.table_every);
         let has_executed = crate::run::startup_log::report(&chain, &start)?;
         let (batches, is_new) = BatchStore::open_or_begin(&config.data, chain_id).map_err(said)?;

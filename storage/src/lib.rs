@@ -1,5 +1,5 @@
 //! What is durable, in which order: the chain, the batches, the vote journal, each a RocksDB instance of its own
-//! in one data directory, and the state tree in memory that is rebuilt at every start.
+//! in one data directory, and the state tree that is derived from the chain.
 //!
 //! - a block's effects are all there or not at all;
 //! - a batch or a vote is on disk before the call that stores it returns;
@@ -37,6 +37,7 @@ pub use pruning::Pruned;
 pub use search::{SearchIndex, Term};
 pub use snapshot::export::{BLOCK_PARTS_MAX, Origin, SnapshotFiles, part_path};
 pub use snapshot::import::{IdDigests, is_subtree};
+pub use state::stored::STATE_CACHE_BYTES;
 pub use state::tree::{Entry, StateTree, TreeUpdate};
 pub use vote_journal::{
     JournalContent, JournalError, JournalRecord, Journaled, RecoveredPromises, VoteJournal, next_journal_directory,

@@ -20,6 +20,7 @@ pub mod members;
 pub mod meters;
 pub mod mirror;
 pub mod report;
+pub mod scale;
 pub mod sustained;
 pub mod tls;
 pub mod watch;

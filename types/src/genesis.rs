@@ -89,9 +89,10 @@ pub struct Parameters {
     pub order_retention: u64,
     /// How many executed, not yet expired transaction ids one institution's batches may have on the chain.
     ///
-    /// What they add to the state counts too, for an hour.
+    /// Before protocol 3, what they add to the state counts too, for an hour.
     pub ids_per_institution_max: u64,
-    /// How many entries (accounts, holdings, orders, records and so on) the state may have before nothing can be added.
+    /// How many entries (accounts, holdings, orders, records and so on) an institution and its customers may add to the
+    /// state in a day. Before protocol 3: how many the whole state may have.
     pub state_entries_max: u64,
     /// The share of all stake that those who approve a proposal must exceed, in hundredths of a per cent.
     pub approval_share: u16,

@@ -4,6 +4,9 @@
 //! digest name one of `2^BUCKET_BITS` buckets; a bucket's entries are sorted by key digest; the buckets are the
 //! leaves of a complete binary tree. A bucket that lists everything in it proves absence as well as presence.
 //!
+//! A state with the entry [`StateKey::DeepTree`] has a *deep* tree. There a bucket with more than [`LEAF_ENTRIES_MAX`] entries
+//! is split by the next [`BRANCH_BITS`] bits into a binary subtree of smaller buckets, and so on, down to [`DEPTH_MAX`].
+//!
 //! Leaf and inner nodes are plain BLAKE3 over a fixed prefix of their own, so that a verifier of others (ICS 23's
 //! `ProofSpec` with `HashOp::BLAKE3`) can follow a path.
 
@@ -24,6 +27,12 @@ use crate::validator_set::ValidatorSet;
 
 /// The depth of the tree of buckets.
 pub const BUCKET_BITS: u32 = 18;
+/// A bucket of a deep tree with more entries than this is split.
+pub const LEAF_ENTRIES_MAX: u32 = 32;
+/// A split adds so many levels.
+pub const BRANCH_BITS: u32 = 3;
+/// A bucket at this depth is not split. Nobody can find enough keys whose digests share so many bits.
+pub const DEPTH_MAX: u32 = 63;
 /// The most entries of one bucket that a proof can carry.
 pub const BUCKET_ENTRIES_MAX: usize = 4096;
 /// The most steps from the set that a verifier trusts to that of a proof's epoch: a change of the set costs one as a rule,
@@ -52,6 +61,13 @@ pub fn bucket_of(key: &Digest) -> u32 {
     u32::from_be_bytes([first, second, third, fourth])
         .checked_shr(32u32.saturating_sub(BUCKET_BITS))
         .unwrap_or_default()
+}
+
+/// The first `depth` bits of a key digest, at most 64.
+#[inline]
+pub fn prefix_of(key: &Digest, depth: u32) -> u64 {
+    let first = key.as_bytes().first_chunk().copied().unwrap_or_default();
+    u64::from_be_bytes(first).checked_shr(u64::BITS.saturating_sub(depth)).unwrap_or_default()
 }
 
 /// The hash of a bucket, whose entries must be in ascending order of their keys.
@@ -106,8 +122,8 @@ pub struct StateProof {
     pub value: Option<Bytes<STATE_ENTRY_BYTES_MAX>>,
     /// All entries of the key's bucket.
     pub bucket: List<(Digest, Digest), BUCKET_ENTRIES_MAX>,
-    /// The siblings from the bucket upwards, [`BUCKET_BITS`] of them.
-    pub siblings: List<Digest, { BUCKET_BITS as usize }>,
+    /// The siblings from the bucket upwards, 18 of them, and 3 more for each split in a deep tree.
+    pub siblings: List<Digest, { DEPTH_MAX as usize }>,
 }
 
 /// Why a proof proves nothing.
@@ -131,7 +147,7 @@ pub enum ProofError {
     #[error("{0}")]
     Epoch(#[from] EpochStepError),
     /// The shape of the path is wrong.
-    #[error("the path has {found} siblings, the tree has a depth of {BUCKET_BITS}")]
+    #[error("the path has {found} siblings, but must have {BUCKET_BITS}, and {BRANCH_BITS} more for each split")]
     Shape {
         /// How many siblings there are.
         found: usize,
@@ -163,18 +179,25 @@ impl StateProof {
         Ok(self.value.as_ref().map(decode).transpose()?)
     }
 
+    /// Whether release 0.1.0 can verify it.
+    pub fn is_of_first_release(&self) -> bool {
+        self.key.is_of_first_release() && self.siblings.len() <= BUCKET_BITS as usize
+    }
+
     /// The root to which the proof leads.
     ///
     /// # Errors
     /// What is wrong with its shape, bucket or value.
     pub fn root(&self) -> Result<Digest, ProofError> {
         let key = key_digest(&self.key);
-        let mut index = bucket_of(&key);
-        if self.siblings.len() != BUCKET_BITS as usize {
+        // Buckets and inner nodes are hashed with different prefixes, so a path can't end above or below its bucket.
+        let depth = u32::try_from(self.siblings.len()).unwrap_or_default();
+        if !depth.checked_sub(BUCKET_BITS).is_some_and(|more| more.is_multiple_of(BRANCH_BITS)) {
             return Err(ProofError::Shape { found: self.siblings.len() });
         }
+        let mut index = prefix_of(&key, depth);
         let in_order = self.bucket.is_sorted_by(|left, right| left.0 < right.0);
-        if !in_order || self.bucket.iter().any(|(entry, _)| bucket_of(entry) != index) {
+        if !in_order || self.bucket.iter().any(|(entry, _)| prefix_of(entry, depth) != index) {
             return Err(ProofError::Bucket);
         }
         let stored = self.bucket.iter().find(|(entry, _)| *entry == key).map(|(_, value)| *value);
@@ -320,7 +343,10 @@ mod tests {
         };
         let depth = BUCKET_BITS as usize;
         assert!(proof(depth).root().is_ok());
-        for found in 0..depth {
+        // Each SDK tests the same root.
+        let deepest = proof(DEPTH_MAX as usize).root().unwrap();
+        assert_eq!(deepest.to_string(), "8b565d2643445795ad78992c9887a2cb9de078d64917f1c1a4d126b99885c159");
+        for found in (0..depth).chain([depth + 1, depth + 2]) {
             assert_eq!(proof(found).root(), Err(ProofError::Shape { found }));
         }
     }

@@ -48,6 +48,10 @@ pub struct ProtocolConfig {
     pub refunds_count_as_returns: bool,
     /// Whether the account that funds a voucher may be one of the merchants that redeem it.
     pub fund_may_redeem: bool,
+    /// Whether `state_entries_max` is each institution's daily quota, rather than a limit on the whole state.
+    pub state_quotas: bool,
+    /// The number of entries beyond which the state tree becomes deep; never if none.
+    pub deep_tree_entries: Option<u64>,
 }
 
 const V1: ProtocolConfig = ProtocolConfig {
@@ -68,6 +72,8 @@ const V1: ProtocolConfig = ProtocolConfig {
     removed_institution_retention: None,
     refunds_count_as_returns: false,
     fund_may_redeem: false,
+    state_quotas: false,
+    deep_tree_entries: None,
 };
 
 const V2: ProtocolConfig = ProtocolConfig { version: 2, proposal_retention: Some(30 * DAY), ..V1 };
@@ -86,6 +92,9 @@ const V3: ProtocolConfig = ProtocolConfig {
     removed_institution_retention: Some(DAY),
     refunds_count_as_returns: true,
     fund_may_redeem: true,
+    state_quotas: true,
+    // Sixteen in the average bucket: only about one bucket in ten thousand is split at first.
+    deep_tree_entries: Some(1 << 22),
     ..V2
 };
 

@@ -92,6 +92,10 @@ pub enum StateKey {
     LastChange(Setting),
     /// The reservation of an asset code.
     AssetCode(AssetCode),
+    /// Present once the state has outgrown the tree of release 0.1.0. It changes how large buckets are hashed.
+    DeepTree,
+    /// What an account added to the state while its institution's quota was more than half used.
+    QuotaUse(AccountId),
 }
 }
 
@@ -153,6 +157,10 @@ pub enum StateValue {
     LastChange(LastChangeState),
     /// Of [`StateKey::AssetCode`].
     AssetCode(AssetCodeState),
+    /// Of [`StateKey::DeepTree`].
+    DeepTree(DeepTreeState),
+    /// Of [`StateKey::QuotaUse`].
+    QuotaUse(QuotaUseState),
 }
 }
 
@@ -183,9 +191,29 @@ pub struct ChainState {
     pub randomness: Digest,
     /// The hour up to which things that end have been cleared away.
     pub ended_until: u64,
-    /// What still counts of what each institution's batches added to the state, in entries times the milliseconds of an hour.
-    /// It fades by `ids_per_institution_max` entries an hour; nothing is not stored.
+    /// The used part of each institution's state quota, in entries times the milliseconds of the quota's period: an hour
+    /// before protocol 3, and a day from then on. Zero is not stored.
     pub growth: List<(InstitutionCode, u64), INSTITUTIONS_MAX>,
+}
+
+/// The start of the deep state tree.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
+pub struct DeepTreeState {
+    /// The format.
+    pub version: Version<1>,
+    /// The first block whose state root is that of a deep tree.
+    pub since: Height,
+}
+
+/// An account's use of its institution's state quota.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
+pub struct QuotaUseState {
+    /// The format.
+    pub version: Version<1>,
+    /// The entries that it added.
+    pub entries: u64,
+    /// The end of the day in which they count (exclusive).
+    pub until: Timestamp,
 }
 
 /// Whether an institution takes part.

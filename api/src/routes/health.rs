@@ -113,6 +113,7 @@ pub(crate) async fn get_metrics(State(api): State<Arc<Api>>) -> impl IntoRespons
         disk_free: free_space::free_bytes(&shared.data).ok(),
         open_files: fd_limit::count(),
         state_entries: (shared.store.state_entries(), parameters(shared).state_entries_max),
+        state_quota_used: state_quota_used(shared),
         disk: disk.into_iter().map(|part| (part.part, part.bytes.0)).collect(),
         board: &shared.board,
     });
@@ -120,8 +121,23 @@ pub(crate) async fn get_metrics(State(api): State<Arc<Api>>) -> impl IntoRespons
     ([(header::CONTENT_TYPE, metrics::CONTENT_TYPE)], text)
 }
 
+fn state_quota_used(shared: &Shared) -> u64 {
+    let protocol = shared.epoch().terms.parameters.protocol;
+    if !syndic_types::protocol::ProtocolConfig::for_version(protocol).state_quotas {
+        return shared.store.state_entries();
+    }
+    let used = shared
+        .store
+        .with_state(|state| syndic_ledger::quota_used(state, state.head().timestamp, protocol, shared.institution));
+    used.unwrap_or_default()
+}
+
 fn memory(shared: &Shared) -> Vec<(String, u64)> {
     let parts = |store: &str, usage: [(&str, u64); 3]| usage.map(|(kind, bytes)| (format!("{store}/{kind}"), bytes));
     let batches = parts("batches", shared.batches.memory_usage());
-    parts("chain", shared.store.memory_usage()).into_iter().chain(batches).collect()
+    parts("chain", shared.store.memory_usage())
+        .into_iter()
+        .chain(batches)
+        .chain([("state/pages".to_owned(), shared.store.state_memory())])
+        .collect()
 }

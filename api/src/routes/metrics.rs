@@ -64,6 +64,8 @@ pub struct Facts<'a> {
     pub open_files: Option<(u64, u64)>,
     /// How many entries the state has, and how many it may have.
     pub state_entries: (u64, u64),
+    /// How much of `state_entries_max` is used: by this institution, or before protocol 3 by the whole state.
+    pub state_quota_used: u64,
     /// All else.
     pub board: &'a Board,
 }
@@ -237,8 +239,17 @@ fn chain(page: &mut Page, facts: &Facts<'_>) {
     page.gauge("final_height", "Latest final block height.", facts.final_height);
     page.gauge("attested_height", "Latest attested block height.", board.attested.load(Ordering::Relaxed));
     let (entries, most) = facts.state_entries;
-    page.gauge("state_entries", "Number of state entries, all of which the node tracks in memory.", entries);
-    page.gauge("state_entries_max", "Maximum number of state entries.", most);
+    page.gauge("state_entries", "Number of state entries.", entries);
+    page.gauge(
+        "state_entries_max",
+        "Daily state quota of each institution; before protocol 3, maximum number of state entries.",
+        most,
+    );
+    page.gauge(
+        "state_quota_used",
+        "Used part of this institution's state quota, in entries; before protocol 3, number of state entries.",
+        facts.state_quota_used,
+    );
     page.seconds("block_time_seconds", "Unix time of the latest executed block.", facts.block_time as f64);
     page.gauge("synced", "1 if the node has executed all final blocks, otherwise 0.", u8::from(facts.is_synced));
     page.gauge(
@@ -363,6 +374,7 @@ mod tests {
             memory: vec![("chain/cache".to_owned(), 9)],
             disk_free: Some(6),
             state_entries: (7, 8),
+            state_quota_used: 7,
             open_files: Some((7, 8)),
             board: &board,
         })

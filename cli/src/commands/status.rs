@@ -77,12 +77,18 @@ fn screen(status: &Status, node: &str) -> String {
     let free = status.disk_free_bytes.map(|free| format!("; {} free", mebibytes(free))).unwrap_or_default();
     let used = Whole(status.disk.iter().fold(0, |sum: u64, part| sum.saturating_add(part.bytes.0)));
     lines.push(format!("disk       {} used{free}: {}", mebibytes(used), joined(disk.collect())));
-    lines.push(format!("state      {}", state_text(status.state_entries.0, status.state_entries_max.0)));
+    lines.push(format!(
+        "state      {}",
+        state_text(status.state_entries.0, status.state_entries_max.0, status.protocol.in_force)
+    ));
     lines.join("\n")
 }
 
 /// How full the state is, and from nine tenths on what to do.
-fn state_text(entries: u64, most: u64) -> String {
+fn state_text(entries: u64, most: u64, protocol: u32) -> String {
+    if syndic_types::protocol::ProtocolConfig::for_version(protocol).state_quotas {
+        return format!("{entries} entries; each institution may add {most} a day");
+    }
     let is_nearly_full = entries >= most.saturating_sub(most / 10);
     let advice = if is_nearly_full {
         " - NEARLY FULL: make sure that all nodes have enough memory, then propose a larger `state_entries_max` \

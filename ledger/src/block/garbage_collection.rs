@@ -7,6 +7,7 @@
 use super::read_budget;
 use crate::execution::expiry::hour_of;
 use crate::families;
+use crate::quota;
 use crate::state::{Overlay, StateRead, Unreadable};
 use syndic_types::numbers::Timestamp;
 use syndic_types::state::{EndingState, StateKey, StateValue};
@@ -49,7 +50,7 @@ fn clear_hour<S: StateRead>(
         ending.cleared = ending.cleared.saturating_add(1);
         let key = item.key.entry();
         let entries = overlay.count();
-        let can_forget = families::can_forget(overlay, key, now)?;
+        let can_forget = families::can_forget(overlay, key, now)? || quota::can_forget(overlay, key, now)?;
         *budget = budget.saturating_sub(u32::try_from(entries.saturating_sub(overlay.count())).unwrap_or(u32::MAX));
         *budget = budget.saturating_sub(overlay.get(key)?.map_or(0, read_budget::kibibytes));
         if can_forget {

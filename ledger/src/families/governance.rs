@@ -102,7 +102,8 @@ impl<S: StateRead> Execution<'_, '_, S> {
         for change in changes {
             self.writes_of(change)?;
         }
-        if self.overlay.count() >= self.parameters.state_entries_max && self.has_proposed_lately(by)? {
+        let is_full = !self.config.state_quotas && self.overlay.count() >= self.parameters.state_entries_max;
+        if is_full && self.has_proposed_lately(by)? {
             return Err(RefusalReason::StateFull.into());
         }
         let mut roster = self.roster()?;

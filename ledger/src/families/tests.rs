@@ -1,5 +1,4 @@
-use crate::testing::check_in;
-use crate::testing::{Script, check, check_recorded};
+use crate::testing::{Script, check, check_in, check_recorded};
 use syndic_types::state::OFFENCES_SETTLED_MAX;
 
 #[test]
@@ -381,7 +380,8 @@ fn an_institution_that_used_up_its_share_of_ids_waits_until_they_expire() {
 fn an_institution_that_added_its_share_to_the_state_waits_until_less_of_it_counts() {
     let records: Vec<String> = (0..51).map(|number| format!("record A {number}")).collect();
     // One of 50 entries an hour is free after 72 seconds.
-    check(
+    check_in(
+        2,
         &format!(
             "at +1000 {} | at +73000 require A active | at +73001 require A active | show history A",
             records.join(" ; ")
@@ -406,7 +406,8 @@ fn an_institution_without_a_share_left_has_a_bounded_reserve_for_its_validator_a
         ),
     );
     let records: Vec<String> = (0..51).map(|number| format!("record A {number}")).collect();
-    check(
+    check_in(
+        2,
         &format!("{} | require A active | propose YZ share:99 ; vote BK 1 yes | require A active", records.join(" ; ")),
         "applied | skipped IdTableFull | applied | applied",
     );
@@ -415,21 +416,25 @@ fn an_institution_without_a_share_left_has_a_bounded_reserve_for_its_validator_a
 #[test]
 fn in_a_full_state_nothing_is_added_but_what_ends_something_or_can_make_room() {
     let fill = "open D | propose YZ room:1 ; vote BK 1 yes";
-    check(
+    check_in(
+        2,
         &format!("{fill} | pay A B 1 CZK order run 1 | pay A B 1 CZK | record A doc | pay A D 99 CZK | pay B A 1 CZK"),
         "applied | applied | refused 0 state_full | applied | refused 0 state_full | applied | refused 0 state_full",
     );
-    check(
+    check_in(
+        2,
         &format!(
             "{fill} | record A doc | propose YZ room:1000 | propose BK room:1000 ; vote YZ 2 yes | record A doc | propose YZ room:2000"
         ),
         "applied | applied | refused 0 state_full | refused 0 state_full | applied | applied | applied",
     );
-    check(
+    check_in(
+        2,
         &format!("pay A B 100 CZK refundable 60000 | {fill} | refund 7 number 1 | show A CZK"),
         "applied | applied | applied | applied | 7",
     );
-    check(
+    check_in(
+        2,
         &format!(
             "mint 4 PTS A | auction A 4PTS for 10CZK until 50000 | bid B 10 | {fill} | at +50000 settle | show B PTS"
         ),
@@ -441,12 +446,14 @@ fn in_a_full_state_nothing_is_added_but_what_ends_something_or_can_make_room() {
 fn what_always_has_room_cannot_be_repeated_to_grow_a_full_state() {
     let fill = "open D | propose YZ room:1 ; vote BK 1 yes";
     // Each refund would make a holding, which then moves on for nothing.
-    check(
+    check_in(
+        2,
         &format!("pay A B 100 CZK refundable 60000 | {fill} | refund 1 number 1 | pay A D 1 CZK | refund 1 number 2"),
         "applied | applied | applied | applied | applied | refused 0 state_full",
     );
     // An emptied holding would pay for a payment whose refund makes it again.
-    check(
+    check_in(
+        2,
         &format!(
             "mint 1 PTS A ; mint 1 PTS B | pay A B 1 CZK refundable 60000 | {fill} \
              | pay A B 1 PTS ; pay A B 99 CZK refundable 60000"

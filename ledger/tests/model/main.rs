@@ -299,7 +299,8 @@ fn any_program_about(family: u8) -> impl Strategy<Value = Program> {
     let bid = proptest::option::weighted(if family == 5 { 0.2 } else { 0.01 }, (0u8..3, 10u64..40));
     (proptest::option::weighted(share, any_usable_terms()), bid, steps).prop_map(|(terms, bid, mut steps)| {
         if let Some((by, amount)) = bid {
-            let opening = [(1, sealed_auction()), (1, Order::Seal(0, by, amount)), (20_000, Order::Reveal(0, by, amount))];
+            let opening =
+                [(1, sealed_auction()), (1, Order::Seal(0, by, amount)), (20_000, Order::Reveal(0, by, amount))];
             steps.splice(..0, opening.map(alone));
         }
         if let Some(terms) = terms {

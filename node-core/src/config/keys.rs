@@ -193,6 +193,11 @@ pub const KEYS: &[Key] = &[
                   writes",
     },
     Key {
+        name: "state_cache",
+        default: Some("256"),
+        meaning: "memory for the state in MiB; a larger state is read from the disk",
+    },
+    Key {
         name: "clock_jumps",
         default: Some("ignore"),
         meaning: "handling of system clock jumps of more than 5 seconds: `ignore` accepts a jump only if it matches \

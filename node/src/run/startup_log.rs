@@ -24,7 +24,7 @@ pub(crate) fn report(chain: &ChainStore, start: &ChainStart) -> Result<bool, Sto
                 entries,
                 state_root = %head.state_root,
                 took_ms = took.as_millis() as u64,
-                "chain found: {found}; the rebuilt state tree matches the recorded root"
+                "chain found: {found}; the state tree matches the recorded root"
             );
             Ok(!is_snapshot)
         }

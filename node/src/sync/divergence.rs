@@ -18,7 +18,7 @@ use syndic_types::certificate::AttestationCertificate;
 use syndic_types::hash::Digest;
 use syndic_types::message::{Request, Response};
 use syndic_types::numbers::Height;
-use syndic_types::proof::{BUCKET_BITS, StateProof, key_digest};
+use syndic_types::proof::{StateProof, key_digest};
 use syndic_types::receipt::{Outcome, Place, Receipt};
 use syndic_types::receipt_tree::{ReceiptPath, receipts_root};
 use syndic_types::signature::PublicKey;
@@ -150,7 +150,7 @@ impl Inquiry {
     async fn first_entry(&self, after: &Attestation) -> Option<String> {
         let mut search = StateSearch::default();
         // Each proof at least halves what is left.
-        for _ in 0..=BUCKET_BITS {
+        for _ in 0..=search::SEARCH_DEPTH {
             let key = search.key();
             let here = self.own_proof(after, &key)?;
             let there = self.proof(after, key).await?;

@@ -12,16 +12,20 @@ import (
 	"syndic.local/sdk/wire"
 )
 
-// stateDepth is the depth of the state tree. The first stateDepth bits of a key's digest select its bucket.
-const stateDepth = 18
+// A state path has bucketDepth siblings, and splitDepth more for each time that its bucket was split.
+const (
+	bucketDepth = 18
+	splitDepth  = 3
+)
 
 var (
 	errPathShape = errors.New("the Merkle path has the wrong length")
 	errRoot      = errors.New("the Merkle path does not lead to the attested root")
 )
 
-func bucketOf(key wire.Digest) uint32 {
-	return binary.BigEndian.Uint32(key[:]) >> (32 - stateDepth)
+// bucketOf returns the first bits of a key's digest, which select its bucket.
+func bucketOf(key wire.Digest, depth int) uint64 {
+	return binary.BigEndian.Uint64(key[:]) >> (64 - depth)
 }
 
 // checkState verifies a state entry against the root, and returns its value. The value is nil if the entry is absent.
@@ -30,13 +34,14 @@ func checkState(proof wire.StateProof, root wire.Digest) (wire.StateValue, error
 	if err != nil {
 		return nil, err
 	}
-	if len(proof.Siblings) != stateDepth {
+	depth := len(proof.Siblings)
+	if depth < bucketDepth || depth > 64 || (depth-bucketDepth)%splitDepth != 0 {
 		return nil, errPathShape
 	}
-	index, bucket := bucketOf(key), []byte("syndic state bucket v1:")
+	index, bucket := bucketOf(key, depth), []byte("syndic state bucket v1:")
 	var stored *wire.Digest
 	for i, entry := range proof.Bucket {
-		if bucketOf(entry.First) != index || i > 0 && bytes.Compare(proof.Bucket[i-1].First[:], entry.First[:]) >= 0 {
+		if bucketOf(entry.First, depth) != index || i > 0 && bytes.Compare(proof.Bucket[i-1].First[:], entry.First[:]) >= 0 {
 			return nil, errors.New("the bucket is not sorted, or has entries of another bucket")
 		}
 		if entry.First == key {

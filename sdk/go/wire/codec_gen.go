@@ -2465,6 +2465,17 @@ func decodeContractTerms(d *decoder) (v ContractTerms) {
 	return v
 }
 
+func (v DeepTreeState) encode(e *encoder) {
+	putByte(1, e)
+	put(e, "Since", v.Since, Height.encode)
+}
+
+func decodeDeepTreeState(d *decoder) (v DeepTreeState) {
+	d.version(1)
+	v.Since = decodeHeight(d)
+	return v
+}
+
 func (v Digest) encode(e *encoder) {
 	putArray32([32]byte(v), e)
 }
@@ -9544,6 +9555,19 @@ func decodeProposalState(d *decoder) (v ProposalState) {
 	return v
 }
 
+func (v QuotaUseState) encode(e *encoder) {
+	putByte(1, e)
+	put(e, "Entries", v.Entries, putUint[uint64])
+	put(e, "Until", v.Until, Timestamp.encode)
+}
+
+func decodeQuotaUseState(d *decoder) (v QuotaUseState) {
+	d.version(1)
+	v.Entries = getUint[uint64](d)
+	v.Until = decodeTimestamp(d)
+	return v
+}
+
 func (v Readiness) encode(e *encoder) {
 	put(e, "Epoch", v.Epoch, Epoch.encode)
 	put(e, "Protocol", v.Protocol, putUint[uint32])
@@ -13832,8 +13856,31 @@ func decodeStateKeyAssetCode(d *decoder) (v StateKeyAssetCode) {
 func (StateKeyAssetCode) isStateKey() {
 }
 
-func (v StateKeyIdempotency) encode(e *encoder) {
+func (v StateKeyDeepTree) encode(e *encoder) {
 	putUint[uint32](27, e)
+}
+
+func decodeStateKeyDeepTree(d *decoder) (v StateKeyDeepTree) {
+	return v
+}
+
+func (StateKeyDeepTree) isStateKey() {
+}
+
+func (v StateKeyQuotaUse) encode(e *encoder) {
+	putUint[uint32](28, e)
+	AccountID.encode(AccountID(v), e)
+}
+
+func decodeStateKeyQuotaUse(d *decoder) (v StateKeyQuotaUse) {
+	return StateKeyQuotaUse(decodeAccountID(d))
+}
+
+func (StateKeyQuotaUse) isStateKey() {
+}
+
+func (v StateKeyIdempotency) encode(e *encoder) {
+	putUint[uint32](29, e)
 	IdempotencyKey.encode(IdempotencyKey(v), e)
 }
 
@@ -13845,7 +13892,7 @@ func (StateKeyIdempotency) isStateKey() {
 }
 
 func (v StateKeyHold) encode(e *encoder) {
-	putUint[uint32](28, e)
+	putUint[uint32](30, e)
 	put(e, "Value", v.Value, putVariant[HoldKey])
 }
 
@@ -13858,7 +13905,7 @@ func (StateKeyHold) isStateKey() {
 }
 
 func (v StateKeyRestrictedKey) encode(e *encoder) {
-	putUint[uint32](29, e)
+	putUint[uint32](31, e)
 	RestrictedKeyKey.encode(RestrictedKeyKey(v), e)
 }
 
@@ -13870,7 +13917,7 @@ func (StateKeyRestrictedKey) isStateKey() {
 }
 
 func (v StateKeyKeyRecovery) encode(e *encoder) {
-	putUint[uint32](30, e)
+	putUint[uint32](32, e)
 	KeyRecoveryKey.encode(KeyRecoveryKey(v), e)
 }
 
@@ -13882,7 +13929,7 @@ func (StateKeyKeyRecovery) isStateKey() {
 }
 
 func (v StateKeyAlias) encode(e *encoder) {
-	putUint[uint32](31, e)
+	putUint[uint32](33, e)
 	put(e, "Value", v.Value, putVariant[AliasKey])
 }
 
@@ -13895,7 +13942,7 @@ func (StateKeyAlias) isStateKey() {
 }
 
 func (v StateKeyPayout) encode(e *encoder) {
-	putUint[uint32](32, e)
+	putUint[uint32](34, e)
 	put(e, "Value", v.Value, putVariant[PayoutKey])
 }
 
@@ -13908,7 +13955,7 @@ func (StateKeyPayout) isStateKey() {
 }
 
 func (v StateKeyPaymentReturn) encode(e *encoder) {
-	putUint[uint32](33, e)
+	putUint[uint32](35, e)
 	PaymentReturnKey.encode(PaymentReturnKey(v), e)
 }
 
@@ -13920,7 +13967,7 @@ func (StateKeyPaymentReturn) isStateKey() {
 }
 
 func (v StateKeyMandate) encode(e *encoder) {
-	putUint[uint32](34, e)
+	putUint[uint32](36, e)
 	put(e, "Value", v.Value, putVariant[MandateKey])
 }
 
@@ -13933,7 +13980,7 @@ func (StateKeyMandate) isStateKey() {
 }
 
 func (v StateKeyStandingOrder) encode(e *encoder) {
-	putUint[uint32](35, e)
+	putUint[uint32](37, e)
 	StandingOrderKey.encode(StandingOrderKey(v), e)
 }
 
@@ -13945,7 +13992,7 @@ func (StateKeyStandingOrder) isStateKey() {
 }
 
 func (v StateKeyAttestation) encode(e *encoder) {
-	putUint[uint32](36, e)
+	putUint[uint32](38, e)
 	AttestationKey.encode(AttestationKey(v), e)
 }
 
@@ -13957,7 +14004,7 @@ func (StateKeyAttestation) isStateKey() {
 }
 
 func (v StateKeyAgreement) encode(e *encoder) {
-	putUint[uint32](37, e)
+	putUint[uint32](39, e)
 	put(e, "Value", v.Value, putVariant[AgreementKey])
 }
 
@@ -13970,7 +14017,7 @@ func (StateKeyAgreement) isStateKey() {
 }
 
 func (v StateKeySettlement) encode(e *encoder) {
-	putUint[uint32](38, e)
+	putUint[uint32](40, e)
 	put(e, "Value", v.Value, putVariant[SettlementKey])
 }
 
@@ -13983,7 +14030,7 @@ func (StateKeySettlement) isStateKey() {
 }
 
 func (v StateKeyFX) encode(e *encoder) {
-	putUint[uint32](39, e)
+	putUint[uint32](41, e)
 	FXKey.encode(FXKey(v), e)
 }
 
@@ -13995,7 +14042,7 @@ func (StateKeyFX) isStateKey() {
 }
 
 func (v StateKeyPolicy) encode(e *encoder) {
-	putUint[uint32](40, e)
+	putUint[uint32](42, e)
 	put(e, "Value", v.Value, putVariant[PolicyKey])
 }
 
@@ -14008,7 +14055,7 @@ func (StateKeyPolicy) isStateKey() {
 }
 
 func (v StateKeyDistribution) encode(e *encoder) {
-	putUint[uint32](41, e)
+	putUint[uint32](43, e)
 	DistributionKey.encode(DistributionKey(v), e)
 }
 
@@ -14020,7 +14067,7 @@ func (StateKeyDistribution) isStateKey() {
 }
 
 func (v StateKeyKYC) encode(e *encoder) {
-	putUint[uint32](42, e)
+	putUint[uint32](44, e)
 	put(e, "Value", v.Value, putVariant[KYCKey])
 }
 
@@ -14033,7 +14080,7 @@ func (StateKeyKYC) isStateKey() {
 }
 
 func (v StateKeySealed) encode(e *encoder) {
-	putUint[uint32](43, e)
+	putUint[uint32](45, e)
 	SealedKey.encode(SealedKey(v), e)
 }
 
@@ -14045,7 +14092,7 @@ func (StateKeySealed) isStateKey() {
 }
 
 func (v StateKeyContract) encode(e *encoder) {
-	putUint[uint32](44, e)
+	putUint[uint32](46, e)
 	put(e, "Value", v.Value, putVariant[ContractKey])
 }
 
@@ -14058,7 +14105,7 @@ func (StateKeyContract) isStateKey() {
 }
 
 func (v StateKeyCampaign) encode(e *encoder) {
-	putUint[uint32](45, e)
+	putUint[uint32](47, e)
 	CampaignKey.encode(CampaignKey(v), e)
 }
 
@@ -14127,42 +14174,46 @@ func decodeStateKey(d *decoder) StateKey {
 	case 26:
 		return decodeStateKeyAssetCode(d)
 	case 27:
-		return decodeStateKeyIdempotency(d)
+		return decodeStateKeyDeepTree(d)
 	case 28:
-		return decodeStateKeyHold(d)
+		return decodeStateKeyQuotaUse(d)
 	case 29:
-		return decodeStateKeyRestrictedKey(d)
+		return decodeStateKeyIdempotency(d)
 	case 30:
-		return decodeStateKeyKeyRecovery(d)
+		return decodeStateKeyHold(d)
 	case 31:
-		return decodeStateKeyAlias(d)
+		return decodeStateKeyRestrictedKey(d)
 	case 32:
-		return decodeStateKeyPayout(d)
+		return decodeStateKeyKeyRecovery(d)
 	case 33:
-		return decodeStateKeyPaymentReturn(d)
+		return decodeStateKeyAlias(d)
 	case 34:
-		return decodeStateKeyMandate(d)
+		return decodeStateKeyPayout(d)
 	case 35:
-		return decodeStateKeyStandingOrder(d)
+		return decodeStateKeyPaymentReturn(d)
 	case 36:
-		return decodeStateKeyAttestation(d)
+		return decodeStateKeyMandate(d)
 	case 37:
-		return decodeStateKeyAgreement(d)
+		return decodeStateKeyStandingOrder(d)
 	case 38:
-		return decodeStateKeySettlement(d)
+		return decodeStateKeyAttestation(d)
 	case 39:
-		return decodeStateKeyFX(d)
+		return decodeStateKeyAgreement(d)
 	case 40:
-		return decodeStateKeyPolicy(d)
+		return decodeStateKeySettlement(d)
 	case 41:
-		return decodeStateKeyDistribution(d)
+		return decodeStateKeyFX(d)
 	case 42:
-		return decodeStateKeyKYC(d)
+		return decodeStateKeyPolicy(d)
 	case 43:
-		return decodeStateKeySealed(d)
+		return decodeStateKeyDistribution(d)
 	case 44:
-		return decodeStateKeyContract(d)
+		return decodeStateKeyKYC(d)
 	case 45:
+		return decodeStateKeySealed(d)
+	case 46:
+		return decodeStateKeyContract(d)
+	case 47:
 		return decodeStateKeyCampaign(d)
 	default:
 		d.fail(checkTag("StateKey", tag))
@@ -14174,14 +14225,14 @@ func (v StateProof) encode(e *encoder) {
 	put(e, "Key", v.Key, putVariant[StateKey])
 	put(e, "Value", v.Value, putOption(putBytes(65536)))
 	put(e, "Bucket", v.Bucket, putList(4096, putPair(Digest.encode, Digest.encode)))
-	put(e, "Siblings", v.Siblings, putList(18, Digest.encode))
+	put(e, "Siblings", v.Siblings, putList(63, Digest.encode))
 }
 
 func decodeStateProof(d *decoder) (v StateProof) {
 	v.Key = decodeStateKey(d)
 	v.Value = getOption(getBytes(65536))(d)
 	v.Bucket = getList(4096, getPair(decodeDigest, decodeDigest))(d)
-	v.Siblings = getList(18, decodeDigest)(d)
+	v.Siblings = getList(63, decodeDigest)(d)
 	return v
 }
 
@@ -14509,8 +14560,32 @@ func decodeStateValueAssetCode(d *decoder) (v StateValueAssetCode) {
 func (StateValueAssetCode) isStateValue() {
 }
 
-func (v StateValueIdempotency) encode(e *encoder) {
+func (v StateValueDeepTree) encode(e *encoder) {
 	putUint[uint32](27, e)
+	DeepTreeState.encode(DeepTreeState(v), e)
+}
+
+func decodeStateValueDeepTree(d *decoder) (v StateValueDeepTree) {
+	return StateValueDeepTree(decodeDeepTreeState(d))
+}
+
+func (StateValueDeepTree) isStateValue() {
+}
+
+func (v StateValueQuotaUse) encode(e *encoder) {
+	putUint[uint32](28, e)
+	QuotaUseState.encode(QuotaUseState(v), e)
+}
+
+func decodeStateValueQuotaUse(d *decoder) (v StateValueQuotaUse) {
+	return StateValueQuotaUse(decodeQuotaUseState(d))
+}
+
+func (StateValueQuotaUse) isStateValue() {
+}
+
+func (v StateValueIdempotency) encode(e *encoder) {
+	putUint[uint32](29, e)
 	IdempotencyState.encode(IdempotencyState(v), e)
 }
 
@@ -14522,7 +14597,7 @@ func (StateValueIdempotency) isStateValue() {
 }
 
 func (v StateValueHold) encode(e *encoder) {
-	putUint[uint32](28, e)
+	putUint[uint32](30, e)
 	put(e, "Value", v.Value, putVariant[HoldState])
 }
 
@@ -14535,7 +14610,7 @@ func (StateValueHold) isStateValue() {
 }
 
 func (v StateValueRestrictedKey) encode(e *encoder) {
-	putUint[uint32](29, e)
+	putUint[uint32](31, e)
 	RestrictedKeyState.encode(RestrictedKeyState(v), e)
 }
 
@@ -14547,7 +14622,7 @@ func (StateValueRestrictedKey) isStateValue() {
 }
 
 func (v StateValueKeyRecovery) encode(e *encoder) {
-	putUint[uint32](30, e)
+	putUint[uint32](32, e)
 	KeyRecoveryState.encode(KeyRecoveryState(v), e)
 }
 
@@ -14559,7 +14634,7 @@ func (StateValueKeyRecovery) isStateValue() {
 }
 
 func (v StateValueAlias) encode(e *encoder) {
-	putUint[uint32](31, e)
+	putUint[uint32](33, e)
 	put(e, "Value", v.Value, putVariant[AliasState])
 }
 
@@ -14572,7 +14647,7 @@ func (StateValueAlias) isStateValue() {
 }
 
 func (v StateValuePayout) encode(e *encoder) {
-	putUint[uint32](32, e)
+	putUint[uint32](34, e)
 	put(e, "Value", v.Value, putVariant[PayoutState])
 }
 
@@ -14585,7 +14660,7 @@ func (StateValuePayout) isStateValue() {
 }
 
 func (v StateValuePaymentReturn) encode(e *encoder) {
-	putUint[uint32](33, e)
+	putUint[uint32](35, e)
 	PaymentReturnState.encode(PaymentReturnState(v), e)
 }
 
@@ -14597,7 +14672,7 @@ func (StateValuePaymentReturn) isStateValue() {
 }
 
 func (v StateValueMandate) encode(e *encoder) {
-	putUint[uint32](34, e)
+	putUint[uint32](36, e)
 	put(e, "Value", v.Value, putVariant[MandateState])
 }
 
@@ -14610,7 +14685,7 @@ func (StateValueMandate) isStateValue() {
 }
 
 func (v StateValueStandingOrder) encode(e *encoder) {
-	putUint[uint32](35, e)
+	putUint[uint32](37, e)
 	StandingOrderState.encode(StandingOrderState(v), e)
 }
 
@@ -14622,7 +14697,7 @@ func (StateValueStandingOrder) isStateValue() {
 }
 
 func (v StateValueAttestation) encode(e *encoder) {
-	putUint[uint32](36, e)
+	putUint[uint32](38, e)
 	AttestationState.encode(AttestationState(v), e)
 }
 
@@ -14634,7 +14709,7 @@ func (StateValueAttestation) isStateValue() {
 }
 
 func (v StateValueAgreement) encode(e *encoder) {
-	putUint[uint32](37, e)
+	putUint[uint32](39, e)
 	put(e, "Value", v.Value, putVariant[AgreementState])
 }
 
@@ -14647,7 +14722,7 @@ func (StateValueAgreement) isStateValue() {
 }
 
 func (v StateValueSettlement) encode(e *encoder) {
-	putUint[uint32](38, e)
+	putUint[uint32](40, e)
 	put(e, "Value", v.Value, putVariant[SettlementState])
 }
 
@@ -14660,7 +14735,7 @@ func (StateValueSettlement) isStateValue() {
 }
 
 func (v StateValueFX) encode(e *encoder) {
-	putUint[uint32](39, e)
+	putUint[uint32](41, e)
 	FXState.encode(FXState(v), e)
 }
 
@@ -14672,7 +14747,7 @@ func (StateValueFX) isStateValue() {
 }
 
 func (v StateValuePolicy) encode(e *encoder) {
-	putUint[uint32](40, e)
+	putUint[uint32](42, e)
 	put(e, "Value", v.Value, putVariant[PolicyState])
 }
 
@@ -14685,7 +14760,7 @@ func (StateValuePolicy) isStateValue() {
 }
 
 func (v StateValueDistribution) encode(e *encoder) {
-	putUint[uint32](41, e)
+	putUint[uint32](43, e)
 	DistributionState.encode(DistributionState(v), e)
 }
 
@@ -14697,7 +14772,7 @@ func (StateValueDistribution) isStateValue() {
 }
 
 func (v StateValueKYC) encode(e *encoder) {
-	putUint[uint32](42, e)
+	putUint[uint32](44, e)
 	put(e, "Value", v.Value, putVariant[KYCState])
 }
 
@@ -14710,7 +14785,7 @@ func (StateValueKYC) isStateValue() {
 }
 
 func (v StateValueSealed) encode(e *encoder) {
-	putUint[uint32](43, e)
+	putUint[uint32](45, e)
 	SealedState.encode(SealedState(v), e)
 }
 
@@ -14722,7 +14797,7 @@ func (StateValueSealed) isStateValue() {
 }
 
 func (v StateValueContract) encode(e *encoder) {
-	putUint[uint32](44, e)
+	putUint[uint32](46, e)
 	put(e, "Value", v.Value, putVariant[ContractState])
 }
 
@@ -14735,7 +14810,7 @@ func (StateValueContract) isStateValue() {
 }
 
 func (v StateValueCampaign) encode(e *encoder) {
-	putUint[uint32](45, e)
+	putUint[uint32](47, e)
 	CampaignState.encode(CampaignState(v), e)
 }
 
@@ -14804,42 +14879,46 @@ func decodeStateValue(d *decoder) StateValue {
 	case 26:
 		return decodeStateValueAssetCode(d)
 	case 27:
-		return decodeStateValueIdempotency(d)
+		return decodeStateValueDeepTree(d)
 	case 28:
-		return decodeStateValueHold(d)
+		return decodeStateValueQuotaUse(d)
 	case 29:
-		return decodeStateValueRestrictedKey(d)
+		return decodeStateValueIdempotency(d)
 	case 30:
-		return decodeStateValueKeyRecovery(d)
+		return decodeStateValueHold(d)
 	case 31:
-		return decodeStateValueAlias(d)
+		return decodeStateValueRestrictedKey(d)
 	case 32:
-		return decodeStateValuePayout(d)
+		return decodeStateValueKeyRecovery(d)
 	case 33:
-		return decodeStateValuePaymentReturn(d)
+		return decodeStateValueAlias(d)
 	case 34:
-		return decodeStateValueMandate(d)
+		return decodeStateValuePayout(d)
 	case 35:
-		return decodeStateValueStandingOrder(d)
+		return decodeStateValuePaymentReturn(d)
 	case 36:
-		return decodeStateValueAttestation(d)
+		return decodeStateValueMandate(d)
 	case 37:
-		return decodeStateValueAgreement(d)
+		return decodeStateValueStandingOrder(d)
 	case 38:
-		return decodeStateValueSettlement(d)
+		return decodeStateValueAttestation(d)
 	case 39:
-		return decodeStateValueFX(d)
+		return decodeStateValueAgreement(d)
 	case 40:
-		return decodeStateValuePolicy(d)
+		return decodeStateValueSettlement(d)
 	case 41:
-		return decodeStateValueDistribution(d)
+		return decodeStateValueFX(d)
 	case 42:
-		return decodeStateValueKYC(d)
+		return decodeStateValuePolicy(d)
 	case 43:
-		return decodeStateValueSealed(d)
+		return decodeStateValueDistribution(d)
 	case 44:
-		return decodeStateValueContract(d)
+		return decodeStateValueKYC(d)
 	case 45:
+		return decodeStateValueSealed(d)
+	case 46:
+		return decodeStateValueContract(d)
+	case 47:
 		return decodeStateValueCampaign(d)
 	default:
 		d.fail(checkTag("StateValue", tag))
@@ -15459,6 +15538,8 @@ func decodeInto(d *decoder, target any) {
 		*target = decodeContractState(d)
 	case *ContractTerms:
 		*target = decodeContractTerms(d)
+	case *DeepTreeState:
+		*target = decodeDeepTreeState(d)
 	case *Digest:
 		*target = decodeDigest(d)
 	case *DistributionEvent:
@@ -15759,6 +15840,8 @@ func decodeInto(d *decoder, target any) {
 		*target = decodeProposalState(d)
 	case *PublicKey:
 		*target = decodePublicKey(d)
+	case *QuotaUseState:
+		*target = decodeQuotaUseState(d)
 	case *Readiness:
 		*target = decodeReadiness(d)
 	case *Receipt:

@@ -847,8 +847,8 @@ type ChainState struct {
 	Randomness Digest
 	// The hour up to which things that end have been cleared away.
 	EndedUntil uint64
-	// What still counts of what each institution's batches added to the state, in entries times the milliseconds of an
-	// hour. It fades by `ids_per_institution_max` entries an hour; nothing is not stored.
+	// The used part of each institution's state quota, in entries times the milliseconds of the quota's period: an
+	// hour before protocol 3, and a day from then on. Zero is not stored.
 	Growth []Pair[Institution, uint64]
 }
 
@@ -1262,6 +1262,12 @@ type ContractTerms struct {
 	Fuel uint32
 	// About how many accounts it can keep a record.
 	RecordsMax uint32
+}
+
+// DeepTreeState: The start of the deep state tree.
+type DeepTreeState struct {
+	// The first block whose state root is that of a deep tree.
+	Since Height
 }
 
 // Digest: A BLAKE3 hash of 32 bytes.
@@ -3801,10 +3807,11 @@ type Parameters struct {
 	BlockBytesMax uint64
 	// How long an order key is remembered.
 	OrderRetention uint64
-	// How many executed, not yet expired transaction ids one institution's batches may have on the chain. What they
-	// add to the state counts too, for an hour.
+	// How many executed, not yet expired transaction ids one institution's batches may have on the chain. Before
+	// protocol 3, what they add to the state counts too, for an hour.
 	IDsPerInstitutionMax uint64
-	// How many entries (accounts, holdings, orders, records and so on) the state may have before nothing can be added.
+	// How many entries (accounts, holdings, orders, records and so on) an institution and its customers may add to the
+	// state in a day. Before protocol 3: how many the whole state may have.
 	StateEntriesMax uint64
 	// The share of all stake that those who approve a proposal must exceed, in hundredths of a per cent.
 	ApprovalShare uint16
@@ -4689,6 +4696,14 @@ type ProposalState struct {
 	Votes []Pair[Institution, bool]
 	// What became of it.
 	Outcome ProposalOutcome
+}
+
+// QuotaUseState: An account's use of its institution's state quota.
+type QuotaUseState struct {
+	// The entries that it added.
+	Entries uint64
+	// The end of the day in which they count (exclusive).
+	Until Timestamp
 }
 
 // Readiness: What a candidate's node last said of itself.
@@ -6399,11 +6414,11 @@ type StandingOrderTerms struct {
 // [StateKeyOrderedBatches], [StateKeyEnding], [StateKeyEndingItem], [StateKeyRoster], [StateKeyProposal],
 // [StateKeyGift], [StateKeySponsorship], [StateKeyOffer], [StateKeyVoucherTerms], [StateKeyShown],
 // [StateKeyAuction], [StateKeyVoucherHolder], [StateKeySale], [StateKeyRequest], [StateKeyFormerVoteKeys],
-// [StateKeyLastChange], [StateKeyAssetCode], [StateKeyIdempotency], [StateKeyHold], [StateKeyRestrictedKey],
-// [StateKeyKeyRecovery], [StateKeyAlias], [StateKeyPayout], [StateKeyPaymentReturn], [StateKeyMandate],
-// [StateKeyStandingOrder], [StateKeyAttestation], [StateKeyAgreement], [StateKeySettlement], [StateKeyFX],
-// [StateKeyPolicy], [StateKeyDistribution], [StateKeyKYC], [StateKeySealed], [StateKeyContract],
-// [StateKeyCampaign].
+// [StateKeyLastChange], [StateKeyAssetCode], [StateKeyDeepTree], [StateKeyQuotaUse], [StateKeyIdempotency],
+// [StateKeyHold], [StateKeyRestrictedKey], [StateKeyKeyRecovery], [StateKeyAlias], [StateKeyPayout],
+// [StateKeyPaymentReturn], [StateKeyMandate], [StateKeyStandingOrder], [StateKeyAttestation], [StateKeyAgreement],
+// [StateKeySettlement], [StateKeyFX], [StateKeyPolicy], [StateKeyDistribution], [StateKeyKYC], [StateKeySealed],
+// [StateKeyContract], [StateKeyCampaign].
 type StateKey interface {
 	Value
 	isStateKey()
@@ -6528,6 +6543,13 @@ type StateKeyAssetCode struct {
 	Value Asset
 }
 
+// StateKeyDeepTree: Present once the state has outgrown the tree of release 0.1.0. It changes how large buckets
+// are hashed.
+type StateKeyDeepTree struct{}
+
+// StateKeyQuotaUse: What an account added to the state while its institution's quota was more than half used.
+type StateKeyQuotaUse AccountID
+
 // StateKeyIdempotency: Of `idempotency`.
 type StateKeyIdempotency IdempotencyKey
 
@@ -6611,7 +6633,7 @@ type StateProof struct {
 	Value *[]byte
 	// All entries of the key's bucket.
 	Bucket []Pair[Digest, Digest]
-	// The siblings from the bucket upwards, `BUCKET_BITS` of them.
+	// The siblings from the bucket upwards, 18 of them, and 3 more for each split in a deep tree.
 	Siblings []Digest
 }
 
@@ -6621,11 +6643,12 @@ type StateProof struct {
 // [StateValueEnding], [StateValueEndingItem], [StateValueRoster], [StateValueProposal], [StateValueGift],
 // [StateValueSponsorship], [StateValueOffer], [StateValueVoucherTerms], [StateValueShown], [StateValueAuction],
 // [StateValueVoucherHolder], [StateValueSale], [StateValueRequest], [StateValueFormerVoteKeys],
-// [StateValueLastChange], [StateValueAssetCode], [StateValueIdempotency], [StateValueHold],
-// [StateValueRestrictedKey], [StateValueKeyRecovery], [StateValueAlias], [StateValuePayout],
-// [StateValuePaymentReturn], [StateValueMandate], [StateValueStandingOrder], [StateValueAttestation],
-// [StateValueAgreement], [StateValueSettlement], [StateValueFX], [StateValuePolicy], [StateValueDistribution],
-// [StateValueKYC], [StateValueSealed], [StateValueContract], [StateValueCampaign].
+// [StateValueLastChange], [StateValueAssetCode], [StateValueDeepTree], [StateValueQuotaUse],
+// [StateValueIdempotency], [StateValueHold], [StateValueRestrictedKey], [StateValueKeyRecovery],
+// [StateValueAlias], [StateValuePayout], [StateValuePaymentReturn], [StateValueMandate],
+// [StateValueStandingOrder], [StateValueAttestation], [StateValueAgreement], [StateValueSettlement],
+// [StateValueFX], [StateValuePolicy], [StateValueDistribution], [StateValueKYC], [StateValueSealed],
+// [StateValueContract], [StateValueCampaign].
 type StateValue interface {
 	Value
 	isStateValue()
@@ -6711,6 +6734,12 @@ type StateValueLastChange LastChangeState
 
 // StateValueAssetCode: Of `StateKey::AssetCode`.
 type StateValueAssetCode AssetCodeState
+
+// StateValueDeepTree: Of `StateKey::DeepTree`.
+type StateValueDeepTree DeepTreeState
+
+// StateValueQuotaUse: Of `StateKey::QuotaUse`.
+type StateValueQuotaUse QuotaUseState
 
 // StateValueIdempotency: Of `idempotency`.
 type StateValueIdempotency IdempotencyState

@@ -13,7 +13,7 @@ use crate::engine::error::StorageError;
 use crate::engine::metadata::{HEAD, Metadata};
 use crate::engine::sorted_run::Run;
 use crate::engine::table::Table;
-use crate::state::tree::{Change, NewValue};
+use crate::state::tree::Change;
 use crate::tables::block_heights::BlockHeights;
 use crate::tables::blocks::Blocks;
 use crate::tables::executed_ids::{ExecutedIds, first_key_of, minute_of};
@@ -29,7 +29,7 @@ use syndic_ledger::Effects;
 use syndic_types::block::Block;
 use syndic_types::certificate::Certificate;
 use syndic_types::codec;
-use syndic_types::hash::{self, Context, Digest};
+use syndic_types::hash::Digest;
 use syndic_types::numbers::Height;
 use syndic_types::transaction::TransactionId;
 
@@ -51,28 +51,11 @@ pub struct Committed {
     pub state_root: Digest,
 }
 
-/// A change of the state, encoded and hashed.
-struct EncodedChange {
-    key: Vec<u8>,
-    value: Option<Vec<u8>>,
-    digests: (Digest, Option<Digest>),
-}
-
-impl EncodedChange {
-    fn for_tree(&self) -> Change<'_> {
-        let (key, digest) = self.digests;
-        Change { key, value: digest.map(|digest| NewValue { digest, bytes: self.value.as_deref() }) }
-    }
-}
+/// An encoded key of the state, and its value unless it was deleted.
+type EncodedChange = (Vec<u8>, Option<Vec<u8>>);
 
 fn encode_changes(effects: &Effects) -> Vec<EncodedChange> {
-    let changes = effects.changes.iter().map(|(key, value)| {
-        let key = codec::encode(key);
-        let value = value.as_ref().map(codec::encode);
-        let of_value = value.as_ref().map(|value| hash::hash(Context::StateValue, value));
-        EncodedChange { digests: (hash::hash(Context::StateKey, &key), of_value), key, value }
-    });
-    changes.collect()
+    effects.changes.iter().map(|(key, value)| (codec::encode(key), value.as_ref().map(codec::encode))).collect()
 }
 
 impl ChainStore {
@@ -94,14 +77,18 @@ impl ChainStore {
             let published = self.read_published();
             assert_eq!(Some(block.height), published.head.height.next(), "blocks are committed in order of height");
             assert_eq!(block.parent, published.head.block, "a block is committed on its parent");
-            published.tree.update_values(changes.iter().map(EncodedChange::for_tree))
+            let changes = changes.iter().map(|(key, value)| Change::of(key, value.as_deref())).collect();
+            published.state.tree.update_in(&published.state.pages, changes)?
         };
         let head = Head::after(block, update.root(), effects.receipts_root);
         let ids = ids_by_minute(effects);
         let run = run_of(effects, block.height, &changes);
         let mut writes = self.write_batch(commit, &head, &ids)?;
         writes.put_raw::<Runs>(&self.database, &Runs::encode_key(&block.height), run.bytes())?;
-        let is_full = self.read_published().runs.bytes() / 2 >= self.runs_bytes;
+        let is_full = {
+            let published = self.read_published();
+            published.runs.bytes() / 2 >= self.runs_bytes || published.state.is_full()
+        };
         let in_tables = writer.in_tables(is_full)?;
         if let Some(after) = in_tables.and_then(Height::next) {
             writes.delete_range::<Runs>(&self.database, &[], &Runs::encode_key(&after))?;
@@ -112,9 +99,13 @@ impl ChainStore {
             runs.forget();
         }
         runs.push(run);
-        let leaving = (writer.tables.is_none() && runs.are_enough(self.runs_bytes)).then(|| runs.leave());
         let mut published = self.write_published();
-        published.tree.install(update);
+        if in_tables.is_some() {
+            published.state.forget();
+        }
+        published.state.tree.install(update);
+        let is_due = writer.tables.is_none() && (runs.are_enough(self.runs_bytes) || published.state.is_full());
+        let leaving = is_due.then(|| (runs.leave(), published.state.leave()));
         published.head = head;
         published.runs = runs;
         for (minute, ids) in &ids {
@@ -123,8 +114,8 @@ impl ChainStore {
         effects.expired_id_minutes.iter().for_each(|minute| published.executed.forget(*minute));
         drop(published);
         // Only now: a view of the last block must not find in the tables what this one changes.
-        if let Some(runs) = leaving {
-            writer.tables = TablesThread::start(&self.database, runs, block.height);
+        if let Some((runs, pages)) = leaving {
+            writer.tables = TablesThread::start(&self.database, runs, pages, block.height);
         }
         drop(writer);
         Ok(Committed { state_root: head.state_root })
@@ -162,7 +153,7 @@ impl ChainStore {
 /// What a block changes in the tables whose keys lie scattered.
 fn run_of(effects: &Effects, height: Height, changes: &[EncodedChange]) -> Run {
     let mut run = Run::default();
-    changes.iter().for_each(|change| run.put::<State>(&change.key, change.value.as_deref()));
+    changes.iter().for_each(|(key, value)| run.put::<State>(key, value.as_deref()));
     for (account, positions) in &effects.histories {
         run.put::<Histories>(&Histories::encode_key(&(*account, height)), Some(&Histories::encode_value(positions)));
     }

@@ -63,7 +63,7 @@ impl ChainStore {
     pub fn prove(&self, key: &StateKey) -> Result<(Head, StateProof), StorageError> {
         let published = self.read_published();
         let digest = key_digest(key);
-        let (bucket, siblings) = published.tree.path(&digest);
+        let (bucket, siblings) = published.state.tree.path_in(&published.state.pages, &digest)?;
         let value = crate::chain::view::StateView::new(self, &published).value(key)?;
         let head = published.head;
         drop(published);

@@ -12,9 +12,11 @@ use crate::engine::database::{Database, Durability, Family, KeyRange, Writes};
 use crate::engine::error::StorageError;
 use crate::engine::metadata::{self, Metadata};
 use crate::engine::options::Instance;
-use crate::engine::table::DiskUsage;
-use crate::state::cache::StateCache;
-use crate::state::tree::{StateTree, TreeBuilder};
+use crate::engine::table::{DiskUsage, TableUsage};
+use crate::state::cache::Cache;
+use crate::state::page_store::Location;
+use crate::state::stored::{STATE_CACHE_BYTES, StoredTree};
+use crate::state::tree::Change;
 use crate::tables;
 use crate::tables::attestations::Attestations;
 use crate::tables::block_heights::BlockHeights;
@@ -104,7 +106,7 @@ pub enum ChainStart {
         entries: u64,
         /// Whether the last process closed the store; if not, it was killed or the machine stopped.
         clean: bool,
-        /// How long reading the state and rebuilding the tree took.
+        /// How long opening or rebuilding the state tree took.
         took: Duration,
     },
 }
@@ -112,7 +114,7 @@ pub enum ChainStart {
 /// What readers see; it changes as a whole.
 pub(crate) struct Published {
     pub(crate) head: Head,
-    pub(crate) tree: StateTree,
+    pub(crate) state: StoredTree,
     pub(crate) runs: Runs,
     pub(crate) executed: ExecutedIdSet,
 }
@@ -127,7 +129,9 @@ pub(crate) struct Writer {
 /// The chain of one node. All methods take `&self`; one thread executes and commits, any number read.
 pub struct ChainStore {
     pub(crate) database: Arc<Database>,
-    pub(crate) cache: StateCache,
+    /// Values that are too long for the state tree to keep, by their digests.
+    pub(crate) cache: Cache<Digest, StateValue>,
+    pub(crate) location: Location,
     /// Of so many bytes of runs table files are made.
     pub(crate) runs_bytes: usize,
     published: RwLock<Published>,
@@ -151,6 +155,12 @@ pub(crate) const TABLES: [Family; 12] = [
     Family::of::<Attestations>(),
     Family::of::<tables::runs::Runs>(),
 ];
+
+/// The memory for long values: institutions, parameters, accounts with many keys, auctions.
+const LONG_VALUES_BYTES: usize = 16 * 1024 * 1024;
+
+/// A few seconds of building the state tree.
+const ENTRIES_BETWEEN_LOGS: u64 = 5_000_000;
 
 /// The genesis state is written in batches of about this many bytes; together they count only when finished.
 const CREATION_BATCH_BYTES: usize = 4 * 1024 * 1024;
@@ -182,28 +192,42 @@ impl ChainStore {
         chain: ChainId,
         genesis: impl FnOnce() -> Result<Genesis, E>,
     ) -> Result<(Self, ChainStart), E> {
-        let begun = Instant::now();
+        Self::open_with_cache(data_directory, chain, STATE_CACHE_BYTES, genesis)
+    }
+
+    /// The same with another amount of memory for the state tree than [`STATE_CACHE_BYTES`].
+    ///
+    /// # Errors
+    /// The same.
+    pub fn open_with_cache<E: From<StorageError>>(
+        data_directory: &Path,
+        chain: ChainId,
+        cache_bytes: usize,
+        genesis: impl FnOnce() -> Result<Genesis, E>,
+    ) -> Result<(Self, ChainStart), E> {
+        let (begun, location) = (Instant::now(), Location::new(data_directory, chain));
         let path = data_directory.join(Instance::Chain.directory_name());
         let (database, is_new) = Database::open(&path, Instance::Chain, &TABLES, chain)?;
         if is_new {
-            let published = create(&database, chain, genesis()?)?;
-            let start = ChainStart::Created { entries: published.tree.entries(), took: begun.elapsed() };
-            return Ok((Self::with(database, published), start));
+            let published = create(&database, &location, cache_bytes, genesis()?)?;
+            let start = ChainStart::Created { entries: published.state.tree.entries(), took: begun.elapsed() };
+            return Ok((Self::with(database, location, published), start));
         }
         let clean = database.contains::<Metadata>(&metadata::CLEAN)?;
-        let published = resume(&database).map_err(|error| database.with_log(error))?;
+        let published = resume(&database, &location, cache_bytes).map_err(|error| database.with_log(error))?;
         let mut writes = Writes::default();
         writes.delete::<Metadata>(&database, &metadata::CLEAN)?;
         database.write(writes, Durability::Disk)?;
-        let (head, entries) = (published.head, published.tree.entries());
+        let (head, entries) = (published.head, published.state.tree.entries());
         let start = ChainStart::Resumed { head, entries, clean, took: begun.elapsed() };
-        Ok((Self::with(database, published), start))
+        Ok((Self::with(database, location, published), start))
     }
 
-    fn with(database: Database, published: Published) -> Self {
+    fn with(database: Database, location: Location, published: Published) -> Self {
         Self {
             database: Arc::new(database),
-            cache: StateCache::default(),
+            cache: Cache::new(LONG_VALUES_BYTES),
+            location,
             runs_bytes: RUNS_BYTES,
             published: RwLock::new(published),
             writer: Mutex::default(),
@@ -250,9 +274,19 @@ impl ChainStore {
         read(&StateView::new(self, &published))
     }
 
-    /// How many entries the state has; all of them are in memory.
+    /// Whether the state has outgrown its cache, so that the state tree is on the disk.
+    pub fn is_state_on_disk(&self) -> bool {
+        self.read_published().state.is_on_disk()
+    }
+
+    /// The memory that the pages of the state tree take, in bytes.
+    pub fn state_memory(&self) -> u64 {
+        self.read_published().state.memory() as u64
+    }
+
+    /// How many entries the state has.
     pub fn state_entries(&self) -> u64 {
-        self.read_published().tree.entries()
+        self.read_published().state.tree.entries()
     }
 
     /// The state as the last block left it, for long reads: later commits don't show in it, and don't wait.
@@ -284,7 +318,13 @@ impl ChainStore {
     /// # Errors
     /// The disk fails.
     pub fn disk_usage(&self) -> Result<DiskUsage, StorageError> {
-        self.database.disk_usage()
+        let mut usage = self.database.disk_usage()?;
+        if let Some(pages) = self.read_published().state.pages.store() {
+            let bytes = pages.database().disk_usage()?.total_bytes;
+            usage.total_bytes = usage.total_bytes.saturating_add(bytes);
+            usage.tables.push(TableUsage { name: Instance::Tree.directory_name(), bytes });
+        }
+        Ok(usage)
     }
 
     pub(crate) fn lock_writer(&self) -> MutexGuard<'_, Writer> {
@@ -306,7 +346,13 @@ impl ChainStore {
 }
 
 /// Writes the genesis. If it is interrupted the instance still counts as new, and the next start begins again.
-fn create(database: &Database, chain: ChainId, genesis: Genesis) -> Result<Published, StorageError> {
+fn create(
+    database: &Database,
+    location: &Location,
+    cache_bytes: usize,
+    genesis: Genesis,
+) -> Result<Published, StorageError> {
+    let chain = location.chain;
     if genesis.chain() != chain {
         return Err(StorageError::defect("the genesis changed while the chain was being initialized"));
     }
@@ -321,19 +367,19 @@ fn create(database: &Database, chain: ChainId, genesis: Genesis) -> Result<Publi
     }
     database.write(writes, Durability::Process)?;
     let mut writes = Writes::default();
-    let mut tree = TreeBuilder::default();
+    let mut tree = StoredTree::builder(location, cache_bytes);
     syndic_ledger::found(genesis, |key, value| {
         let (key, value) = (codec::encode::<StateKey>(&key), codec::encode::<StateValue>(&value));
-        tree.add(&key, &value);
+        tree.add(&key, &value)?;
         writes.put_raw::<State>(database, &key, &value)?;
         if writes.bytes() > CREATION_BATCH_BYTES {
             database.write(std::mem::take(&mut writes), Durability::Process)?;
         }
         Ok::<(), StorageError>(())
     })?;
-    let tree = tree.finish();
+    let state = StoredTree::build(location, cache_bytes, tree)?;
     let block = Block::genesis(chain, created);
-    let head = Head::after(&block, tree.root(), receipts_root(&[]));
+    let head = Head::after(&block, state.tree.root(), receipts_root(&[]));
     writes.put::<Blocks>(database, &head.height, &block)?;
     writes.put::<BlockHeights>(database, &head.block, &head.height)?;
     let no_receipts = BlockReceipts::new(&[])
@@ -342,7 +388,7 @@ fn create(database: &Database, chain: ChainId, genesis: Genesis) -> Result<Publi
     writes.put::<Roots>(database, &head.height, &(head.state_root, head.receipts_root))?;
     writes.put::<Metadata>(database, &metadata::HEAD, &encode_head(&head))?;
     database.finish_creation(writes, chain)?;
-    Ok(Published { head, tree, runs: Runs::default(), executed: ExecutedIdSet::default() })
+    Ok(Published { head, state, runs: Runs::default(), executed: ExecutedIdSet::default() })
 }
 
 /// The note of the last block, with the roots that are in a table of their own.
@@ -359,26 +405,19 @@ fn stored_head(database: &Database) -> Result<Head, StorageError> {
 }
 
 /// Rebuilds what is kept in memory, and checks it against what the last block left.
-fn resume(database: &Database) -> Result<Published, StorageError> {
+fn resume(database: &Database, location: &Location, cache_bytes: usize) -> Result<Published, StorageError> {
     let head = stored_head(database)?;
     let mut runs = Runs::default();
     for run in database.scan::<tables::runs::Runs>(&KeyRange::default(), Direction::Forward)? {
         runs.push(run?.1);
     }
-    let mut tree = TreeBuilder::default();
     let all = KeyRange { is_read_once: true, ..KeyRange::default() };
-    for entry in runs.over::<State, _>(&all, database.scan_raw::<State>(&all, Direction::Forward)?) {
-        let (key, value) = entry?;
-        tree.add(&key, &value);
-    }
-    let tree = tree.finish();
-    if tree.root() != head.state_root {
-        let (found, height, expected) = (tree.root(), head.height, head.state_root);
-        return Err(database.damaged(format!(
-            "the stored state has root {found}, but the root recorded for block {height} is {expected}: an entry was \
-             changed or lost"
-        )));
-    }
+    let changes = runs.range::<State>(&all).into_iter().map(|(key, value)| Change::of(key, value)).collect();
+    let state = match StoredTree::resume(location, cache_bytes, changes, head.state_root) {
+        Some(state) => state,
+        None => rebuild(database, location, cache_bytes, &runs)?,
+    };
+    check_root(database, &head, state.tree.root())?;
     let block = database.get::<Blocks>(&head.height)?;
     if block.is_none_or(|block| block.digest() != head.block) {
         return Err(
@@ -390,5 +429,36 @@ fn resume(database: &Database) -> Result<Published, StorageError> {
         let ((minute, _), ids) = entry?;
         executed.insert(minute, &ids);
     }
-    Ok(Published { head, tree, runs, executed })
+    Ok(Published { head, state, runs, executed })
+}
+
+/// Builds the state tree from the state table.
+fn rebuild(
+    database: &Database,
+    location: &Location,
+    cache_bytes: usize,
+    runs: &Runs,
+) -> Result<StoredTree, StorageError> {
+    let mut tree = StoredTree::builder(location, cache_bytes);
+    let all = KeyRange { is_read_once: true, ..KeyRange::default() };
+    for (entry, done) in runs.over::<State, _>(&all, database.scan_raw::<State>(&all, Direction::Forward)?).zip(1u64..)
+    {
+        let (key, value) = entry?;
+        tree.add(&key, &value)?;
+        if done.is_multiple_of(ENTRIES_BETWEEN_LOGS) {
+            tracing::info!(entries = done, "building the state tree");
+        }
+    }
+    StoredTree::build(location, cache_bytes, tree)
+}
+
+/// Compares the root of the stored state with the one that the last block left.
+pub(crate) fn check_root(database: &Database, head: &Head, found: Digest) -> Result<(), StorageError> {
+    let (height, expected) = (head.height, head.state_root);
+    if found == expected {
+        return Ok(());
+    }
+    Err(database.damaged(format!(
+        "the stored state has root {found}, but the root recorded for block {height} is {expected}: an entry was changed or lost"
+    )))
 }

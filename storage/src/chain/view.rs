@@ -12,6 +12,7 @@ use crate::chain::write_buffer::Runs;
 use crate::engine::database::{Database, KeyRange, RawEntry, confirmed};
 use crate::engine::error::StorageError;
 use crate::engine::table::Table;
+use crate::state::stored::StoredTree;
 use crate::state::tree::Kept;
 use crate::tables;
 use crate::tables::state::State;
@@ -22,10 +23,13 @@ use syndic_types::account::AccountId;
 use syndic_types::codec;
 use syndic_types::hash::Digest;
 use syndic_types::numbers::Timestamp;
-use syndic_types::proof::key_digest;
+use syndic_types::proof::{key_digest, value_digest};
 use syndic_types::state::KeyPrefix;
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::transaction::TransactionId;
+
+/// What a decoded value takes in memory beside twice its encoding.
+const DECODED_BYTES: usize = 300;
 
 /// The state as one block left it, for short reads.
 pub struct StateView<'a> {
@@ -48,23 +52,25 @@ impl<'a> StateView<'a> {
     /// # Errors
     /// The disk fails.
     pub fn value(&self, key: &StateKey) -> Result<Option<StateValue>, StorageError> {
-        self.value_at(key, &key_digest(key))
+        let damaged = |cause| self.store.database.damaged(format!("state value: {cause}"));
+        let StoredTree { tree, pages } = &self.published.state;
+        tree.read(pages, &key_digest(key), |kept| match kept {
+            None => Ok(None),
+            Some(Kept::Value(bytes)) => codec::decode_trusted(bytes).map(Some).map_err(damaged),
+            Some(Kept::Digest(digest)) => self.long_value(key, digest).map(Some),
+        })?
     }
 
-    fn value_at(&self, key: &StateKey, digest: &Digest) -> Result<Option<StateValue>, StorageError> {
-        let damaged = |cause| self.store.database.damaged(format!("state value: {cause}"));
-        let digest = match self.published.tree.kept(digest) {
-            None => return Ok(None),
-            Some(Kept::Value(bytes)) => return codec::decode_trusted(bytes).map(Some).map_err(damaged),
-            Some(Kept::Digest(digest)) => digest,
-        };
+    /// A value of which the tree keeps only the digest.
+    fn long_value(&self, key: &StateKey, digest: Digest) -> Result<StateValue, StorageError> {
         if let Some(value) = self.store.cache.get(&digest) {
-            return Ok(Some(value));
+            return Ok(value);
         }
         let value = self.published.runs.value::<State>(&self.store.database, key)?;
-        if let Some(value) = &value {
-            self.store.cache.keep(digest, value.clone());
-        }
+        // A start does not compare the table with a tree that is on the disk.
+        let value = value.filter(|value| value_digest(value) == digest);
+        let value = value.ok_or_else(|| self.store.database.damaged("a state entry was changed or lost"))?;
+        self.store.cache.keep(digest, value.clone(), DECODED_BYTES + 2 * codec::encoded_length(&value));
         Ok(value)
     }
 
@@ -91,21 +97,8 @@ impl StateRead for StateView<'_> {
         self.value(key).map_err(|error| self.note(error))
     }
 
-    fn get_each(
-        &self,
-        keys: &[StateKey],
-        mut take: impl FnMut(StateKey, Option<StateValue>),
-    ) -> Result<(), Unreadable> {
-        let digests: Vec<Digest> = keys.iter().map(key_digest).collect();
-        self.published.tree.prefetch(&digests);
-        for (key, digest) in keys.iter().zip(&digests) {
-            take(*key, self.value_at(key, digest).map_err(|error| self.note(error))?);
-        }
-        Ok(())
-    }
-
     fn entries(&self) -> u64 {
-        self.published.tree.entries()
+        self.published.state.tree.entries()
     }
 
     fn is_executed(&self, id: &TransactionId, valid_until: Timestamp) -> Result<bool, Unreadable> {

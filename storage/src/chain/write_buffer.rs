@@ -14,6 +14,7 @@ use crate::engine::database::{Database, Durability, KeyRange, RawEntry, Writes};
 use crate::engine::error::StorageError;
 use crate::engine::sorted_run::sort_key;
 use crate::engine::sorted_run::{Change, Run, Scattered};
+use crate::state::stored::Leaving;
 use crate::tables;
 use crate::tables::histories::Histories;
 use crate::tables::state::State;
@@ -174,12 +175,13 @@ impl Runs {
         found
     }
 
-    /// Makes table files of all that the runs say.
+    /// Makes table files of all that the runs say, and of the pages that they changed.
     ///
     /// # Errors
     /// The disk fails. What is in place by then does no harm.
-    pub(crate) fn write_to_tables(&self, database: &Database) -> Result<(), StorageError> {
+    pub(crate) fn write_to_tables(&self, database: &Database, pages: Option<&Leaving>) -> Result<(), StorageError> {
         database.sync()?;
+        pages.map_or(Ok(()), Leaving::write)?;
         let all = KeyRange::default();
         database.add_file::<State>(&self.range::<State>(&all))?;
         database.add_file::<Histories>(&self.range::<Histories>(&all))?;
@@ -195,9 +197,16 @@ pub(crate) struct TablesThread {
 
 impl TablesThread {
     /// None if the system gives no thread: then the next one has more to do.
-    pub(crate) fn start(database: &Arc<Database>, runs: Runs, until: Height) -> Option<Self> {
+    pub(crate) fn start(
+        database: &Arc<Database>,
+        runs: Runs,
+        pages: Option<Arc<Leaving>>,
+        until: Height,
+    ) -> Option<Self> {
         let own = Arc::clone(database);
-        let thread = std::thread::Builder::new().name("tables".to_owned()).spawn(move || runs.write_to_tables(&own));
+        let thread = std::thread::Builder::new()
+            .name("tables".to_owned())
+            .spawn(move || runs.write_to_tables(&own, pages.as_deref()));
         Some(Self { until, thread: thread.ok()? })
     }
 }
@@ -228,11 +237,14 @@ impl ChainStore {
         let mut writer = self.lock_writer();
         writer.in_tables(true)?;
         let runs = self.read_published().runs.clone();
-        runs.write_to_tables(&self.database)?;
+        let pages = self.write_published().state.leave();
+        runs.write_to_tables(&self.database, pages.as_deref())?;
         let mut writes = Writes::default();
         writes.delete_range::<tables::runs::Runs>(&self.database, &[], &[u8::MAX])?;
         self.database.write(writes, Durability::Process)?;
-        self.write_published().runs = Runs::default();
+        let mut published = self.write_published();
+        published.runs = Runs::default();
+        published.state.forget();
         Ok(())
     }
 }

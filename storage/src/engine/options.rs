@@ -5,7 +5,10 @@
 //! - memory, open files, write-ahead logs and the library's own log files are bounded for each instance.
 
 use crate::engine::error::StorageError;
-use rocksdb::{BlockBasedIndexType, BlockBasedOptions, Cache, DBCompressionType, DBRecoveryMode, LogLevel, Options};
+use rocksdb::{
+    BlockBasedIndexType, BlockBasedOptions, Cache, DBCompactionStyle, DBCompressionType, DBRecoveryMode, LogLevel,
+    Options,
+};
 use std::path::Path;
 
 /// Which instance.
@@ -19,6 +22,8 @@ pub(crate) enum Instance {
     Journal,
     /// The search index, which can be rebuilt from the chain.
     Search,
+    /// The pages of a large state tree, which can be rebuilt from the chain.
+    Tree,
 }
 
 /// What a column family is read like.
@@ -26,7 +31,7 @@ pub(crate) enum Instance {
 pub(crate) enum Reads {
     /// By single keys, often ones that are not there: a bloom filter pays.
     Points,
-    /// The same, but seldom: nearly all of it is in memory too.
+    /// The same, but seldom: the state tree has nearly all of it too.
     Seldom,
     /// By ranges: a filter would only cost memory.
     Ranges,
@@ -38,10 +43,12 @@ pub(crate) enum Reads {
 const RECOVERY_MODE: DBRecoveryMode = DBRecoveryMode::PointInTime;
 
 /// Read cache of the chain instance, in bytes, for indexes, filters and blocks together: what the API reads
-/// repeatedly. The state is in memory beside it, and the system's cache is behind it.
+/// repeatedly. The state tree has a cache of its own, and the system's cache is behind it.
 const CHAIN_CACHE_BYTES: usize = 16 * 1024 * 1024;
 /// Read cache of the batches: bodies are read once, so this holds little but indexes.
 const BATCHES_CACHE_BYTES: usize = 4 * 1024 * 1024;
+/// Read cache of the state tree, for its indexes and filters. Pages are cached in `state/stored.rs`.
+const TREE_CACHE_BYTES: usize = 64 * 1024 * 1024;
 /// The journal is read once, at the start.
 const JOURNAL_CACHE_BYTES: usize = 1024 * 1024;
 
@@ -69,10 +76,13 @@ const CHAIN_FILES_MAX: i32 = 256;
 const BATCHES_FILES_MAX: i32 = 96;
 /// The same for the journal.
 const JOURNAL_FILES_MAX: i32 = 32;
+/// The same for the state tree, whose files are larger.
+const TREE_FILES_MAX: i32 = 96;
 
 /// The files that all instances together can have open: tables, and for each instance the write-ahead log,
 /// manifest, log, lock and directory, with room for those being replaced. The node adds its own.
-pub const OPEN_FILES_MAX: u64 = (CHAIN_FILES_MAX + BATCHES_FILES_MAX + JOURNAL_FILES_MAX) as u64 + 3 * 16;
+pub const OPEN_FILES_MAX: u64 =
+    (CHAIN_FILES_MAX + BATCHES_FILES_MAX + JOURNAL_FILES_MAX + TREE_FILES_MAX) as u64 + 4 * 16;
 
 /// The library's own log: this many files of this size for each instance.
 const LIBRARY_LOG_FILES_MAX: usize = 4;
@@ -85,6 +95,10 @@ const BACKGROUND_JOBS_MAX: i32 = 2;
 const FILTER_BITS_PER_KEY: f64 = 10.0;
 /// Size of a block of a table file. Values are about 100 bytes.
 const BLOCK_BYTES: usize = 8 * 1024;
+/// The same for the state tree: about two pages, since no neighbour of a page is read with it.
+const TREE_BLOCK_BYTES: usize = 2 * 1024;
+/// Size of a table file of the state tree.
+const TREE_FILE_BYTES: u64 = 256 * 1024 * 1024;
 /// So many new files of a table are merged into the old ones at once. They hold what changed in keys that lie scattered, so
 /// each time the whole table is written again; a scan looks into each.
 const CHAIN_NEW_FILES_MAX: i32 = 12;
@@ -101,12 +115,14 @@ impl Instance {
             Self::Batches => "batches",
             Self::Journal => "journal",
             Self::Search => "search",
+            Self::Tree => "tree",
         }
     }
 
     const fn cache_bytes(self) -> usize {
         match self {
             Self::Chain => CHAIN_CACHE_BYTES,
+            Self::Tree => TREE_CACHE_BYTES,
             Self::Batches => BATCHES_CACHE_BYTES,
             Self::Journal | Self::Search => JOURNAL_CACHE_BYTES,
         }
@@ -116,7 +132,7 @@ impl Instance {
         match self {
             Self::Chain => CHAIN_MEMTABLES_BYTES,
             Self::Batches | Self::Search => BATCHES_MEMTABLES_BYTES,
-            Self::Journal => JOURNAL_MEMTABLES_BYTES,
+            Self::Journal | Self::Tree => JOURNAL_MEMTABLES_BYTES,
         }
     }
 
@@ -124,7 +140,7 @@ impl Instance {
         match self {
             Self::Chain => CHAIN_LOGS_BYTES,
             Self::Batches => BATCHES_LOGS_BYTES,
-            Self::Journal | Self::Search => JOURNAL_LOGS_BYTES,
+            Self::Journal | Self::Search | Self::Tree => JOURNAL_LOGS_BYTES,
         }
     }
 
@@ -132,6 +148,7 @@ impl Instance {
         match self {
             Self::Chain => CHAIN_FILES_MAX,
             Self::Batches => BATCHES_FILES_MAX,
+            Self::Tree => TREE_FILES_MAX,
             Self::Journal | Self::Search => JOURNAL_FILES_MAX,
         }
     }
@@ -170,7 +187,7 @@ impl Instance {
     pub(crate) fn family_options(self, reads: Reads, cache: &Cache) -> Options {
         let mut tables = BlockBasedOptions::default();
         tables.set_block_cache(cache);
-        tables.set_block_size(BLOCK_BYTES);
+        tables.set_block_size(if self == Self::Tree { TREE_BLOCK_BYTES } else { BLOCK_BYTES });
         tables.set_format_version(5);
         // Without this, indexes and filters of open files lie outside the cache and are not bounded.
         tables.set_cache_index_and_filter_blocks(true);
@@ -194,6 +211,14 @@ impl Instance {
         options.set_block_based_table_factory(&tables);
         options.set_compression_type(DBCompressionType::Lz4);
         options.set_level_compaction_dynamic_level_bytes(true);
+        if self == Self::Tree {
+            // Pages are mostly digests, which do not compress. Each write touches the whole key range, so leveled compaction
+            // would rewrite a page about ten times where this does so about four times.
+            options.set_compression_type(DBCompressionType::None);
+            options.set_compaction_style(DBCompactionStyle::Universal);
+            options.set_level_zero_file_num_compaction_trigger(CHAIN_NEW_FILES_MAX);
+            options.set_target_file_size_base(TREE_FILE_BYTES);
+        }
         options
     }
 }

@@ -223,7 +223,7 @@ impl ChainStore {
         std::fs::create_dir_all(directory).map_err(failed)?;
         let (snapshot, subtrees) = {
             let _no_commit = self.lock_writer();
-            (self.snapshot()?, self.read_published().tree.subtrees())
+            (self.snapshot()?, self.read_published().state.tree.subtrees())
         };
         is_taken();
         let head = *snapshot.head();

@@ -13,6 +13,8 @@ use crate::engine::sorted_run::Change;
 use crate::engine::sorted_run::sort_key;
 use crate::engine::table::Table;
 use crate::snapshot::export::EncodedOrigin;
+use crate::state::page_store::Location;
+use crate::state::stored::{STATE_CACHE_BYTES, StoredTree};
 use crate::state::tree::{TreeBuilder, subtree_root};
 use crate::tables::attestations::Attestations;
 use crate::tables::block_heights::BlockHeights;
@@ -61,11 +63,12 @@ fn remove(directory: &Path) -> Result<(), StorageError> {
 
 /// Whether entries are exactly those of a subtree, by its root.
 pub fn is_subtree(number: usize, entries: &[StateEntry], root: &Digest) -> bool {
-    let digests: Vec<(Digest, Digest)> = entries
+    let mut digests: Vec<(Digest, Digest)> = entries
         .iter()
         .map(|(key, value)| (hash::hash(Context::StateKey, key), hash::hash(Context::StateValue, value)))
         .collect();
-    subtree_root(number, digests) == Some(*root)
+    // Only another part says whether the tree is deep. Either hash proves the entries, and the whole root is checked later.
+    [false, true].into_iter().any(|is_deep| subtree_root(number, &mut digests, is_deep) == Some(*root))
 }
 
 /// What a state commits to of executed ids, by the minutes in which their validity ends: made of the state's entries or of the ids
@@ -160,7 +163,8 @@ impl ChainStore {
             let (ids, checked) = std::sync::mpsc::sync_channel(1);
             let writer = std::thread::Builder::new().spawn_scoped(scope, || write_ids(&database, checked));
             let writer = writer.map_err(|error| disk_error(&unfinished, &error))?;
-            let taken = Adopted::new(&database, snapshot, ids).take_all(part, tell);
+            let taken =
+                Adopted::new(&database, Location::new(data_directory, chain), snapshot, ids).take_all(part, tell);
             writer
                 .join()
                 .map_err(|_| StorageError::defect("the thread that writes a snapshot's transaction ids panicked"))??;
@@ -225,6 +229,7 @@ fn write_ids(database: &Database, parts: Receiver<Ids>) -> Result<(), StorageErr
 struct Adopted<'a> {
     database: &'a Database,
     snapshot: &'a Snapshot,
+    location: Location,
     tree: TreeBuilder,
     /// Entries that are not written yet, and their bytes.
     waiting: Vec<StateEntry>,
@@ -240,10 +245,11 @@ struct Adopted<'a> {
 }
 
 impl<'a> Adopted<'a> {
-    fn new(database: &'a Database, snapshot: &'a Snapshot, ids: SyncSender<Ids>) -> Self {
-        let (tree, waiting, committed, came) = Default::default();
+    fn new(database: &'a Database, location: Location, snapshot: &'a Snapshot, ids: SyncSender<Ids>) -> Self {
+        let (waiting, committed, came) = Default::default();
+        let tree = StoredTree::builder(&location, STATE_CACHE_BYTES);
         let first = snapshot.block.clone();
-        Self { database, snapshot, tree, waiting, waiting_bytes: 0, committed, came, ids_left: 0, ids, first }
+        Self { database, snapshot, location, tree, waiting, waiting_bytes: 0, committed, came, ids_left: 0, ids, first }
     }
 
     /// Writes all parts, and checks them against what a quorum attested.
@@ -264,10 +270,12 @@ impl<'a> Adopted<'a> {
             tell(done);
         }
         self.write_waiting()?;
-        let Self { database, snapshot, tree, committed, came, ids, first, .. } = self;
+        let Self { database, snapshot, location, tree, committed, came, ids, first, .. } = self;
         // The last ids are written meanwhile.
         drop(ids);
-        if tree.finish().root() != snapshot.attested.attestation.state_root {
+        if StoredTree::build(&location, STATE_CACHE_BYTES, tree)?.tree.root()
+            != snapshot.attested.attestation.state_root
+        {
             return damaged(database, "its state root differs from the attested root");
         }
         if came != committed {
@@ -282,7 +290,7 @@ impl<'a> Adopted<'a> {
 
     fn take_entries(&mut self, entries: Vec<StateEntry>) -> Result<(), StorageError> {
         for (key, value) in entries {
-            self.tree.add(&key, &value);
+            self.tree.add(&key, &value)?;
             if let Ok(key @ StateKey::TransactionIds(_)) = crate::tables::decode::<StateKey>(&key)
                 && let Ok(value) = crate::tables::decode::<StateValue>(&value)
             {

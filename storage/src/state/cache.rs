@@ -1,105 +1,113 @@
-//! Values of the state that were read lately and are too long for the state tree to keep, in memory, by their digests:
-//! what a digest stands for never changes.
+//! A cache with a size in bytes, for pages of the state tree and for long state values.
 //!
-//! - two generations: what is asked for moves to the young one; when that is full, the old one goes. So what is
-//!   used stays, at a constant cost.
+//! It has two generations. What is asked for moves to the young one; when that is full, the old one is dropped.
 
 use std::collections::HashMap;
+use std::hash::{BuildHasher, Hash, RandomState};
 use std::sync::{Mutex, MutexGuard, PoisonError};
-use syndic_types::codec::encoded_length;
-use syndic_types::hash::Digest;
-use syndic_types::state::StateValue;
 
-/// What one generation takes, in all shards, in bytes: institutions, parameters, accounts with many keys.
-const GENERATION_BYTES_MAX: usize = 8 * 1024 * 1024;
-/// What an entry takes beside twice its encoding. Most are short; an auction with all its sealed bids has some ten thousand bytes.
-const ENTRY_BYTES: usize = 300;
 /// Readers rarely meet at one of so many locks.
 const SHARDS: usize = 16;
-const SHARD_BYTES_MAX: usize = GENERATION_BYTES_MAX / SHARDS;
 
-#[derive(Default)]
-struct Shard {
-    young: HashMap<Digest, StateValue>,
-    young_bytes: usize,
-    old: HashMap<Digest, StateValue>,
+/// Values with their sizes, and the sum of those.
+struct Generation<K, V>(HashMap<K, (V, usize)>, usize);
+
+impl<K, V> Default for Generation<K, V> {
+    fn default() -> Self {
+        Self(HashMap::new(), 0)
+    }
 }
 
-#[derive(Default)]
-pub(crate) struct StateCache {
-    shards: [Mutex<Shard>; SHARDS],
+impl<K: Hash + Eq, V> Generation<K, V> {
+    fn remove(&mut self, key: &K) -> Option<(V, usize)> {
+        self.0.remove(key).inspect(|(_, bytes)| self.1 -= bytes)
+    }
 }
 
-impl StateCache {
-    fn shard(&self, digest: &Digest) -> Option<MutexGuard<'_, Shard>> {
-        let [first, ..] = *digest.as_bytes();
-        let shard = self.shards.get(usize::from(first) % SHARDS)?;
-        // No code panics while it holds a shard, so what a poisoned one holds is whole.
-        Some(shard.lock().unwrap_or_else(PoisonError::into_inner))
+struct Shard<K, V> {
+    young: Generation<K, V>,
+    old: Generation<K, V>,
+}
+
+pub(crate) struct Cache<K, V> {
+    shards: [Mutex<Shard<K, V>>; SHARDS],
+    hasher: RandomState,
+    generation_bytes_max: usize,
+}
+
+impl<K: Hash + Eq + Copy, V: Clone> Cache<K, V> {
+    pub(crate) fn new(bytes: usize) -> Self {
+        let shards =
+            std::array::from_fn(|_| Mutex::new(Shard { young: Generation::default(), old: Generation::default() }));
+        Self { shards, hasher: RandomState::new(), generation_bytes_max: bytes / SHARDS / 2 }
+    }
+
+    fn shard(&self, key: &K) -> Option<MutexGuard<'_, Shard<K, V>>> {
+        self.shards.get(self.hasher.hash_one(key) as usize % SHARDS).map(lock)
     }
 
     /// The value, if the cache has it.
-    pub(crate) fn get(&self, digest: &Digest) -> Option<StateValue> {
-        let mut shard = self.shard(digest)?;
-        if let Some(value) = shard.young.get(digest) {
+    pub(crate) fn get(&self, key: &K) -> Option<V> {
+        let mut shard = self.shard(key)?;
+        if let Some((value, _)) = shard.young.0.get(key) {
             return Some(value.clone());
         }
-        let value = shard.old.remove(digest)?;
-        shard.keep(*digest, value.clone());
+        let (value, bytes) = shard.old.remove(key)?;
+        self.insert(&mut shard, *key, value.clone(), bytes);
         Some(value)
     }
 
-    /// Keeps what a reader found.
-    pub(crate) fn keep(&self, digest: Digest, value: StateValue) {
-        if let Some(mut shard) = self.shard(&digest) {
-            shard.keep(digest, value);
+    /// Keeps a value that takes so many bytes, in place of an earlier one.
+    pub(crate) fn keep(&self, key: K, value: V, bytes: usize) {
+        if let Some(mut shard) = self.shard(&key) {
+            shard.young.remove(&key);
+            shard.old.remove(&key);
+            self.insert(&mut shard, key, value, bytes);
         }
+    }
+
+    fn insert(&self, shard: &mut Shard<K, V>, key: K, value: V, bytes: usize) {
+        if shard.young.1 + bytes > self.generation_bytes_max {
+            shard.old = std::mem::take(&mut shard.young);
+        }
+        shard.young.1 += bytes;
+        shard.young.0.insert(key, (value, bytes));
+    }
+
+    /// The size of all values.
+    pub(crate) fn bytes(&self) -> usize {
+        self.shards.iter().map(lock).map(|shard| shard.young.1 + shard.old.1).sum()
     }
 }
 
-impl Shard {
-    fn keep(&mut self, digest: Digest, value: StateValue) {
-        if self.young_bytes >= SHARD_BYTES_MAX {
-            (self.old, self.young_bytes) = (std::mem::take(&mut self.young), 0);
-        }
-        let bytes = encoded_length(&value).saturating_mul(2).saturating_add(ENTRY_BYTES);
-        self.young_bytes = self.young_bytes.saturating_add(bytes);
-        self.young.insert(digest, value);
-    }
+/// No code panics while it holds a shard, so what a poisoned one holds is whole.
+fn lock<T>(shard: &Mutex<T>) -> MutexGuard<'_, T> {
+    shard.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use syndic_types::hash::{Context, hash};
-
-    const GENERATION_ENTRIES_MAX: usize = GENERATION_BYTES_MAX / ENTRY_BYTES;
-
-    #[test]
-    fn of_long_values_fewer_are_kept() {
-        let institutions = vec!["AB".parse().unwrap(); syndic_types::institution::INSTITUTIONS_MAX].try_into().unwrap();
-        let version = syndic_types::codec::Version;
-        let value = StateValue::Roster(syndic_types::state::RosterState { version, institutions, proposals: 0 });
-        let mut shard = Shard::default();
-        (0..10_000usize).for_each(|number| shard.keep(hash(Context::StateValue, &number.to_be_bytes()), value.clone()));
-        assert!((shard.old.len() - 1) * 2 * encoded_length(&value) <= SHARD_BYTES_MAX, "{}", shard.old.len());
-    }
 
     #[test]
     fn what_is_used_stays_and_the_rest_goes() {
-        let cache = StateCache::default();
-        let state = syndic_types::state::EndingState { version: syndic_types::codec::Version, noted: 1, cleared: 0 };
-        let value = StateValue::Ending(state);
-        let digest = |number: usize| hash(Context::StateValue, &number.to_be_bytes());
-        cache.keep(digest(0), value.clone());
-        for number in 1..8 * GENERATION_ENTRIES_MAX {
-            cache.keep(digest(number), value.clone());
-            if number % 256 == 0 {
-                assert_eq!(cache.get(&digest(0)), Some(value.clone()), "{number}");
-            }
+        const BYTES: usize = 1024 * 1024;
+        let cache = Cache::new(BYTES);
+        cache.keep(0, 0, 100);
+        for number in 1..100_000usize {
+            cache.keep(number, number, number % 500);
+            assert_eq!(cache.get(&0), Some(0), "{number}");
         }
-        assert_eq!(cache.get(&digest(1)), None);
-        let held = |shard: &Mutex<Shard>| shard.lock().map(|shard| shard.young.len() + shard.old.len()).unwrap();
-        assert!(cache.shards.iter().map(held).sum::<usize>() <= 2 * GENERATION_ENTRIES_MAX);
+        assert_eq!(cache.get(&1), None);
+        assert!((BYTES / 3..=BYTES).contains(&cache.bytes()), "{}", cache.bytes());
+    }
+
+    #[test]
+    fn a_replaced_value_never_comes_back() {
+        let cache = Cache::new(SHARDS * 2 * 300);
+        for round in 0..200 {
+            (0..40).for_each(|key| cache.keep(key, round, 100));
+            assert!((0..40).all(|key| cache.get(&key).is_none_or(|value| value == round)));
+        }
     }
 }

@@ -7,5 +7,6 @@ mod chain;
 mod fixture;
 mod inspection;
 mod journal;
+mod large_state;
 mod pruning;
 mod snapshots;

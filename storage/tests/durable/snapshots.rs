@@ -12,12 +12,12 @@ use syndic_types::proof::{BUCKET_BITS, bucket_of, key_digest};
 use syndic_types::snapshot::{PART_BYTES_MAX, SUBTREE_BITS, SUBTREES, Snapshot, SnapshotPart};
 use syndic_types::state::StateKey;
 
-fn part(files: &SnapshotFiles, number: u32) -> SnapshotPart {
+pub(crate) fn part(files: &SnapshotFiles, number: u32) -> SnapshotPart {
     codec::decode(&files.part(number).unwrap().unwrap(), PART_BYTES_MAX).unwrap()
 }
 
 /// What proves the files is not for the store to check.
-fn described(store: &ChainStore, genesis: &Genesis, files: &SnapshotFiles) -> Snapshot {
+pub(crate) fn described(store: &ChainStore, genesis: &Genesis, files: &SnapshotFiles) -> Snapshot {
     let terms = election::genesis_terms(genesis).unwrap();
     let mut certificate = attested(&set(genesis), files.head.height, files.head.state_root).into_inner();
     (certificate.attestation.block, certificate.attestation.receipts_root) =
@@ -35,7 +35,7 @@ fn described(store: &ChainStore, genesis: &Genesis, files: &SnapshotFiles) -> Sn
     }
 }
 
-fn adopt(
+pub(crate) fn adopt(
     to: &Path,
     genesis: &Genesis,
     snapshot: &Snapshot,

@@ -40,6 +40,11 @@ pub struct Accounts {
 }
 
 impl Accounts {
+    /// So many accounts at the institutions of a genesis.
+    pub fn of(genesis: &Genesis, count: u32) -> Self {
+        Self { institutions: genesis.institutions.iter().map(|institution| institution.code).collect(), count }
+    }
+
     /// The account at a place; places beyond the last begin anew.
     ///
     /// # Panics
@@ -77,8 +82,7 @@ pub fn found_with(nodes: usize, count: u32, change: impl FnOnce(&mut Genesis)) -
     let network = Network::found(&codes.iter().map(String::as_str).collect::<Vec<_>>());
     let path = network.path("genesis.json");
     let mut genesis = genesis_file::parse(&fs::read_to_string(&path).unwrap()).unwrap();
-    let institutions: Vec<InstitutionCode> = codes.iter().map(|code| code.parse().unwrap()).collect();
-    let accounts = Accounts { institutions, count };
+    let accounts = Accounts::of(&genesis, count);
     genesis.parameters.idle_interval = syndic_types::genesis::Parameters::DEFAULT.idle_interval;
     genesis.assets = List::try_from(vec![asset(&accounts)]).unwrap();
     genesis.accounts = genesis_accounts(&accounts);

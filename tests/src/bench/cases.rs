@@ -59,6 +59,8 @@ pub struct Extent {
     pub joined: (u32, u32),
     /// Transfers of the long load.
     pub sustained: u32,
+    /// The state that is larger than memory.
+    pub scale: super::scale::Scale,
 }
 
 /// A rate, and the latency at half of it in milliseconds.

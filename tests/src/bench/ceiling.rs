@@ -50,7 +50,7 @@ pub fn measure(transfers: &[SignedTransaction], nodes: usize) -> Ceiling {
 }
 
 /// The one claim of a transfer, which has one signature.
-fn claim<'a>(signed: &SignedTransaction, id: &'a Digest) -> Claim<'a> {
+pub(super) fn claim<'a>(signed: &SignedTransaction, id: &'a Digest) -> Claim<'a> {
     let (key, signature) = (signed.content.signers.first().unwrap(), signed.signatures.first().unwrap());
     Claim { key: *key, message: id.as_bytes(), signature: *signature }
 }

@@ -18,7 +18,7 @@ enum Bound {
 const LEADER_TIMEOUT: Bound = Bound::AtMost(Parameters::DEFAULT.leader_timeout as f64);
 
 /// The figures by their places in the report (RFC 6901).
-const GOALS: [(&str, Bound); 27] = [
+const GOALS: [(&str, Bound); 30] = [
     ("/file/ratio", Bound::AtLeast(5.0)),
     ("/file/large/time_per_order_ratio", Bound::AtMost(1.5)),
     ("/file/large/client_peak_rss_mb", Bound::AtMost(500.0)),
@@ -32,6 +32,9 @@ const GOALS: [(&str, Bound); 27] = [
     ("/one_dead/ratio", Bound::AtLeast(0.9)),
     ("/accounts_ratio", Bound::AtLeast(0.8)),
     ("/accounts_peak_rss_mb", Bound::AtMost(400.0)),
+    ("/scale/ratio", Bound::AtLeast(0.5)),
+    ("/scale/peak_rss_mb", Bound::AtMost(1000.0)),
+    ("/scale/restart_seconds", Bound::AtMost(10.0)),
     ("/contracts/ratio", Bound::AtLeast(0.5)),
     ("/contracts/calls/peak_rss_mb", Bound::AtMost(400.0)),
     ("/cycle/payment_max_ms", Bound::AtMost(1000.0)),

@@ -64,6 +64,11 @@ pub fn peak_memory_of(process: u32) -> u64 {
     memory_of(process, "VmHWM:")
 }
 
+/// The memory that a running process has now, in megabytes.
+pub fn present_memory_of(process: u32) -> u64 {
+    memory_of(process, "VmRSS:")
+}
+
 fn memory_of(process: u32, name: &str) -> u64 {
     field(&std::fs::read_to_string(format!("/proc/{process}/status")).unwrap_or_default(), name) / 1024
 }

@@ -2,12 +2,17 @@
 //! result to standard output. The programs are those beside this one, or in `SYNDIC_BIN`.
 
 use clap::{Parser, ValueEnum};
+use std::path::PathBuf;
 use std::process::ExitCode;
 use syndic_tests::bench::cases;
 use syndic_tests::bench::cases::Extent;
 use syndic_tests::bench::goals;
 use syndic_tests::bench::report::Report;
-use syndic_tests::bench::{bulk, contracts, file, grpc, join, links, members, mirror, sustained};
+use syndic_tests::bench::{bulk, contracts, file, grpc, join, links, members, mirror, scale, sustained};
+
+/// The node's allocator, because `scale` measures the memory of a store in this program.
+#[global_allocator]
+static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
 
 /// What can be measured.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
@@ -44,6 +49,8 @@ enum Case {
     Join,
     /// Memory and look-ups after millions of transfers
     Sustained,
+    /// One store with 20 million accounts, and with 20 million order ids; only if it is named
+    Scale,
 }
 
 /// Measures signed transfers on networks of real nodes.
@@ -67,6 +74,21 @@ struct Arguments {
     /// Transfers of each measurement under full load
     #[arg(long, value_name = "COUNT", value_parser = clap::value_parser!(u32).range(1000..))]
     transfers: Option<u32>,
+    /// The sizes of `scale`
+    #[arg(long, value_name = "ACCOUNTS,TRANSFERS,ORDERS", value_parser = parse_scale)]
+    scale: Option<scale::Scale>,
+    /// Be the process that `scale` measures
+    #[arg(long, hide = true)]
+    scale_in: Option<PathBuf>,
+}
+
+fn parse_scale(text: &str) -> Result<scale::Scale, String> {
+    match text.split(',').map(str::parse).collect::<Result<Vec<u32>, _>>().as_deref() {
+        Ok(&[accounts @ 1000.., transfers @ 1000.., orders @ 10_000..]) => {
+            Ok(scale::Scale { accounts, transfers, orders })
+        }
+        _ => Err("expected three numbers, at least 1000,1000,10000".to_owned()),
+    }
 }
 
 impl Arguments {
@@ -83,6 +105,7 @@ impl Arguments {
                 orders: 3_000,
                 joined: (1_000, 10_000),
                 sustained: 5_000,
+                scale: scale::Scale { accounts: 10_000, transfers: 5_000, orders: 10_000 },
             }
         } else {
             Extent {
@@ -96,6 +119,7 @@ impl Arguments {
                 orders: 100_000,
                 joined: (100_000, 1_000_000),
                 sustained: 4_000_000,
+                scale: scale::Scale { accounts: 20_000_000, transfers: 500_000, orders: 20_000_000 },
             }
         };
         if !self.accounts.is_empty() {
@@ -105,6 +129,7 @@ impl Arguments {
         extent.joined.1 = self.transfers.unwrap_or(extent.joined.1);
         extent.sustained = self.transfers.unwrap_or(extent.sustained);
         extent.transfers = self.transfers.unwrap_or(extent.transfers);
+        extent.scale = self.scale.unwrap_or(extent.scale);
         extent
     }
 }
@@ -112,10 +137,14 @@ impl Arguments {
 fn main() -> ExitCode {
     let arguments = Arguments::parse();
     let extent = arguments.extent();
+    if let Some(directory) = &arguments.scale_in {
+        println!("{}", scale::measure(directory, extent.scale));
+        return ExitCode::SUCCESS;
+    }
     let mut report = Report::default();
     for case in Case::value_variants() {
         // A short chain is not worth a snapshot.
-        let is_left_out = arguments.only.is_empty() && arguments.quick && matches!(case, Case::Join);
+        let is_left_out = arguments.only.is_empty() && (*case == Case::Scale || arguments.quick && *case == Case::Join);
         if is_left_out || !arguments.only.is_empty() && !arguments.only.contains(case) {
             continue;
         }
@@ -138,6 +167,7 @@ fn main() -> ExitCode {
             Case::File => file::pay(&extent, &mut report),
             Case::Links => links::links(&extent, &mut report),
             Case::Join => join::join(&extent, &mut report),
+            Case::Scale => scale::scale(&extent, &mut report),
             Case::Sustained => sustained::sustained(&extent, &mut report),
         }
     }

@@ -225,7 +225,7 @@ with_families! { refusals RefusalReason, money;
     TooManyPostings => "too_many_postings", Permanent,
         "the transaction makes more postings or events than a receipt can hold: split it";
     StateFull => "state_full", Transient,
-        "the ledger's state is full: retry later, or propose a higher state_entries_max";
+        "the quota for new state entries is used up: retry later, or propose a higher state_entries_max";
     InvariantViolated(invariant) => "invariant_violated", Permanent,
         "the transaction would violate the ledger invariant {invariant:?}: this is a bug, please report it";
 }

@@ -77,7 +77,7 @@ macro_rules! kinds {
 with_families! { kinds
     Parameters Chain Institution Account Asset Holding Order Payment Record TransactionIds OrderedBatches Ending EndingItem
     Roster Proposal Gift Sponsorship Offer VoucherTerms Shown Auction VoucherHolder Sale Request FormerVoteKeys LastChange
-    AssetCode
+    AssetCode DeepTree QuotaUse
 }
 
 impl StateKey {

@@ -120,7 +120,7 @@ export const REFUSAL_TEXTS: Record<string, readonly [en: string, zh: string]> = 
   shares_malformed: ['A gift needs 1 to 100 shares, and none can be empty.', '份数须为 1 至 100，且每份金额不能为零。'],
   short: ['Insufficient funds.', '余额不足。'],
   spend_too_little: ["The purchase is below the voucher's minimum.", '未达到使用门槛。'],
-  state_full: ['The ledger is full. Try again later.', '系统容量已满，请稍后再试。'],
+  state_full: ['The limit on new records is reached. Try again later.', '新增记录已达上限，请稍后再试。'],
   supply_exceeded: ['This would exceed the issue limit.', '已超出发行上限。'],
   terms_fixed: ["The voucher's terms cannot be changed.", '优惠券规则发布后不可修改。'],
   terms_malformed: ["The voucher's terms are not valid.", '优惠券规则有误。'],

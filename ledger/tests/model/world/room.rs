@@ -1,4 +1,4 @@
-//! The two bounds of "State quota" in `docs/reference/ledger/README.md`, on top of the model. How many entries a transaction adds is found by comparing
+//! The two bounds of protocol 2, under "State quota" in `docs/reference/ledger/README.md`, on top of the model. How many entries a transaction adds is found by comparing
 //! the keys of two whole states, of a ledger that has all the room it wants.
 
 use super::*;
@@ -68,6 +68,7 @@ impl World {
     /// are left out: they could change the bounds.
     pub(crate) fn within(share: u64, more: u64, program: &Program) -> Self {
         let mut world = Self::new(START);
+        world.model.protocol = 2;
         let mut room = Room { share, entries_max: world.store.entries() + more, counted_at: START, ..Room::default() };
         world.bound(room.share, room.entries_max);
         for (advance, submissions) in program {

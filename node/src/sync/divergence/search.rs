@@ -4,9 +4,8 @@
 //!   proof at least halves what is left to look at;
 //! - whoever asks for the proofs checks them before they come here.
 
-use std::ops::Range;
 use syndic_types::hash::Digest;
-use syndic_types::proof::{BUCKET_BITS, StateProof, bucket_of, key_digest};
+use syndic_types::proof::{StateProof, key_digest, prefix_of};
 use syndic_types::receipt_tree::ReceiptPath;
 use syndic_types::state::StateKey;
 
@@ -48,46 +47,46 @@ impl ReceiptSearch {
     }
 }
 
-/// Looks for the first entry of the state that differs.
-pub(super) struct StateSearch {
-    /// The buckets among which it is.
-    buckets: Range<u32>,
-}
+/// The deepest level of the state tree that is searched, enough for 500 million entries. Finding a key for a given place at
+/// this depth takes a few seconds.
+pub(super) const SEARCH_DEPTH: u32 = 24;
 
-impl Default for StateSearch {
-    fn default() -> Self {
-        Self { buckets: 0..1 << BUCKET_BITS }
-    }
+/// Looks for the first entry of the state that differs.
+#[derive(Default)]
+pub(super) struct StateSearch {
+    /// The depth and the prefix of the subtree in which it is.
+    subtree: (u32, u64),
 }
 
 impl StateSearch {
-    /// The key about which a proof of both states is needed next. It need not be in any of them: that its bucket is among those
-    /// in question is what matters, and is found by trying.
+    /// The key about which a proof of both states is needed next. It need not be in any of them: that it lies in the subtree in
+    /// question is what matters, and is found by trying.
     pub(super) fn key(&self) -> StateKey {
-        let is_among = |key: &StateKey| self.buckets.contains(&bucket_of(&key_digest(key)));
+        let (depth, prefix) = self.subtree;
+        let is_among = |key: &StateKey| prefix_of(&key_digest(key), depth) == prefix;
         (0..).map(StateKey::TransactionIds).find(is_among).unwrap_or(StateKey::Chain)
     }
 
-    /// Takes the two proofs; gives the digest of the first key that differs, once it is known.
+    /// Takes the two proofs; gives the digest of a key that differs, once it is known: the first, unless only one of the two
+    /// trees has split its bucket.
     pub(super) fn compare(&mut self, here: &StateProof, there: &StateProof) -> Option<Digest> {
-        let bucket = bucket_of(&key_digest(&here.key));
-        let levels = (0u32..).zip(here.siblings.iter().zip(&there.siblings));
-        let differing = levels.filter(|(_, (here, there))| here != there).map(|(level, _)| beside(bucket, level));
-        let first = differing.min_by_key(|buckets| buckets.start);
-        if here.bucket != there.bucket && first.as_ref().is_none_or(|first| first.start > bucket) {
-            return first_of_bucket(&here.bucket, &there.bucket);
+        let key = key_digest(&here.key);
+        let levels = (1..=SEARCH_DEPTH).zip(here.siblings.iter().rev().zip(there.siblings.iter().rev()));
+        let differing = levels.filter(|(_, (here, there))| here != there);
+        let start = |(depth, prefix): &(u32, u64)| prefix << (SEARCH_DEPTH - depth);
+        let first = differing.map(|(depth, _)| (depth, prefix_of(&key, depth) ^ 1)).min_by_key(start);
+        // What both buckets cover.
+        let depth = here.siblings.len().max(there.siblings.len()) as u32;
+        let shared = |bucket: &[(Digest, Digest)]| -> Vec<_> {
+            bucket.iter().filter(|(entry, _)| prefix_of(entry, depth) == prefix_of(&key, depth)).copied().collect()
+        };
+        let own = first_of_bucket(&shared(&here.bucket), &shared(&there.bucket));
+        if own.is_some() && first.as_ref().is_none_or(|first| start(first) > prefix_of(&key, SEARCH_DEPTH)) {
+            return own;
         }
-        if let Some(first) = first {
-            self.buckets = first;
-        }
+        self.subtree = first.unwrap_or(self.subtree);
         None
     }
-}
-
-/// The buckets below the sibling on a level of a bucket's way to the root.
-fn beside(bucket: u32, level: u32) -> Range<u32> {
-    let first = ((bucket >> level) ^ 1) << level;
-    first..first + (1 << level)
 }
 
 /// The least key whose value is not the same in both.
@@ -155,7 +154,7 @@ mod tests {
 
     fn first_entry(here: &StateTree, there: &StateTree) -> Digest {
         let mut search = StateSearch::default();
-        let found = (0..=BUCKET_BITS).find_map(|_| {
+        let found = (0..=SEARCH_DEPTH).find_map(|_| {
             let key = search.key();
             search.compare(&proof(here, key), &proof(there, key))
         });
@@ -174,5 +173,21 @@ mod tests {
             assert_eq!(first_entry(&here, &there), first, "{differing:?}");
             assert_eq!(first_entry(&there, &here), first, "{differing:?}");
         }
+    }
+
+    #[test]
+    fn an_entry_that_differs_in_a_split_bucket_is_found() {
+        let key = |number: u8| {
+            let mut bytes = [number; 32];
+            bytes[..3].copy_from_slice(&[0, 0, number % 64]);
+            Digest::from_bytes(bytes)
+        };
+        let mut there = StateTree::new();
+        let keys = (0..100).map(key).chain([key_digest(&StateKey::DeepTree)]);
+        there.install(there.update(keys.map(|key| (key, Some(key)))));
+        assert_eq!(there.path(&key(0)).1.len(), 21);
+        let mut here = there.clone();
+        here.install(here.update([(key(45), None), (key(60), None)]));
+        assert_eq!(first_entry(&here, &there), key(45));
     }
 }

@@ -1047,8 +1047,8 @@ class ChainState:
     randomness: Digest
     #: The hour up to which things that end have been cleared away.
     ended_until: int
-    #: What still counts of what each institution's batches added to the state, in entries times the milliseconds of an
-    #: hour. It fades by `ids_per_institution_max` entries an hour; nothing is not stored.
+    #: The used part of each institution's state quota, in entries times the milliseconds of the quota's period: an hour
+    #: before protocol 3, and a day from then on. Zero is not stored.
     growth: Sequence[tuple[str, int]]
 
 
@@ -1491,6 +1491,17 @@ CONTRACT_STATE: codec.Codec[ContractState] = codec.Union(
         2: codec.Struct(ContractStateRecord, timestamp=TIMESTAMP, value=codec.Bytes(256)),
     },
 )
+
+
+@dataclass(frozen=True)
+class DeepTreeState:
+    """The start of the deep state tree."""
+
+    #: The first block whose state root is that of a deep tree.
+    since: Height
+
+
+DEEP_TREE_STATE: codec.Codec[DeepTreeState] = codec.Struct(DeepTreeState, version=codec.Version(1), since=HEIGHT)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -2256,6 +2267,18 @@ class StateKeyAssetCode:
 
 
 @dataclass(frozen=True)
+class StateKeyDeepTree:
+    """Present once the state has outgrown the tree of release 0.1.0. It changes how large buckets are hashed."""
+
+
+@dataclass(frozen=True)
+class StateKeyQuotaUse:
+    """What an account added to the state while its institution's quota was more than half used."""
+
+    value: AccountId
+
+
+@dataclass(frozen=True)
 class StateKeyIdempotency:
     """Of `idempotency`."""
 
@@ -2417,6 +2440,8 @@ StateKey: TypeAlias = (
     | StateKeyFormerVoteKeys
     | StateKeyLastChange
     | StateKeyAssetCode
+    | StateKeyDeepTree
+    | StateKeyQuotaUse
     | StateKeyIdempotency
     | StateKeyHold
     | StateKeyRestrictedKey
@@ -2467,25 +2492,27 @@ STATE_KEY: codec.Codec[StateKey] = codec.Union(
         24: codec.Struct(StateKeyFormerVoteKeys, value=codec.INSTITUTION),
         25: codec.Struct(StateKeyLastChange, value=SETTING),
         26: codec.Struct(StateKeyAssetCode, value=codec.ASSET),
-        27: codec.Struct(StateKeyIdempotency, value=IDEMPOTENCY_KEY),
-        28: codec.Struct(StateKeyHold, value=HOLD_KEY),
-        29: codec.Struct(StateKeyRestrictedKey, value=RESTRICTED_KEY_KEY),
-        30: codec.Struct(StateKeyKeyRecovery, value=KEY_RECOVERY_KEY),
-        31: codec.Struct(StateKeyAlias, value=ALIAS_KEY),
-        32: codec.Struct(StateKeyPayout, value=PAYOUT_KEY),
-        33: codec.Struct(StateKeyPaymentReturn, value=PAYMENT_RETURN_KEY),
-        34: codec.Struct(StateKeyMandate, value=MANDATE_KEY),
-        35: codec.Struct(StateKeyStandingOrder, value=STANDING_ORDER_KEY),
-        36: codec.Struct(StateKeyAttestation, value=ATTESTATION_KEY),
-        37: codec.Struct(StateKeyAgreement, value=AGREEMENT_KEY),
-        38: codec.Struct(StateKeySettlement, value=SETTLEMENT_KEY),
-        39: codec.Struct(StateKeyFx, value=FX_KEY),
-        40: codec.Struct(StateKeyPolicy, value=POLICY_KEY),
-        41: codec.Struct(StateKeyDistribution, value=DISTRIBUTION_KEY),
-        42: codec.Struct(StateKeyKyc, value=KYC_KEY),
-        43: codec.Struct(StateKeySealed, value=SEALED_KEY),
-        44: codec.Struct(StateKeyContract, value=CONTRACT_KEY),
-        45: codec.Struct(StateKeyCampaign, value=CAMPAIGN_KEY),
+        27: codec.Struct(StateKeyDeepTree),
+        28: codec.Struct(StateKeyQuotaUse, value=ACCOUNT_ID),
+        29: codec.Struct(StateKeyIdempotency, value=IDEMPOTENCY_KEY),
+        30: codec.Struct(StateKeyHold, value=HOLD_KEY),
+        31: codec.Struct(StateKeyRestrictedKey, value=RESTRICTED_KEY_KEY),
+        32: codec.Struct(StateKeyKeyRecovery, value=KEY_RECOVERY_KEY),
+        33: codec.Struct(StateKeyAlias, value=ALIAS_KEY),
+        34: codec.Struct(StateKeyPayout, value=PAYOUT_KEY),
+        35: codec.Struct(StateKeyPaymentReturn, value=PAYMENT_RETURN_KEY),
+        36: codec.Struct(StateKeyMandate, value=MANDATE_KEY),
+        37: codec.Struct(StateKeyStandingOrder, value=STANDING_ORDER_KEY),
+        38: codec.Struct(StateKeyAttestation, value=ATTESTATION_KEY),
+        39: codec.Struct(StateKeyAgreement, value=AGREEMENT_KEY),
+        40: codec.Struct(StateKeySettlement, value=SETTLEMENT_KEY),
+        41: codec.Struct(StateKeyFx, value=FX_KEY),
+        42: codec.Struct(StateKeyPolicy, value=POLICY_KEY),
+        43: codec.Struct(StateKeyDistribution, value=DISTRIBUTION_KEY),
+        44: codec.Struct(StateKeyKyc, value=KYC_KEY),
+        45: codec.Struct(StateKeySealed, value=SEALED_KEY),
+        46: codec.Struct(StateKeyContract, value=CONTRACT_KEY),
+        47: codec.Struct(StateKeyCampaign, value=CAMPAIGN_KEY),
     },
 )
 
@@ -4434,7 +4461,7 @@ class StateProof:
     value: bytes | None = None
     #: All entries of the key's bucket.
     bucket: Sequence[tuple[Digest, Digest]]
-    #: The siblings from the bucket upwards, `BUCKET_BITS` of them.
+    #: The siblings from the bucket upwards, 18 of them, and 3 more for each split in a deep tree.
     siblings: Sequence[Digest]
 
 
@@ -4443,7 +4470,7 @@ STATE_PROOF: codec.Codec[StateProof] = codec.Struct(
     key=STATE_KEY,
     value=codec.Option(codec.Bytes(65536)),
     bucket=codec.List(4096, codec.Tuple(DIGEST, DIGEST)),
-    siblings=codec.List(18, DIGEST),
+    siblings=codec.List(63, DIGEST),
 )
 
 
@@ -7175,6 +7202,24 @@ PROPOSAL_STATE: codec.Codec[ProposalState] = codec.Struct(
 
 
 @dataclass(frozen=True, kw_only=True)
+class QuotaUseState:
+    """An account's use of its institution's state quota."""
+
+    #: The entries that it added.
+    entries: int
+    #: The end of the day in which they count (exclusive).
+    until: Timestamp
+
+
+QUOTA_USE_STATE: codec.Codec[QuotaUseState] = codec.Struct(
+    QuotaUseState,
+    version=codec.Version(1),
+    entries=codec.U64,
+    until=TIMESTAMP,
+)
+
+
+@dataclass(frozen=True, kw_only=True)
 class RecordState:
     """A notarised document."""
 
@@ -7869,6 +7914,20 @@ class StateValueAssetCode:
 
 
 @dataclass(frozen=True)
+class StateValueDeepTree:
+    """Of `StateKey::DeepTree`."""
+
+    value: DeepTreeState
+
+
+@dataclass(frozen=True)
+class StateValueQuotaUse:
+    """Of `StateKey::QuotaUse`."""
+
+    value: QuotaUseState
+
+
+@dataclass(frozen=True)
 class StateValueIdempotency:
     """Of `idempotency`."""
 
@@ -8030,6 +8089,8 @@ StateValue: TypeAlias = (
     | StateValueFormerVoteKeys
     | StateValueLastChange
     | StateValueAssetCode
+    | StateValueDeepTree
+    | StateValueQuotaUse
     | StateValueIdempotency
     | StateValueHold
     | StateValueRestrictedKey
@@ -8080,24 +8141,26 @@ STATE_VALUE: codec.Codec[StateValue] = codec.Union(
         24: codec.Struct(StateValueFormerVoteKeys, value=FORMER_VOTE_KEYS_STATE),
         25: codec.Struct(StateValueLastChange, value=LAST_CHANGE_STATE),
         26: codec.Struct(StateValueAssetCode, value=ASSET_CODE_STATE),
-        27: codec.Struct(StateValueIdempotency, value=IDEMPOTENCY_STATE),
-        28: codec.Struct(StateValueHold, value=HOLD_STATE),
-        29: codec.Struct(StateValueRestrictedKey, value=RESTRICTED_KEY_STATE),
-        30: codec.Struct(StateValueKeyRecovery, value=KEY_RECOVERY_STATE),
-        31: codec.Struct(StateValueAlias, value=ALIAS_STATE),
-        32: codec.Struct(StateValuePayout, value=PAYOUT_STATE),
-        33: codec.Struct(StateValuePaymentReturn, value=PAYMENT_RETURN_STATE),
-        34: codec.Struct(StateValueMandate, value=MANDATE_STATE),
-        35: codec.Struct(StateValueStandingOrder, value=STANDING_ORDER_STATE),
-        36: codec.Struct(StateValueAttestation, value=ATTESTATION_STATE),
-        37: codec.Struct(StateValueAgreement, value=AGREEMENT_STATE),
-        38: codec.Struct(StateValueSettlement, value=SETTLEMENT_STATE),
-        39: codec.Struct(StateValueFx, value=FX_STATE),
-        40: codec.Struct(StateValuePolicy, value=POLICY_STATE),
-        41: codec.Struct(StateValueDistribution, value=DISTRIBUTION_STATE),
-        42: codec.Struct(StateValueKyc, value=KYC_STATE),
-        43: codec.Struct(StateValueSealed, value=SEALED_STATE),
-        44: codec.Struct(StateValueContract, value=CONTRACT_STATE),
-        45: codec.Struct(StateValueCampaign, value=CAMPAIGN_STATE),
+        27: codec.Struct(StateValueDeepTree, value=DEEP_TREE_STATE),
+        28: codec.Struct(StateValueQuotaUse, value=QUOTA_USE_STATE),
+        29: codec.Struct(StateValueIdempotency, value=IDEMPOTENCY_STATE),
+        30: codec.Struct(StateValueHold, value=HOLD_STATE),
+        31: codec.Struct(StateValueRestrictedKey, value=RESTRICTED_KEY_STATE),
+        32: codec.Struct(StateValueKeyRecovery, value=KEY_RECOVERY_STATE),
+        33: codec.Struct(StateValueAlias, value=ALIAS_STATE),
+        34: codec.Struct(StateValuePayout, value=PAYOUT_STATE),
+        35: codec.Struct(StateValuePaymentReturn, value=PAYMENT_RETURN_STATE),
+        36: codec.Struct(StateValueMandate, value=MANDATE_STATE),
+        37: codec.Struct(StateValueStandingOrder, value=STANDING_ORDER_STATE),
+        38: codec.Struct(StateValueAttestation, value=ATTESTATION_STATE),
+        39: codec.Struct(StateValueAgreement, value=AGREEMENT_STATE),
+        40: codec.Struct(StateValueSettlement, value=SETTLEMENT_STATE),
+        41: codec.Struct(StateValueFx, value=FX_STATE),
+        42: codec.Struct(StateValuePolicy, value=POLICY_STATE),
+        43: codec.Struct(StateValueDistribution, value=DISTRIBUTION_STATE),
+        44: codec.Struct(StateValueKyc, value=KYC_STATE),
+        45: codec.Struct(StateValueSealed, value=SEALED_STATE),
+        46: codec.Struct(StateValueContract, value=CONTRACT_STATE),
+        47: codec.Struct(StateValueCampaign, value=CAMPAIGN_STATE),
     },
 )

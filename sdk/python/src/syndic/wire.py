@@ -486,10 +486,11 @@ class Parameters:
     block_bytes_max: int
     #: How long an order key is remembered.
     order_retention: int
-    #: How many executed, not yet expired transaction ids one institution's batches may have on the chain. What they add
-    #: to the state counts too, for an hour.
+    #: How many executed, not yet expired transaction ids one institution's batches may have on the chain. Before
+    #: protocol 3, what they add to the state counts too, for an hour.
     ids_per_institution_max: int
-    #: How many entries (accounts, holdings, orders, records and so on) the state may have before nothing can be added.
+    #: How many entries (accounts, holdings, orders, records and so on) an institution and its customers may add to the
+    #: state in a day. Before protocol 3: how many the whole state may have.
     state_entries_max: int
     #: The share of all stake that those who approve a proposal must exceed, in hundredths of a per cent.
     approval_share: int

@@ -601,6 +601,10 @@ export const ContractTerms: c.Codec<t.ContractTerms> = /* @__PURE__ */ c.lazy(()
   }),
 );
 
+export const DeepTreeState: c.Codec<t.DeepTreeState> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({ version: c.version(1), since: Height }),
+);
+
 export const Digest: c.Codec<t.Digest> = /* @__PURE__ */ c.lazy(() =>
   w.digest,
 );
@@ -2067,6 +2071,10 @@ export const PublicKey: c.Codec<t.PublicKey> = /* @__PURE__ */ c.lazy(() =>
   w.publicKey,
 );
 
+export const QuotaUseState: c.Codec<t.QuotaUseState> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({ version: c.version(1), entries: c.u64, until: Timestamp }),
+);
+
 export const Readiness: c.Codec<t.Readiness> = /* @__PURE__ */ c.lazy(() =>
   c.struct({ epoch: Epoch, protocol: c.u32 }),
 );
@@ -2759,25 +2767,27 @@ export const StateKey: c.Codec<t.StateKey> = /* @__PURE__ */ c.lazy(() =>
     FormerVoteKeys: [24, c.struct({ value: w.institution })],
     LastChange: [25, c.struct({ value: Setting })],
     AssetCode: [26, c.struct({ value: w.asset })],
-    Idempotency: [27, c.struct({ value: IdempotencyKey })],
-    Hold: [28, c.struct({ value: HoldKey })],
-    RestrictedKey: [29, RestrictedKeyKey],
-    KeyRecovery: [30, c.struct({ value: KeyRecoveryKey })],
-    Alias: [31, c.struct({ value: AliasKey })],
-    Payout: [32, c.struct({ value: PayoutKey })],
-    PaymentReturn: [33, c.struct({ value: PaymentReturnKey })],
-    Mandate: [34, c.struct({ value: MandateKey })],
-    StandingOrder: [35, StandingOrderKey],
-    Attestation: [36, AttestationKey],
-    Agreement: [37, c.struct({ value: AgreementKey })],
-    Settlement: [38, c.struct({ value: SettlementKey })],
-    Fx: [39, FxKey],
-    Policy: [40, c.struct({ value: PolicyKey })],
-    Distribution: [41, c.struct({ value: DistributionKey })],
-    Kyc: [42, c.struct({ value: KycKey })],
-    Sealed: [43, c.struct({ value: SealedKey })],
-    Contract: [44, c.struct({ value: ContractKey })],
-    Campaign: [45, CampaignKey],
+    DeepTree: [27],
+    QuotaUse: [28, c.struct({ value: AccountId })],
+    Idempotency: [29, c.struct({ value: IdempotencyKey })],
+    Hold: [30, c.struct({ value: HoldKey })],
+    RestrictedKey: [31, RestrictedKeyKey],
+    KeyRecovery: [32, c.struct({ value: KeyRecoveryKey })],
+    Alias: [33, c.struct({ value: AliasKey })],
+    Payout: [34, c.struct({ value: PayoutKey })],
+    PaymentReturn: [35, c.struct({ value: PaymentReturnKey })],
+    Mandate: [36, c.struct({ value: MandateKey })],
+    StandingOrder: [37, StandingOrderKey],
+    Attestation: [38, AttestationKey],
+    Agreement: [39, c.struct({ value: AgreementKey })],
+    Settlement: [40, c.struct({ value: SettlementKey })],
+    Fx: [41, FxKey],
+    Policy: [42, c.struct({ value: PolicyKey })],
+    Distribution: [43, c.struct({ value: DistributionKey })],
+    Kyc: [44, c.struct({ value: KycKey })],
+    Sealed: [45, c.struct({ value: SealedKey })],
+    Contract: [46, c.struct({ value: ContractKey })],
+    Campaign: [47, CampaignKey],
   }),
 );
 
@@ -2786,7 +2796,7 @@ export const StateProof: c.Codec<t.StateProof> = /* @__PURE__ */ c.lazy(() =>
     key: StateKey,
     value: c.option(c.bytes(65536)),
     bucket: c.list(4096, c.tuple(Digest, Digest)),
-    siblings: c.list(18, Digest),
+    siblings: c.list(63, Digest),
   }),
 );
 
@@ -2819,25 +2829,27 @@ export const StateValue: c.Codec<t.StateValue> = /* @__PURE__ */ c.lazy(() =>
     FormerVoteKeys: [24, FormerVoteKeysState],
     LastChange: [25, LastChangeState],
     AssetCode: [26, AssetCodeState],
-    Idempotency: [27, IdempotencyState],
-    Hold: [28, c.struct({ value: HoldState })],
-    RestrictedKey: [29, RestrictedKeyState],
-    KeyRecovery: [30, KeyRecoveryState],
-    Alias: [31, c.struct({ value: AliasState })],
-    Payout: [32, c.struct({ value: PayoutState })],
-    PaymentReturn: [33, PaymentReturnState],
-    Mandate: [34, c.struct({ value: MandateState })],
-    StandingOrder: [35, StandingOrderState],
-    Attestation: [36, AttestationState],
-    Agreement: [37, c.struct({ value: AgreementState })],
-    Settlement: [38, c.struct({ value: SettlementState })],
-    Fx: [39, FxState],
-    Policy: [40, c.struct({ value: PolicyState })],
-    Distribution: [41, DistributionState],
-    Kyc: [42, c.struct({ value: KycState })],
-    Sealed: [43, SealedState],
-    Contract: [44, c.struct({ value: ContractState })],
-    Campaign: [45, CampaignState],
+    DeepTree: [27, DeepTreeState],
+    QuotaUse: [28, QuotaUseState],
+    Idempotency: [29, IdempotencyState],
+    Hold: [30, c.struct({ value: HoldState })],
+    RestrictedKey: [31, RestrictedKeyState],
+    KeyRecovery: [32, KeyRecoveryState],
+    Alias: [33, c.struct({ value: AliasState })],
+    Payout: [34, c.struct({ value: PayoutState })],
+    PaymentReturn: [35, PaymentReturnState],
+    Mandate: [36, c.struct({ value: MandateState })],
+    StandingOrder: [37, StandingOrderState],
+    Attestation: [38, AttestationState],
+    Agreement: [39, c.struct({ value: AgreementState })],
+    Settlement: [40, c.struct({ value: SettlementState })],
+    Fx: [41, FxState],
+    Policy: [42, c.struct({ value: PolicyState })],
+    Distribution: [43, DistributionState],
+    Kyc: [44, c.struct({ value: KycState })],
+    Sealed: [45, SealedState],
+    Contract: [46, c.struct({ value: ContractState })],
+    Campaign: [47, CampaignState],
   }),
 );
 

@@ -702,8 +702,8 @@ export interface ChainState {
   /** The hour up to which things that end have been cleared away. */
   endedUntil: bigint;
   /**
-   * What still counts of what each institution's batches added to the state, in entries times the milliseconds of an
-   * hour. It fades by `ids_per_institution_max` entries an hour; nothing is not stored.
+   * The used part of each institution's state quota, in entries times the milliseconds of the quota's period: an hour
+   * before protocol 3, and a day from then on. Zero is not stored.
    */
   growth: readonly (readonly [string, bigint])[];
 }
@@ -1068,6 +1068,12 @@ export interface ContractTerms {
   fuel: number;
   /** About how many accounts it can keep a record. */
   recordsMax: number;
+}
+
+/** The start of the deep state tree. */
+export interface DeepTreeState {
+  /** The first block whose state root is that of a deep tree. */
+  since: Height;
 }
 
 /** A BLAKE3 hash of 32 bytes. */
@@ -3354,12 +3360,13 @@ export interface Parameters {
   /** How long an order key is remembered. */
   orderRetention: bigint;
   /**
-   * How many executed, not yet expired transaction ids one institution's batches may have on the chain. What they add
-   * to the state counts too, for an hour.
+   * How many executed, not yet expired transaction ids one institution's batches may have on the chain. Before protocol
+   * 3, what they add to the state counts too, for an hour.
    */
   idsPerInstitutionMax: bigint;
   /**
-   * How many entries (accounts, holdings, orders, records and so on) the state may have before nothing can be added.
+   * How many entries (accounts, holdings, orders, records and so on) an institution and its customers may add to the
+   * state in a day. Before protocol 3: how many the whole state may have.
    */
   stateEntriesMax: bigint;
   /** The share of all stake that those who approve a proposal must exceed, in hundredths of a per cent. */
@@ -4132,6 +4139,14 @@ export interface ProposalState {
 
 /** A public key, tagged with its scheme. */
 export type PublicKey = string;
+
+/** An account's use of its institution's state quota. */
+export interface QuotaUseState {
+  /** The entries that it added. */
+  entries: bigint;
+  /** The end of the day in which they count (exclusive). */
+  until: Timestamp;
+}
 
 /** What a candidate's node last said of itself. */
 export interface Readiness {
@@ -5878,6 +5893,13 @@ export type StateKey =
       type: 'AssetCode';
       value: string;
     }
+  /** Present once the state has outgrown the tree of release 0.1.0. It changes how large buckets are hashed. */
+  | { type: 'DeepTree' }
+  /** What an account added to the state while its institution's quota was more than half used. */
+  | {
+      type: 'QuotaUse';
+      value: AccountId;
+    }
   /** Of `idempotency`. */
   | {
       type: 'Idempotency';
@@ -5967,7 +5989,7 @@ export interface StateProof {
   value?: Uint8Array | undefined;
   /** All entries of the key's bucket. */
   bucket: readonly (readonly [Digest, Digest])[];
-  /** The siblings from the bucket upwards, `BUCKET_BITS` of them. */
+  /** The siblings from the bucket upwards, 18 of them, and 3 more for each split in a deep tree. */
   siblings: readonly Digest[];
 }
 
@@ -6027,6 +6049,10 @@ export type StateValue =
   | ({ type: 'LastChange' } & LastChangeState)
   /** Of `StateKey::AssetCode`. */
   | ({ type: 'AssetCode' } & AssetCodeState)
+  /** Of `StateKey::DeepTree`. */
+  | ({ type: 'DeepTree' } & DeepTreeState)
+  /** Of `StateKey::QuotaUse`. */
+  | ({ type: 'QuotaUse' } & QuotaUseState)
   /** Of `idempotency`. */
   | ({ type: 'Idempotency' } & IdempotencyState)
   /** Of `hold`. */

@@ -11,8 +11,10 @@ import { digest } from '../well-known.js';
 import { fail } from './error.js';
 
 const BUCKET_BITS = 18;
+/** A path grows by this much for each time that its bucket was split. */
+const SPLIT_BITS = 3;
 
-const bucketOf = (key: string): number => parseInt(key.slice(0, 8), 16) >>> (32 - BUCKET_BITS);
+const bucketOf = (key: string, depth: number): bigint => BigInt(`0x${key.slice(0, 16)}`) >> BigInt(64 - depth);
 
 const treeHash = (prefix: string, digests: readonly string[]): string =>
   toHex(blake3(concatBytes(utf8(prefix), fromHex(digests.join('')))));
@@ -20,9 +22,12 @@ const treeHash = (prefix: string, digests: readonly string[]): string =>
 /** A bucket lists all of its entries, so it also proves that a key is absent. */
 export function stateRoot({ key, value, bucket, siblings }: StateProof): string {
   const keyDigest = digestOf('syndic 2026 state key v1', codecs.StateKey, key);
-  const index = bucketOf(keyDigest);
-  if (siblings.length !== BUCKET_BITS) fail('path', `the Merkle path must have ${BUCKET_BITS} siblings`);
-  if (!bucket.every(([entry], place) => bucketOf(entry) === index && entry > (bucket[place - 1]?.[0] ?? ''))) {
+  const depth = siblings.length;
+  if (depth < BUCKET_BITS || (depth - BUCKET_BITS) % SPLIT_BITS !== 0) {
+    fail('path', `the Merkle path must have ${BUCKET_BITS} siblings, and ${SPLIT_BITS} more for each split`);
+  }
+  const index = bucketOf(keyDigest, depth);
+  if (!bucket.every(([entry], place) => bucketOf(entry, depth) === index && entry > (bucket[place - 1]?.[0] ?? ''))) {
     fail('path', 'the entries of the bucket are out of order or belong to another bucket');
   }
   const stored = bucket.find(([entry]) => entry === keyDigest)?.[1];
@@ -31,7 +36,7 @@ export function stateRoot({ key, value, bucket, siblings }: StateProof): string 
   }
   return siblings.reduce(
     (node, sibling, level) =>
-      treeHash('syndic state node v1:', (index >> level) & 1 ? [sibling, node] : [node, sibling]),
+      treeHash('syndic state node v1:', (index >> BigInt(level)) & 1n ? [sibling, node] : [node, sibling]),
     treeHash('syndic state bucket v1:', bucket.flat()),
   );
 }

@@ -1,6 +1,6 @@
 //! The tree against a naive recomputation over all buckets.
 
-use super::bucket::is_kept;
+use super::leaf::is_kept;
 use super::*;
 use proptest::prelude::*;
 use std::collections::BTreeMap;
@@ -19,24 +19,56 @@ fn digest(number: u64) -> Digest {
         3 => [0x7f, 0xff, 0xc0, 0],
         _ => [number as u8, (number >> 8) as u8, 0, 0],
     });
-    // And over the eighths of each.
+    // And over the children of each.
     bytes[2] |= (number % 8) as u8 * 8;
     Digest::from_bytes(bytes)
 }
 
-/// All 2^18 buckets, level by level, from the entries alone.
+/// The hash of the entries below a prefix, by the rule in `syndic_types::proof` and without pages.
+fn naive_hash(entries: &[Entry], depth: u32, empty: &[Digest], is_deep: bool) -> Digest {
+    let may_end = depth >= BUCKET_BITS && (depth - BUCKET_BITS).is_multiple_of(3);
+    if may_end && (!is_deep || entries.len() <= 32 || depth == 63) {
+        return bucket_hash(entries);
+    }
+    if entries.is_empty() && depth < BUCKET_BITS {
+        return empty[(BUCKET_BITS - depth) as usize];
+    }
+    let is_left = |(key, _): &Entry| key.as_bytes()[depth as usize / 8] & (0x80 >> (depth % 8)) == 0;
+    let (left, right) = entries.split_at(entries.partition_point(is_left));
+    node_hash(&naive_hash(left, depth + 1, empty, is_deep), &naive_hash(right, depth + 1, empty, is_deep))
+}
+
 fn naive_root(entries: &BTreeMap<Digest, Digest>) -> Digest {
-    let mut buckets = vec![Vec::new(); 1 << BUCKET_BITS];
-    for (key, value) in entries {
-        buckets[bucket_of(key) as usize].push((*key, *value));
-    }
-    let empty = bucket_hash(&[]);
-    let hash = |bucket: &Vec<Entry>| if bucket.is_empty() { empty } else { bucket_hash(bucket) };
-    let mut level: Vec<Digest> = buckets.iter().map(hash).collect();
-    while level.len() > 1 {
-        level = level.chunks(2).map(|pair| node_hash(&pair[0], &pair[1])).collect();
-    }
-    level[0]
+    let empty: Vec<_> =
+        std::iter::successors(Some(bucket_hash(&[])), |hash| Some(node_hash(hash, hash))).take(19).collect();
+    naive_hash(&entries.clone().into_iter().collect::<Vec<_>>(), 0, &empty, entries.contains_key(&DEEP_TREE))
+}
+
+/// Keys in two buckets that spread evenly below them, and the one that makes a tree deep.
+fn crowded(number: u64) -> Digest {
+    let mut bytes = *hash::hash(Context::StateKey, &number.to_be_bytes()).as_bytes();
+    (bytes[0], bytes[1], bytes[2]) = (7, 7, bytes[2] & 0x7f);
+    if number == 0 { *DEEP_TREE } else { Digest::from_bytes(bytes) }
+}
+
+fn set_values<'a>(tree: &mut StateTree, values: impl Iterator<Item = (Digest, Option<&'a [u8]>)>) {
+    let changes = values.map(|(key, value)| Change { key, value: value.map(Kept::of) }).collect();
+    let Ok(update) = tree.update_in(&InMemory, changes);
+    tree.install(update);
+}
+
+fn keeps(tree: &StateTree, key: &Digest, expected: Option<Kept<'_>>) -> bool {
+    tree.read(&InMemory, key, |kept| kept == expected) == Ok(true)
+}
+
+fn root_of_path(tree: &StateTree, key: &Digest) -> Digest {
+    let (bucket, siblings) = tree.path(key);
+    assert_eq!(bucket.iter().find(|(entry, _)| entry == key).map(|(_, value)| *value), tree.get(key));
+    let index = syndic_types::proof::prefix_of(key, siblings.len() as u32);
+    (0..).zip(&siblings).fold(bucket_hash(&bucket), |hash, (level, sibling)| match index >> level & 1 {
+        0 => node_hash(&hash, sibling),
+        _ => node_hash(sibling, &hash),
+    })
 }
 
 fn apply(tree: &mut StateTree, changes: &[(u64, Option<u64>)]) -> Digest {
@@ -47,57 +79,49 @@ fn apply(tree: &mut StateTree, changes: &[(u64, Option<u64>)]) -> Digest {
 }
 
 #[test]
-fn an_empty_tree_has_the_naive_root_and_almost_no_memory() {
+fn an_empty_tree_has_the_naive_root_and_no_pages() {
     let tree = StateTree::new();
     assert_eq!(tree.root(), naive_root(&BTreeMap::new()));
-    assert!(tree.levels.iter().all(|level| level.pages.iter().all(Option::is_none)));
+    assert_eq!(tree.page_bytes(), 0);
 }
 
 #[test]
 fn short_values_can_be_read_and_no_value_changes_the_root() {
     let values: Vec<Vec<u8>> = (0..40u8).map(|number| vec![number; usize::from(number) * 5 + 1]).collect();
-    let change = |(number, value): (u64, &'static [u8])| Change {
-        key: digest(number),
-        value: Some(NewValue { digest: hash::hash(Context::StateValue, value), bytes: Some(value) }),
-    };
-    let values: Vec<&'static [u8]> = values.into_iter().map(|value| &*value.leak()).collect();
     let (mut with_values, mut without) = (StateTree::new(), StateTree::new());
     for values in values.chunks(7) {
         let first = u64::from(values[0][0]);
-        let changes: Vec<Change<'_>> = (first..).zip(values.iter().copied()).map(change).collect();
-        let digests = changes.iter().map(|change| (change.key, change.value.map(|value| value.digest)));
+        let changes = (first..).map(digest).zip(values.iter().map(|value| Some(value.as_slice())));
+        let digests =
+            changes.clone().map(|(key, value)| (key, value.map(|value| hash::hash(Context::StateValue, value))));
         without.install(without.update(digests));
-        with_values.install(with_values.update_values(changes));
+        set_values(&mut with_values, changes);
         assert_eq!((with_values.root(), with_values.entries()), (without.root(), without.entries()));
     }
     for (number, value) in (0..).zip(&values) {
         let (key, expected) = (digest(number), hash::hash(Context::StateValue, value));
-        let is_readable = with_values.kept(&key) == Some(Kept::Value(value));
+        let is_readable = keeps(&with_values, &key, Some(Kept::Value(value)));
         assert_eq!((is_readable, with_values.get(&key)), (is_kept(value), Some(expected)), "{number}");
         assert_eq!(with_values.path(&key), without.path(&key));
     }
-    assert!(is_kept(values[0]) && !is_kept(values[39]));
+    assert!(is_kept(&values[0]) && !is_kept(&values[39]));
 }
 
 /// Whoever chooses keys can have all of them in one bucket; reading it for each takes half a minute here.
 #[test]
 fn a_key_is_found_soon_however_many_there_are_in_its_bucket() {
     let key = |number: u64| {
-        let mut bytes = [0; 32];
-        bytes[24..].copy_from_slice(&number.to_be_bytes());
+        let mut bytes = *hash::hash(Context::StateKey, &number.to_be_bytes()).as_bytes();
+        bytes[..3].fill(0);
         Digest::from_bytes(bytes)
     };
     let (mut tree, mut digests) = (StateTree::new(), StateTree::new());
-    // The first ones have room with their values; the last ones are there already.
+    // The last ones are there already.
     for numbers in [0..100, 100..99_000, 98_000..100_000, 5..9u64] {
         let values: Vec<(Digest, [u8; 8])> = numbers.map(|number| (key(2 * number), number.to_be_bytes())).collect();
         let new = |(key, bytes): &(Digest, [u8; 8])| (*key, hash::hash(Context::StateValue, bytes));
         digests.install(digests.update(values.iter().map(new).map(|(key, digest)| (key, Some(digest)))));
-        let changes = values.iter().map(|entry| {
-            let (key, digest) = new(entry);
-            Change { key, value: Some(NewValue { digest, bytes: Some(entry.1.as_slice()) }) }
-        });
-        tree.install(tree.update_values(changes));
+        set_values(&mut tree, values.iter().map(|(key, bytes)| (*key, Some(bytes.as_slice()))));
         assert_eq!((tree.root(), tree.entries()), (digests.root(), digests.entries()));
     }
     let begun = Instant::now();
@@ -152,11 +176,11 @@ proptest! {
         prop_assert_eq!(at_once.root(), tree.root());
         for (number, root) in tree.subtrees().into_iter().enumerate() {
             let mut entries: Vec<Entry> = model.clone().into_iter().filter(|(key, _)| subtree_of(key) == number).collect();
-            prop_assert_eq!(subtree_root(number, entries.clone()), Some(root));
+            prop_assert_eq!(subtree_root(number, &mut entries, false), Some(root));
             if let Some(&first) = entries.first() {
-                prop_assert_eq!(subtree_root(number + 1, entries.clone()), None);
+                prop_assert_eq!(subtree_root(number + 1, &mut entries, false), None);
                 entries.push(first);
-                prop_assert_eq!(subtree_root(number, entries), None);
+                prop_assert_eq!(subtree_root(number, &mut entries, false), None);
             }
         }
     }
@@ -173,34 +197,57 @@ proptest! {
         for (round, group) in (0u8..).zip(groups) {
             let value = |(key, length): (u64, Option<usize>)| (digest(key), length.map(|length| vec![round; length]));
             let values: Vec<_> = group.into_iter().map(value).collect();
-            tree.install(tree.update_values(values.iter().map(|(key, value)| Change {
-                key: *key,
-                value: value.as_deref().map(|bytes| NewValue { digest: Kept::of(bytes).digest(), bytes: Some(bytes) }),
-            })));
+            set_values(&mut tree, values.iter().map(|(key, value)| (*key, value.as_deref())));
             model.extend(values);
             for (key, value) in &model {
-                prop_assert_eq!(tree.kept(key), value.as_deref().map(Kept::of));
+                prop_assert!(keeps(&tree, key, value.as_deref().map(Kept::of)));
             }
         }
         let digests = model.iter().filter_map(|(key, value)| Some((*key, Kept::of(value.as_ref()?).digest())));
         prop_assert_eq!(tree.root(), naive_root(&digests.collect()));
     }
 
-    /// With thousands of these keys a part has several pieces, and some buckets are too large for their values.
+    /// Buckets are split twice over and merged again, before and after the tree becomes deep.
     #[test]
-    fn a_tree_that_is_built_is_the_one_that_changes_make(
-        entries in prop::collection::hash_map(0u64..20_000, 1usize..130, 0..6_000)
+    fn a_tree_that_grows_and_shrinks_has_the_naive_root_and_only_the_pages_of_its_entries(
+        rounds in prop::collection::vec((0u64..700, 0u64..700, prop::option::weighted(0.6, 0u64..9), any::<bool>()), 1..10)
     ) {
-        let values: Vec<_> = entries.into_iter().map(|(key, length)| (digest(key), vec![key as u8; length])).collect();
-        let (mut builder, mut changed) = (TreeBuilder::default(), StateTree::new());
-        values.iter().for_each(|(key, value)| builder.add_hashed(key, value));
-        changed.install(changed.update_values(values.iter().map(|(key, value)| Change {
-            key: *key,
-            value: Some(NewValue { digest: hash::hash(Context::StateValue, value), bytes: Some(value) }),
-        })));
-        let built = builder.finish();
+        let (mut tree, mut model) = (StateTree::new(), BTreeMap::new());
+        for (first, count, value, marks) in rounds {
+            let changes = (first..first + count).chain(marks.then_some(0)).map(|key| (crowded(key), value.map(digest)));
+            tree.install(tree.update(changes.clone()));
+            model.extend(changes);
+            let present: BTreeMap<_, _> = model.iter().filter_map(|(key, value)| Some((*key, (*value)?))).collect();
+            prop_assert_eq!((tree.root(), tree.entries()), (naive_root(&present), present.len() as u64));
+            prop_assert!(model.iter().all(|(key, value)| tree.get(key) == *value));
+            prop_assert!((0..1500).step_by(50).all(|key| root_of_path(&tree, &crowded(key)) == tree.root()));
+            let number = subtree_of(&crowded(1));
+            let mut subtree: Vec<_> = present.clone().into_iter().filter(|(key, _)| subtree_of(key) == number).collect();
+            prop_assert_eq!(subtree_root(number, &mut subtree, tree.is_deep), Some(tree.subtrees()[number]));
+            let mut at_once = StateTree::new();
+            at_once.install(at_once.update(present.into_iter().map(|(key, value)| (key, Some(value)))));
+            let stored = |tree: &StateTree| tree.pages.clone().into_iter().filter(|(_, page)| !page.is_empty()).collect::<BTreeMap<_, _>>();
+            prop_assert_eq!(stored(&tree), stored(&at_once));
+        }
+    }
+
+    /// With thousands of these keys a part has several pieces, and some buckets reach the greatest depth.
+    #[test]
+    fn a_tree_that_is_built_in_memory_or_through_a_file_is_the_one_that_changes_make(
+        entries in prop::collection::hash_map(0u64..20_000, 1usize..130, 0..6_000),
+        is_deep: bool,
+        bytes_max in prop::sample::select(&[0, 100_000, usize::MAX][..]),
+    ) {
+        let values = entries.into_iter().map(|(key, length)| (digest(key), vec![key as u8; length]));
+        let values: Vec<_> = values.chain(is_deep.then(|| (*DEEP_TREE, vec![1]))).collect();
+        let directory = tempfile::tempdir().unwrap();
+        let (mut builder, mut changed) = (TreeBuilder::new(directory.path(), bytes_max), StateTree::new());
+        values.iter().for_each(|(key, value)| builder.add_hashed(key, value).unwrap());
+        set_values(&mut changed, values.iter().map(|(key, value)| (*key, Some(value.as_slice()))));
+        let built = builder.finish().unwrap();
         prop_assert_eq!((built.root(), built.entries()), (changed.root(), changed.entries()));
-        prop_assert!(values.iter().all(|(key, _)| built.kept(key).is_some() && built.kept(key) == changed.kept(key)));
+        prop_assert_eq!(built.root(), naive_root(&values.iter().map(|(key, value)| (*key, Kept::of(value).digest())).collect()));
+        prop_assert!(values.iter().take(200).all(|(key, value)| keeps(&built, key, Some(Kept::of(value)))));
     }
 
     #[test]
@@ -209,17 +256,7 @@ proptest! {
     ) {
         let mut tree = StateTree::new();
         apply(&mut tree, &entries.iter().map(|(key, value)| (*key, Some(*value))).collect::<Vec<_>>());
-        let key = digest(asked);
-        let (bucket, siblings) = tree.path(&key);
-        let found = bucket.iter().find(|(entry, _)| *entry == key).map(|(_, value)| *value);
-        prop_assert_eq!(found, entries.get(&asked).map(|value| digest(*value)));
-        prop_assert_eq!(found, tree.get(&key));
-        let mut index = bucket_of(&key);
-        let mut root = bucket_hash(&bucket);
-        for sibling in &siblings {
-            root = if index & 1 == 0 { node_hash(&root, sibling) } else { node_hash(sibling, &root) };
-            index >>= 1;
-        }
-        prop_assert_eq!(root, tree.root());
+        prop_assert_eq!(tree.get(&digest(asked)), entries.get(&asked).map(|value| digest(*value)));
+        prop_assert_eq!(root_of_path(&tree, &digest(asked)), tree.root());
     }
 }

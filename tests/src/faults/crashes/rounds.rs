@@ -102,6 +102,8 @@ impl Crashing {
         let mut network = Network::found_with(&CODES, PARAMETERS);
         // Some make table files all the time, some hardly ever.
         network.nodes.iter().step_by(2).for_each(|node| node.configure("table_every = \"16\""));
+        // One keeps its state tree on the disk, and writes it with every block.
+        network.nodes.iter().take(1).for_each(|node| node.configure("state_cache = \"0\""));
         let folder = network.path("");
         let disks = if with_disks { disks::for_each(&folder, &network.nodes, DISK_MEGABYTES) } else { Vec::new() };
         network.start_all();

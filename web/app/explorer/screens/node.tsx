@@ -24,6 +24,7 @@ const t = defineMessages(
     diskFree: (size: string) => `${size} free`,
     entries: 'State entries',
     limit: (limit: string) => `limit ${limit}`,
+    quota: (quota: string) => `${quota} more per institution and day`,
     sync: 'Sync',
     consensus: 'Consensus',
     voting: 'Voting',
@@ -74,6 +75,7 @@ const t = defineMessages(
     diskFree: (size) => `剩余 ${size}`,
     entries: '状态条目',
     limit: (limit) => `上限 ${limit}`,
+    quota: (quota) => `每家机构每日可新增 ${quota}`,
     sync: '同步状态',
     consensus: '共识状态',
     voting: '投票中',
@@ -229,7 +231,11 @@ export function Node(): VNode {
           value={sizeText(status.disk.reduce((sum, { bytes }) => sum + Number(bytes), 0))}
           detail={free === undefined ? undefined : t.diskFree(sizeText(Number(free)))}
         />
-        <Stat label={t.entries} value={count(status.state_entries)} detail={t.limit(count(status.state_entries_max))} />
+        <Stat
+          label={t.entries}
+          value={count(status.state_entries)}
+          detail={(status.protocol.in_force < 3 ? t.limit : t.quota)(count(status.state_entries_max))}
+        />
       </div>
       <Panel>
         <Details

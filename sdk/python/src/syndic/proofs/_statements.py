@@ -14,6 +14,8 @@ from syndic.errors import ProofError
 from syndic.models import Posting
 
 BUCKET_BITS = 18
+#: A path grows by this much for each time that its bucket was split.
+SPLIT_BITS = 3
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -61,16 +63,17 @@ def check_statement(statement: ledger.Statement, attestation: ledger.Attestation
     raise ProofError("this SDK does not verify proofs of payout lines; use `syndic verify`")
 
 
-def _bucket_of(key: bytes) -> int:
-    return int.from_bytes(key[:4], "big") >> (32 - BUCKET_BITS)
+def _bucket_of(key: bytes, depth: int) -> int:
+    return int.from_bytes(key[:8], "big") >> (64 - depth)
 
 
 def _state_root(proof: ledger.StateProof) -> bytes:
     key = digest("state key", ledger.STATE_KEY.encode(proof.key))
-    index, keys = _bucket_of(key), [entry for entry, _ in proof.bucket]
-    if len(proof.siblings) != BUCKET_BITS:
-        raise ProofError(f"the path has {len(proof.siblings)} siblings instead of {BUCKET_BITS}")
-    if any(left >= right for left, right in pairwise(keys)) or any(_bucket_of(each) != index for each in keys):
+    depth = len(proof.siblings)
+    if depth < BUCKET_BITS or (depth - BUCKET_BITS) % SPLIT_BITS:
+        raise ProofError(f"the path has {depth} siblings instead of {BUCKET_BITS}, and {SPLIT_BITS} for each split")
+    index, keys = _bucket_of(key, depth), [entry for entry, _ in proof.bucket]
+    if any(left >= right for left, right in pairwise(keys)) or any(_bucket_of(each, depth) != index for each in keys):
         raise ProofError("the bucket's entries are out of order, or belong to another bucket")
     if dict(proof.bucket).get(key) != (None if proof.value is None else digest("state value", proof.value)):
         raise ProofError("the value is not the one in the state")

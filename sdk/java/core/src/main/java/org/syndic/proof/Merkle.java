@@ -12,6 +12,8 @@ import org.syndic.wire.Wire;
 /** Checks paths in the state tree, and in the trees of receipts and payout lines. */
 final class Merkle {
     private static final int BUCKET_BITS = 18;
+    /** A path grows by this much for each time that its bucket was split. */
+    private static final int SPLIT_BITS = 3;
     private static final String WRONG_ROOT = "the Merkle path does not lead to the attested root";
     private static final String WRONG_SHAPE = "the Merkle path has the wrong shape";
 
@@ -19,15 +21,17 @@ final class Merkle {
 
     /** Returns the key's value. The bucket lists all its entries, so it also proves that a key is absent. */
     static Optional<Wire.StateValue> verifyState(Wire.StateProof proof, Digest root) {
-        ProofException.require(proof.siblings().size() == BUCKET_BITS, WRONG_SHAPE);
+        int depth = proof.siblings().size();
+        ProofException.require(depth >= BUCKET_BITS && (depth - BUCKET_BITS) % SPLIT_BITS == 0, WRONG_SHAPE);
         Digest key = Hash.STATE_KEY.of(proof.key());
-        int index = bucketOf(key);
+        long index = bucketOf(key, depth);
         List<Digest> bucket = new ArrayList<>();
         Optional<Digest> stored = Optional.empty();
         for (Pair<Digest, Digest> entry : proof.bucket()) {
             boolean ascends = bucket.isEmpty()
                     || bucket.get(bucket.size() - 2).bytes().compareTo(entry.first().bytes()) < 0;
-            ProofException.require(ascends && bucketOf(entry.first()) == index, "the bucket's entries are invalid");
+            ProofException.require(ascends && bucketOf(entry.first(), depth) == index,
+                    "the bucket's entries are invalid");
             bucket.addAll(List.of(entry.first(), entry.second()));
             if (entry.first().equals(key)) {
                 stored = Optional.of(entry.second());
@@ -66,7 +70,7 @@ final class Merkle {
                 : Hash.RECEIPT_NODE.of(sibling, subtree(leaf, position - split, count - split, below));
     }
 
-    private static int bucketOf(Digest key) {
-        return ByteBuffer.wrap(key.encode()).getInt() >>> Integer.SIZE - BUCKET_BITS;
+    private static long bucketOf(Digest key, int depth) {
+        return ByteBuffer.wrap(key.encode()).getLong() >>> Long.SIZE - depth;
     }
 }

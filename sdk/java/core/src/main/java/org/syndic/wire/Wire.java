@@ -2191,9 +2191,8 @@ public final class Wire {
      * @param timestamp Its time.
      * @param randomness The reveals of all blocks, mixed.
      * @param endedUntil The hour up to which things that end have been cleared away.
-     * @param growth What still counts of what each institution's batches added to the state, in entries times the
-     *     milliseconds of an hour. It fades by <code>ids_per_institution_max</code> entries an hour; nothing is not
-     *     stored.
+     * @param growth The used part of each institution's state quota, in entries times the milliseconds of the quota's
+     *     period: an hour before protocol 3, and a day from then on. Zero is not stored.
      */
     public record ChainState(
             long height,
@@ -3362,6 +3361,29 @@ public final class Wire {
             Codecs.BOOL.write(out, this.isPublic);
             Codecs.U32.write(out, this.fuel);
             Codecs.U32.write(out, this.recordsMax);
+        }
+    }
+
+    /**
+     * The start of the deep state tree.
+     *
+     * @param since The first block whose state root is that of a deep tree.
+     */
+    public record DeepTreeState(long since) implements Encodable {
+        public static final Codec<DeepTreeState> CODEC = Codec.of(DeepTreeState::read);
+
+        private static DeepTreeState read(Decoder in) {
+            return new DeepTreeState(Codecs.U64.read(in.version(1)));
+        }
+
+        public DeepTreeState {
+            since = Codecs.U64.check("since", since);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.octet(1);
+            Codecs.U64.write(out, this.since);
         }
     }
 
@@ -10311,9 +10333,9 @@ public final class Wire {
      * @param blockBytesMax The most bytes of batches that a block may list together.
      * @param orderRetention How long an order key is remembered.
      * @param idsPerInstitutionMax How many executed, not yet expired transaction ids one institution's batches may have
-     *     on the chain. What they add to the state counts too, for an hour.
-     * @param stateEntriesMax How many entries (accounts, holdings, orders, records and so on) the state may have before
-     *     nothing can be added.
+     *     on the chain. Before protocol 3, what they add to the state counts too, for an hour.
+     * @param stateEntriesMax How many entries (accounts, holdings, orders, records and so on) an institution and its
+     *     customers may add to the state in a day. Before protocol 3: how many the whole state may have.
      * @param approvalShare The share of all stake that those who approve a proposal must exceed, in hundredths of a per
      *     cent.
      * @param proposalLifetime How long a proposal can be voted on.
@@ -12835,6 +12857,32 @@ public final class Wire {
             Codecs.list(16, GovernanceChange.CODEC).write(out, this.changes);
             Codecs.list(256, Codecs.pair(InstitutionCode.CODEC, Codecs.BOOL)).write(out, this.votes);
             ProposalOutcome.CODEC.write(out, this.outcome);
+        }
+    }
+
+    /**
+     * An account's use of its institution's state quota.
+     *
+     * @param entries The entries that it added.
+     * @param until The end of the day in which they count (exclusive).
+     */
+    public record QuotaUseState(long entries, Instant until) implements Encodable {
+        public static final Codec<QuotaUseState> CODEC = Codec.of(QuotaUseState::read);
+
+        private static QuotaUseState read(Decoder in) {
+            return new QuotaUseState(Codecs.U64.read(in.version(1)), Codecs.TIME.read(in));
+        }
+
+        public QuotaUseState {
+            entries = Codecs.U64.check("entries", entries);
+            until = Codecs.TIME.check("until", until);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.octet(1);
+            Codecs.U64.write(out, this.entries);
+            Codecs.TIME.write(out, this.until);
         }
     }
 
@@ -17736,25 +17784,27 @@ public final class Wire {
                 case 24 -> new FormerVoteKeys(InstitutionCode.CODEC.read(in));
                 case 25 -> new LastChange(Setting.CODEC.read(in));
                 case 26 -> new AssetCode(org.syndic.wire.AssetCode.CODEC.read(in));
-                case 27 -> new Idempotency(Digest.CODEC.read(in));
-                case 28 -> new Hold(HoldKey.CODEC.read(in));
-                case 29 -> new RestrictedKey(RestrictedKeyKey.CODEC.read(in));
-                case 30 -> new KeyRecovery(AccountId.CODEC.read(in));
-                case 31 -> new Alias(AliasKey.CODEC.read(in));
-                case 32 -> new Payout(PayoutKey.CODEC.read(in));
-                case 33 -> new PaymentReturn(Digest.CODEC.read(in));
-                case 34 -> new Mandate(MandateKey.CODEC.read(in));
-                case 35 -> new StandingOrder(StandingOrderKey.CODEC.read(in));
-                case 36 -> new Attestation(AttestationKey.CODEC.read(in));
-                case 37 -> new Agreement(AgreementKey.CODEC.read(in));
-                case 38 -> new Settlement(SettlementKey.CODEC.read(in));
-                case 39 -> new Fx(FxKey.CODEC.read(in));
-                case 40 -> new Policy(PolicyKey.CODEC.read(in));
-                case 41 -> new Distribution(org.syndic.wire.AssetCode.CODEC.read(in));
-                case 42 -> new Kyc(KycKey.CODEC.read(in));
-                case 43 -> new Sealed(InstitutionCode.CODEC.read(in));
-                case 44 -> new Contract(ContractKey.CODEC.read(in));
-                case 45 -> new Campaign(CampaignKey.CODEC.read(in));
+                case 27 -> new DeepTree();
+                case 28 -> new QuotaUse(AccountId.CODEC.read(in));
+                case 29 -> new Idempotency(Digest.CODEC.read(in));
+                case 30 -> new Hold(HoldKey.CODEC.read(in));
+                case 31 -> new RestrictedKey(RestrictedKeyKey.CODEC.read(in));
+                case 32 -> new KeyRecovery(AccountId.CODEC.read(in));
+                case 33 -> new Alias(AliasKey.CODEC.read(in));
+                case 34 -> new Payout(PayoutKey.CODEC.read(in));
+                case 35 -> new PaymentReturn(Digest.CODEC.read(in));
+                case 36 -> new Mandate(MandateKey.CODEC.read(in));
+                case 37 -> new StandingOrder(StandingOrderKey.CODEC.read(in));
+                case 38 -> new Attestation(AttestationKey.CODEC.read(in));
+                case 39 -> new Agreement(AgreementKey.CODEC.read(in));
+                case 40 -> new Settlement(SettlementKey.CODEC.read(in));
+                case 41 -> new Fx(FxKey.CODEC.read(in));
+                case 42 -> new Policy(PolicyKey.CODEC.read(in));
+                case 43 -> new Distribution(org.syndic.wire.AssetCode.CODEC.read(in));
+                case 44 -> new Kyc(KycKey.CODEC.read(in));
+                case 45 -> new Sealed(InstitutionCode.CODEC.read(in));
+                case 46 -> new Contract(ContractKey.CODEC.read(in));
+                case 47 -> new Campaign(CampaignKey.CODEC.read(in));
                 default -> throw Decoder.unknownTag("StateKey", tag);
             };
         }
@@ -18107,6 +18157,27 @@ public final class Wire {
             }
         }
 
+        /** Present once the state has outgrown the tree of release 0.1.0. It changes how large buckets are hashed. */
+        record DeepTree() implements StateKey {
+            @Override
+            public void write(Encoder out) {
+                out.integer(27);
+            }
+        }
+
+        /** What an account added to the state while its institution's quota was more than half used. */
+        record QuotaUse(AccountId value) implements StateKey {
+            public QuotaUse {
+                value = AccountId.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(28);
+                AccountId.CODEC.write(out, this.value);
+            }
+        }
+
         /** Of <code>idempotency</code>. */
         record Idempotency(Digest value) implements StateKey {
             public Idempotency {
@@ -18115,7 +18186,7 @@ public final class Wire {
 
             @Override
             public void write(Encoder out) {
-                out.integer(27);
+                out.integer(29);
                 Digest.CODEC.write(out, this.value);
             }
         }
@@ -18128,7 +18199,7 @@ public final class Wire {
 
             @Override
             public void write(Encoder out) {
-                out.integer(28);
+                out.integer(30);
                 HoldKey.CODEC.write(out, this.value);
             }
         }
@@ -18141,7 +18212,7 @@ public final class Wire {
 
             @Override
             public void write(Encoder out) {
-                out.integer(29);
+                out.integer(31);
                 RestrictedKeyKey.CODEC.write(out, this.value);
             }
         }
@@ -18154,7 +18225,7 @@ public final class Wire {
 
             @Override
             public void write(Encoder out) {
-                out.integer(30);
+                out.integer(32);
                 AccountId.CODEC.write(out, this.value);
             }
         }
@@ -18167,7 +18238,7 @@ public final class Wire {
 
             @Override
             public void write(Encoder out) {
-                out.integer(31);
+                out.integer(33);
                 AliasKey.CODEC.write(out, this.value);
             }
         }
@@ -18180,7 +18251,7 @@ public final class Wire {
 
             @Override
             public void write(Encoder out) {
-                out.integer(32);
+                out.integer(34);
                 PayoutKey.CODEC.write(out, this.value);
             }
         }
@@ -18193,7 +18264,7 @@ public final class Wire {
 
             @Override
             public void write(Encoder out) {
-                out.integer(33);
+                out.integer(35);
                 Digest.CODEC.write(out, this.value);
             }
         }
@@ -18206,7 +18277,7 @@ public final class Wire {
 
             @Override
             public void write(Encoder out) {
-                out.integer(34);
+                out.integer(36);
                 MandateKey.CODEC.write(out, this.value);
             }
         }
@@ -18219,7 +18290,7 @@ public final class Wire {
 
             @Override
             public void write(Encoder out) {
-                out.integer(35);
+                out.integer(37);
                 StandingOrderKey.CODEC.write(out, this.value);
             }
         }
@@ -18232,7 +18303,7 @@ public final class Wire {
 
             @Override
             public void write(Encoder out) {
-                out.integer(36);
+                out.integer(38);
                 AttestationKey.CODEC.write(out, this.value);
             }
         }
@@ -18245,7 +18316,7 @@ public final class Wire {
 
             @Override
             public void write(Encoder out) {
-                out.integer(37);
+                out.integer(39);
                 AgreementKey.CODEC.write(out, this.value);
             }
         }
@@ -18258,7 +18329,7 @@ public final class Wire {
 
             @Override
             public void write(Encoder out) {
-                out.integer(38);
+                out.integer(40);
                 SettlementKey.CODEC.write(out, this.value);
             }
         }
@@ -18271,7 +18342,7 @@ public final class Wire {
 
             @Override
             public void write(Encoder out) {
-                out.integer(39);
+                out.integer(41);
                 FxKey.CODEC.write(out, this.value);
             }
         }
@@ -18284,7 +18355,7 @@ public final class Wire {
 
             @Override
             public void write(Encoder out) {
-                out.integer(40);
+                out.integer(42);
                 PolicyKey.CODEC.write(out, this.value);
             }
         }
@@ -18297,7 +18368,7 @@ public final class Wire {
 
             @Override
             public void write(Encoder out) {
-                out.integer(41);
+                out.integer(43);
                 org.syndic.wire.AssetCode.CODEC.write(out, this.value);
             }
         }
@@ -18310,7 +18381,7 @@ public final class Wire {
 
             @Override
             public void write(Encoder out) {
-                out.integer(42);
+                out.integer(44);
                 KycKey.CODEC.write(out, this.value);
             }
         }
@@ -18323,7 +18394,7 @@ public final class Wire {
 
             @Override
             public void write(Encoder out) {
-                out.integer(43);
+                out.integer(45);
                 InstitutionCode.CODEC.write(out, this.value);
             }
         }
@@ -18336,7 +18407,7 @@ public final class Wire {
 
             @Override
             public void write(Encoder out) {
-                out.integer(44);
+                out.integer(46);
                 ContractKey.CODEC.write(out, this.value);
             }
         }
@@ -18349,7 +18420,7 @@ public final class Wire {
 
             @Override
             public void write(Encoder out) {
-                out.integer(45);
+                out.integer(47);
                 CampaignKey.CODEC.write(out, this.value);
             }
         }
@@ -18361,7 +18432,7 @@ public final class Wire {
      * @param key The key.
      * @param value Its encoded value, or none if the state has none.
      * @param bucket All entries of the key's bucket.
-     * @param siblings The siblings from the bucket upwards, <code>BUCKET_BITS</code> of them.
+     * @param siblings The siblings from the bucket upwards, 18 of them, and 3 more for each split in a deep tree.
      */
     public record StateProof(
             StateKey key,
@@ -18375,14 +18446,14 @@ public final class Wire {
                     StateKey.CODEC.read(in),
                     Codecs.option(Codecs.bytes(65536)).read(in),
                     Codecs.list(4096, Codecs.pair(Digest.CODEC, Digest.CODEC)).read(in),
-                    Codecs.list(18, Digest.CODEC).read(in));
+                    Codecs.list(63, Digest.CODEC).read(in));
         }
 
         public StateProof {
             key = StateKey.CODEC.check("key", key);
             value = Codecs.option(Codecs.bytes(65536)).check("value", value);
             bucket = Codecs.list(4096, Codecs.pair(Digest.CODEC, Digest.CODEC)).check("bucket", bucket);
-            siblings = Codecs.list(18, Digest.CODEC).check("siblings", siblings);
+            siblings = Codecs.list(63, Digest.CODEC).check("siblings", siblings);
         }
 
         @Override
@@ -18390,7 +18461,7 @@ public final class Wire {
             StateKey.CODEC.write(out, this.key);
             Codecs.option(Codecs.bytes(65536)).write(out, this.value);
             Codecs.list(4096, Codecs.pair(Digest.CODEC, Digest.CODEC)).write(out, this.bucket);
-            Codecs.list(18, Digest.CODEC).write(out, this.siblings);
+            Codecs.list(63, Digest.CODEC).write(out, this.siblings);
         }
     }
 
@@ -18428,25 +18499,27 @@ public final class Wire {
                 case 24 -> new FormerVoteKeys(FormerVoteKeysState.CODEC.read(in));
                 case 25 -> new LastChange(LastChangeState.CODEC.read(in));
                 case 26 -> new AssetCode(AssetCodeState.CODEC.read(in));
-                case 27 -> new Idempotency(IdempotencyState.CODEC.read(in));
-                case 28 -> new Hold(HoldState.CODEC.read(in));
-                case 29 -> new RestrictedKey(RestrictedKeyState.CODEC.read(in));
-                case 30 -> new KeyRecovery(KeyRecoveryState.CODEC.read(in));
-                case 31 -> new Alias(AliasState.CODEC.read(in));
-                case 32 -> new Payout(PayoutState.CODEC.read(in));
-                case 33 -> new PaymentReturn(PaymentReturnState.CODEC.read(in));
-                case 34 -> new Mandate(MandateState.CODEC.read(in));
-                case 35 -> new StandingOrder(StandingOrderState.CODEC.read(in));
-                case 36 -> new Attestation(AttestationState.CODEC.read(in));
-                case 37 -> new Agreement(AgreementState.CODEC.read(in));
-                case 38 -> new Settlement(SettlementState.CODEC.read(in));
-                case 39 -> new Fx(FxState.CODEC.read(in));
-                case 40 -> new Policy(PolicyState.CODEC.read(in));
-                case 41 -> new Distribution(DistributionState.CODEC.read(in));
-                case 42 -> new Kyc(KycState.CODEC.read(in));
-                case 43 -> new Sealed(SealedState.CODEC.read(in));
-                case 44 -> new Contract(ContractState.CODEC.read(in));
-                case 45 -> new Campaign(CampaignState.CODEC.read(in));
+                case 27 -> new DeepTree(DeepTreeState.CODEC.read(in));
+                case 28 -> new QuotaUse(QuotaUseState.CODEC.read(in));
+                case 29 -> new Idempotency(IdempotencyState.CODEC.read(in));
+                case 30 -> new Hold(HoldState.CODEC.read(in));
+                case 31 -> new RestrictedKey(RestrictedKeyState.CODEC.read(in));
+                case 32 -> new KeyRecovery(KeyRecoveryState.CODEC.read(in));
+                case 33 -> new Alias(AliasState.CODEC.read(in));
+                case 34 -> new Payout(PayoutState.CODEC.read(in));
+                case 35 -> new PaymentReturn(PaymentReturnState.CODEC.read(in));
+                case 36 -> new Mandate(MandateState.CODEC.read(in));
+                case 37 -> new StandingOrder(StandingOrderState.CODEC.read(in));
+                case 38 -> new Attestation(AttestationState.CODEC.read(in));
+                case 39 -> new Agreement(AgreementState.CODEC.read(in));
+                case 40 -> new Settlement(SettlementState.CODEC.read(in));
+                case 41 -> new Fx(FxState.CODEC.read(in));
+                case 42 -> new Policy(PolicyState.CODEC.read(in));
+                case 43 -> new Distribution(DistributionState.CODEC.read(in));
+                case 44 -> new Kyc(KycState.CODEC.read(in));
+                case 45 -> new Sealed(SealedState.CODEC.read(in));
+                case 46 -> new Contract(ContractState.CODEC.read(in));
+                case 47 -> new Campaign(CampaignState.CODEC.read(in));
                 default -> throw Decoder.unknownTag("StateValue", tag);
             };
         }
@@ -18802,6 +18875,32 @@ public final class Wire {
             }
         }
 
+        /** Of <code>StateKey::DeepTree</code>. */
+        record DeepTree(DeepTreeState value) implements StateValue {
+            public DeepTree {
+                value = DeepTreeState.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(27);
+                DeepTreeState.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>StateKey::QuotaUse</code>. */
+        record QuotaUse(QuotaUseState value) implements StateValue {
+            public QuotaUse {
+                value = QuotaUseState.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(28);
+                QuotaUseState.CODEC.write(out, this.value);
+            }
+        }
+
         /** Of <code>idempotency</code>. */
         record Idempotency(IdempotencyState value) implements StateValue {
             public Idempotency {
@@ -18810,7 +18909,7 @@ public final class Wire {
 
             @Override
             public void write(Encoder out) {
-                out.integer(27);
+                out.integer(29);
                 IdempotencyState.CODEC.write(out, this.value);
             }
         }
@@ -18823,7 +18922,7 @@ public final class Wire {
 
             @Override
             public void write(Encoder out) {
-                out.integer(28);
+                out.integer(30);
                 HoldState.CODEC.write(out, this.value);
             }
         }
@@ -18836,7 +18935,7 @@ public final class Wire {
 
             @Override
             public void write(Encoder out) {
-                out.integer(29);
+                out.integer(31);
                 RestrictedKeyState.CODEC.write(out, this.value);
             }
         }
@@ -18849,7 +18948,7 @@ public final class Wire {
 
             @Override
             public void write(Encoder out) {
-                out.integer(30);
+                out.integer(32);
                 KeyRecoveryState.CODEC.write(out, this.value);
             }
         }
@@ -18862,7 +18961,7 @@ public final class Wire {
 
             @Override
             public void write(Encoder out) {
-                out.integer(31);
+                out.integer(33);
                 AliasState.CODEC.write(out, this.value);
             }
         }
@@ -18875,7 +18974,7 @@ public final class Wire {
 
             @Override
             public void write(Encoder out) {
-                out.integer(32);
+                out.integer(34);
                 PayoutState.CODEC.write(out, this.value);
             }
         }
@@ -18888,7 +18987,7 @@ public final class Wire {
 
             @Override
             public void write(Encoder out) {
-                out.integer(33);
+                out.integer(35);
                 PaymentReturnState.CODEC.write(out, this.value);
             }
         }
@@ -18901,7 +19000,7 @@ public final class Wire {
 
             @Override
             public void write(Encoder out) {
-                out.integer(34);
+                out.integer(36);
                 MandateState.CODEC.write(out, this.value);
             }
         }
@@ -18914,7 +19013,7 @@ public final class Wire {
 
             @Override
             public void write(Encoder out) {
-                out.integer(35);
+                out.integer(37);
                 StandingOrderState.CODEC.write(out, this.value);
             }
         }
@@ -18927,7 +19026,7 @@ public final class Wire {
 
             @Override
             public void write(Encoder out) {
-                out.integer(36);
+                out.integer(38);
                 AttestationState.CODEC.write(out, this.value);
             }
         }
@@ -18940,7 +19039,7 @@ public final class Wire {
 
             @Override
             public void write(Encoder out) {
-                out.integer(37);
+                out.integer(39);
                 AgreementState.CODEC.write(out, this.value);
             }
         }
@@ -18953,7 +19052,7 @@ public final class Wire {
 
             @Override
             public void write(Encoder out) {
-                out.integer(38);
+                out.integer(40);
                 SettlementState.CODEC.write(out, this.value);
             }
         }
@@ -18966,7 +19065,7 @@ public final class Wire {
 
             @Override
             public void write(Encoder out) {
-                out.integer(39);
+                out.integer(41);
                 FxState.CODEC.write(out, this.value);
             }
         }
@@ -18979,7 +19078,7 @@ public final class Wire {
 
             @Override
             public void write(Encoder out) {
-                out.integer(40);
+                out.integer(42);
                 PolicyState.CODEC.write(out, this.value);
             }
         }
@@ -18992,7 +19091,7 @@ public final class Wire {
 
             @Override
             public void write(Encoder out) {
-                out.integer(41);
+                out.integer(43);
                 DistributionState.CODEC.write(out, this.value);
             }
         }
@@ -19005,7 +19104,7 @@ public final class Wire {
 
             @Override
             public void write(Encoder out) {
-                out.integer(42);
+                out.integer(44);
                 KycState.CODEC.write(out, this.value);
             }
         }
@@ -19018,7 +19117,7 @@ public final class Wire {
 
             @Override
             public void write(Encoder out) {
-                out.integer(43);
+                out.integer(45);
                 SealedState.CODEC.write(out, this.value);
             }
         }
@@ -19031,7 +19130,7 @@ public final class Wire {
 
             @Override
             public void write(Encoder out) {
-                out.integer(44);
+                out.integer(46);
                 ContractState.CODEC.write(out, this.value);
             }
         }
@@ -19044,7 +19143,7 @@ public final class Wire {
 
             @Override
             public void write(Encoder out) {
-                out.integer(45);
+                out.integer(47);
                 CampaignState.CODEC.write(out, this.value);
             }
         }

@@ -1,39 +1,54 @@
-//! What institutions add to the state, which every node has in memory: in an hour about their share.
+//! The rate at which institutions add to the state: a leaky bucket for each, which holds its share and drains in one period.
 //!
-//! What was added counts less with time, evenly, by one share in an hour. So it is kept in entries times the milliseconds of an
-//! hour: no time is too short to count, and nothing is rounded.
+//! Levels are kept in entries times the milliseconds of the period, so that no time is too short to count, and nothing is rounded.
 
 use std::collections::BTreeMap;
 use syndic_types::codec::List;
+use syndic_types::genesis::Parameters;
 use syndic_types::institution::{INSTITUTIONS_MAX, InstitutionCode};
 use syndic_types::numbers::Timestamp;
+use syndic_types::protocol::ProtocolConfig;
 use syndic_types::state::ChainState;
 
 const HOUR_MILLISECONDS: u64 = 60 * 60 * 1000;
-/// What was added under a larger share counts as two hours' at most: nobody waits for longer than one.
-const COUNTED_MILLISECONDS_MAX: u64 = 2 * HOUR_MILLISECONDS;
+pub(crate) const DAY_MILLISECONDS: u64 = 24 * HOUR_MILLISECONDS;
 /// From here on a node takes in nothing more: what it took in before needs the rest.
 const TAKEN_IN_MILLISECONDS_MAX: u64 = HOUR_MILLISECONDS - 60 * 1000;
 
-/// What still counts of what each institution's batches added.
+/// The level of each institution's bucket.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Growth {
     added: BTreeMap<InstitutionCode, u64>,
     share: u64,
+    period: u64,
 }
 
 impl Growth {
-    /// What is left at `now` of what the last block left; an institution may add `share` entries in an hour.
-    pub(crate) fn at(now: Timestamp, last: &ChainState, share: u64) -> Self {
+    /// The levels at `now`, from those that the last block left.
+    pub(crate) fn at(now: Timestamp, last: &ChainState, parameters: &Parameters, config: &ProtocolConfig) -> Self {
+        if config.state_quotas {
+            Self::drained(now, last, parameters.state_entries_max, DAY_MILLISECONDS)
+        } else {
+            Self::drained(now, last, parameters.ids_per_institution_max, HOUR_MILLISECONDS)
+        }
+    }
+
+    fn drained(now: Timestamp, last: &ChainState, share: u64, period: u64) -> Self {
         let faded = now.since(last.timestamp).saturating_mul(share);
-        let most = share.saturating_mul(COUNTED_MILLISECONDS_MAX);
+        // What was added under a larger share counts as two shares at most: nobody waits for longer than one period.
+        let most = share.saturating_mul(period.saturating_mul(2));
         let left = last.growth.iter().map(|(author, added)| (*author, (*added).min(most).saturating_sub(faded)));
-        Self { added: left.filter(|(_, added)| *added > 0).collect(), share }
+        Self { added: left.filter(|(_, added)| *added > 0).collect(), share, period }
+    }
+
+    /// An institution's level in entries, rounded up.
+    pub(crate) fn used(&self, institution: InstitutionCode) -> u64 {
+        self.added.get(&institution).map_or(0, |added| added.div_ceil(self.period))
     }
 
     /// Whether an institution has to wait until less counts, also with a reserve of so many entries.
     pub(crate) fn is_used_up(&self, author: InstitutionCode, reserve: u64) -> bool {
-        self.has_added(author, self.share.saturating_add(reserve), HOUR_MILLISECONDS)
+        self.has_added(author, self.share.saturating_add(reserve), self.period)
     }
 
     /// Whether its node should wait already. What fades until the next block would else let in far more than that block has room
@@ -46,17 +61,17 @@ impl Growth {
         self.added.get(&author).is_some_and(|added| *added >= entries.saturating_mul(milliseconds))
     }
 
-    /// A transaction of an institution's batch added entries.
+    /// Charges an institution for entries.
     pub(crate) fn add(&mut self, author: InstitutionCode, entries: u64) {
         if entries > 0 {
             let added = self.added.entry(author).or_default();
-            *added = added.saturating_add(entries.saturating_mul(HOUR_MILLISECONDS));
+            *added = added.saturating_add(entries.saturating_mul(self.period));
         }
     }
 
     /// For the next block.
     pub(crate) fn into_state(self) -> List<(InstitutionCode, u64), INSTITUTIONS_MAX> {
-        // Authors are institutions, of which there are never more than the list holds.
+        // There are never more institutions than the list holds.
         List::try_from(self.added.into_iter().collect::<Vec<_>>()).unwrap_or_default()
     }
 }
@@ -83,38 +98,38 @@ mod tests {
     #[test]
     fn a_share_is_free_again_evenly_within_an_hour_however_often_it_is_looked_at() {
         let (author, other) = ("AB".parse().unwrap(), "CD".parse().unwrap());
-        let mut growth = Growth { added: BTreeMap::new(), share: 10 };
+        let mut growth = Growth { added: BTreeMap::new(), share: 10, period: HOUR_MILLISECONDS };
         growth.add(author, 9);
         assert!(!growth.is_used_up(author, 0));
         growth.add(author, 1);
         assert!(growth.is_used_up(author, 0) && !growth.is_used_up(other, 0));
         let mut last = left(growth, 0);
         for now in 1..=HOUR_MILLISECONDS / 1_000 {
-            let mut growth = Growth::at(Timestamp::new(now * 1_000), &last, 10);
+            let mut growth = Growth::drained(Timestamp::new(now * 1_000), &last, 10, HOUR_MILLISECONDS);
             assert!(!growth.is_used_up(author, 0), "after {now} s");
             // One in six minutes is what it may add for ever.
             growth.add(author, u64::from(now % 360 == 0));
             last = left(growth, now * 1_000);
         }
-        assert!(Growth::at(Timestamp::new(HOUR_MILLISECONDS), &last, 10).is_used_up(author, 0));
-        let much_later = Growth::at(Timestamp::new(2 * HOUR_MILLISECONDS), &last, 10);
-        assert_eq!(much_later, Growth { added: BTreeMap::new(), share: 10 });
+        assert!(Growth::drained(Timestamp::new(HOUR_MILLISECONDS), &last, 10, HOUR_MILLISECONDS).is_used_up(author, 0));
+        let much_later = Growth::drained(Timestamp::new(2 * HOUR_MILLISECONDS), &last, 10, HOUR_MILLISECONDS);
+        assert_eq!(much_later, Growth { added: BTreeMap::new(), share: 10, period: HOUR_MILLISECONDS });
     }
 
     #[test]
     fn nobody_waits_for_longer_than_an_hour_where_the_share_became_smaller() {
         let author = "AB".parse().unwrap();
-        let mut growth = Growth { added: BTreeMap::new(), share: 1_000 };
+        let mut growth = Growth { added: BTreeMap::new(), share: 1_000, period: HOUR_MILLISECONDS };
         growth.add(author, 900);
         let last = left(growth, 0);
-        let is_used_up = |now| Growth::at(Timestamp::new(now), &last, 10).is_used_up(author, 0);
+        let is_used_up = |now| Growth::drained(Timestamp::new(now), &last, 10, HOUR_MILLISECONDS).is_used_up(author, 0);
         assert!(is_used_up(HOUR_MILLISECONDS) && !is_used_up(HOUR_MILLISECONDS + 1));
     }
 
     #[test]
     fn a_node_waits_before_blocks_pass_over_what_it_took_in() {
         let author = "AB".parse().unwrap();
-        let mut growth = Growth { added: BTreeMap::new(), share: 600 };
+        let mut growth = Growth { added: BTreeMap::new(), share: 600, period: HOUR_MILLISECONDS };
         growth.add(author, 589);
         assert!(!growth.is_nearly_used_up(author));
         growth.add(author, 1);
@@ -124,7 +139,7 @@ mod tests {
     #[test]
     fn a_share_without_bound_is_never_used_up() {
         let author = "AB".parse().unwrap();
-        let mut growth = Growth { added: BTreeMap::new(), share: u64::MAX };
+        let mut growth = Growth { added: BTreeMap::new(), share: u64::MAX, period: HOUR_MILLISECONDS };
         growth.add(author, u64::MAX / HOUR_MILLISECONDS);
         assert!(!growth.is_used_up(author, 0));
     }

@@ -1,0 +1,144 @@
+//! State quotas, from protocol 3 on: what a transaction adds to the state is charged to the institution of whoever acts.
+//!
+//! The rules are in `docs/reference/ledger/README.md`, under "State quota".
+
+use crate::context::Moment;
+use crate::execution::expiry::{self, is_over};
+use crate::families::{self, Class};
+use crate::growth::{DAY_MILLISECONDS, Growth};
+use crate::state::{Overlay, StateRead, Touched, Unreadable};
+use syndic_types::account::AccountId;
+use syndic_types::codec::{self, Version};
+use syndic_types::institution::InstitutionCode;
+use syndic_types::instruction::{Actor, Instruction};
+use syndic_types::numbers::Timestamp;
+use syndic_types::protocol::ProtocolConfig;
+use syndic_types::state::{EndingKey, QuotaUseState, StateKey, StateValue};
+
+/// A value counts as one more entry for each so many bytes.
+const BYTES_PER_ENTRY: usize = 256;
+/// This fraction of a quota is kept for the institution's own instructions, such as opening accounts.
+const OPERATOR_DIVISOR: u64 = 16;
+/// Once half of a quota is used, an account gets this fraction of it in a day.
+const ACCOUNT_DIVISOR: u64 = 64;
+
+/// How much of its state quota an institution has used at `now`, in entries.
+///
+/// # Errors
+/// The state could not be read.
+pub fn quota_used(
+    state: &impl StateRead,
+    now: Timestamp,
+    protocol: u32,
+    institution: InstitutionCode,
+) -> Result<u64, Unreadable> {
+    Ok(growth_at(&mut Overlay::new(state), now, ProtocolConfig::for_version(protocol))?.used(institution))
+}
+
+pub(crate) fn growth_at<S: StateRead>(
+    overlay: &mut Overlay<'_, S>,
+    now: Timestamp,
+    config: &ProtocolConfig,
+) -> Result<Growth, Unreadable> {
+    let parameters = overlay.parameters()?.ok_or(Unreadable)?.parameters;
+    Ok(Growth::at(now, overlay.chain()?.ok_or(Unreadable)?, &parameters, config))
+}
+
+/// Charges what the present transaction added. Returns false if it must be refused, and has then charged nothing. `growth` is
+/// read from the state if it is needed and not given.
+pub(crate) fn charge<S: StateRead>(
+    overlay: &mut Overlay<'_, S>,
+    growth: &mut Option<Growth>,
+    moment: Moment,
+    payer: Actor,
+    instructions: &[Instruction],
+) -> Result<bool, Unreadable> {
+    let (holdings, others) = added(&overlay.touched());
+    let entries = holdings.saturating_add(others);
+    let class = |instruction| families::profile(instruction).class;
+    if entries == 0 || instructions.iter().all(|instruction| class(instruction) == Class::Releases) {
+        return Ok(true);
+    }
+    let config = ProtocolConfig::for_version(moment.protocol);
+    let growth = match growth {
+        Some(growth) => growth,
+        none => none.insert(growth_at(overlay, moment.now, config)?),
+    };
+    let quota = overlay.parameters()?.ok_or(Unreadable)?.parameters.state_entries_max;
+    let institution = match payer {
+        Actor::Account(account) => account.institution,
+        Actor::Institution(code) => code,
+    };
+    let used = growth.used(institution).saturating_add(entries);
+    let fits = match payer {
+        Actor::Institution(_) if instructions.iter().all(|instruction| class(instruction) == Class::Governance) => {
+            used <= quota.saturating_add(config.governance_reserve)
+        }
+        Actor::Institution(_) => used <= quota,
+        Actor::Account(_) if used <= quota / 2 => true,
+        Actor::Account(account) => {
+            used <= quota.saturating_sub(quota / OPERATOR_DIVISOR)
+                && charge_account(overlay, moment.now, account, entries, quota / ACCOUNT_DIVISOR)?
+        }
+    };
+    if fits {
+        growth.add(institution, entries);
+    }
+    // What can't be refused is not charged beyond a limit either, or it could use up the quota of others.
+    let is_exempt = |instruction| is_plain_payment(instruction) || class(instruction) == Class::Releases;
+    Ok(fits || others == 0 || instructions.iter().all(is_exempt))
+}
+
+const fn is_plain_payment(instruction: &Instruction) -> bool {
+    matches!(instruction, Instruction::Transfer(transfer) if transfer.order.is_none() && transfer.refundable_until.is_none())
+}
+
+/// The net number of new holdings, and the growth of all other entries.
+fn added(touched: &[Touched<'_>]) -> (u64, u64) {
+    let size = |value: &StateValue| (codec::encoded_length(value) / BYTES_PER_ENTRY).saturating_add(1) as u64;
+    let (mut made, mut emptied, mut others) = (0u64, 0u64, 0u64);
+    for Touched { key, before, after } in touched {
+        if matches!(key, StateKey::Holding(..)) {
+            made = made.saturating_add(u64::from(before.is_none() && after.is_some()));
+            emptied = emptied.saturating_add(u64::from(before.is_some() && after.is_none()));
+        } else {
+            others = others.saturating_add(after.map_or(0, size).saturating_sub(before.map_or(0, size)));
+        }
+    }
+    (made.saturating_sub(emptied), others)
+}
+
+/// Counts entries against an account's daily limit, if they fit.
+fn charge_account<S: StateRead>(
+    overlay: &mut Overlay<'_, S>,
+    now: Timestamp,
+    account: AccountId,
+    entries: u64,
+    limit: u64,
+) -> Result<bool, Unreadable> {
+    let (key, today) = (StateKey::QuotaUse(account), overlay.quota_use(account)?.copied());
+    let today = today.filter(|today| !is_over(today.until, now));
+    let entries = today.map_or(0, |today| today.entries).saturating_add(entries);
+    if entries > limit {
+        return Ok(false);
+    }
+    let until = today.map_or_else(|| now.saturating_add(DAY_MILLISECONDS), |today| today.until);
+    if today.is_none() {
+        expiry::note(overlay, until, EndingKey::Entry(key))?;
+    }
+    overlay.set(key, Some(StateValue::QuotaUse(QuotaUseState { version: Version, entries, until })))?;
+    Ok(true)
+}
+
+/// Whether an entry counts an account's use in a day that is over.
+pub(crate) fn can_forget<S: StateRead>(
+    overlay: &mut Overlay<'_, S>,
+    key: StateKey,
+    now: Timestamp,
+) -> Result<bool, Unreadable> {
+    let StateKey::QuotaUse(account) = key else { return Ok(false) };
+    Ok(overlay.quota_use(account)?.is_some_and(|day| is_over(day.until, now)))
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,178 @@
+//! The state tree of a chain, within a memory budget.
+//!
+//! - a tree that fits the budget stays in memory, and is rebuilt from the state table at every start;
+//! - a larger one is in a [`PageStore`]. A quarter of the budget is for changed pages, a quarter for those that are being
+//!   written, and half for a cache;
+//! - pages are written together with the runs (`chain/write_buffer.rs`), which are deleted only afterwards. So the stored pages
+//!   and the runs always give the tree of the last block, and pages need no write-ahead log.
+
+use super::cache::Cache;
+use super::page_store::{Location, PageStore, with_cure};
+use super::tree::{Change, Node, Page, PageId, Source, StateTree, TreeBuilder, weight};
+use crate::engine::error::StorageError;
+use std::collections::HashMap;
+use std::sync::{Arc, OnceLock};
+use syndic_types::hash::Digest;
+use syndic_types::proof::BUCKET_BITS;
+
+/// The memory for the state tree's pages, in bytes, unless the operator sets another amount.
+pub const STATE_CACHE_BYTES: usize = 256 * 1024 * 1024;
+
+/// A build makes no smaller table files than this.
+const FILE_BYTES_MIN: usize = 4 * 1024 * 1024;
+
+pub(crate) struct StoredTree {
+    pub(crate) tree: StateTree,
+    pub(crate) pages: Pages,
+}
+
+/// The pages that a tree has given away.
+pub(crate) struct Pages {
+    location: Location,
+    budget: usize,
+    /// Set by the first write.
+    store: Arc<OnceLock<PageStore>>,
+    leaving: Option<Arc<Leaving>>,
+    cache: Cache<PageId, Page>,
+}
+
+/// Changed pages on their way to the disk.
+pub(crate) struct Leaving {
+    location: Location,
+    store: Arc<OnceLock<PageStore>>,
+    pages: HashMap<PageId, Page>,
+    buckets: Vec<(u32, Node)>,
+}
+
+impl Leaving {
+    pub(crate) fn write(&self) -> Result<(), StorageError> {
+        let store = match self.store.get() {
+            Some(store) => store,
+            None => {
+                tracing::info!("the state has outgrown `state_cache`: moving the state tree to the disk");
+                let created = PageStore::create(&self.location)?;
+                self.store.get_or_init(|| created)
+            }
+        };
+        let mut pages: Vec<_> = self.pages.iter().map(|(id, page)| (*id, page.clone())).collect();
+        pages.sort_unstable_by_key(|(id, _)| *id);
+        store.write(&pages, &self.buckets)
+    }
+}
+
+impl Pages {
+    fn new(location: &Location, budget: usize, store: Option<PageStore>) -> Self {
+        let store = Arc::new(store.map_or_else(OnceLock::new, OnceLock::from));
+        Self { location: location.clone(), budget, store, leaving: None, cache: Cache::new(budget / 2) }
+    }
+
+    pub(crate) fn store(&self) -> Option<&PageStore> {
+        self.store.get()
+    }
+}
+
+impl Source for Pages {
+    type Error = StorageError;
+
+    fn page(&self, id: PageId) -> Result<Page, StorageError> {
+        let leaving = self.leaving.as_ref().and_then(|leaving| leaving.pages.get(&id).cloned());
+        if let Some(page) = leaving.or_else(|| self.cache.get(&id)) {
+            return Ok(page);
+        }
+        let page = self.store().ok_or_else(|| StorageError::defect("a page of the state tree was lost"))?.page(id)?;
+        self.cache.keep(id, page.clone(), weight(&page));
+        Ok(page)
+    }
+}
+
+impl StoredTree {
+    /// A builder for [`Self::build`].
+    pub(crate) fn builder(location: &Location, budget: usize) -> TreeBuilder {
+        TreeBuilder::new(&location.data_directory, budget)
+    }
+
+    /// The tree of all entries that a builder got, in place of what was stored.
+    pub(crate) fn build(location: &Location, budget: usize, builder: TreeBuilder) -> Result<Self, StorageError> {
+        if builder.fits() {
+            location.clear()?;
+            return Ok(Self { tree: builder.finish()?, pages: Pages::new(location, budget, None) });
+        }
+        let (store, mut waiting, mut bytes) = (PageStore::create(location)?, Vec::new(), 0);
+        let tree = builder.finish_into(|pages| {
+            bytes += pages.iter().map(|(_, page)| weight(page)).sum::<usize>();
+            waiting.extend(pages);
+            if bytes < (budget / 4).max(FILE_BYTES_MIN) {
+                return Ok(());
+            }
+            bytes = 0;
+            store.write(&std::mem::take(&mut waiting), &[])
+        })?;
+        // The buckets last: without them an interrupted build has the root of the empty state, and is begun again.
+        let buckets = (0..1 << BUCKET_BITS).map(|index| (index, tree.bucket(index)));
+        store.write(&waiting, &[])?;
+        store.write(&[], &buckets.filter(|(_, node)| node.entries > 0).collect::<Vec<_>>())?;
+        Ok(Self { tree, pages: Pages::new(location, budget, Some(store)) })
+    }
+
+    /// The stored tree with the changes of the runs, if that has the expected root. The runs may begin before the last write
+    /// of pages: setting a key to its last value again changes nothing.
+    pub(crate) fn resume(location: &Location, budget: usize, runs: Vec<Change<'_>>, root: Digest) -> Option<Self> {
+        let open = || -> Result<Option<Self>, StorageError> {
+            let Some(store) = PageStore::open(location)? else { return Ok(None) };
+            let buckets = store.buckets()?;
+            let pages = Pages::new(location, budget, Some(store));
+            let mut tree = StateTree::over(&pages, &buckets)?;
+            tree.install(tree.update_in(&pages, runs)?);
+            Ok(Some(Self { tree, pages }))
+        };
+        match open() {
+            Ok(Some(stored)) if stored.tree.root() == root => return Some(stored),
+            Ok(Some(_)) => tracing::warn!("rebuilding the state tree, which does not belong to the last block"),
+            Ok(None) => {}
+            Err(error) => tracing::warn!("rebuilding the state tree, which cannot be read: {}", with_cure(error)),
+        }
+        None
+    }
+
+    /// Whether it has given pages away.
+    pub(crate) fn is_on_disk(&self) -> bool {
+        self.pages.leaving.is_some() || self.pages.store().is_some()
+    }
+
+    /// Whether the changed pages have used up their share of the budget.
+    pub(crate) fn is_full(&self) -> bool {
+        self.tree.page_bytes() > if self.is_on_disk() { self.pages.budget / 4 } else { self.pages.budget }
+    }
+
+    /// The pages that must be written before the runs are deleted; none while the tree stays in memory. They include those of
+    /// an earlier write that failed.
+    pub(crate) fn leave(&mut self) -> Option<Arc<Leaving>> {
+        if !self.is_on_disk() && !self.is_full() {
+            return None;
+        }
+        let mut pages = self.tree.take_pages();
+        for (id, page) in self.pages.leaving.iter().flat_map(|earlier| &earlier.pages) {
+            pages.entry(*id).or_insert_with(|| page.clone());
+        }
+        // Whatever changes in a bucket changes its own page.
+        let mut buckets: Vec<_> =
+            pages.keys().filter_map(|id| id.bucket()).map(|index| (index, self.tree.bucket(index))).collect();
+        buckets.sort_unstable_by_key(|(index, _)| *index);
+        let (location, store) = (self.pages.location.clone(), Arc::clone(&self.pages.store));
+        self.pages.leaving = Some(Arc::new(Leaving { location, store, pages, buckets }));
+        self.pages.leaving.clone()
+    }
+
+    /// What [`Self::leave`] gave is on the disk. It replaces older versions in the cache.
+    pub(crate) fn forget(&mut self) {
+        for (id, page) in self.pages.leaving.take().iter().flat_map(|left| &left.pages) {
+            self.pages.cache.keep(*id, page.clone(), weight(page));
+        }
+    }
+
+    /// The memory that all its pages take, in bytes.
+    pub(crate) fn memory(&self) -> usize {
+        let leaving = self.pages.leaving.iter().flat_map(|leaving| leaving.pages.values());
+        self.tree.page_bytes() + leaving.map(|page| weight(page)).sum::<usize>() + self.pages.cache.bytes()
+    }
+}

@@ -1,0 +1,134 @@
+//! Changing the state tree. Only the pages and the paths of changed keys are computed.
+
+use super::level::parents;
+use super::page::{self, Node, Page, PageId};
+use super::{Change, DEEP_TREE, InMemory, Kept, Source, StateTree, entries_below, leaf};
+use std::borrow::Cow;
+use std::collections::HashMap;
+use syndic_types::hash::Digest;
+use syndic_types::proof::{BUCKET_BITS, bucket_hash, bucket_of};
+
+/// What changes would make of a tree.
+#[derive(Debug)]
+pub struct TreeUpdate {
+    root: Digest,
+    pages: HashMap<PageId, Page>,
+    buckets: Vec<(u32, Node)>,
+    levels: Vec<Vec<(u32, Digest)>>,
+    is_deep: bool,
+}
+
+impl TreeUpdate {
+    /// The root after the changes.
+    pub const fn root(&self) -> Digest {
+        self.root
+    }
+}
+
+impl StateTree {
+    /// Works out what changes make of the tree: a digest of a value to set, none to remove. Of two changes of
+    /// one key the later one counts. No value can be read from a tree that is made so.
+    pub fn update(&self, changes: impl IntoIterator<Item = (Digest, Option<Digest>)>) -> TreeUpdate {
+        let changes = changes.into_iter().map(|(key, digest)| Change { key, value: digest.map(Kept::Digest) });
+        let Ok(update) = self.update_in(&InMemory, changes.collect());
+        update
+    }
+
+    /// The same with the values themselves.
+    pub(crate) fn update_in<S: Source>(
+        &self,
+        source: &S,
+        mut changes: Vec<Change<'_>>,
+    ) -> Result<TreeUpdate, S::Error> {
+        // Stable, so that of two changes of a key the later stays behind. Keys sort by bucket first.
+        changes.sort_by_key(|change| change.key);
+        let marker = changes.iter().rfind(|change| change.key == *DEEP_TREE);
+        let is_deep = marker.map_or(self.is_deep, |change| change.value.is_some());
+        let mut groups: Vec<(u32, &[Change<'_>])> = changes
+            .chunk_by(|left, right| bucket_of(&left.key) == bucket_of(&right.key))
+            .filter_map(|group| Some((bucket_of(&group.first()?.key), group)))
+            .collect();
+        if is_deep != self.is_deep {
+            // Every bucket with a branch gets another hash. The pages stay as they are.
+            let branches =
+                (0..1 << BUCKET_BITS).filter(|index| PageId::of_bucket(*index).is_branch(self.count(*index)));
+            groups.extend(branches.map(|index| (index, [].as_slice())));
+            groups.sort_by_key(|(index, _)| *index);
+            groups.dedup_by_key(|(index, _)| *index);
+        }
+        let mut work = Work { tree: self, source, pages: HashMap::with_capacity(groups.len()) };
+        let mut buckets = Vec::with_capacity(groups.len());
+        for (index, group) in groups {
+            let id = PageId::of_bucket(index);
+            let mut node = work.rewrite(id, self.count(index), group)?;
+            if !is_deep && id.is_branch(node.entries) {
+                node.hash = bucket_hash(&entries_below(id, node.entries, &|id, entries| work.page(id, entries))?);
+            }
+            buckets.push((index, node));
+        }
+        let mut levels: Vec<Vec<_>> = vec![buckets.iter().map(|(index, node)| (*index, node.hash)).collect()];
+        for level in self.levels.iter().take(BUCKET_BITS as usize) {
+            let above = levels.last().map(|below| parents(level, below)).unwrap_or_default();
+            levels.push(above);
+        }
+        let root = levels.last().and_then(|top| top.first()).map_or_else(|| self.root(), |(_, root)| *root);
+        Ok(TreeUpdate { root, pages: work.pages, buckets, levels, is_deep })
+    }
+
+    /// Puts in an update that was worked out from this tree as it is now.
+    pub fn install(&mut self, update: TreeUpdate) {
+        update.pages.into_iter().for_each(|(id, page)| self.put(id, page));
+        update.buckets.iter().for_each(|(index, node)| self.set_count(*index, node.entries));
+        for (level, changed) in self.levels.iter_mut().zip(update.levels) {
+            changed.into_iter().for_each(|(index, digest)| level.set(index, digest));
+        }
+        self.is_deep = update.is_deep;
+    }
+}
+
+/// An update while it is worked out.
+struct Work<'a, S> {
+    tree: &'a StateTree,
+    source: &'a S,
+    pages: HashMap<PageId, Page>,
+}
+
+impl<S: Source> Work<'_, S> {
+    /// A page with what was changed so far.
+    fn page(&self, id: PageId, entries: u32) -> Result<Page, S::Error> {
+        match self.pages.get(&id) {
+            Some(page) => Ok(page.clone()),
+            None => self.tree.page(self.source, id, entries).map(Cow::into_owned),
+        }
+    }
+
+    /// Applies sorted changes to a page that has so many entries.
+    fn rewrite(&mut self, id: PageId, entries: u32, changes: &[Change<'_>]) -> Result<Node, S::Error> {
+        let before = self.tree.page(self.source, id, entries)?;
+        if !id.is_branch(entries) {
+            return Ok(page::put_entries(id, &leaf::merge(&before, changes), &mut self.put()));
+        }
+        let (mut children, mut rest) = (Vec::with_capacity(page::CHILDREN), changes);
+        for (place, child) in page::children(&before).enumerate() {
+            let (own, later) = rest.split_at(rest.partition_point(|change| id.place_of(&change.key) <= place));
+            children.push(if own.is_empty() { child } else { self.rewrite(id.child(place), child.entries, own)? });
+            rest = later;
+        }
+        if id.is_branch(page::entries_of(&children)) {
+            return Ok(page::put_branch(id, &children, &mut self.put()));
+        }
+        // So few are left that all children are leaves. They become one.
+        let mut packed = Vec::new();
+        for (place, child) in children.iter().enumerate() {
+            packed.extend_from_slice(&self.page(id.child(place), child.entries)?);
+            self.pages.insert(id.child(place), Page::default());
+        }
+        Ok(page::put_entries(id, &packed, &mut self.put()))
+    }
+
+    fn put(&mut self) -> impl FnMut(PageId, &[u8]) {
+        |id, page| {
+            self.pages.insert(id, page.into());
+        }
+    }
+}

@@ -1,0 +1,157 @@
+//! A state that is larger than memory: what one node does with each block, without agreement, network or API.
+//!
+//! - a genesis holds 4 million accounts at most, so the state is made up and imported as a snapshot;
+//! - a child process is measured, so that its memory is only that of the node's store.
+#![allow(clippy::unwrap_used, reason = "what this can't do ends the measurement that asked for it")]
+
+mod blocks;
+
+use super::accounts::{ASSET, Accounts, found_with};
+use super::cases::{ACCOUNTS, Extent};
+use super::meters;
+use super::report::{Report, rounded};
+use blocks::Node;
+use serde_json::{Value, json};
+use std::path::Path;
+use std::process::{Command, Stdio};
+use std::time::Instant;
+use syndic_client::genesis_file;
+use syndic_storage::{ChainStore, StateTree};
+use syndic_types::certificate::AttestationCertificate;
+use syndic_types::codec::{self, Bytes, List, Version};
+use syndic_types::genesis::Genesis;
+use syndic_types::hash::{Context, hash};
+use syndic_types::snapshot::{PART_BYTES_MAX, SUBTREES, Snapshot, SnapshotPart, StateEntry};
+use syndic_types::state::StateKey;
+use syndic_types::vote::Attestation;
+
+/// The sizes of the measurement.
+#[derive(Debug, Clone, Copy)]
+pub struct Scale {
+    /// Accounts of the large state.
+    pub accounts: u32,
+    /// Plain transfers on each state.
+    pub transfers: u32,
+    /// Payments with order ids.
+    pub orders: u32,
+}
+
+/// Memory is reported so many times during the payments with order ids.
+const STRETCHES: u32 = 10;
+
+/// Measures it.
+pub fn scale(extent: &Extent, report: &mut Report) {
+    let Scale { accounts, transfers, orders } = extent.scale;
+    let founded = found_with(4, ACCOUNTS, |genesis| genesis.parameters.state_entries_max = 1 << 32);
+    let directory = founded.network.path("");
+    let import_seconds = import(&directory, accounts);
+    let mut child = Command::new(std::env::current_exe().unwrap());
+    child.arg("--scale-in").arg(&directory).stderr(Stdio::inherit());
+    let output = child.args(["--scale", &format!("{accounts},{transfers},{orders}")]).output().unwrap();
+    assert!(output.status.success(), "the measured process failed");
+    let mut measured: serde_json::Map<String, Value> = serde_json::from_slice(&output.stdout).unwrap();
+    measured.insert("import_seconds".to_owned(), json!(rounded(import_seconds, 1)));
+    report.set("scale", measured.into());
+}
+
+fn genesis(directory: &Path) -> Genesis {
+    genesis_file::parse(&std::fs::read_to_string(directory.join("genesis.json")).unwrap()).unwrap()
+}
+
+/// Makes `small` and `large` in a directory; gives the seconds that importing the large state took. Each added account is a
+/// copy of one in the genesis.
+fn import(directory: &Path, count: u32) -> f64 {
+    let genesis = genesis(directory);
+    let small = Node::open(&directory.join("small"), &genesis, ACCOUNTS);
+    small.empty_block();
+    let files = small.store.export(&directory.join("snapshot"), || {}, || true).unwrap();
+    let (accounts, asset) = (Accounts::of(&genesis, count), ASSET.parse().unwrap());
+    let keys = |place| [StateKey::Account(accounts.id(place)), StateKey::Holding(accounts.id(place), asset)];
+    let encoded = |key: StateKey| Bytes::try_from(codec::encode(&small.store.state(&key).unwrap().unwrap())).unwrap();
+    let values: Vec<_> = (0..ACCOUNTS).map(|place| keys(place).map(encoded)).collect();
+    let part = |number: u32| -> Vec<StateEntry> {
+        let own = codec::decode(&files.part(number).unwrap().unwrap(), PART_BYTES_MAX).unwrap();
+        let SnapshotPart::Entries(own) = own else { panic!("part {number} has no entries") };
+        let added = (ACCOUNTS + number..count).step_by(SUBTREES).flat_map(|place| {
+            let keys = keys(place).map(|key| Bytes::try_from(codec::encode(&key)).unwrap());
+            keys.into_iter().zip(values.get((place % ACCOUNTS) as usize).unwrap().clone())
+        });
+        own.into_vec().into_iter().chain(added).collect()
+    };
+    eprintln!("  computing the root of {count} accounts");
+    let digests = |(key, value): StateEntry| (hash(Context::StateKey, &key), Some(hash(Context::StateValue, &value)));
+    let state_root = StateTree::new().update((0..SUBTREES as u32).flat_map(part).map(digests)).root();
+    let head = files.head;
+    let attestation = Attestation {
+        version: Version,
+        chain: genesis.chain(),
+        epoch: head.epoch,
+        height: head.height,
+        block: head.block,
+        state_root,
+        receipts_root: head.receipts_root,
+        next_terms: None,
+    };
+    let terms = syndic_consensus::election::genesis_terms(&genesis).unwrap();
+    // The store checks the parts against the root, and leaves the signatures to its caller.
+    let signatures = codec::decode(&codec::encode(&(0u64, 0u64)), PART_BYTES_MAX).unwrap();
+    let snapshot = Snapshot {
+        version: Version,
+        block: small.store.block(head.height).unwrap().unwrap(),
+        present: terms.clone(),
+        next: terms,
+        steps: List::new(),
+        attested: AttestationCertificate { attestation, signatures },
+        subtrees: List::try_from(files.subtrees.clone()).unwrap(),
+        id_parts: 0,
+        block_parts: 0,
+    };
+    eprintln!("  importing them");
+    let begun = Instant::now();
+    let parts = |number| Ok(SnapshotPart::Entries(List::try_from(part(number)).unwrap()));
+    ChainStore::adopt(&directory.join("large"), genesis.chain(), &snapshot, parts, |_| {}).unwrap();
+    begun.elapsed().as_secs_f64()
+}
+
+/// The measured process.
+///
+/// # Panics
+/// A store fails, or a payment is refused.
+pub fn measure(directory: &Path, Scale { accounts, transfers, orders }: Scale) -> Value {
+    let genesis = genesis(directory);
+    let open = |name: &str, accounts| Node::open(&directory.join(name), &genesis, accounts);
+    let peak = || meters::peak_memory_of(std::process::id());
+    let few = open("small", ACCOUNTS).pay(transfers, false);
+    let large = open("large", accounts);
+    let first_block = timed(|| large.empty_block()).1;
+    let many = large.pay(transfers, false);
+    eprintln!("  {many:.0} transfers a second, and {few:.0} with {ACCOUNTS} accounts; {} MB at most", peak());
+    let (peak_rss_mb, disk_mb) = (peak(), large.store.disk_usage().unwrap().total_bytes >> 20);
+    // Not closed, as after a crash.
+    drop(large);
+    let (large, restart) = timed(|| open("large", accounts));
+    let export = timed(|| large.store.export(&directory.join("snapshot"), || {}, || true).unwrap()).1;
+    eprintln!("  opened again in {restart} s; a snapshot takes {export} s; {} MB at most", peak());
+    drop(large);
+    for name in ["large", "snapshot"] {
+        std::fs::remove_dir_all(directory.join(name)).unwrap();
+    }
+    let small = open("small", ACCOUNTS);
+    let stretch = |number: u32| {
+        let (made, rate) = (orders / STRETCHES * number, small.pay(orders / STRETCHES, true));
+        let memory = meters::present_memory_of(std::process::id());
+        eprintln!("  {made} payments with order ids: {rate:.0} a second, {memory} MB");
+        json!({ "payments": made, "per_second": rate.round(), "rss_mb": memory })
+    };
+    json!({
+        "accounts": accounts, "per_second": many.round(), "per_second_with_few": few.round(), "ratio": rounded(many / few, 2),
+        "peak_rss_mb": peak_rss_mb, "disk_mb": disk_mb, "first_block_seconds": first_block, "restart_seconds": restart,
+        "export_seconds": export, "orders": (1..=STRETCHES).map(stretch).collect::<Vec<_>>(),
+    })
+}
+
+/// A result, and the seconds that it took.
+fn timed<T>(work: impl FnOnce() -> T) -> (T, f64) {
+    let begun = Instant::now();
+    (work(), rounded(begun.elapsed().as_secs_f64(), 1))
+}
