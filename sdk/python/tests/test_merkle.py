@@ -7,12 +7,12 @@ from syndic.errors import ProofError
 from syndic.proofs._statements import _state_root
 
 
-def root(depth):
+def root(depth: int) -> str:
     absent = ledger.StateProof(key=ledger.StateKeyChain(), value=None, bucket=[], siblings=[bytes(32)] * depth)
     return _state_root(absent).hex()
 
 
-def test_a_path_may_be_longer_by_whole_splits():
+def test_a_path_may_be_longer_by_whole_splits() -> None:
     assert root(63) == "8b565d2643445795ad78992c9887a2cb9de078d64917f1c1a4d126b99885c159"
     with pytest.raises(ProofError, match="19 siblings"):
         root(19)

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { stateRoot } from '../src/proofs/merkle.js';
 
 const root = (depth: number): string =>
-  stateRoot({ key: { type: 'Chain' }, value: null, bucket: [], siblings: Array<string>(depth).fill('00'.repeat(32)) });
+  stateRoot({ key: { type: 'Chain' }, bucket: [], siblings: Array<string>(depth).fill('00'.repeat(32)) });
 
 test('a path may be longer by whole splits', () => {
   assert.equal(root(63), '8b565d2643445795ad78992c9887a2cb9de078d64917f1c1a4d126b99885c159');

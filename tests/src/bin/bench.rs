@@ -84,7 +84,7 @@ struct Arguments {
 
 fn parse_scale(text: &str) -> Result<scale::Scale, String> {
     match text.split(',').map(str::parse).collect::<Result<Vec<u32>, _>>().as_deref() {
-        Ok(&[accounts @ 1000.., transfers @ 1000.., orders @ 10_000..]) => {
+        Ok(&[accounts, transfers, orders]) if accounts.min(transfers) >= 1000 && orders >= 10_000 => {
             Ok(scale::Scale { accounts, transfers, orders })
         }
         _ => Err("expected three numbers, at least 1000,1000,10000".to_owned()),
