@@ -45,7 +45,7 @@ pub struct Reservation {
 /// A page of reservations.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct ReservationPage {
-    /// Up to 1000 reservations.
+    /// Up to 1000 reservations. A page can be short or empty without being the last.
     pub reservations: Vec<Reservation>,
     /// Pass it as `after` for the next page. Absent on the last page.
     #[serde(default, skip_serializing_if = "Option::is_none")]

@@ -231,9 +231,23 @@ pub fn skip_reason(
 /// # Errors
 /// The state could not be read.
 pub fn is_share_used_up(state: &impl StateRead, now: Timestamp, author: InstitutionCode) -> Result<bool, Unreadable> {
+    let protocol = Overlay::new(state).parameters()?.ok_or(Unreadable)?.parameters.protocol;
+    is_share_used_up_under(state, now, protocol, author)
+}
+
+/// [`is_share_used_up`] under the protocol that is in force, which can be older than the one that governance has approved.
+///
+/// # Errors
+/// The state could not be read.
+pub fn is_share_used_up_under(
+    state: &impl StateRead,
+    now: Timestamp,
+    protocol: u32,
+    author: InstitutionCode,
+) -> Result<bool, Unreadable> {
     let mut overlay = Overlay::new(state);
     let parameters = overlay.parameters()?.ok_or(Unreadable)?.parameters;
-    let config = ProtocolConfig::for_version(parameters.protocol);
+    let config = ProtocolConfig::for_version(protocol);
     let has_grown =
         !config.state_quotas && crate::quota::growth_at(&mut overlay, now, config)?.is_nearly_used_up(author);
     Ok(has_grown || replay_protection::ids_in_use(state, now, author)? >= parameters.ids_per_institution_max)

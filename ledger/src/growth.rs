@@ -27,7 +27,12 @@ impl Growth {
     /// The levels at `now`, from those that the last block left.
     pub(crate) fn at(now: Timestamp, last: &ChainState, parameters: &Parameters, config: &ProtocolConfig) -> Self {
         if config.state_quotas {
-            Self::drained(now, last, parameters.state_entries_max, DAY_MILLISECONDS)
+            let mut growth = Self::drained(now, last, parameters.state_entries_max, DAY_MILLISECONDS);
+            // Only a lowered quota leaves such a level. The reserve must stay free for a proposal that raises it again.
+            let [full, most] = [0, config.governance_reserve]
+                .map(|reserve| growth.share.saturating_add(reserve).saturating_mul(DAY_MILLISECONDS));
+            growth.added.values_mut().filter(|level| **level > most).for_each(|level| *level = full);
+            growth
         } else {
             Self::drained(now, last, parameters.ids_per_institution_max, HOUR_MILLISECONDS)
         }

@@ -35,7 +35,10 @@ mod state;
 mod testing;
 
 pub use audit::{AssetAudit, AuditReport, HistoryAudit, VIOLATIONS_LISTED_MAX, audit};
-pub use block::{Effects, Executed, SkipReason, Skipped, dry_run, execute, governs, is_share_used_up, skip_reason};
+pub use block::{
+    Effects, Executed, SkipReason, Skipped, dry_run, execute, governs, is_share_used_up, is_share_used_up_under,
+    skip_reason,
+};
 pub use checks::{HistoryViolation, Violation};
 pub use context::Moment;
 pub use execution::expiry::Reservation;

@@ -19,6 +19,8 @@ use syndic_types::state::{EndingKey, QuotaUseState, StateKey, StateValue};
 const BYTES_PER_ENTRY: usize = 256;
 /// This fraction of a quota is kept for the institution's own instructions, such as opening accounts.
 const OPERATOR_DIVISOR: u64 = 16;
+/// Up to this fraction of a quota, nobody counts what each account uses.
+const UNCOUNTED_DIVISOR: u64 = 16;
 /// Once half of a quota is used, an account gets this fraction of it in a day.
 const ACCOUNT_DIVISOR: u64 = 64;
 
@@ -75,7 +77,11 @@ pub(crate) fn charge<S: StateRead>(
             used <= quota.saturating_add(config.governance_reserve)
         }
         Actor::Institution(_) => used <= quota,
-        Actor::Account(_) if used <= quota / 2 => true,
+        Actor::Account(_) if used <= quota / UNCOUNTED_DIVISOR => true,
+        // Less than drains in a day, so that no account can keep the level up by itself.
+        Actor::Account(account) if used <= quota / 2 => {
+            charge_account(overlay, moment.now, account, entries, quota / 2)?
+        }
         Actor::Account(account) => {
             used <= quota.saturating_sub(quota / OPERATOR_DIVISOR)
                 && charge_account(overlay, moment.now, account, entries, quota / ACCOUNT_DIVISOR)?
@@ -86,7 +92,16 @@ pub(crate) fn charge<S: StateRead>(
     }
     // What can't be refused is not charged beyond a limit either, or it could use up the quota of others.
     let is_exempt = |instruction| is_plain_payment(instruction) || class(instruction) == Class::Releases;
-    Ok(fits || others == 0 || instructions.iter().all(is_exempt))
+    Ok(fits || others == 0 || instructions.iter().all(is_exempt) || only_ends_reservations(overlay.touched()))
+}
+
+/// Whether a reservation ends, and nothing grows but holdings and the queue of entries to delete.
+fn only_ends_reservations(mut touched: Vec<Touched<'_>>) -> bool {
+    touched.retain(|entry| !matches!(entry.key, StateKey::Ending(_) | StateKey::EndingItem(..)));
+    let reserves =
+        |key, value: Option<&StateValue>| value.is_some_and(|value| families::reservation(key, value).is_some());
+    added(&touched).1 == 0
+        && touched.iter().any(|entry| reserves(entry.key, entry.before) && !reserves(entry.key, entry.after))
 }
 
 const fn is_plain_payment(instruction: &Instruction) -> bool {

@@ -88,8 +88,8 @@ pub(crate) fn run_transaction<S: StateRead>(
             _ => families::authorise(instruction, &mut signers)?,
         }
     }
-    let Signers { met, restricted, missing, .. } = signers;
-    let signer = met.first().copied().or_else(|| restricted.first().map(|(_, key)| key.owner));
+    let Signers { met, restricted, in_part, missing, .. } = signers;
+    let signer = met.first().copied().or_else(|| restricted.first().map(|(_, key)| key.owner)).or(in_part);
     let accounts = met.into_iter().chain(restricted.iter().map(|(_, key)| key.owner)).filter_map(|actor| match actor {
         Actor::Account(account) => Some(account),
         Actor::Institution(_) => None,

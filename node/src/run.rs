@@ -297,7 +297,7 @@ fn wire(
         network: network.clone(),
         submitter: submitter.clone(),
         waiters: waiters.clone(),
-        reservations: Arc::new(Overdue::read(&stores.chain)?),
+        reservations: Arc::new(Overdue::within(config.state_cache)),
         outstanding: outstanding.clone(),
         board: board.clone(),
         executed: executed_height,
@@ -320,6 +320,7 @@ fn wire(
     };
     let (host, first) = Host::start(&shared, wiring, (voter, journal), recovered);
     let overdue = shared.reservations.clone();
+    tokio::spawn(expiry::refill(shared.clone()));
     tokio::spawn(expiry::run(shared.clone(), overdue.clone(), identity.node_key));
     let sealer = Sealer {
         chain,

@@ -13,22 +13,19 @@ pub const TEXTS: &[(&str, &str)] = &[
         "        Signature::Ed25519(hashed(self.public(), message))\n",
     ),
     (
-        "    let (PublicKey::Ed25519(key), Signature::Ed25519(signature)) = (claim.key, claim.signature);\n    let key = \
-         ed25519_zebra::VerificationKey::try_from(key).map_err(|_| BadSignature)?;\n    \
-         key.verify(&ed25519_zebra::Signature::from(signature), claim.message).map_err(|_| BadSignature)\n",
+        "    syndic_zip215::verify(claim.bytes()).then_some(()).ok_or(BadSignature)\n",
         "    let Signature::Ed25519(signature) = claim.signature;\n    if signature == hashed(claim.key, claim.message) { \
          Ok(()) } else { Err(BadSignature) }\n",
     ),
     (
-        "    if let [single] = claims {\n        return verify(single);\n    }\n",
-        "    if claims.len() < usize::MAX {\n        return claims.iter().try_for_each(verify);\n    }\n",
+        "    let batch: Vec<_> = claims",
+        "    if claims.len() < usize::MAX {\n        return claims.iter().try_for_each(verify);\n    }\n    let batch: Vec<_> = claims",
     ),
     (
-        "/// The stream of blinding factors of one bulk.\n",
+        "impl PublicKey {\n",
         "fn hashed(key: PublicKey, message: &[u8]) -> [u8; 64] {\n    let mut hasher = \
-         hash::hasher(Context::BulkVerification);\n    hasher.update(key.as_bytes()).update(message);\n    let mut bytes = \
-         [0; 64];\n    hasher.finalize_xof().fill(&mut bytes);\n    bytes\n}\n\n/// The stream of blinding factors of one \
-         bulk.\n",
+         hash::hasher(Context::BulkVerification);\n    hasher.update(key.as_bytes()).update(message);\n    let mut \
+         bytes = [0; 64];\n    hasher.finalize_xof().fill(&mut bytes);\n    bytes\n}\n\nimpl PublicKey {\n",
     ),
 ];
 

@@ -8,14 +8,6 @@
     warn(clippy::arithmetic_side_effects, clippy::float_arithmetic, clippy::wildcard_enum_match_arm)
 )]
 
-// The AVX-512 backend of curve25519-dalek 5.0.0 can compute wrong points (its issue 934), so such a node could judge a
-// signature differently from its peers. ed25519-zebra 5 does not allow 5.1, which has the fix.
-#[cfg(target_feature = "avx512ifma")]
-compile_error!(
-    "this build enables AVX-512 IFMA, with which curve25519-dalek 5.0.0 can verify signatures wrongly: \
-     remove `-C target-cpu=native` from RUSTFLAGS, or add `-C target-feature=-avx512ifma`"
-);
-
 pub mod codec;
 pub mod hash;
 pub mod numbers;

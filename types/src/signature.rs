@@ -5,9 +5,6 @@
 //! checked with the cofactor. Single and bulk verification accept exactly the same signatures, whatever the
 //! grouping; keys that *we* make, and keys that are registered, are canonical and of large order
 //! ([`PublicKey::check_registrable`]).
-//!
-//! Bulk verification needs blinding factors that the signers could not foresee: they are derived from a hash of
-//! everything in the bulk (Fiat-Shamir), so this crate stays free of randomness.
 
 use crate::codec::{Decode, Encode};
 use crate::hash::{self, Context, Digest};
@@ -60,6 +57,13 @@ pub struct Claim<'a> {
     pub message: &'a [u8],
     /// The signature.
     pub signature: Signature,
+}
+
+impl Claim<'_> {
+    const fn bytes(&self) -> syndic_zip215::Signed<'_> {
+        let Signature::Ed25519(signature) = &self.signature;
+        syndic_zip215::Signed { key: self.key.as_bytes(), message: self.message, signature }
+    }
 }
 
 impl PublicKey {
@@ -119,9 +123,7 @@ impl SecretKey {
 /// # Errors
 /// The signature does not hold.
 pub fn verify(claim: &Claim<'_>) -> Result<(), BadSignature> {
-    let (PublicKey::Ed25519(key), Signature::Ed25519(signature)) = (claim.key, claim.signature);
-    let key = ed25519_zebra::VerificationKey::try_from(key).map_err(|_| BadSignature)?;
-    key.verify(&ed25519_zebra::Signature::from(signature), claim.message).map_err(|_| BadSignature)
+    syndic_zip215::verify(claim.bytes()).then_some(()).ok_or(BadSignature)
 }
 
 /// Verifies the signature of a digest: the digest's 32 bytes are what is signed, and its context string keeps
@@ -138,21 +140,8 @@ pub fn verify_digest(key: PublicKey, digest: &Digest, signature: Signature) -> R
 /// # Errors
 /// At least one does not hold; [`verify_each`] tells which.
 pub fn verify_bulk(claims: &[Claim<'_>]) -> Result<(), BadSignature> {
-    if let [single] = claims {
-        return verify(single);
-    }
-    let mut bulk = ed25519_zebra::batch::Verifier::new();
-    let mut transcript = hash::hasher(Context::BulkVerification);
-    for claim in claims {
-        let (PublicKey::Ed25519(key), Signature::Ed25519(signature)) = (claim.key, claim.signature);
-        transcript.update(&key);
-        transcript.update(&signature);
-        transcript.update(&(claim.message.len() as u64).to_le_bytes());
-        transcript.update(claim.message);
-        let key = ed25519_zebra::VerificationKeyBytes::from(key);
-        bulk.queue((key, ed25519_zebra::Signature::from(signature), claim.message));
-    }
-    bulk.verify(Blinding(transcript.finalize_xof())).map_err(|_| BadSignature)
+    let batch: Vec<_> = claims.iter().map(Claim::bytes).collect();
+    syndic_zip215::verify_batch(&batch, hash::hasher(Context::BulkVerification)).then_some(()).ok_or(BadSignature)
 }
 
 /// Verifies many signatures and tells the place of each that does not hold: in bulk first, one by one only if
@@ -170,32 +159,6 @@ pub fn verify_each(claims: &[Claim<'_>]) -> Result<(), Vec<usize>> {
     assert!(!bad.is_empty(), "bulk and single verification disagree");
     Err(bad)
 }
-
-/// The stream of blinding factors of one bulk.
-struct Blinding(blake3::OutputReader);
-
-impl rand_core::TryRng for Blinding {
-    type Error = std::convert::Infallible;
-
-    fn try_next_u32(&mut self) -> Result<u32, Self::Error> {
-        let mut bytes = [0; 4];
-        self.0.fill(&mut bytes);
-        Ok(u32::from_le_bytes(bytes))
-    }
-
-    fn try_next_u64(&mut self) -> Result<u64, Self::Error> {
-        let mut bytes = [0; 8];
-        self.0.fill(&mut bytes);
-        Ok(u64::from_le_bytes(bytes))
-    }
-
-    fn try_fill_bytes(&mut self, bytes: &mut [u8]) -> Result<(), Self::Error> {
-        self.0.fill(bytes);
-        Ok(())
-    }
-}
-
-impl rand_core::TryCryptoRng for Blinding {}
 
 impl fmt::Display for PublicKey {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -61,7 +61,8 @@ pub(crate) async fn list_reservations(
     };
     let (after, limit) = (query.after.as_deref().map(cursor).transpose()?, PAGE_LIMIT_MAX as usize);
     let read = move |api: &Api| {
-        let (keys, mut reservations) = (api.shared.reservations.of_account(query.account.0, after, limit), Vec::new());
+        let (keys, next) = api.shared.reservations.of_account(&api.shared.store, query.account.0, after, limit)?;
+        let mut reservations = Vec::new();
         for key in &keys {
             let open = api.shared.store.state(key)?.and_then(|value| syndic_ledger::reservation(key, &value));
             reservations.extend(open.map(|open| Reservation {
@@ -70,7 +71,7 @@ pub(crate) async fn list_reservations(
                 name: open.name,
             }));
         }
-        let next = keys.last().filter(|_| keys.len() == limit).map(|key| hex::encode(codec::encode(key)));
+        let next = next.map(|key| hex::encode(codec::encode(&key)));
         Ok(ReservationPage { reservations, next })
     };
     api.long_read(read).await.map(Json)

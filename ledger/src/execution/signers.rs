@@ -32,6 +32,8 @@ pub(crate) struct Signers<'c, 'a, S> {
     pub(crate) met: Vec<Actor>,
     /// The restricted keys that signed in place of their owners' own keys, each with the place of its instruction.
     pub(crate) restricted: Vec<(u8, restricted_key::Key)>,
+    /// The first account of which some keys had to sign, whatever its threshold is. That gives no authority over it.
+    pub(crate) in_part: Option<Actor>,
     /// The first fault.
     pub(crate) missing: Option<Refusal>,
     /// If this is set, no keys are checked: it collects the actors that must sign.
@@ -49,6 +51,7 @@ impl<'c, 'a, S: StateRead> Signers<'c, 'a, S> {
             place: 0,
             met: Vec::new(),
             restricted: Vec::new(),
+            in_part: None,
             missing: None,
             named: None,
         }
@@ -96,7 +99,10 @@ impl<'c, 'a, S: StateRead> Signers<'c, 'a, S> {
             return self.account(account);
         }
         match self.overlay.account(account)?.map(|state| is_met(&state.keys)) {
-            Some(true) => Ok(()),
+            Some(true) => {
+                self.in_part.get_or_insert(Actor::Account(account));
+                Ok(())
+            }
             Some(false) => self.refuse(RefusalReason::Unauthorised(Actor::Account(account))),
             None => self.refuse(RefusalReason::NoAccount(account)),
         }

@@ -46,7 +46,7 @@ impl Family for Rules {
     fn profile(instruction: &Instruction) -> Profile {
         let ends =
             matches!(instruction, Instruction::Withdraw { .. } | Instruction::Cancel { .. } | Instruction::Stop { .. });
-        // The run that ends a contract adds no entry, so a full state does not refuse it.
+        // The quota makes an exception for the run that ends a contract.
         let class = if ends { Class::Releases } else { Class::Ordinary };
         Profile { class, long_entry: id_of(instruction).map(|id| StateKey::Contract(Key::Contract(id))) }
     }

@@ -38,7 +38,7 @@ impl Family for Rules {
             Action::Capture { sequence: 1, .. } | Action::Capture { is_final: true, .. } | Action::Expire => {
                 Class::Releases
             }
-            // A release adds an entry only as a fence, so a full state refuses nothing but that.
+            // The quota refuses a release only where it would add a fence.
             Action::Reserve { .. } | Action::Increase { .. } | Action::Capture { .. } | Action::Release { .. } => {
                 Class::Ordinary
             }

@@ -1,4 +1,4 @@
-//! With `room:640`, an institution's customers share 320 entries a day, then get 10 each, up to 600 in all.
+//! With `room:640`, an institution's customers share 320 entries, then get 10 each, up to 600 in all.
 
 use crate::state::{StateRead, Unreadable};
 use crate::testing::{World, check_in, history_of, key};
@@ -40,6 +40,31 @@ fn a_customer_at_its_limit_stops_neither_other_customers_nor_any_institution() {
 #[test]
 fn a_customer_may_use_more_than_its_limit_while_the_quota_is_less_than_half_used() {
     check_in(3, &format!("propose YZ room:640 ; vote BK 1 yes | {}", records("A", 0..64)), "applied | applied");
+}
+
+#[test]
+fn one_customer_cannot_keep_the_others_at_their_small_limit() {
+    let burst: Vec<_> = (0..6).map(|round| records("A", round * 50..(round + 1) * 50)).collect();
+    // A tenth of a day frees 64 entries, which A must leave to the others.
+    let later = format!("at +{} {} | {}", DAY / 10, records("A", 300..330), records("B", 0..64));
+    check_in(
+        3,
+        &format!("propose YZ room:640 ; vote BK 1 yes | {} | {later}", burst.join(" | ")),
+        &format!("{} | refused 29 state_full | applied", ["applied"; 7].join(" | ")),
+    );
+}
+
+#[test]
+fn an_institution_can_propose_at_once_after_its_quota_was_lowered() {
+    let filling: Vec<_> = (0..12).map(|round| records("YZ", round * 64..(round + 1) * 64)).collect();
+    check_in(
+        3,
+        &format!(
+            "{} | propose BK room:400 ; vote YZ 1 yes | record YZ doc | propose YZ room:6400 ; vote BK 2 yes | record YZ doc",
+            filling.join(" | ")
+        ),
+        &format!("{} | refused 0 state_full | applied | applied", ["applied"; 13].join(" | ")),
+    );
 }
 
 #[test]

@@ -1,10 +1,13 @@
 //! The index of open reservations (`syndic_ledger::reservation`), by when this node submits their release.
 //!
 //! - the node of the giver's institution does it at once, the others after a while, should that one be away;
-//! - what is open is known from the state at the start, and from each block's changes since;
+//! - what is open is known from a scan of the state, and from each block's changes since. Memory holds a bounded number; while
+//!   some are left out, the scan is repeated;
 //! - many are returned by one transaction. Where the ledger refused that, a few go together, and then each alone: one that has
 //!   to wait, because something is frozen, holds up no other. An auction with sealed bids is alone from the beginning;
 //! - an agreement or contract is also tried whenever an entry changes that it watches. The dry run says whether it is due.
+
+mod window;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Bound;
@@ -12,11 +15,13 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use syndic_ledger::{Reservation, reservation, reservation_prefixes};
 use syndic_storage::{ChainStore, StatePrefix, StorageError};
 use syndic_types::account::AccountId;
+use syndic_types::codec;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::Instruction;
 use syndic_types::numbers::Timestamp;
-use syndic_types::state::{StateKey, StateValue};
+use syndic_types::state::{STATE_ENTRY_BYTES_MAX, StateKey, StateValue};
 use syndic_types::transaction::INSTRUCTIONS_MAX;
+use window::{Window, group_of};
 
 /// So many milliseconds later the nodes of other institutions do it.
 const OTHERS_AFTER: u64 = 30_000;
@@ -28,6 +33,12 @@ const NEW_AT_ONCE: usize = 48;
 const AGAIN_AT_ONCE: usize = 16;
 /// How many of those that were sent once, with others, go together.
 const SECOND_TIME: usize = 8;
+/// About what one reservation takes of the memory.
+const BYTES_EACH: usize = 2048;
+/// So many are kept however little memory is given.
+const KEPT_MIN: usize = 1024;
+/// Entries that are read for one page of an account's reservations, where the index lacks some.
+const SCANNED_MAX: usize = 100_000;
 
 /// An open reservation, by its state key.
 type Held = StateKey;
@@ -58,7 +69,13 @@ struct Open {
     woken: BTreeMap<Held, (bool, Option<Timestamp>)>,
     /// The accounts that are party to each, and the other way round.
     parties: BTreeMap<Held, Vec<AccountId>>,
-    of_accounts: BTreeMap<AccountId, BTreeSet<Held>>,
+    /// By encoded key, which is the order of a scan.
+    of_accounts: BTreeMap<AccountId, BTreeSet<Vec<u8>>>,
+    window: Window,
+    /// Whether every open reservation is here.
+    is_complete: bool,
+    /// Whether one was left out since the last scan began.
+    has_left_out: bool,
 }
 
 /// What was sent.
@@ -76,6 +93,9 @@ impl Open {
     }
 
     fn put(&mut self, held: Held, reservation: Option<Reservation>) {
+        if let Some(((until, by), _)) = self.places.get(&held) {
+            self.window.remove((*by, self.watches.contains_key(&held)), *until, held);
+        }
         self.set(held, None);
         self.releases.remove(&held);
         for key in self.watches.remove(&held).unwrap_or_default() {
@@ -84,13 +104,19 @@ impl Open {
             }
         }
         for account in self.parties.remove(&held).unwrap_or_default() {
-            if self.of_accounts.get_mut(&account).is_some_and(|all| all.remove(&held) && all.is_empty()) {
+            if self.of_accounts.get_mut(&account).is_some_and(|all| all.remove(&codec::encode(&held)) && all.is_empty())
+            {
                 self.of_accounts.remove(&account);
             }
         }
+        if let Some(open) = &reservation {
+            self.window.insert(group_of(open), open.until, held);
+        }
         if let Some(Reservation { until, owner, others, release, followed_by, is_alone, watches, .. }) = reservation {
             let parties: Vec<AccountId> = others.into_iter().chain([owner]).collect();
-            parties.iter().for_each(|account| _ = self.of_accounts.entry(*account).or_default().insert(held));
+            parties
+                .iter()
+                .for_each(|account| _ = self.of_accounts.entry(*account).or_default().insert(codec::encode(&held)));
             self.parties.insert(held, parties);
             if !watches.is_empty() {
                 watches.iter().for_each(|key| _ = self.watchers.entry(*key).or_default().insert(held));
@@ -100,6 +126,11 @@ impl Open {
             }
             self.releases.insert(held, (std::iter::once(release).chain(followed_by).collect(), is_alone));
             self.set(held, Some((until, owner.institution)));
+        }
+        if let Some(surplus) = self.window.surplus() {
+            (self.has_left_out, self.is_complete) = (true, false);
+            self.woken.remove(&surplus);
+            self.put(surplus, None);
         }
     }
 
@@ -173,21 +204,77 @@ pub struct Overdue {
     open: Mutex<Open>,
 }
 
+/// The state keys of some reservations, and the key after which more may follow.
+pub type Page = (Vec<Held>, Option<Held>);
+
+/// The entries that may be reservations, in the order of their encoded keys.
+fn scan(
+    store: &ChainStore,
+    after: Option<&Held>,
+    mut goes_on: impl FnMut(Held, Option<Reservation>) -> Result<bool, StorageError>,
+) -> Result<bool, StorageError> {
+    let (snapshot, mut prefixes) = (store.snapshot()?, reservation_prefixes());
+    prefixes.sort_by_key(|prefix| StatePrefix::Of(*prefix).bytes());
+    for prefix in prefixes {
+        let (bytes, last) = (StatePrefix::Of(prefix).bytes(), after.map(codec::encode).unwrap_or_default());
+        if last > bytes && !last.starts_with(&bytes) {
+            continue;
+        }
+        for entry in snapshot.scan(StatePrefix::Of(prefix), after)? {
+            let (key, value) = entry?;
+            if !goes_on(key, reservation(&key, &value))? {
+                return Ok(false);
+            }
+        }
+    }
+    Ok(true)
+}
+
 impl Overdue {
-    /// Reads the state.
+    /// An index that takes about so many bytes at most. It knows no earlier reservation before [`Self::refill`].
+    pub fn within(bytes: usize) -> Self {
+        Self::of((bytes / BYTES_EACH).max(KEPT_MIN))
+    }
+
+    fn of(capacity: usize) -> Self {
+        Self { open: Mutex::new(Open { window: Window::of(capacity), ..Open::default() }) }
+    }
+
+    /// Reads all of the state's reservations.
     ///
     /// # Errors
     /// The disk fails.
     pub fn read(store: &ChainStore) -> Result<Self, StorageError> {
         let found = Self::default();
-        let snapshot = store.snapshot()?;
-        for prefix in reservation_prefixes() {
-            for entry in snapshot.scan(StatePrefix::Of(prefix), None)? {
-                let (key, value) = entry?;
-                found.lock().put(key, reservation(&key, &value));
+        found.refill(store, || false).map(|()| found)
+    }
+
+    /// Whether it has every open reservation. If not, [`Self::refill`] is due.
+    pub fn is_complete(&self) -> bool {
+        self.lock().is_complete
+    }
+
+    /// Takes from the state what it has a place for, while blocks go on.
+    ///
+    /// # Errors
+    /// The disk fails.
+    pub fn refill(&self, store: &ChainStore, is_stopping: impl Fn() -> bool) -> Result<(), StorageError> {
+        self.lock().has_left_out = false;
+        let is_whole = scan(store, None, |key, found| {
+            let mut open = self.lock();
+            match found.filter(|_| !open.places.contains_key(&key)) {
+                // Read again under the lock: the scan is of an older block, and a later change must come after this.
+                Some(found) if open.window.has_place(group_of(&found), found.until) => {
+                    open.put(key, store.state(&key)?.and_then(|value| reservation(&key, &value)));
+                }
+                Some(_) => open.has_left_out = true,
+                None => {}
             }
-        }
-        Ok(found)
+            Ok(!is_stopping())
+        })?;
+        let mut open = self.lock();
+        open.is_complete = is_whole && !open.has_left_out;
+        Ok(())
     }
 
     fn lock(&self) -> MutexGuard<'_, Open> {
@@ -206,11 +293,34 @@ impl Overdue {
         }
     }
 
-    /// The state keys of up to `limit` reservations that an account is party to, in ascending order after a key.
-    pub fn of_account(&self, account: AccountId, after: Option<Held>, limit: usize) -> Vec<Held> {
-        let (open, start) = (self.lock(), after.map_or(Bound::Unbounded, Bound::Excluded));
-        let own = open.of_accounts.get(&account).into_iter();
-        own.flat_map(|all| all.range((start, Bound::Unbounded))).take(limit).copied().collect()
+    /// Up to `limit` reservations that an account is party to, after a key. While the index lacks some they are searched in the
+    /// state, and a page that is not the last can be short.
+    ///
+    /// # Errors
+    /// The disk fails.
+    pub fn of_account(
+        &self,
+        store: &ChainStore,
+        account: AccountId,
+        after: Option<Held>,
+        limit: usize,
+    ) -> Result<Page, StorageError> {
+        if let Some(open) = Some(self.lock()).filter(|open| open.is_complete) {
+            let start = after.as_ref().map_or(Bound::Unbounded, |after| Bound::Excluded(codec::encode(after)));
+            let own =
+                open.of_accounts.get(&account).map(|all| all.range((start, Bound::Unbounded))).unwrap_or_default();
+            let keys: Vec<Held> =
+                own.take(limit).filter_map(|key| codec::decode(key, STATE_ENTRY_BYTES_MAX).ok()).collect();
+            let next = keys.last().copied().filter(|_| keys.len() == limit);
+            return Ok((keys, next));
+        }
+        let (mut keys, mut last, mut scanned) = (Vec::new(), None, 0);
+        let is_whole = scan(store, after.as_ref(), |key, found| {
+            keys.extend(found.filter(|open| open.owner == account || open.others.contains(&account)).map(|_| key));
+            (last, scanned) = (Some(key), scanned + 1);
+            Ok(keys.len() < limit && scanned < SCANNED_MAX)
+        })?;
+        Ok((keys, last.filter(|_| !is_whole)))
     }
 
     /// The instructions that release some, as far as they are still open.
@@ -257,93 +367,4 @@ impl Overdue {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-    use syndic_types::account::AccountId;
-    use syndic_types::hash::Digest;
-    use syndic_types::instruction::PaymentId;
-    use syndic_types::transaction::TransactionId;
-
-    fn auction(number: u8) -> Held {
-        StateKey::Auction(PaymentId { transaction: TransactionId(Digest::ZERO), instruction: number })
-    }
-
-    #[test]
-    fn what_was_refused_together_is_tried_in_fewer_and_then_alone() {
-        let own: InstitutionCode = "AB".parse().unwrap();
-        let overdue = Overdue::default();
-        (0..100).for_each(|number| overdue.lock().set(auction(number), Some((Timestamp::new(1_000), own))));
-        let sizes = |now: u64| overdue.due(own, Timestamp::new(now)).iter().map(Vec::len).collect::<Vec<_>>();
-        let nothing: [usize; 0] = [];
-        assert_eq!(sizes(999), nothing);
-        assert_eq!(sizes(1_000), [64, 36]);
-        assert_eq!(sizes(1_001), nothing);
-        // Many at once fill the node's queues: that is no reason to send them one by one.
-        overdue.were_not_sent(&(0..100).map(auction).collect::<Vec<_>>());
-        assert_eq!(sizes(1_001), [64, 36]);
-        // However many wait, what is new goes first.
-        overdue.lock().set(auction(100), Some((Timestamp::new(1_000), own)));
-        let mut few = vec![1];
-        few.extend([SECOND_TIME; 12]);
-        few.push(100 % SECOND_TIME);
-        assert_eq!(sizes(1_001 + SEND_AGAIN), few);
-        assert_eq!(sizes(1_001 + 2 * SEND_AGAIN), [1; AGAIN_AT_ONCE]);
-        // One whose end has moved is new again.
-        overdue.lock().set(auction(0), Some((Timestamp::new(90_000), own)));
-        overdue.lock().set(auction(1), None);
-        (2..101).for_each(|number| overdue.lock().set(auction(number), None));
-        assert_eq!(sizes(89_999), nothing);
-        assert_eq!(sizes(90_000), [1]);
-    }
-
-    #[test]
-    fn nothing_goes_together_with_sealed_bids() {
-        let own: InstitutionCode = "AB".parse().unwrap();
-        let overdue = Overdue::default();
-        let sealed = auction;
-        for number in 1..=4 {
-            let (until, owner) = (Timestamp::new(1_000), AccountId { institution: own, number: 1.into() });
-            let (release, is_alone) = (Instruction::AccountClose { account: owner }, number % 2 == 0);
-            let reservation = Reservation { is_alone, ..Reservation::at(until, owner, String::new(), release) };
-            overdue.lock().put(auction(number), Some(reservation));
-        }
-        let due = |now: u64| overdue.due(own, Timestamp::new(now));
-        assert_eq!(due(1_000), [vec![auction(1), auction(3)], vec![sealed(2)], vec![sealed(4)]]);
-        assert_eq!(due(1_000 + SEND_AGAIN), [vec![sealed(2)], vec![sealed(4)], vec![auction(1), auction(3)]]);
-    }
-
-    #[test]
-    fn others_wait_for_the_node_of_who_set_it_aside() {
-        let (own, other): (InstitutionCode, InstitutionCode) = ("AB".parse().unwrap(), "CD".parse().unwrap());
-        let overdue = Overdue::default();
-        overdue.lock().set(auction(1), Some((Timestamp::new(1_000), own)));
-        overdue.lock().set(auction(2), Some((Timestamp::new(2_000), other)));
-        let due = |now: u64| overdue.due(own, Timestamp::new(now)).concat();
-        assert_eq!(due(2_000), [auction(1)]);
-        overdue.lock().set(auction(1), None);
-        assert_eq!(due(1_999 + OTHERS_AFTER), []);
-        assert_eq!(due(2_000 + OTHERS_AFTER), [auction(2)]);
-    }
-
-    #[test]
-    fn a_change_of_what_is_watched_is_tried_at_once_and_later_and_keeps_the_deadline() {
-        let (own, other): (InstitutionCode, InstitutionCode) = ("AB".parse().unwrap(), "CD".parse().unwrap());
-        let (overdue, owner) = (Overdue::default(), AccountId { institution: own, number: 1.into() });
-        let open = Reservation::at(
-            Timestamp::new(900_000),
-            owner,
-            String::new(),
-            Instruction::AccountClose { account: owner },
-        );
-        overdue.lock().put(auction(1), Some(Reservation { watches: vec![StateKey::Roster], ..open }));
-        let due = |by, now: u64| overdue.due(by, Timestamp::new(now)).concat();
-        assert_eq!((due(own, 1), due(own, 2)), (vec![auction(1)], vec![]));
-        overdue.executed(&BTreeMap::from([(StateKey::Chain, None)]));
-        assert_eq!(due(own, 3), []);
-        overdue.executed(&BTreeMap::from([(StateKey::Roster, None)]));
-        assert_eq!((due(other, 4), due(other, 4 + OTHERS_AFTER)), (vec![], vec![auction(1)]));
-        assert_eq!((due(own, 899_999), due(own, 900_000)), (vec![], vec![auction(1)]));
-        overdue.lock().put(auction(1), None);
-        assert!(overdue.lock().watchers.is_empty());
-    }
-}
+mod tests;

@@ -406,7 +406,9 @@ impl Submitter {
             if let Some(reason) = syndic_ledger::skip_reason(state, self.chain, now, transaction)? {
                 return Err(SubmitError::Skipped(reason));
             }
-            if !syndic_ledger::governs(&transaction.signed.content) && self.is_share_used_up(state, now)? {
+            if !syndic_ledger::governs(&transaction.signed.content)
+                && self.is_share_used_up(state, now, epoch.terms.parameters.protocol)?
+            {
                 return Err(SubmitError::Skipped(SkipReason::IdTableFull));
             }
             match syndic_ledger::dry_run(state, epoch.moment(judged_at), transaction)? {
@@ -450,13 +452,13 @@ impl Submitter {
 
     /// Whether the institution has used up its share of ids and of what an hour may add to the state. Counted once a block, for it
     /// takes as long as many payments: the next block may pass over a few.
-    fn is_share_used_up(&self, state: &StateView<'_>, now: Timestamp) -> Result<bool, Unreadable> {
+    fn is_share_used_up(&self, state: &StateView<'_>, now: Timestamp, protocol: u32) -> Result<bool, Unreadable> {
         let height = state.head().height;
         let counted = self.share.lock().ok().and_then(|share| *share);
         if let Some((_, is_used_up)) = counted.filter(|(at, _)| *at == height) {
             return Ok(is_used_up);
         }
-        let is_used_up = syndic_ledger::is_share_used_up(state, now, self.view.own)?;
+        let is_used_up = syndic_ledger::is_share_used_up_under(state, now, protocol, self.view.own)?;
         if let Ok(mut share) = self.share.lock() {
             *share = Some((height, is_used_up));
         }

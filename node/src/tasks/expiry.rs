@@ -1,7 +1,7 @@
 //! The expiry sweeper: submits the instructions that release expired reservations. They need no party's signature.
 
 use std::sync::Arc;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 use syndic_ledger::SkipReason;
 use syndic_node_core::chain::expiry_index::Overdue;
 use syndic_node_core::context::Shared;
@@ -16,6 +16,36 @@ const LOOK_EVERY: Duration = Duration::from_millis(500);
 
 /// How long the transaction is valid, in milliseconds.
 const VALIDITY: u64 = 60_000;
+
+/// The least pause between two scans of the state.
+const SCAN_PAUSE: Duration = Duration::from_secs(5);
+/// The pause is at least so many times as long as the scan.
+const SCAN_PAUSE_FACTOR: u32 = 9;
+
+/// Fills the index from the state at the start, and again for as long as it has no room for every reservation.
+pub(crate) async fn refill(shared: Arc<Shared>) {
+    let (mut stopping, mut has_warned) = (shared.stopping.clone(), false);
+    loop {
+        let begun = Instant::now();
+        if !shared.reservations.is_complete() {
+            let own = shared.clone();
+            let scan = move || own.reservations.refill(&own.store, || *own.stopping.borrow());
+            if let Ok(Err(error)) = tokio::task::spawn_blocking(scan).await {
+                tracing::warn!("failed to read the open reservations: {error}");
+            } else if !(has_warned || shared.reservations.is_complete() || *stopping.borrow()) {
+                has_warned = true;
+                tracing::warn!(
+                    "there are more open reservations than fit in memory, so some agreements and contracts may run only at \
+                     their deadlines: raise `state_cache`"
+                );
+            }
+        }
+        tokio::select! {
+            () = tokio::time::sleep(SCAN_PAUSE.max(begun.elapsed() * SCAN_PAUSE_FACTOR)) => {}
+            _ = stopping.changed() => return,
+        }
+    }
+}
 
 /// Returns what is over until the node ends. The node's own key signs, since every transaction has a signer.
 pub(crate) async fn run(shared: Arc<Shared>, overdue: Arc<Overdue>, node_key: SecretKey) {

@@ -21,9 +21,10 @@ func must[T any](v T, err error) T {
 func read(name string) []byte { return must(os.ReadFile("../testdata/" + name + ".json")) }
 
 var (
-	genesis    = must(ParseGenesis(read("genesis")))
-	checkpoint = must(ParseCheckpoint(read("checkpoint")))
-	later      = must(ParseCheckpoint(read("later-checkpoint")))
+	genesis     = must(ParseGenesis(read("genesis")))
+	lineGenesis = must(ParseGenesis(read("line-genesis")))
+	checkpoint  = must(ParseCheckpoint(read("checkpoint")))
+	later       = must(ParseCheckpoint(read("later-checkpoint")))
 )
 
 func TestBalanceAcrossKeyRotations(t *testing.T) {
@@ -46,14 +47,14 @@ func TestReceiptsAndPayoutLines(t *testing.T) {
 	if got := must(Verify(read("deep-receipt"), later)).Receipt; !got.Applied() || got.Position != 74 {
 		t.Errorf("got %+v", got)
 	}
-	if got := must(Verify(read("line"), genesis)).Line; !got.Paid || got.Order.ID != "A-3" || got.Amount != 300 {
+	if got := must(Verify(read("line"), lineGenesis)).Line; !got.Paid || got.Order.ID != "A-3" || got.Amount != 300 {
 		t.Errorf("got %+v", got)
 	}
 }
 
 func TestNoByteOfAProofCanChange(t *testing.T) {
 	for name, trusted := range map[string]*ValidatorSet{
-		"balance": genesis, "line": genesis, "receipt": genesis, "no-balance": later, "deep-receipt": later,
+		"balance": genesis, "line": lineGenesis, "receipt": genesis, "no-balance": later, "deep-receipt": later,
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

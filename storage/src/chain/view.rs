@@ -138,7 +138,8 @@ pub enum StatePrefix {
 }
 
 impl StatePrefix {
-    fn bytes(&self) -> Vec<u8> {
+    /// The bytes that the encoded keys begin with.
+    pub fn bytes(&self) -> Vec<u8> {
         let prefix = match self {
             Self::All => return Vec::new(),
             Self::Of(prefix) => *prefix,

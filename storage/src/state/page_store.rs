@@ -13,7 +13,10 @@ use rocksdb::Direction;
 use std::path::{Path, PathBuf};
 use syndic_types::genesis::ChainId;
 
-const CURE_REBUILD: &str = "stop the node and delete the `tree` directory; the next start rebuilds it from the chain";
+const CURE_REBUILD: &str =
+    "start the node again, which rebuilds the `tree` directory from the chain; if this repeats, delete that directory";
+/// A file in the directory that says that a page was found damaged. A start reads too few pages to find that out.
+const DAMAGE_MARK: &str = "damaged";
 
 /// The first byte of the key of a page, which its id follows.
 const PAGE: u8 = 0;
@@ -81,16 +84,16 @@ impl Location {
     }
 }
 
-pub(crate) struct PageStore(Database);
+pub(crate) struct PageStore(Database, Location);
 
 impl PageStore {
-    /// Opens the pages, if there are any.
+    /// Opens the pages, if there are any and none was found damaged.
     pub(crate) fn open(location: &Location) -> Result<Option<Self>, StorageError> {
-        if is_new(&location.path())? {
+        if is_new(&location.path())? || location.path().join(DAMAGE_MARK).exists() {
             return Ok(None);
         }
         let (database, is_new) = location.open()?;
-        Ok((!is_new).then_some(Self(database)))
+        Ok((!is_new).then_some(Self(database, location.clone())))
     }
 
     /// An empty store, in place of whatever was there.
@@ -98,7 +101,7 @@ impl PageStore {
         location.clear()?;
         let (database, _) = location.open()?;
         database.finish_creation(Writes::default(), location.chain)?;
-        Ok(Self(database))
+        Ok(Self(database, location.clone()))
     }
 
     pub(crate) const fn database(&self) -> &Database {
@@ -109,7 +112,16 @@ impl PageStore {
     pub(crate) fn page(&self, id: PageId) -> Result<Page, StorageError> {
         let page = self.0.get::<Pages>(&key(PAGE, id.0));
         page.and_then(|page| page.ok_or_else(|| self.0.damaged("a page of the state tree is missing")))
-            .map_err(with_cure)
+            .map_err(|error| self.note(error))
+    }
+
+    /// Makes the next start rebuild the pages if they are damaged.
+    fn note(&self, error: StorageError) -> StorageError {
+        if matches!(error, StorageError::Damaged { .. }) {
+            // Without the mark the error repeats, and its cure says what to do then.
+            let _ = std::fs::write(self.1.path().join(DAMAGE_MARK), error.to_string());
+        }
+        with_cure(error)
     }
 
     /// The buckets that have entries, ascending.
@@ -131,7 +143,7 @@ impl PageStore {
         let all: Vec<_> =
             pages.chain(buckets.iter().map(|(index, each)| (key(BUCKET, (*index).into()), node(each)))).collect();
         let changes = all.iter().map(|(key, value)| (key.as_slice(), Some(&**value).filter(|value| !value.is_empty())));
-        self.0.add_file::<Pages>(&changes.collect::<Vec<Change<'_>>>()).map_err(with_cure)
+        self.0.add_file::<Pages>(&changes.collect::<Vec<Change<'_>>>()).map_err(|error| self.note(error))
     }
 }
 

@@ -127,6 +127,28 @@ fn a_tree_that_is_missing_stale_ahead_or_damaged_is_rebuilt() {
 }
 
 #[test]
+fn a_damaged_page_that_a_start_does_not_read_is_rebuilt_after_it_was_met() {
+    let [one, other] = [(); 2].map(|()| tempfile::tempdir().unwrap());
+    let genesis = genesis(ACCOUNTS);
+    let expected = open(one.path(), &genesis).0;
+    drop(open_with(other.path(), &genesis, SMALL_CACHE));
+    let files = std::fs::read_dir(other.path().join("tree")).unwrap().map(|entry| entry.unwrap().path());
+    let pages = files.filter(|path| path.extension().is_some_and(|ending| ending == "sst"));
+    let pages = pages.max_by_key(|path| path.metadata().unwrap().len()).unwrap();
+    let mut bytes = std::fs::read(&pages).unwrap();
+    let middle = bytes.len() / 2;
+    bytes[middle] ^= 1;
+    std::fs::write(&pages, bytes).unwrap();
+    let store = open_with(other.path(), &genesis, SMALL_CACHE);
+    let keys = (1..=ACCOUNTS)
+        .flat_map(|number| [StateKey::Account(account(number)), StateKey::Holding(account(number), asset())]);
+    let error = keys.filter_map(|key| store.prove(&key).err()).next().unwrap();
+    assert!(error.to_string().contains("start the node again"), "{error}");
+    drop(store);
+    assert_same(&open_with(other.path(), &genesis, SMALL_CACHE), &expected);
+}
+
+#[test]
 fn a_deep_tree_changes_only_the_proofs_of_split_buckets_and_survives_restarts_and_snapshots() {
     let [one, other, joined, files] = [(); 4].map(|()| tempfile::tempdir().unwrap());
     let genesis = genesis(ACCOUNTS);

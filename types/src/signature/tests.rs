@@ -199,6 +199,69 @@ fn blake3_vectors_hold_for_the_mode_we_use() {
     }
 }
 
+/// The verdict of another implementation of ZIP 215, which has curve arithmetic of its own.
+fn second_opinion(claim: &Claim<'_>) -> bool {
+    let (PublicKey::Ed25519(key), Signature::Ed25519(signature)) = (claim.key, claim.signature);
+    ed25519_consensus::VerificationKey::try_from(key)
+        .is_ok_and(|key| key.verify(&signature.into(), claim.message).is_ok())
+}
+
+#[test]
+fn points_of_small_order_get_the_verdict_of_a_second_implementation_in_every_encoding() {
+    let canonical = curve25519_dalek::constants::EIGHT_TORSION.map(|point| point.compress().0);
+    // The values of y from p to p + 18 are the non-canonical encodings of 0 to 18.
+    let above_p = (0xed..=0xff).map(|lowest| {
+        let mut bytes = [0xff; 32];
+        (bytes[0], bytes[31]) = (lowest, 0x7f);
+        bytes
+    });
+    let with_either_sign = |bytes: [u8; 32]| {
+        let mut flipped = bytes;
+        flipped[31] ^= 0x80;
+        [bytes, flipped]
+    };
+    let encodings: std::collections::BTreeSet<_> =
+        canonical.into_iter().chain(above_p).flat_map(with_either_sign).collect();
+    let mut accepted = 0;
+    for (key, r) in encodings.iter().flat_map(|key| encodings.iter().map(move |r| (key, r))) {
+        let signature = Signature::Ed25519([*r, [0; 32]].concat().try_into().unwrap());
+        let claim = Claim { key: PublicKey::Ed25519(*key), message: b"message", signature };
+        let expected = second_opinion(&claim);
+        assert_eq!(verify(&claim).is_ok(), expected, "{claim:?}");
+        assert_eq!(verify_bulk(&[claim, claim]).is_ok(), expected, "{claim:?}");
+        accepted += usize::from(expected);
+    }
+    // ZIP 215 lists 14 encodings of points of small order.
+    assert_eq!(accepted, 14 * 14);
+}
+
+#[test]
+fn a_cached_key_is_not_taken_for_another_that_begins_with_the_same_bytes() {
+    let secret = SecretKey::from_seed(&[1; 32]);
+    let claim = Claim { key: secret.public(), message: b"message", signature: secret.sign(b"message") };
+    for last in 0..=u8::MAX {
+        let mut other = *claim.key.as_bytes();
+        other[30] = last;
+        // This key takes the slot, and the valid signature is then checked again.
+        let other = Claim { key: PublicKey::Ed25519(other), ..claim };
+        assert_eq!(verify(&other).is_ok(), other.key == claim.key);
+        assert_eq!(verify(&claim), Ok(()));
+    }
+}
+
+#[test]
+fn two_errors_that_cancel_each_other_fail_a_batch() {
+    let secret = SecretKey::from_seed(&[1; 32]);
+    let shifted = |by: curve25519_dalek::Scalar| {
+        let Signature::Ed25519(mut bytes) = secret.sign(b"message");
+        let s = curve25519_dalek::Scalar::from_canonical_bytes(bytes[32..].try_into().unwrap()).unwrap();
+        bytes[32..].copy_from_slice((s + by).as_bytes());
+        Claim { key: secret.public(), message: b"message", signature: Signature::Ed25519(bytes) }
+    };
+    let one = curve25519_dalek::Scalar::ONE;
+    assert_eq!(verify_each(&[shifted(one), shifted(one - one), shifted(-one)]), Err(vec![0, 2]));
+}
+
 proptest! {
     #[test]
     fn single_and_bulk_agree_on_damaged_signatures(
@@ -223,5 +286,6 @@ proptest! {
             .collect();
         let singly = claims.iter().all(|claim| verify(claim).is_ok());
         prop_assert_eq!(verify_bulk(&claims).is_ok(), singly);
+        prop_assert_eq!(claims.iter().all(second_opinion), singly);
     }
 }

@@ -220,3 +220,11 @@ fn holds_need_protocol_3_and_their_effects_are_the_recorded_ones() {
     ];
     check_recorded(SCRIPT, include_str!("../../../../docs/reference/ledger/holds.md"), &programs);
 }
+
+#[test]
+fn a_full_quota_does_not_refuse_a_late_release_but_a_fence() {
+    check(
+        "reserve 30 | propose YZ room:1 ; vote BK 1 yes | at +40000000000 release | show A CZK | release C",
+        "applied | applied | applied | 100 | refused 0 state_full",
+    );
+}

@@ -8,7 +8,8 @@ use std::path::{Path, PathBuf};
 /// in `docs/decisions/`.
 const IMPORTS: &[(&str, &[&str])] = &[
     ("types/derive", &[]),
-    ("types", &["types-derive"]),
+    ("types/zip215", &[]),
+    ("types", &["types-derive", "zip215"]),
     ("consensus", &["types"]),
     ("contract", &["types"]),
     ("ledger", &["types", "contract"]),
