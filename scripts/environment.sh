@@ -75,8 +75,30 @@ syndic_apt_try_install() {
   # Said before sudo can ask for a password.
   ! command -v apt-get > /dev/null || syndic_say "installing $* with apt-get: $reason"
   syndic_apt_is_usable || return 1
+  local status=0
+  syndic_apt_lock
   syndic_apt_update
-  syndic_as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq -o Acquire::Retries=3 --no-install-recommends "$@" >&2
+  syndic_as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq -o Acquire::Retries=3 \
+    -o DPkg::Lock::Timeout=600 --no-install-recommends "$@" >&2 || status=$?
+  syndic_apt_unlock
+  return "$status"
+}
+
+# Tests that run at the same time install packages, and apt-get fails if another one is running. Calls can be nested.
+syndic_apt_lock() {
+  syndic_apt_locks=$((${syndic_apt_locks:-0} + 1))
+  [ "$syndic_apt_locks" = 1 ] && syndic_apt_can_lock || return 0
+  exec 7< /var/lib/dpkg
+  flock 7
+}
+
+syndic_apt_can_lock() { [ -d /var/lib/dpkg ] && command -v flock > /dev/null; }
+
+syndic_apt_unlock() {
+  syndic_apt_locks=$((syndic_apt_locks - 1))
+  [ "$syndic_apt_locks" = 0 ] && syndic_apt_can_lock || return 0
+  flock --unlock 7
+  exec 7<&-
 }
 
 syndic_apt_command() { printf 'apt-get update && apt-get install -y --no-install-recommends %s\n' "$*"; }
