@@ -20,5 +20,6 @@ pub mod random;
 pub mod run;
 pub mod stage;
 pub mod totals;
+pub mod traffic;
 pub mod wire;
 pub mod world;

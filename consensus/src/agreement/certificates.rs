@@ -1,13 +1,13 @@
 //! Certificates by view: by them views end and blocks become final.
 //!
 //! - of each view and kind one certificate is stored, from the last final block's view on;
-//! - a new one that ends the current view or a later one is kept and sent to all once, before anything later is
+//! - a new one that ends the current view or a later one is kept and passed on once, before anything later is
 //!   promised (rule 8);
 //! - once the epoch's last block is final, none counts any more.
 
 use super::chain::Path;
 use super::votes::VIEWS_AHEAD;
-use super::{Agreement, Fetch, Output, Proven, StopReason, ViewEnd};
+use super::{Agreement, Fetch, Output, Proven, StopReason, To, ViewEnd};
 use std::collections::BTreeMap;
 use syndic_types::block::Block;
 use syndic_types::certificate::Certificate;
@@ -126,7 +126,7 @@ impl Agreement {
         let is_news =
             view.saturating_add(VIEWS_AHEAD) >= self.view && matches!(certificate.subject, Subject::Finalize(_));
         if ends_view || is_news {
-            self.send_all(Message::Certificate((*certificate).clone()));
+            self.pass_on(&certificate);
         }
         if let Some(digest) = named_block(&certificate) {
             self.want_block(digest, view);
@@ -135,6 +135,20 @@ impl Agreement {
             self.end_view(now, &certificate);
         }
         self.try_finalize(now);
+    }
+
+    /// Rule 8. Every node receives the votes and as a rule assembles the certificate itself, so only the next leader, whose
+    /// block depends on it, sends it to all. If that leader is faulty, the resend timer does.
+    fn pass_on(&mut self, certificate: &Certificate) {
+        let Some(next_leader) = certificate.view.next().map(|next| self.schedule.leader(next)) else { return };
+        let to = match certificate.subject {
+            _ if Some(next_leader) == self.own_index() => To::All,
+            // Something is wrong already.
+            Subject::Nullify => To::All,
+            Subject::Notarize(_) => To::One(next_leader),
+            Subject::Finalize(_) => return,
+        };
+        self.out(Output::Send(to, Message::Certificate(certificate.clone())));
     }
 
     /// Rules 4 and 6: leaves the current view, or jumps, and votes to finalize what was notarized.
@@ -282,7 +296,7 @@ impl Agreement {
         self.tallies.forget_through(view);
         self.pool.forget_expired(timestamp);
         self.timing.finalized();
-        self.resending.finalized();
+        self.resending.finalized(now);
         self.moved(now);
         // Blocks whose result was attested may come without a certificate that ends their view.
         if let Some(next) = view.next().filter(|next| *next > self.view && !self.chain.is_closed()) {

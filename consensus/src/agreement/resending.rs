@@ -44,6 +44,8 @@ pub(super) struct Resending {
     /// Batches that were held since the last announcement, and when that was.
     unannounced: Vec<Digest>,
     announced: Option<Timestamp>,
+    /// When the last block became final.
+    finalized: Option<Timestamp>,
 }
 
 /// Whether a pause since a moment is over; a clock that was set back ends it.
@@ -63,14 +65,21 @@ impl Default for Resending {
             announced_again: LastChosen::new(),
             unannounced: Vec::new(),
             announced: None,
+            finalized: None,
         }
     }
 }
 
 impl Resending {
     /// A block became final. Who waited for it pays again now, and that is announced at once.
-    pub(super) const fn finalized(&mut self) {
+    pub(super) const fn finalized(&mut self, now: Timestamp) {
         self.announced = None;
+        self.finalized = Some(now);
+    }
+
+    /// Whether the last block became final so recently that votes on it may just have been slower than a quorum's.
+    pub(super) fn is_newly_final(&self, now: Timestamp) -> bool {
+        self.finalized.is_some_and(|at| !is_over(at, RESEND_FIRST, now))
     }
 
     /// Whether a peer that is behind may be helped again.

@@ -64,7 +64,8 @@ impl Agreement {
 
     /// Who still votes on what is final gets the proof that it is, at most once per resend interval.
     fn help(&mut self, now: Timestamp, vote: &Vote) {
-        if Some(vote.validator) == self.own_index() || !self.resending.may_help(vote.validator, now) {
+        let is_just_late = vote.view == self.chain.final_view() && self.resending.is_newly_final(now);
+        if is_just_late || Some(vote.validator) == self.own_index() || !self.resending.may_help(vote.validator, now) {
             return;
         }
         let finalization = self.certificates.finalization(self.chain.final_view());

@@ -60,10 +60,11 @@ fn an_institution_can_propose_at_once_after_its_quota_was_lowered() {
     check_in(
         3,
         &format!(
-            "{} | propose BK room:400 ; vote YZ 1 yes | record YZ doc | propose YZ room:6400 ; vote BK 2 yes | record YZ doc",
+            "propose BK room:1000 ; vote YZ 1 yes | {} | propose BK room:400 ; vote YZ 2 yes | record YZ doc | \
+             propose YZ room:6400 ; vote BK 3 yes | record YZ doc",
             filling.join(" | ")
         ),
-        &format!("{} | refused 0 state_full | applied | applied", ["applied"; 13].join(" | ")),
+        &format!("{} | refused 0 state_full | applied | applied", ["applied"; 14].join(" | ")),
     );
 }
 

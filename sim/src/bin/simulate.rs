@@ -5,9 +5,11 @@ use std::process::ExitCode;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::{Duration, Instant};
+use syndic_sim::simulation::members::LARGE_SET_MAX;
 use syndic_sim::simulation::random::Random;
 use syndic_sim::simulation::run::run;
 use syndic_sim::simulation::totals::Totals;
+use syndic_sim::simulation::traffic::{Traffic, per_validator_and_block};
 
 /// Simulates validators under faults: delay, loss, duplication, reordering, partition, crash, power failure, wrong
 /// clocks, and validators that lie.
@@ -25,6 +27,9 @@ struct Arguments {
     /// Goes on for this many minutes, whatever `--schedules` says.
     #[arg(long)]
     minutes: Option<u64>,
+    /// Runs no faults, and reports the traffic of one validator per block for sets of these sizes, such as 4,50,100.
+    #[arg(long, value_delimiter = ',', value_parser = clap::value_parser!(u16).range(4..=LARGE_SET_MAX as i64))]
+    traffic: Vec<u16>,
     /// How many threads.
     #[arg(long, default_value_t = 2)]
     threads: u64,
@@ -75,8 +80,27 @@ fn fail(shared: &Shared, seed: u64, what: &str) {
     eprintln!("replay: cargo run --release -p syndic-sim --bin simulate -- --only {seed}");
 }
 
+fn report_traffic(sizes: &[u16]) -> ExitCode {
+    println!("validators  messages  certificates     bytes  signature checks");
+    for validators in sizes {
+        match per_validator_and_block(usize::from(*validators)) {
+            Ok(Traffic { messages, certificates, bytes, signature_checks }) => {
+                println!("{validators:10}{messages:10}{certificates:14}{bytes:10}{signature_checks:18}");
+            }
+            Err(what) => {
+                eprintln!("FAILED: {validators} validators: {what}");
+                return ExitCode::FAILURE;
+            }
+        }
+    }
+    ExitCode::SUCCESS
+}
+
 fn main() -> ExitCode {
     let arguments = Arguments::parse();
+    if !arguments.traffic.is_empty() {
+        return report_traffic(&arguments.traffic);
+    }
     let began = Instant::now();
     if let Some(seed) = arguments.only {
         return match run(seed) {

@@ -17,29 +17,39 @@ use syndic_types::validator_set::{Validator, ValidatorSet, ValidatorSetContent};
 
 /// The most validators of a schedule.
 pub const VALIDATORS_MAX: usize = 10;
+/// The most validators of a network without faults.
+pub const LARGE_SET_MAX: usize = 128;
 /// When simulated time begins.
 pub const BEGIN: Timestamp = Timestamp::new(1_700_000_000_000);
 /// How many turns a reveal chain lasts that is registered on the way.
 const LINKS: u32 = 1 << 12;
 
+/// The secret key of one kind at a place.
+fn key(kind: u8, place: usize) -> SecretKey {
+    let mut seed = [kind + place.min(VALIDATORS_MAX) as u8; 32];
+    if place >= VALIDATORS_MAX {
+        seed[0] = place as u8;
+        seed[1] = 0;
+    }
+    SecretKey::from_seed(&seed)
+}
+
 /// Vote key and reveal chain of each possible validator, made once.
 pub fn keys() -> &'static [(SecretKey, RevealChain)] {
     static KEYS: OnceLock<Vec<(SecretKey, RevealChain)>> = OnceLock::new();
-    KEYS.get_or_init(|| {
-        let key = |number| SecretKey::from_seed(&[number; 32]);
-        (1u8..)
-            .take(VALIDATORS_MAX)
-            .map(key)
-            .map(|key| (key.clone(), RevealChain::of_vote_key(&key, Epoch::ZERO, 1 << 14)))
-            .collect()
-    })
+    let of_place = |place| {
+        // A member of a large set rarely leads.
+        let (key, links) = (key(1, place), if place < VALIDATORS_MAX { 1 << 14 } else { 1 << 7 });
+        let reveal = RevealChain::of_vote_key(&key, Epoch::ZERO, links);
+        (key, reveal)
+    };
+    KEYS.get_or_init(|| (0..LARGE_SET_MAX).map(of_place).collect())
 }
 
 /// The two vote keys between which a validator changes: that of the genesis, and another.
 pub fn vote_keys(validator: usize) -> [&'static SecretKey; 2] {
     static OTHERS: OnceLock<Vec<SecretKey>> = OnceLock::new();
-    let key = |number| SecretKey::from_seed(&[number; 32]);
-    let others = OTHERS.get_or_init(|| (51u8..).take(VALIDATORS_MAX).map(key).collect());
+    let others = OTHERS.get_or_init(|| (0..LARGE_SET_MAX).map(|place| key(51, place)).collect());
     [&keys()[validator].0, &others[validator]]
 }
 
@@ -66,15 +76,12 @@ pub fn reveal(validator: usize, epoch: Epoch) -> RevealChain {
 /// Operator key and node key of each institution.
 pub fn institution_keys() -> &'static [(PublicKey, PublicKey)] {
     static KEYS: OnceLock<Vec<(PublicKey, PublicKey)>> = OnceLock::new();
-    KEYS.get_or_init(|| {
-        let key = |number| SecretKey::from_seed(&[number; 32]).public();
-        (1u8..).take(VALIDATORS_MAX).map(|number| (key(100 + number), key(200 + number))).collect()
-    })
+    KEYS.get_or_init(|| (0..LARGE_SET_MAX).map(|place| (key(101, place).public(), key(201, place).public())).collect())
 }
 
 /// The signature of an institution's operator.
 pub fn signed_by_operator(code: InstitutionCode, digest: &Digest) -> (PublicKey, Signature) {
-    let key = SecretKey::from_seed(&[101 + validator_of(code) as u8; 32]);
+    let key = key(101, validator_of(code));
     (key.public(), key.sign_digest(digest))
 }
 
@@ -124,13 +131,17 @@ pub const fn chain() -> ChainId {
     ChainId(Digest::from_bytes([7; 32]))
 }
 
-/// The code of the institution at a place: AA, BB and so on.
+/// The code of the institution at a place: AA, BB and so on to ZZ, then ZZAA, ZZAB and so on.
 ///
 /// # Panics
-/// There are 26.
+/// There are 702.
 pub fn code(place: usize) -> InstitutionCode {
-    const CODES: &str = "AABBCCDDEEFFGGHHIIJJKKLLMMNNOOPPQQRRSSTTUUVVWWXXYYZZ";
-    CODES[2 * place..2 * place + 2].parse().unwrap()
+    let letter = |number: usize| b'A' + number as u8;
+    let (letters, length) = match place.checked_sub(26) {
+        None => ([letter(place); 4], 2),
+        Some(further) => ([b'Z', b'Z', letter(further / 26), letter(further % 26)], 4),
+    };
+    std::str::from_utf8(&letters[..length]).unwrap().parse().unwrap()
 }
 
 /// The validator of an institution: the place that its code stands for.
@@ -138,7 +149,11 @@ pub fn code(place: usize) -> InstitutionCode {
 /// # Panics
 /// It is no code of [`code`].
 pub fn validator_of(code: InstitutionCode) -> usize {
-    usize::from(code.as_str().as_bytes()[0] - b'A')
+    let number = |letter: u8| usize::from(letter - b'A');
+    match *code.as_str().as_bytes() {
+        [_, _, high, low] => 26 + 26 * number(high) + number(low),
+        ref letters => number(letters[0]),
+    }
 }
 
 /// A set with these weights.

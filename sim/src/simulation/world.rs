@@ -19,6 +19,7 @@ use super::node::Node;
 use super::plan::{EXECUTION_MAX, Imaged, Plan};
 use super::random::Random;
 use super::totals::{Fault, Totals};
+use super::traffic::Traffic;
 use super::wire::Wire;
 use crashes::Image;
 pub use epochs::{epoch_of_promise, first_terms};
@@ -79,6 +80,8 @@ pub struct World {
     pub now: u64,
     /// What was counted.
     pub totals: Totals,
+    /// Set while the traffic is measured.
+    pub traffic: Option<Traffic>,
     /// For scenarios: which messages pass.
     pub filter: Option<Filter>,
     /// For scenarios: a validator that stops voting breaks no promise.
@@ -136,6 +139,7 @@ impl World {
             nodes,
             now: 1_000,
             totals: Totals::default(),
+            traffic: None,
             filter: None,
             may_stop: false,
             unready: Vec::new(),
@@ -297,7 +301,11 @@ impl World {
             self.checkers.hears(at, &input);
         }
         let Some(core) = &mut self.nodes[node].core else { return };
+        let measured = self.traffic.as_mut().map(|traffic| (traffic, input.clone()));
         let outputs = core.step(now, input);
+        if let Some((traffic, input)) = measured {
+            traffic.received(&input, &outputs);
+        }
         self.obey(node, outputs);
         self.enter_next(node);
         if honest.is_some() {

@@ -383,10 +383,15 @@ pub fn plain(extent: &Extent, report: &mut Report) {
 pub fn singles(extent: &Extent, report: &mut Report) {
     let mut running = Running::start(4, ACCOUNTS, Payees::Everybody);
     let measure = |per_second: u32| {
+        let used = meters::Used::by_all(running.nodes()).cpu_seconds;
         let latencies = running.steady(f64::from(per_second), extent.steady_seconds, Offer { in_request: 1, ..SMALL });
+        let cores = (meters::Used::by_all(running.nodes()).cpu_seconds - used) / f64::from(extent.steady_seconds);
         let (p50, p99) = (quantile(&latencies, 0.5), quantile(&latencies, 0.99));
         eprintln!("  final after {p50:.1} ms (p50), {p99:.1} ms (p99)");
-        json!({ "per_second": per_second, "final_p50_ms": rounded(p50, 1), "final_p99_ms": rounded(p99, 1) })
+        json!({
+            "per_second": per_second, "final_p50_ms": rounded(p50, 1), "final_p99_ms": rounded(p99, 1),
+            "cores_used": rounded(cores, 2),
+        })
     };
     report.set("singles", json!(SINGLES_PER_SECOND.map(measure)));
     running.founded.network.check_logs();

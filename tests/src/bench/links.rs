@@ -15,6 +15,8 @@ const PER_SECOND: f64 = 1000.0;
 /// The same under load: about half of what four nodes and their relays make final on two cores.
 const PER_SECOND_UNDER_LOAD: f64 = 2500.0;
 const DELAY: Duration = Duration::from_millis(super::goals::DELAY_MILLISECONDS as u64);
+/// One-way delays between distant nodes, in milliseconds.
+const DISTANCES: [u64; 2] = [50, 150];
 /// How many payments come before all else.
 const FIRST_PAYMENTS: u32 = 16;
 /// How long nobody has a quorum, in seconds.
@@ -41,6 +43,21 @@ pub fn links(extent: &Extent, report: &mut Report) {
         "well": well, "slow": slow, "cut": cut, "under_load": under_load, "after_outages": outages, "rate": rate,
     });
     report.set("links", all);
+    running.founded.network.check_logs();
+}
+
+/// Latencies and the rate of four nodes that are all far from each other.
+pub fn distant(extent: &Extent, report: &mut Report) {
+    let mut running = Running::start_with_links(4, ACCOUNTS);
+    let measure = |delay: u64| {
+        running.links().set_all(|link| link.delay = Duration::from_millis(delay));
+        let lone = quantile(&running.lone(FIRST_PAYMENTS), 0.5);
+        let steady = [running.steady(PER_SECOND, extent.steady_seconds, SMALL)];
+        let steady = figures(&steady, PER_SECOND, &format!("with {delay} ms one way (lone payments {lone:.0} ms)"));
+        let rate = running.rate(extent.transfers, Payees::Everybody).json();
+        json!({ "one_way_ms": delay, "lone_p50_ms": rounded(lone, 1), "steady": steady, "rate": rate })
+    };
+    report.set("distant", json!(DISTANCES.map(measure)));
     running.founded.network.check_logs();
 }
 

@@ -45,6 +45,8 @@ enum Case {
     File,
     /// One validator slow or cut off, and nobody with a quorum
     Links,
+    /// Four nodes with 50 and 150 ms between them
+    Distant,
     /// A node without a chain: by the genesis, and by a snapshot
     Join,
     /// Memory and look-ups after millions of transfers
@@ -115,7 +117,7 @@ impl Arguments {
                 pairs: 15,
                 lone: 200,
                 accounts: vec![1_000, 10_000, 100_000, 1_000_000],
-                nodes: vec![4, 7, 10],
+                nodes: vec![4, 7, 10, 16],
                 orders: 100_000,
                 joined: (100_000, 1_000_000),
                 sustained: 4_000_000,
@@ -165,6 +167,7 @@ fn main() -> ExitCode {
             Case::Bulk => bulk::bulk(&extent, &mut report),
             Case::Nodes => cases::nodes(&extent, &mut report),
             Case::File => file::pay(&extent, &mut report),
+            Case::Distant => links::distant(&extent, &mut report),
             Case::Links => links::links(&extent, &mut report),
             Case::Join => join::join(&extent, &mut report),
             Case::Scale => scale::scale(&extent, &mut report),

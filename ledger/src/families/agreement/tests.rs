@@ -330,7 +330,7 @@ fn the_effects_are_the_recorded_ones() {
 
 #[test]
 fn a_draft_is_charged_to_the_institution_of_its_signer_and_not_to_another_that_it_names() {
-    let (_, state) = SCRIPT.history("sign A of A,B when after:40000 pays A>B:5CZK arbiter E");
+    let (_, state) = SCRIPT.history("open E | sign A of A,B when after:40000 pays A>B:5CZK arbiter E");
     let Some(StateValue::Chain(chain)) = state.get(&StateKey::Chain) else { panic!("the chain has a state") };
     let charged: Vec<_> = chain.growth.iter().map(|(institution, _)| institution.as_str()).collect();
     assert_eq!(charged, ["YZ"]);

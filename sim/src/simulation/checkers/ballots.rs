@@ -8,8 +8,8 @@ use syndic_types::numbers::{Epoch, View};
 use syndic_types::validator_set::{ValidatorIndex, ValidatorSetContent};
 use syndic_types::vote::{Attestation, Subject, Vote};
 
-/// Validators, one bit each: a simulated set has at most ten.
-pub(super) type Mask = u16;
+/// Validators, one bit each.
+pub(super) type Mask = u128;
 
 /// A view among those of all epochs: eight bits count recoveries, 24 the epochs since, 32 the views.
 pub const fn place(epoch: Epoch, view: View) -> u64 {

@@ -81,6 +81,7 @@ impl World {
         if let Some(at) = self.standing(node) {
             self.checkers.says(at, &promise.message(), true);
         }
+        self.measure(To::All, || promise.message());
         let input = self.wire.promise(promise);
         self.send(node, To::All, &input);
     }
@@ -124,9 +125,16 @@ impl World {
         if let Some(at) = self.standing(node).filter(|_| self.nodes[node].liar.is_none()) {
             self.checkers.says(at, &message, false);
         }
+        self.measure(to, || message.clone());
         let messages =
             if self.lies(node) { self.liar(node, |liar| liar.message(to, message)) } else { vec![(to, message)] };
         self.send_signed(node, messages);
+    }
+
+    fn measure(&mut self, to: To, message: impl FnOnce() -> Message) {
+        if let Some(traffic) = &mut self.traffic {
+            traffic.sent(&message(), if to == To::All { self.nodes.len() - 1 } else { 1 });
+        }
     }
 
     /// Puts a message on its way.
