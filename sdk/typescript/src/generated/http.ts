@@ -6932,7 +6932,7 @@ export interface components {
         ReservationPage: {
             /** @description Pass it as `after` for the next page. Absent on the last page. */
             next?: string;
-            /** @description Up to 1000 reservations. */
+            /** @description Up to 1000 reservations. A page can be short or empty without being the last. */
             reservations: components["schemas"]["Reservation"][];
         };
         /** @description An account that is frozen or closed. */
@@ -7798,7 +7798,10 @@ export interface components {
             queues: components["schemas"]["Queue"][];
             /** @description The number of state entries. Each uses about 100 bytes of the node's memory. */
             state_entries: components["schemas"]["Whole"];
-            /** @description The maximum number of state entries: the parameter `state_entries_max`. */
+            /**
+             * @description The parameter `state_entries_max`: each institution's daily state quota, or before protocol 3 the maximum number of
+             *     state entries.
+             */
             state_entries_max: components["schemas"]["Whole"];
             /** @description The state root after that block. */
             state_root: string;

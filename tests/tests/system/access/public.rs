@@ -90,7 +90,9 @@ fn slow_huge_and_endless_visitors_are_cut_off_and_starve_nobody() {
 
     let post = format!("-H 'content-type: application/json' {url}/v1/transactions");
     bash(node, "head -c 600000 /dev/zero > large").done();
-    assert_eq!(curl(node, &format!("--data-binary @large {post}")).0, 413);
+    // The node answers the announced length and closes. A curl that is still sending may fail before it reads the answer.
+    let large = format!("-H 'expect: 100-continue' --expect100-timeout 60 --data-binary @large {post}");
+    assert_eq!(curl(node, &large).0, 413);
     let endless =
         bash(node, &format!("curl -s --noproxy '*' --cacert tls/ca.pem -m 60 -X POST -T - {post} < /dev/zero"));
     assert!(endless.status != 28, "an endless body is cut off: {endless:?}");
