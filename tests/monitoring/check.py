@@ -227,9 +227,9 @@ def check_queries(prometheus: Prometheus, network: Network) -> None:
     eventually("Prometheus scrapes every node", unscraped)
     queries = dashboard_queries(prometheus, network.targets)
     named = queries + [(rule["name"], rule["query"]) for rule in prometheus.rules()]
-    require(
+    eventually(
         "every metric and label in an alert or a panel exists",
-        [f"{name}: {problem}" for name, query in named for problem in unknown_names(prometheus, query)],
+        lambda: [f"{name}: {problem}" for name, query in named for problem in unknown_names(prometheus, query)],
     )
 
     def empty() -> list[str]:

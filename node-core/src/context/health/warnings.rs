@@ -4,6 +4,7 @@ use super::presence::Neighbour;
 use crate::context::Shared;
 use crate::process::clock;
 use std::collections::BTreeMap;
+use syndic_consensus::turns::Turns;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::Timestamp;
 
@@ -90,7 +91,8 @@ pub(super) fn of_peers(shared: &Shared, peers: &BTreeMap<InstitutionCode, Neighb
 /// Gives the fewest turns that any validator has links for. Only a single endless epoch can use them up.
 pub(super) fn of_reveals(shared: &Shared, warnings: &mut Warnings) -> Option<u64> {
     let epoch = shared.epoch();
-    let left = shared.board.turns(epoch.terms.epoch())?.links_left(&epoch.set);
+    let before_first_block = || (shared.store.head().height == epoch.terms.after).then(|| Turns::new(&epoch.set));
+    let left = shared.board.turns(epoch.terms.epoch()).or_else(before_first_block)?.links_left(&epoch.set);
     let is_endless = epoch.terms.parameters.epoch_length == 0;
     for (validator, left) in epoch.set.validators().iter().zip(&left) {
         if is_endless && *left <= u64::from(validator.reveal.links / 4).max(LINKS_LEFT_MIN) {
