@@ -1,5 +1,5 @@
 // The till's home screen: the bill total, the vouchers applied so far, and the ways to finish the sale.
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { UserError } from '../shared/errors.ts';
 import { decimalText, money } from '../shared/format.ts';
 import { useAction } from '../shared/hooks.ts';
@@ -144,7 +144,8 @@ export function Bill({ till, sale, units, advance, edit, code, setCode }: BillPr
   const [isTotalMissing, setTotalMissing] = useState(false);
   const isStarted = sale.vouchers.length > 0;
   const focus = (name: string): void => root.current?.querySelector<HTMLElement>(`[name=${name}]`)?.focus();
-  useEffect(() => focus(isStarted ? 'code' : 'total'), [isStarted]);
+  // Before the first paint: a later change of focus would split what a scanner is typing.
+  useLayoutEffect(() => focus(isStarted ? 'code' : 'total'), [isStarted]);
 
   const submit = useAction(async (typed: Sale, text: string | undefined) => {
     const next = { ...typed, number: typed.number.trim() };
