@@ -8,4 +8,5 @@ pub(crate) mod metadata;
 pub(crate) mod options;
 pub(crate) mod sorted_run;
 pub(crate) mod table;
+mod table_file;
 pub(crate) mod wal_check;

@@ -13,7 +13,7 @@ use crate::engine::database::{Database, KeyRange, RawEntry, confirmed};
 use crate::engine::error::StorageError;
 use crate::engine::table::Table;
 use crate::state::stored::StoredTree;
-use crate::state::tree::Kept;
+use crate::state::tree::{Kept, Source};
 use crate::tables;
 use crate::tables::state::State;
 use crate::tables::transactions::Transactions;
@@ -95,6 +95,19 @@ impl<'a> StateView<'a> {
 impl StateRead for StateView<'_> {
     fn get(&self, key: &StateKey) -> Result<Option<StateValue>, Unreadable> {
         self.value(key).map_err(|error| self.note(error))
+    }
+
+    fn get_each(
+        &self,
+        keys: &[StateKey],
+        mut take: impl FnMut(StateKey, Option<StateValue>),
+    ) -> Result<(), Unreadable> {
+        let state = &self.published.state;
+        if !state.is_on_disk() {
+            return keys.iter().try_for_each(|key| self.get(key).map(|value| take(*key, value)));
+        }
+        let values = state.pages.run_each(keys, |key| self.get(key));
+        keys.iter().zip(values).try_for_each(|(key, value)| value.map(|value| take(*key, value)))
     }
 
     fn entries(&self) -> u64 {

@@ -14,12 +14,12 @@ use crate::engine::metadata::{self, Metadata};
 use crate::engine::options::{Instance, Reads};
 use crate::engine::sorted_run::Change;
 use crate::engine::table::{DiskUsage, Table, TableUsage};
+use crate::engine::table_file;
 use crate::engine::wal_check::{LogsEnd, check_logs};
 use rocksdb::checkpoint::Checkpoint;
 use rocksdb::{
     BottommostLevelCompaction, Cache, ColumnFamily, ColumnFamilyDescriptor, CompactOptions, DB, DBPinnableSlice,
-    Direction, ErrorKind, IngestExternalFileOptions, IteratorMode, ReadOptions, SstFileWriter, WriteBatch,
-    WriteOptions,
+    Direction, ErrorKind, IngestExternalFileOptions, IteratorMode, ReadOptions, WriteBatch, WriteOptions,
 };
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
@@ -327,18 +327,10 @@ impl Database {
             return Err(disk_error(&path, &error));
         }
         let options = self.instance.family_options(T::READS, &self.cache);
-        let mut file = SstFileWriter::create(&options);
-        let mut write = || {
-            file.open(&path)?;
-            for (key, value) in changes {
-                match value {
-                    Some(value) => file.put(key, value)?,
-                    None => file.delete(key)?,
-                }
-            }
-            file.finish()
-        };
-        write().map_err(|error| self.error(&error))?;
+        table_file::write(&path, &options, changes).map_err(|error| self.error(&error))?;
+        if self.instance == Instance::Tree {
+            table_file::load_into_page_cache(&path);
+        }
         // If the disk fails just as the library enters the file in its list, it deletes the file, though the list may name it by
         // then; the one at this path stays, for the next start (`with_lost_table`).
         let mut moved = IngestExternalFileOptions::default();

@@ -194,6 +194,8 @@ impl Instance {
         // In pieces: the filter of a large file is more than a shard of the cache holds, and would be read whole for each key.
         tables.set_index_type(BlockBasedIndexType::TwoLevelIndexSearch);
         tables.set_pin_top_level_index_and_filter(true);
+        // A page is looked for in every new file, so their filters and indexes are needed by each read.
+        tables.set_pin_l0_filter_and_index_blocks_in_cache(self == Self::Tree);
         if reads != Reads::Ranges {
             tables.set_bloom_filter(FILTER_BITS_PER_KEY, false);
             tables.set_partition_filters(true);

@@ -10,8 +10,10 @@ use super::cache::Cache;
 use super::page_store::{Location, PageStore, with_cure};
 use super::tree::{Change, Node, Page, PageId, Source, StateTree, TreeBuilder, weight};
 use crate::engine::error::StorageError;
+use rayon::prelude::*;
+use rayon::{ThreadPool, ThreadPoolBuilder};
 use std::collections::HashMap;
-use std::sync::{Arc, OnceLock};
+use std::sync::{Arc, LazyLock, OnceLock};
 use syndic_types::hash::Digest;
 use syndic_types::proof::BUCKET_BITS;
 
@@ -20,6 +22,16 @@ pub const STATE_CACHE_BYTES: usize = 256 * 1024 * 1024;
 
 /// A build makes no smaller table files than this.
 const FILE_BYTES_MIN: usize = 4 * 1024 * 1024;
+
+/// Waking the readers costs more than it saves for fewer tasks, such as the keys of a single payment.
+const PARALLEL_TASKS_MIN: usize = 8;
+const READERS_MAX: usize = 16;
+
+/// The threads that read pages from the disk, one per core. If the system refuses them, the caller reads by itself.
+static READERS: LazyLock<Option<ThreadPool>> = LazyLock::new(|| {
+    let threads = std::thread::available_parallelism().map_or(1, usize::from).min(READERS_MAX);
+    ThreadPoolBuilder::new().num_threads(threads).thread_name(|_| "pages".to_owned()).build().ok()
+});
 
 pub(crate) struct StoredTree {
     pub(crate) tree: StateTree,
@@ -82,6 +94,14 @@ impl Source for Pages {
         let page = self.store().ok_or_else(|| StorageError::defect("a page of the state tree was lost"))?.page(id)?;
         self.cache.keep(id, page.clone(), weight(&page));
         Ok(page)
+    }
+
+    fn run_each<T: Sync, R: Send>(&self, tasks: &[T], run: impl Fn(&T) -> R + Sync) -> Vec<R> {
+        let is_worthwhile = self.store().is_some() && tasks.len() >= PARALLEL_TASKS_MIN;
+        match is_worthwhile.then(|| READERS.as_ref()).flatten() {
+            Some(pool) => pool.install(|| tasks.par_iter().map(&run).collect()),
+            None => tasks.iter().map(run).collect(),
+        }
     }
 }
 

@@ -33,11 +33,17 @@ use syndic_types::state::StateKey;
 static DEEP_TREE: LazyLock<Digest> = LazyLock::new(|| key_digest(&StateKey::DeepTree));
 
 /// Where the pages are that a tree has given away.
-pub(crate) trait Source {
-    type Error;
+pub(crate) trait Source: Sync {
+    type Error: Send;
 
     /// A page that has entries.
     fn page(&self, id: PageId) -> Result<Page, Self::Error>;
+
+    /// Runs independent tasks that read pages, and returns their results in order. A source that has to wait for its pages
+    /// runs them in parallel.
+    fn run_each<T: Sync, R: Send>(&self, tasks: &[T], run: impl Fn(&T) -> R + Sync) -> Vec<R> {
+        tasks.iter().map(run).collect()
+    }
 }
 
 /// The source of a tree that has given nothing away. It is never asked.

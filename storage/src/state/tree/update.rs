@@ -8,11 +8,14 @@ use std::collections::HashMap;
 use syndic_types::hash::Digest;
 use syndic_types::proof::{BUCKET_BITS, bucket_hash, bucket_of};
 
+/// The number of changed buckets that one task computes.
+const BUCKETS_PER_TASK: usize = 32;
+
 /// What changes would make of a tree.
 #[derive(Debug)]
 pub struct TreeUpdate {
     root: Digest,
-    pages: HashMap<PageId, Page>,
+    pages: Vec<HashMap<PageId, Page>>,
     buckets: Vec<(u32, Node)>,
     levels: Vec<Vec<(u32, Digest)>>,
     is_deep: bool,
@@ -56,15 +59,17 @@ impl StateTree {
             groups.sort_by_key(|(index, _)| *index);
             groups.dedup_by_key(|(index, _)| *index);
         }
-        let mut work = Work { tree: self, source, pages: HashMap::with_capacity(groups.len()) };
-        let mut buckets = Vec::with_capacity(groups.len());
-        for (index, group) in groups {
-            let id = PageId::of_bucket(index);
-            let mut node = work.rewrite(id, self.count(index), group)?;
-            if !is_deep && id.is_branch(node.entries) {
-                node.hash = bucket_hash(&entries_below(id, node.entries, &|id, entries| work.page(id, entries))?);
-            }
-            buckets.push((index, node));
+        let tasks: Vec<_> = groups.chunks(BUCKETS_PER_TASK).collect();
+        let results = source.run_each(&tasks, |task| {
+            let mut work = Work { tree: self, source, pages: HashMap::with_capacity(task.len()) };
+            let buckets = task.iter().map(|(index, group)| Ok((*index, work.bucket(*index, group, is_deep)?)));
+            Ok((buckets.collect::<Result<Vec<_>, _>>()?, work.pages))
+        });
+        let (mut buckets, mut pages) = (Vec::with_capacity(groups.len()), Vec::with_capacity(tasks.len()));
+        for result in results {
+            let (changed_buckets, changed_pages) = result?;
+            buckets.extend(changed_buckets);
+            pages.push(changed_pages);
         }
         let mut levels: Vec<Vec<_>> = vec![buckets.iter().map(|(index, node)| (*index, node.hash)).collect()];
         for level in self.levels.iter().take(BUCKET_BITS as usize) {
@@ -72,12 +77,12 @@ impl StateTree {
             levels.push(above);
         }
         let root = levels.last().and_then(|top| top.first()).map_or_else(|| self.root(), |(_, root)| *root);
-        Ok(TreeUpdate { root, pages: work.pages, buckets, levels, is_deep })
+        Ok(TreeUpdate { root, pages, buckets, levels, is_deep })
     }
 
     /// Puts in an update that was worked out from this tree as it is now.
     pub fn install(&mut self, update: TreeUpdate) {
-        update.pages.into_iter().for_each(|(id, page)| self.put(id, page));
+        update.pages.into_iter().flatten().for_each(|(id, page)| self.put(id, page));
         update.buckets.iter().for_each(|(index, node)| self.set_count(*index, node.entries));
         for (level, changed) in self.levels.iter_mut().zip(update.levels) {
             changed.into_iter().for_each(|(index, digest)| level.set(index, digest));
@@ -100,6 +105,16 @@ impl<S: Source> Work<'_, S> {
             Some(page) => Ok(page.clone()),
             None => self.tree.page(self.source, id, entries).map(Cow::into_owned),
         }
+    }
+
+    /// Applies sorted changes to a bucket.
+    fn bucket(&mut self, index: u32, changes: &[Change<'_>], is_deep: bool) -> Result<Node, S::Error> {
+        let id = PageId::of_bucket(index);
+        let mut node = self.rewrite(id, self.tree.count(index), changes)?;
+        if !is_deep && id.is_branch(node.entries) {
+            node.hash = bucket_hash(&entries_below(id, node.entries, &|id, entries| self.page(id, entries))?);
+        }
+        Ok(node)
     }
 
     /// Applies sorted changes to a page that has so many entries.
