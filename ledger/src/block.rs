@@ -21,6 +21,7 @@ use syndic_types::account::AccountId;
 use syndic_types::batch::CheckedBatch;
 use syndic_types::block::Block;
 use syndic_types::codec::Version;
+use syndic_types::families::payout;
 use syndic_types::genesis::ChainId;
 use syndic_types::hash::Digest;
 use syndic_types::institution::InstitutionCode;
@@ -35,7 +36,7 @@ use syndic_types::transaction::{IdentifiedTransaction, Transaction, TransactionI
 use work_budget::Work;
 
 /// What so many transactions will read is read together.
-const READ_AHEAD: usize = 8;
+const READ_AHEAD: usize = 64;
 /// A payment reads two accounts and two holdings.
 const PAYMENT_KEYS: usize = 4;
 /// Room for what a block reads beside its payments.
@@ -339,8 +340,12 @@ impl<S: StateRead> BlockRun<'_, S> {
 }
 
 /// What a transaction will read if it begins with a transfer, as most do. No outcome depends on it.
-fn keys_of_payment(content: &Transaction) -> Option<[StateKey; PAYMENT_KEYS]> {
+fn keys_of_payment(content: &Transaction) -> Option<impl Iterator<Item = StateKey>> {
     let Instruction::Transfer(transfer) = content.instructions.first()? else { return None };
     let (from, to, asset) = (transfer.from, transfer.to, transfer.asset);
-    Some([StateKey::Account(from), StateKey::Account(to), StateKey::Holding(from, asset), StateKey::Holding(to, asset)])
+    let keys: [_; PAYMENT_KEYS] =
+        [StateKey::Account(from), StateKey::Account(to), StateKey::Holding(from, asset), StateKey::Holding(to, asset)];
+    let order = transfer.order.as_ref().map(|order| order.digest());
+    let of_order = order.map(|order| [StateKey::Order(from, order), StateKey::Payout(payout::Key::Claim(from, order))]);
+    Some(keys.into_iter().chain(of_order.into_iter().flatten()))
 }

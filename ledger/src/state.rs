@@ -37,8 +37,8 @@ pub trait StateRead {
     /// The host could not read.
     fn get(&self, key: &StateKey) -> Result<Option<StateValue>, Unreadable>;
 
-    /// Gives `take` the values of a few dozen keys, one for each and in their order. A host with a large state waits for its memory
-    /// once for all of them.
+    /// Gives `take` the values of up to a few hundred keys, in their order. A host whose state is on a disk reads them in
+    /// parallel.
     ///
     /// # Errors
     /// The host could not read.

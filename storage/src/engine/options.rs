@@ -47,7 +47,7 @@ const RECOVERY_MODE: DBRecoveryMode = DBRecoveryMode::PointInTime;
 const CHAIN_CACHE_BYTES: usize = 16 * 1024 * 1024;
 /// Read cache of the batches: bodies are read once, so this holds little but indexes.
 const BATCHES_CACHE_BYTES: usize = 4 * 1024 * 1024;
-/// Read cache of the state tree, for its indexes and filters. Pages are cached in `state/stored.rs`.
+/// Read cache of the state tree, for its indexes. Pages are cached in `state/stored.rs`.
 const TREE_CACHE_BYTES: usize = 64 * 1024 * 1024;
 /// The journal is read once, at the start.
 const JOURNAL_CACHE_BYTES: usize = 1024 * 1024;
@@ -189,16 +189,16 @@ impl Instance {
         tables.set_block_cache(cache);
         tables.set_block_size(if self == Self::Tree { TREE_BLOCK_BYTES } else { BLOCK_BYTES });
         tables.set_format_version(5);
-        // Without this, indexes and filters of open files lie outside the cache and are not bounded.
-        tables.set_cache_index_and_filter_blocks(true);
+        // In the cache, indexes and filters are bounded. A page of the tree is looked for in a dozen files, so their filters
+        // stay whole and with the open file instead: about 1 MB each.
+        let is_cached = self != Self::Tree;
+        tables.set_cache_index_and_filter_blocks(is_cached);
         // In pieces: the filter of a large file is more than a shard of the cache holds, and would be read whole for each key.
         tables.set_index_type(BlockBasedIndexType::TwoLevelIndexSearch);
         tables.set_pin_top_level_index_and_filter(true);
-        // A page is looked for in every new file, so their filters and indexes are needed by each read.
-        tables.set_pin_l0_filter_and_index_blocks_in_cache(self == Self::Tree);
         if reads != Reads::Ranges {
             tables.set_bloom_filter(FILTER_BITS_PER_KEY, false);
-            tables.set_partition_filters(true);
+            tables.set_partition_filters(is_cached);
         }
         let mut options = Options::default();
         if self == Self::Chain {
