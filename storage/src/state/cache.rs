@@ -1,6 +1,7 @@
 //! A cache with a size in bytes, for pages of the state tree and for long state values.
 //!
 //! It has two generations. What is asked for moves to the young one; when that is full, the old one is dropped.
+//! Pinned values stay until they are replaced, and take their room from the generations.
 
 use std::collections::HashMap;
 use std::hash::{BuildHasher, Hash, RandomState};
@@ -25,21 +26,35 @@ impl<K: Hash + Eq, V> Generation<K, V> {
 }
 
 struct Shard<K, V> {
+    pinned: Generation<K, V>,
     young: Generation<K, V>,
     old: Generation<K, V>,
+}
+
+impl<K: Hash + Eq, V> Shard<K, V> {
+    fn remove(&mut self, key: &K) {
+        self.pinned.remove(key);
+        self.young.remove(key);
+        self.old.remove(key);
+    }
+
+    const fn bytes(&self) -> usize {
+        self.pinned.1 + self.young.1 + self.old.1
+    }
 }
 
 pub(crate) struct Cache<K, V> {
     shards: [Mutex<Shard<K, V>>; SHARDS],
     hasher: RandomState,
-    generation_bytes_max: usize,
+    shard_bytes: usize,
 }
 
 impl<K: Hash + Eq + Copy, V: Clone> Cache<K, V> {
     pub(crate) fn new(bytes: usize) -> Self {
-        let shards =
-            std::array::from_fn(|_| Mutex::new(Shard { young: Generation::default(), old: Generation::default() }));
-        Self { shards, hasher: RandomState::new(), generation_bytes_max: bytes / SHARDS / 2 }
+        let shard =
+            || Shard { pinned: Generation::default(), young: Generation::default(), old: Generation::default() };
+        let shards = std::array::from_fn(|_| Mutex::new(shard()));
+        Self { shards, hasher: RandomState::new(), shard_bytes: bytes / SHARDS }
     }
 
     fn shard(&self, key: &K) -> Option<MutexGuard<'_, Shard<K, V>>> {
@@ -49,7 +64,7 @@ impl<K: Hash + Eq + Copy, V: Clone> Cache<K, V> {
     /// The value, if the cache has it.
     pub(crate) fn get(&self, key: &K) -> Option<V> {
         let mut shard = self.shard(key)?;
-        if let Some((value, _)) = shard.young.0.get(key) {
+        if let Some((value, _)) = shard.pinned.0.get(key).or_else(|| shard.young.0.get(key)) {
             return Some(value.clone());
         }
         let (value, bytes) = shard.old.remove(key)?;
@@ -60,14 +75,27 @@ impl<K: Hash + Eq + Copy, V: Clone> Cache<K, V> {
     /// Keeps a value that takes so many bytes, in place of an earlier one.
     pub(crate) fn keep(&self, key: K, value: V, bytes: usize) {
         if let Some(mut shard) = self.shard(&key) {
-            shard.young.remove(&key);
-            shard.old.remove(&key);
+            shard.remove(&key);
             self.insert(&mut shard, key, value, bytes);
         }
     }
 
+    /// The same, but the value is not evicted, provided that all pinned values fit in three quarters of the cache.
+    pub(crate) fn pin(&self, key: K, value: V, bytes: usize) {
+        let Some(mut shard) = self.shard(&key) else { return };
+        shard.remove(&key);
+        if shard.pinned.1 + bytes > self.shard_bytes / 4 * 3 {
+            return self.insert(&mut shard, key, value, bytes);
+        }
+        shard.pinned.1 += bytes;
+        shard.pinned.0.insert(key, (value, bytes));
+        if shard.bytes() > self.shard_bytes {
+            shard.old = std::mem::take(&mut shard.young);
+        }
+    }
+
     fn insert(&self, shard: &mut Shard<K, V>, key: K, value: V, bytes: usize) {
-        if shard.young.1 + bytes > self.generation_bytes_max {
+        if shard.young.1 + bytes > (self.shard_bytes - shard.pinned.1) / 2 || shard.bytes() + bytes > self.shard_bytes {
             shard.old = std::mem::take(&mut shard.young);
         }
         shard.young.1 += bytes;
@@ -76,7 +104,7 @@ impl<K: Hash + Eq + Copy, V: Clone> Cache<K, V> {
 
     /// The size of all values.
     pub(crate) fn bytes(&self) -> usize {
-        self.shards.iter().map(lock).map(|shard| shard.young.1 + shard.old.1).sum()
+        self.shards.iter().map(lock).map(|shard| shard.bytes()).sum()
     }
 }
 
@@ -100,6 +128,25 @@ mod tests {
         }
         assert_eq!(cache.get(&1), None);
         assert!((BYTES / 3..=BYTES).contains(&cache.bytes()), "{}", cache.bytes());
+    }
+
+    #[test]
+    fn pinned_values_outlast_the_others_within_the_size() {
+        const BYTES: usize = 1024 * 1024;
+        let cache = Cache::new(BYTES);
+        (0..1_000usize).for_each(|number| cache.pin(number, number, 100));
+        for number in 1_000..100_000 {
+            if number % 3 == 0 {
+                cache.pin(number, number, 100)
+            } else {
+                cache.keep(number, number, 400)
+            }
+            assert!(cache.bytes() <= BYTES, "{number}");
+        }
+        assert!((0..1_000).all(|number| cache.get(&number) == Some(number)));
+        assert_eq!((cache.get(&1_000), cache.get(&99_998)), (None, Some(99_998)));
+        cache.keep(0, 7, 100);
+        assert_eq!(cache.get(&0), Some(7));
     }
 
     #[test]

@@ -8,7 +8,7 @@
 
 use super::cache::Cache;
 use super::page_store::{Location, PageStore, with_cure};
-use super::tree::{Change, Node, Page, PageId, Source, StateTree, TreeBuilder, weight};
+use super::tree::{BRANCH_BYTES, Change, Node, Page, PageId, Source, StateTree, TreeBuilder, weight};
 use crate::engine::error::StorageError;
 use rayon::prelude::*;
 use rayon::{ThreadPool, ThreadPoolBuilder};
@@ -81,6 +81,15 @@ impl Pages {
     pub(crate) fn store(&self) -> Option<&PageStore> {
         self.store.get()
     }
+
+    /// Caches a page. A branch is small and lies on the way to eight leaves, so it saves the most reads for its size.
+    fn remember(&self, id: PageId, page: &Page) {
+        if page.len() == BRANCH_BYTES {
+            self.cache.pin(id, page.clone(), weight(page));
+        } else {
+            self.cache.keep(id, page.clone(), weight(page));
+        }
+    }
 }
 
 impl Source for Pages {
@@ -92,7 +101,7 @@ impl Source for Pages {
             return Ok(page);
         }
         let page = self.store().ok_or_else(|| StorageError::defect("a page of the state tree was lost"))?.page(id)?;
-        self.cache.keep(id, page.clone(), weight(&page));
+        self.remember(id, &page);
         Ok(page)
     }
 
@@ -186,7 +195,7 @@ impl StoredTree {
     /// What [`Self::leave`] gave is on the disk. It replaces older versions in the cache.
     pub(crate) fn forget(&mut self) {
         for (id, page) in self.pages.leaving.take().iter().flat_map(|left| &left.pages) {
-            self.pages.cache.keep(*id, page.clone(), weight(page));
+            self.pages.remember(*id, page);
         }
     }
 

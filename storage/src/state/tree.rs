@@ -16,7 +16,7 @@ mod update;
 pub(crate) use builder::TreeBuilder;
 pub use leaf::Entry;
 pub(crate) use leaf::{Change, Kept};
-pub(crate) use page::{Node, Page, PageId, weight};
+pub(crate) use page::{BRANCH_BYTES, Node, Page, PageId, weight};
 pub use update::TreeUpdate;
 
 use level::{Level, parents};

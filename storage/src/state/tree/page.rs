@@ -13,6 +13,8 @@ use syndic_types::proof::{BRANCH_BITS, BUCKET_BITS, DEPTH_MAX, LEAF_ENTRIES_MAX,
 pub(super) const CHILDREN: usize = 1 << BRANCH_BITS;
 /// An encoded [`Node`].
 pub(super) const NODE_BYTES: usize = 36;
+/// The length of every branch, and by chance of a few leaves.
+pub(crate) const BRANCH_BYTES: usize = CHILDREN * NODE_BYTES;
 /// What a page takes in memory beside its bytes: its place in a hash map, and its allocation.
 const OVERHEAD_BYTES: usize = 80;
 
