@@ -11,6 +11,21 @@ const BROWSERS: Record<string, OpenOptions> = {
   },
 };
 
+/** Makes this tab's writes to localStorage reach other tabs late, in order, as they do on a busy device. */
+function delayLocalStorage(): void {
+  const [read, write] = [localStorage.getItem.bind(localStorage), localStorage.setItem.bind(localStorage)];
+  const own = new Map<string, { value: string }>();
+  Storage.prototype.getItem = (key) => own.get(key)?.value ?? read(key);
+  Storage.prototype.setItem = (key, value) => {
+    const entry = { value };
+    own.set(key, entry);
+    setTimeout(() => {
+      write(key, value);
+      if (own.get(key) === entry) own.delete(key);
+    }, 300);
+  };
+}
+
 for (const [name, options] of Object.entries(BROWSERS)) {
   browserTest(`two tabs that race pay once ${name}`, async ({ open }) => {
     const [payer, payee] = await Promise.all([newAccount({ funds: 1000n }), newAccount()]);
@@ -20,6 +35,7 @@ for (const [name, options] of Object.entries(BROWSERS)) {
       await fill(tab, 'Account to pay', payee.account);
       await fill(tab, 'Amount', '3');
       await press(tab, 'Continue');
+      await tab.evaluate(delayLocalStorage);
       await button(tab, 'Pay now').evaluate((element: HTMLElement) => {
         new BroadcastChannel('pay').onmessage = () => element.click();
       });

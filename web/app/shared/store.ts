@@ -13,6 +13,10 @@ const FALLBACK_PREFIX = 'syndic.store.';
 const HAS_DATABASE = 'syndic.has-database';
 /** The key store moves these values into the database itself, because it encrypts them on the way. */
 const KEYRING_PREFIX = 'keys.';
+/** Counts the writes that were made without IndexedDB. */
+const REVISION = 'syndic.store-revision';
+/** How long a tab announces a write, in milliseconds. Other tabs wait no longer than this for it to arrive. */
+const ANNOUNCED_FOR = 30_000;
 
 let opening: Promise<IDBDatabase | undefined> | undefined;
 
@@ -125,6 +129,47 @@ export async function withLock<T>(name: string, work: () => Promise<T> | T): Pro
   return await locks.request(`syndic.${name}`, work);
 }
 
+const localRevision = (): number => Number(local.get(REVISION)) || 0;
+
+/** The newest revision that any tab has announced. */
+async function announcedRevision(locks: LockManager): Promise<number> {
+  const names = ((await locks.query()).held ?? []).map((lock) => lock.name ?? '');
+  const announced = names.filter((name) => name.startsWith(`${REVISION}.`));
+  return Math.max(0, ...announced.map((name) => Number(name.slice(REVISION.length + 1))));
+}
+
+/** Counts a write, and resolves once all tabs can see the new count as the name of a lock. */
+function announceRevision(locks: LockManager): Promise<void> {
+  const revision = localRevision() + 1;
+  localStorage.setItem(REVISION, String(revision));
+  return new Promise((resolve, reject) => {
+    const hold = (): Promise<void> => {
+      resolve();
+      return new Promise((release) => setTimeout(release, ANNOUNCED_FOR));
+    };
+    locks.request(`${REVISION}.${revision}`, { mode: 'shared' }, hold).catch(reject);
+  });
+}
+
+/**
+ * Runs `write` after the writes of other tabs have arrived in this one. A lock alone is not enough: each tab has its own
+ * copy of localStorage, which receives changes in order but possibly later than the lock.
+ */
+async function writeFallback<T>(write: () => T): Promise<T> {
+  const locks = navigator.locks as LockManager | undefined;
+  if (!locks) return write();
+  return withLock('store', async () => {
+    while ((await announcedRevision(locks)) > localRevision()) await new Promise((wake) => setTimeout(wake, 10));
+    const result = write();
+    try {
+      await announceRevision(locks);
+    } catch {
+      // The value is stored, so the write must not be reported as failed.
+    }
+    return result;
+  });
+}
+
 async function get<T>(key: string): Promise<T | undefined> {
   const db = await database();
   if (!db) return fallback.get(key);
@@ -138,7 +183,7 @@ async function get<T>(key: string): Promise<T | undefined> {
 async function update<T>(key: string, change: (old: T | undefined) => T): Promise<T> {
   const db = await database();
   if (!db) {
-    return withLock(`store.${key}`, () => {
+    return writeFallback(() => {
       const value = change(fallback.get(key));
       if (value === undefined) fallback.remove(key);
       else fallback.set(key, value);
