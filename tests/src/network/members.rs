@@ -52,16 +52,17 @@ pub fn wait_for_validators(network: &Network, nodes: &[Node], expected: &[&str])
 #[track_caller]
 pub fn decide(network: &Network, changes: &[&str], voters: &[&str]) {
     let key = |code: &str| network.argument(&format!("{code}.key"));
-    let made = network.syndic(&[&["proposal", "new", "--by", "AB", "--key", &key("AB")], changes].concat()).done();
+    let made =
+        network.syndic_at_head(&[&["proposal", "new", "--by", "AB", "--key", &key("AB")], changes].concat()).done();
     let number = made.err.split("created proposal ").nth(1).unwrap().split(':').next().unwrap().to_owned();
     // Where a node is away, a vote warns of what else may go.
     let is_away = network.nodes.iter().any(|node| node.process_id().is_none());
     let force: &[&str] = if is_away { &["--force"] } else { &[] };
     for code in voters {
         let vote = ["proposal", "vote", &number, "--approve", "--by", code, "--key", &key(code)];
-        network.syndic(&[&vote, force].concat()).done();
+        network.syndic_at_head(&[&vote, force].concat()).done();
     }
-    let shown = network.syndic(&["proposal", "show", &number]).done().out;
+    let shown = network.syndic_at_head(&["proposal", "show", &number]).done().out;
     assert!(shown.contains("in effect since"), "{shown}");
 }
 

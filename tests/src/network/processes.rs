@@ -306,6 +306,12 @@ impl Network {
         Said::of(&mut self.command(arguments))
     }
 
+    /// Runs a command that depends on earlier ones. Those may have been committed through another node, so a node that
+    /// lags must not answer.
+    pub fn syndic_at_head(&self, arguments: &[&str]) -> Said {
+        self.syndic(&[&["--min-height", &self.height().to_string()], arguments].concat())
+    }
+
     /// Makes a key file; gives the public key.
     ///
     /// # Panics

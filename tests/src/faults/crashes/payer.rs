@@ -168,10 +168,13 @@ impl Payer {
         let payees = (0..PAYEES).map(|place| network.open(&code(place), 100 + place, &holder).parse().unwrap());
         let payees = payees.collect();
         let funds = format!("{}", FUNDS / 100);
-        network.syndic(&["asset", "mint", ASSET, &funds, "--to", &payer, "--key", &operator]).done();
+        network.syndic_at_head(&["asset", "mint", ASSET, &funds, "--to", &payer, "--key", &operator]).done();
         let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build().unwrap();
         let nodes: Vec<Client> = network.nodes.iter().map(|node| Client::new(&node.url()).unwrap()).collect();
         let chain = runtime.block_on(nodes.first().unwrap().chain()).unwrap();
+        // A node that has not yet executed the mint would refuse the first orders for insufficient funds.
+        let funded_at = network.height();
+        nodes.iter().for_each(|node| node.require_height(funded_at));
         let shared = Arc::new(Shared {
             nodes,
             chain,
@@ -270,13 +273,18 @@ impl Payer {
         }
     }
 
+    /// Takes no new order. Those already signed are still sent until they are answered.
+    pub fn stop(&self) {
+        self.shared.ends.store(true, Ordering::Relaxed);
+    }
+
     /// Takes no new order, waits until all are answered, and checks: every report is still true at every node, each
     /// order was paid once, each account has exactly its sum. Gives the number of orders.
     ///
     /// # Panics
     /// Something does not hold.
     pub fn finish(self, network: &Network) -> u64 {
-        self.shared.ends.store(true, Ordering::Relaxed);
+        self.stop();
         network.wait("all orders are answered", || {
             self.answered();
             self.workers.iter().all(tokio::task::JoinHandle::is_finished).then_some(())

@@ -193,6 +193,8 @@ impl Crashing {
 
     /// All checks at the end. A log may tell of a fault only where the disk had one.
     fn finish(mut self, payer: Payer) -> Summary {
+        // Candidates have two seconds to declare readiness here. Under load, a slow disk needs as long for one block.
+        payer.stop();
         if self.summary.rounds > 0 {
             self.check_elected();
         }
