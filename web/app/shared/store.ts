@@ -46,6 +46,7 @@ async function importFallback(db: IDBDatabase): Promise<void> {
     });
     fallback.remove(key);
   }
+  local.remove(REVISION);
 }
 
 async function openDatabase(): Promise<IDBDatabase | undefined> {
