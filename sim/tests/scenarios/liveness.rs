@@ -8,7 +8,7 @@ use syndic_sim::simulation::byzantine::Kind;
 use syndic_sim::simulation::members::{self, BEGIN, PARAMETERS};
 use syndic_sim::simulation::plan::Plan;
 use syndic_sim::simulation::random::Random;
-use syndic_sim::simulation::run::{reaches, runs};
+use syndic_sim::simulation::run::{reaches, run, runs};
 use syndic_sim::simulation::stage::{Stage, genesis};
 use syndic_sim::simulation::world::World;
 use syndic_types::block::Proposal;
@@ -483,4 +483,10 @@ fn a_chain_may_stand_still_where_a_disk_forgets_the_only_notarization_and_anothe
     assert!(world.is_held_up_by_forgetting());
     world.nodes[plan.liars[0].0].liar = None;
     assert!(!world.is_held_up_by_forgetting(), "three sound validators are a quorum");
+}
+
+/// In this schedule, a validator's copy would take all of its connections except the one to a silent liar.
+#[test]
+fn a_validator_with_a_running_copy_follows_the_chain_through_one_honest_peer() {
+    run(5_451_663_728_857_787_446).unwrap();
 }

@@ -34,8 +34,15 @@ impl World {
             && self.has_link(other, one)
     }
 
-    /// A peer has one connection for each node key. Of two processes that can reach it, the copy holds that of every
-    /// second peer.
+    /// Whether a validator's copy holds the connection to a peer. It holds every second one, but leaves the original at
+    /// least one honest peer: a node that is connected only to liars cannot be expected to make progress.
+    fn is_linked_to_copy(&self, validator: usize, peer: usize) -> bool {
+        let is_honest = |other: &usize| self.nodes[*other].validator != validator && self.nodes[*other].liar.is_none();
+        let mut honest = (0..self.nodes.len()).filter(is_honest);
+        peer.is_multiple_of(2) && (honest.clone().any(|other| !other.is_multiple_of(2)) || honest.next() != Some(peer))
+    }
+
+    /// A peer has one connection for each node key, so of two processes that can reach it, only one is connected.
     fn has_link(&self, process: usize, peer: usize) -> bool {
         let is_rival = |other: usize| {
             other != process
@@ -45,7 +52,7 @@ impl World {
         };
         self.plan.imaged.is_none()
             || !(0..self.nodes.len()).any(is_rival)
-            || self.is_copy(process) == peer.is_multiple_of(2)
+            || self.is_copy(process) == self.is_linked_to_copy(self.nodes[process].validator, peer)
     }
 
     /// Lets so many milliseconds pass in which nobody reaches anybody.
