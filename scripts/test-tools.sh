@@ -23,7 +23,7 @@ syndic_need_nextest() { syndic_cargo_tool cargo-nextest 0.9.128; }
 
 # syndic_ignored_tests REASON: prints the names of the tests that are marked #[ignore = "REASON"], one a line.
 syndic_ignored_tests() {
-  grep -rhF --include='*.rs' -A 1 "#[ignore = \"$1\"]" -- */src */tests | sed -nE 's/^ *(async )?fn ([a-z0-9_]+)\(.*/\2/p'
+  grep -rhF --include='*.rs' -A 1 "#[ignore = \"$1\"]" -- */src */tests */*/src | sed -nE 's/^ *(async )?fn ([a-z0-9_]+)\(.*/\2/p'
 }
 
 # syndic_filterset NAME...: prints the nextest expression that selects the tests with these names.

@@ -20,7 +20,7 @@ import (
 )
 
 const (
-	importPath = "../../../grpc/proto"
+	importPath = "../../../api/grpc/proto"
 	source     = "syndic/v1/ledger.proto"
 	module     = "syndic.local/grpc-client"
 )

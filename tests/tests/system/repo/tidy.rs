@@ -11,22 +11,22 @@ const IMPORTS: &[(&str, &[&str])] = &[
     ("types/zip215", &[]),
     ("types", &["types-derive", "zip215"]),
     ("consensus", &["types"]),
-    ("contract", &["types"]),
+    ("ledger/engine", &["types"]),
     ("ledger", &["types", "contract"]),
     ("storage", &["types", "ledger", "consensus"]),
     ("network", &["types"]),
-    ("api-schema", &["types", "consensus"]),
+    ("api/schema", &["types", "consensus"]),
     ("client", &["types", "consensus", "api-schema"]),
-    ("node-core", &["types", "consensus", "ledger", "storage", "network", "api-schema"]),
+    ("node/core", &["types", "consensus", "ledger", "storage", "network", "api-schema"]),
     ("web", &[]),
-    ("grpc", &[]),
+    ("api/grpc", &[]),
     ("api", &["types", "consensus", "ledger", "storage", "network", "api-schema", "node-core", "web", "grpc"]),
     ("node", &["types", "consensus", "ledger", "storage", "network", "api-schema", "client", "node-core", "api"]),
     ("bridge", &["types", "client"]),
-    ("iso20022", &[]),
+    ("cli/iso20022", &[]),
     ("cli", &["types", "client", "iso20022", "ledger", "contract"]),
-    ("sim", &["types", "consensus", "ledger"]),
-    ("testkit", &[]),
+    ("tests/sim", &["types", "consensus", "ledger"]),
+    ("tests/testkit", &[]),
     (
         "tests",
         &[
@@ -108,7 +108,8 @@ fn a_crate_imports_only_what_the_table_allows() {
 #[test]
 fn a_file_begins_with_its_subject() {
     for (name, text) in sources() {
-        let is_test_module = name.ends_with("/tests.rs") || name.contains("/tests/") && !name.starts_with("tests/");
+        let is_test_module =
+            name.ends_with("/tests.rs") || name.contains("/tests/") && !name.starts_with("tests/tests/");
         assert!(
             is_test_module || text.starts_with("//!"),
             "{name} does not begin with its subject: write `//! Subject: what always holds.` at its top"
@@ -146,8 +147,9 @@ fn impurity(source: &str) -> Option<String> {
 #[test]
 fn the_pure_crates_use_no_clock_file_socket_float_or_hash_map() {
     for (name, text) in sources() {
-        let is_pure =
-            ["types/src", "consensus/src", "contract/src", "ledger/src"].iter().any(|folder| name.starts_with(folder));
+        let is_pure = ["types/src", "consensus/src", "ledger/engine/src", "ledger/src"]
+            .iter()
+            .any(|folder| name.starts_with(folder));
         if is_pure && !name.ends_with("tests.rs") {
             assert_eq!(impurity(&text), None, "{name}: pass time, randomness and input as arguments; use BTreeMap");
         }
@@ -199,8 +201,11 @@ fn every_test_file_beside_the_code_is_part_of_it() {
 #[test]
 fn every_file_of_a_test_program_is_one_of_its_modules() {
     let sources = sources();
-    for name in sources.keys().filter(|name| name.split('/').nth(1) == Some("tests") && !name.ends_with("/main.rs")) {
-        let program: String = name.split_inclusive('/').take(3).collect();
+    for name in sources.keys().filter(|name| !name.ends_with("/main.rs")) {
+        let Some(rest) = IMPORTS.iter().find_map(|(folder, _)| name.strip_prefix(&format!("{folder}/tests/"))) else {
+            continue;
+        };
+        let program = name.trim_end_matches(rest).to_owned() + rest.split_inclusive('/').next().unwrap();
         assert!(program.ends_with('/'), "{name} would be linked as a program of its own: make it a module of one");
         let module = format!("mod {};", Path::new(name).file_stem().unwrap().display());
         let declared = |(other, text): (&String, &String)| {

@@ -53,7 +53,7 @@ impl Doors {
 #[tokio::test]
 async fn every_method_has_the_roles_and_scopes_of_its_route() {
     use Code::{InvalidArgument, Ok, PermissionDenied as Denied};
-    let methods = include_str!("../../../../../grpc/proto/syndic/v1/ledger.proto").matches("  rpc ").count();
+    let methods = include_str!("../../../../grpc/proto/syndic/v1/ledger.proto").matches("  rpc ").count();
     assert_eq!([methods, crate::grpc::METHODS.len()], [6, 6], "add the new method to this test");
     let doors = Doors::new("").await;
     assert_eq!(doors.codes("Bearer syndic_00", account(2)).await, [Code::Unauthenticated; 6]);

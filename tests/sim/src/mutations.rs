@@ -48,7 +48,7 @@ pub const MUTATIONS: &[Mutation] = &[
         "vote-before-its-write",
         "a vote is durable before it leaves: here the host sends first",
         &[(
-            "sim/src/simulation/world.rs",
+            "tests/sim/src/simulation/world.rs",
             "if has_promised {\n            self.nodes[node].disk.sync();\n        }",
             "if has_promised { for output in outputs { if self.nodes[node].dies_now() { return self.die(node); } \
              if let Some(at) = honest { self.checkers.does(at, &output); } self.depart(node, output); } \

@@ -10,13 +10,13 @@ use std::path::Path;
 
 #[test]
 fn signatures_can_be_replaced_by_hashes() {
-    let file = Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap().join(quick_signatures::FILE);
+    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(quick_signatures::FILE);
     quick_signatures::replaced(&std::fs::read_to_string(file).unwrap()).unwrap();
 }
 
 #[test]
 fn every_mutation_has_its_place_in_the_copy() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap();
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let files: BTreeSet<&str> = MUTATIONS.iter().flat_map(|fault| fault.changes).map(|(file, _, _)| *file).collect();
     for file in files {
         assert!(PARTS.iter().any(|part| file.starts_with(part)), "{file} is not in the copy");

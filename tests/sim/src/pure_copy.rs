@@ -31,7 +31,7 @@ opt-level = 1
 pub type Rewrite = fn(&Path, String) -> Result<String, String>;
 
 /// The folders that are copied as a whole.
-pub const PARTS: [&str; 5] = ["types", "consensus", "ledger", "sim", "testkit"];
+pub const PARTS: [&str; 5] = ["types", "consensus", "ledger", "tests/sim", "tests/testkit"];
 
 fn copy(root: &Path, dir: &Path, part: &Path, rewrite: Rewrite) -> io::Result<()> {
     let (from, to) = (root.join(part), dir.join(part));

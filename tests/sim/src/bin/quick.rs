@@ -19,7 +19,7 @@ struct Arguments {
 }
 
 fn run(arguments: &Arguments) -> io::Result<ExitCode> {
-    let root = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("..");
+    let root = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../..");
     prepare(&root, &arguments.dir, Speed::OfRuns)?;
     let built = cargo(&arguments.dir, &["build", "--bin", "simulate"]).stdin(Stdio::null()).status()?;
     if !built.success() {

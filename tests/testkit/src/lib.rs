@@ -9,7 +9,7 @@ use std::path::PathBuf;
 /// The file is not there.
 #[track_caller]
 pub fn data(file: &str) -> PathBuf {
-    let beside = || concat!(env!("CARGO_MANIFEST_DIR"), "/../../shared/data").into();
+    let beside = || concat!(env!("CARGO_MANIFEST_DIR"), "/../../../shared/data").into();
     let path = std::env::var_os("SYNDIC_DATA").filter(|value| !value.is_empty()).map_or_else(beside, PathBuf::from);
     let path = path.join(file);
     assert!(path.exists(), "{} is missing: set SYNDIC_DATA (see docs/internals/testing.md)", path.display());

@@ -69,7 +69,7 @@ fn scenarios(dir: &Path, wrapper: &Path) -> io::Result<Vec<PathBuf>> {
 
 /// The lines of the core that were never executed, by file.
 fn untaken(arguments: &Arguments) -> io::Result<BTreeMap<PathBuf, Vec<usize>>> {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap_or(Path::new("."));
+    let root = Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../.."));
     let dir = &arguments.dir;
     prepare(root, dir, Speed::OfBuilds)?;
     // The core alone counts, and the programs, which write it down: cryptography that does takes a hundred times as long.

@@ -128,7 +128,7 @@ const SCHEDULES_ENOUGH: u64 = 2_000;
 
 /// Builds the copy; how long all schedules take on it without any fault.
 fn build(arguments: &Arguments) -> io::Result<Duration> {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap_or(Path::new("."));
+    let root = Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../.."));
     prepare(root, &arguments.dir)?;
     let log = arguments.dir.join("logs/build");
     if let Some(what) = run(&mut cargo(&arguments.dir, &["build", "--bin", "simulate"]), None, &log, RUN_MAX)? {
