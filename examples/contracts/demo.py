@@ -10,7 +10,7 @@ from network import Json, Network
 from story import Account, Story, concurrently, main, say, wait_until
 
 HERE = Path(__file__).resolve().parent
-CONTRACTS = HERE.parents[1] / "contracts"
+CONTRACTS = HERE.parents[1] / "sdk" / "contracts"
 ASSET = "EUR"
 ATTESTER = "EF"
 

@@ -18,7 +18,7 @@ from pathlib import Path
 from typing import Any
 
 ROOT = Path(__file__).resolve().parents[2]
-MONITORING = ROOT / "monitoring"
+MONITORING = ROOT / "deploy" / "monitoring"
 RUNBOOK = "docs/operate/alerts.md"
 NODES = 4
 TIMEOUT_SECONDS = 60

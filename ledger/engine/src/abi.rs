@@ -1,4 +1,4 @@
-//! The bytes that a module reads and writes. `contracts/sdk` has the module's side.
+//! The bytes that a module reads and writes. `sdk/contracts/sdk` has the module's side.
 //!
 //! Numbers are little-endian. Accounts, assets and names are text of a fixed width, padded with zeros.
 

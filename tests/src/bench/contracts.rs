@@ -15,7 +15,7 @@ use syndic_types::hash::Digest;
 use syndic_types::instruction::Instruction;
 use syndic_types::numbers::Amount;
 
-const MODULE: &[u8] = include_bytes!("../../../contracts/compiled/stamp-card.wasm");
+const MODULE: &[u8] = include_bytes!("../../../sdk/contracts/compiled/stamp-card.wasm");
 /// The first accounts are the merchants, and the others their customers.
 const MERCHANTS: u32 = 4;
 const HOUR: u64 = 60 * 60 * 1000;

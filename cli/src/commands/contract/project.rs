@@ -48,9 +48,9 @@ macro_rules! example {
     ($name:literal) => {
         (
             $name,
-            include_str!(concat!("../../../../contracts/", $name, "/src/lib.rs")),
-            include_str!(concat!("../../../../contracts/", $name, "/contract.toml")),
-            include_bytes!(concat!("../../../../contracts/compiled/", $name, ".wasm")).as_slice(),
+            include_str!(concat!("../../../../sdk/contracts/", $name, "/src/lib.rs")),
+            include_str!(concat!("../../../../sdk/contracts/", $name, "/contract.toml")),
+            include_bytes!(concat!("../../../../sdk/contracts/compiled/", $name, ".wasm")).as_slice(),
         )
     };
 }
@@ -67,8 +67,8 @@ pub(super) fn new(global: &GlobalArguments, directory: &Path, example: Example) 
         ("contract.toml", terms.as_bytes()),
         ("contract.wasm", compiled),
         ("src/lib.rs", source.as_bytes()),
-        ("sdk/Cargo.toml", include_bytes!("../../../../contracts/sdk/Cargo.toml")),
-        ("sdk/src/lib.rs", include_bytes!("../../../../contracts/sdk/src/lib.rs")),
+        ("sdk/Cargo.toml", include_bytes!("../../../../sdk/contracts/sdk/Cargo.toml")),
+        ("sdk/src/lib.rs", include_bytes!("../../../../sdk/contracts/sdk/src/lib.rs")),
     ];
     std::fs::create_dir(directory).map_err(|error| fault(directory, error))?;
     for (path, content) in files.map(|(name, content)| (directory.join(name), content)) {

@@ -97,8 +97,8 @@ fn input(text: &str) -> Input {
 
 fn upload(what: &[&str]) -> Instruction {
     let code = match *what {
-        ["stamp-card"] => include_bytes!("../../../../contracts/compiled/stamp-card.wasm").to_vec(),
-        ["group-purchase"] => include_bytes!("../../../../contracts/compiled/group-purchase.wasm").to_vec(),
+        ["stamp-card"] => include_bytes!("../../../../sdk/contracts/compiled/stamp-card.wasm").to_vec(),
+        ["group-purchase"] => include_bytes!("../../../../sdk/contracts/compiled/group-purchase.wasm").to_vec(),
         ["truncated"] => module(["nothing"; 3])[..40].to_vec(),
         ["floats"] => wat::parse_str("(module (func (param f32)))").unwrap(),
         _ => module(what.try_into().unwrap()),

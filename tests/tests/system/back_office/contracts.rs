@@ -90,7 +90,11 @@ fn every_template_and_example_passes_its_own_simulation() {
     assert_eq!(said.done().out.matches("If nobody acts after signing").count(), 5);
     for example in ["stamp-card", "group-purchase"] {
         assert!(
-            shell.run(&format!("syndic contract test '{root}/contracts/{example}'")).done().out.contains("2 passed")
+            shell
+                .run(&format!("syndic contract test '{root}/sdk/contracts/{example}'"))
+                .done()
+                .out
+                .contains("2 passed")
         );
     }
 }

@@ -1,4 +1,4 @@
-# Unit tests of the alert rules: promtool test rules monitoring/alerts-test.yml
+# Unit tests of the alert rules: promtool test rules deploy/monitoring/alerts-test.yml
 #
 # Samples are one minute apart. Each alert must be silent at first, and later fire for the instance "bad" alone.
 # The other instances stay just within the threshold, recover in time, or are exempt from the rule.
