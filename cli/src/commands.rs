@@ -61,7 +61,7 @@ pub(crate) mod voucher;
 pub(crate) mod watch;
 
 use crate::context::GlobalArguments;
-use crate::failure::Failure;
+use crate::terminal::failure::Failure;
 use clap::{Parser, Subcommand};
 
 /// The command line.

@@ -2,8 +2,8 @@
 //!
 //! With a profile, the environment's nodes and credentials are ignored: they are for another node.
 
-use crate::failure::Failure;
-use crate::key_file;
+use crate::signing::key_file;
+use crate::terminal::failure::Failure;
 use clap::parser::ValueSource;
 use clap::{ArgMatches, Args};
 use std::path::PathBuf;

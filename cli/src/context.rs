@@ -1,8 +1,8 @@
 //! What every command is given: which nodes, and how to answer.
 
 use crate::connection::Connection;
-use crate::failure::Failure;
-use crate::output;
+use crate::terminal::failure::Failure;
+use crate::terminal::output;
 use clap::Args;
 use serde::Serialize;
 use std::collections::BTreeMap;

@@ -1,16 +1,16 @@
 //! Every reader of the files and links that this program is given, for tests that feed them garbage. What a reader accepts it
 //! gives back as it would be written, where it is ever written.
 
+use crate::back_office::pay_file::input::Reading;
+use crate::back_office::pay_file::journal::Noted;
+use crate::back_office::pay_file::layout::Layout;
+use crate::back_office::pay_file::naming::Directory;
+use crate::back_office::pay_file::orders::{self, Known};
+use crate::back_office::tables::decoding::decode;
+use crate::back_office::tables::rows;
+use crate::back_office::tables::source::readings;
 use crate::commands::{genesis, gift};
-use crate::key_file::{KeyFile, Protection, identity_of};
-use crate::pay_file::input::Reading;
-use crate::pay_file::journal::Noted;
-use crate::pay_file::layout::Layout;
-use crate::pay_file::naming::Directory;
-use crate::pay_file::orders::{self, Known};
-use crate::tables::decoding::decode;
-use crate::tables::rows;
-use crate::tables::source::readings;
+use crate::signing::key_file::{KeyFile, Protection, identity_of};
 use age::secrecy::SecretString;
 use syndic_types::signature::SecretKey;
 

@@ -4,33 +4,15 @@
 //! - notes, progress and errors go to standard error;
 //! - the exit status says what became of it: see [`failure::Exit`].
 
-mod acting;
-mod arguments;
+mod back_office;
 mod clock;
 mod commands;
 mod connection;
 mod context;
-mod failure;
-mod key_file;
-mod ordering;
-mod outcomes;
-mod output;
-mod pkcs11;
-mod progress;
-mod sealing;
-mod showing;
-mod signed_terms;
-mod signing_key;
-mod similar;
-mod tables;
-mod terms_file;
-mod unsigned;
-
-mod bookings;
-mod pay_file;
-mod reconcile;
-mod rehearsal;
-mod statement;
+mod signing;
+mod submission;
+mod terminal;
+mod terms;
 
 pub mod decoders;
 #[doc(hidden)]
@@ -40,6 +22,7 @@ use clap::{CommandFactory, FromArgMatches};
 use commands::CommandLine;
 use std::pin::Pin;
 use std::process::ExitCode;
+use terminal::{arguments, failure};
 
 /// Does what the command line says.
 pub fn run() -> ExitCode {

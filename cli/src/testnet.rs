@@ -16,7 +16,7 @@ pub(crate) mod traffic;
 pub use bootstrap::{Bootstrap, NodePlan};
 pub use programs::{ProgramError, Programs};
 
-use crate::failure::{Exit, Failure};
+use crate::terminal::failure::{Exit, Failure};
 use std::fmt::Display;
 use std::path::Path;
 use std::time::{Duration, Instant};

@@ -1,9 +1,9 @@
 //! `syndic account`: open, change and look at accounts.
 
-use crate::acting::{SigningArguments, act, parse};
 use crate::context::{AssetBook, GlobalArguments};
-use crate::failure::Failure;
-use crate::showing::{table, text};
+use crate::submission::acting::{SigningArguments, act, parse};
+use crate::terminal::failure::Failure;
+use crate::terminal::showing::{table, text};
 use clap::{Args, Subcommand, ValueEnum};
 use syndic_client::api::account::{self, AccountStatus, AccountsQuery};
 use syndic_client::api::families::key_recovery::{KEY_RECOVERY, KeyRecovery};
@@ -200,7 +200,7 @@ async fn show(global: &GlobalArguments, account: &str) -> Result<(), Failure> {
     let client = global.client()?;
     let found = client.account(account).await?;
     if client.fetch::<KeyRecovery>(&routes::path(KEY_RECOVERY, account), &()).await.is_ok() {
-        crate::output::note(format_args!(
+        crate::terminal::output::note(format_args!(
             "warning: its institution is replacing its keys: see `syndic key-recovery show {account}`"
         ));
     }

@@ -3,14 +3,14 @@
 mod file;
 mod simulating;
 
-use crate::acting::{SigningArguments, act, with_reference};
 use crate::context::{AssetBook, GlobalArguments};
-use crate::failure::Failure;
-use crate::outcomes::{decision_text, word};
-use crate::showing::{table, text};
-use crate::signed_terms::{self, SignArguments, stage_text};
-use crate::signing_key::random;
-use crate::terms_file::{self, Names, fault};
+use crate::signing::signing_key::random;
+use crate::submission::acting::{SigningArguments, act, with_reference};
+use crate::submission::outcomes::{decision_text, word};
+use crate::terminal::failure::Failure;
+use crate::terminal::showing::{table, text};
+use crate::terms::signed_terms::{self, SignArguments, stage_text};
+use crate::terms::terms_file::{self, Names, fault};
 use clap::{Args, Subcommand, ValueEnum};
 use file::File;
 use serde_json::json;

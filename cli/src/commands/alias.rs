@@ -1,13 +1,13 @@
 //! `syndic alias`: the BICs of institutions, and the IBANs and domestic numbers of accounts.
 
-use crate::acting::{SigningArguments, act};
+use crate::back_office::pay_file::naming::check_spelling;
+use crate::back_office::tables::headings::{best, place_among};
+use crate::back_office::tables::source::{Source, guessed_text, readings};
 use crate::clock::valid_for;
 use crate::context::{AssetBook, GlobalArguments};
-use crate::failure::Failure;
-use crate::pay_file::naming::check_spelling;
-use crate::progress::Progress;
-use crate::tables::headings::{best, place_among};
-use crate::tables::source::{Source, guessed_text, readings};
+use crate::submission::acting::{SigningArguments, act};
+use crate::terminal::failure::Failure;
+use crate::terminal::progress::Progress;
 use clap::{Args, Subcommand};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -117,7 +117,7 @@ fn read(path: &Path) -> Result<Vec<Instruction>, String> {
 async fn import(global: &GlobalArguments, client: &Client, path: &Path, keys: &[PathBuf]) -> Result<(), Failure> {
     let all =
         read(path).map_err(|reason| Failure::usage(format!("{}: {reason}; nothing was registered", path.display())))?;
-    let (keys, progress) = (crate::key_file::load_all(keys)?, Progress::start(all.len() as u64, "aliases"));
+    let (keys, progress) = (crate::signing::key_file::load_all(keys)?, Progress::start(all.len() as u64, "aliases"));
     let signers: Vec<&dyn Signer> = keys.iter().map(|key| key as &dyn Signer).collect();
     for (done, some) in (0..).step_by(INSTRUCTIONS_MAX).zip(all.chunks(INSTRUCTIONS_MAX)) {
         let (instructions, until) = (some.iter().cloned().map(Into::into).collect(), valid_for(VALIDITY_DEFAULT));

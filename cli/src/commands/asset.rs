@@ -3,10 +3,10 @@
 mod policy;
 
 use super::account::Grade;
-use crate::acting::{SigningArguments, act, parse};
 use crate::context::{AssetBook, GlobalArguments, amount_text};
-use crate::failure::Failure;
-use crate::showing::{table, text};
+use crate::submission::acting::{SigningArguments, act, parse};
+use crate::terminal::failure::Failure;
+use crate::terminal::showing::{table, text};
 use clap::{Subcommand, ValueEnum};
 use syndic_client::api::asset;
 use syndic_client::api::families::policy::rules;

@@ -1,8 +1,8 @@
 //! `syndic attestation`: facts that an institution states once, for agreements and contracts.
 
-use crate::acting::{SigningArguments, act};
 use crate::context::{AssetBook, GlobalArguments};
-use crate::failure::Failure;
+use crate::submission::acting::{SigningArguments, act};
+use crate::terminal::failure::Failure;
 use clap::Subcommand;
 use syndic_client::api::families::attestation::{ATTESTATIONS, Attestation, AttestationQuery};
 use syndic_client::api::text::InstitutionText;

@@ -1,11 +1,11 @@
 //! `syndic auction`: sell to whoever bids most.
 
-use crate::acting::{Secret, Signed, SigningArguments, act, act_for_id, act_signed, parse, with_reference};
 use crate::commands::offer::leg;
 use crate::context::{AssetBook, GlobalArguments, amount_text};
-use crate::failure::Failure;
-use crate::output;
-use crate::showing::{table, text};
+use crate::submission::acting::{Secret, Signed, SigningArguments, act, act_for_id, act_signed, parse, with_reference};
+use crate::terminal::failure::Failure;
+use crate::terminal::output;
+use crate::terminal::showing::{table, text};
 use clap::{Args, Subcommand, ValueEnum};
 use syndic_client::api::auction::{Auction, AuctionKind as ListedKind, AuctionStatus};
 use syndic_client::api::number::Whole;

@@ -1,9 +1,9 @@
 //! `syndic audit`: have the node add up its whole state, and read its whole history again.
 
 use crate::context::GlobalArguments;
-use crate::failure::{Exit, Failure};
-use crate::output;
-use crate::showing::{table, text};
+use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::output;
+use crate::terminal::showing::{table, text};
 use clap::Args;
 use std::time::{Duration, Instant};
 use syndic_client::api::audit::Audit;

@@ -1,10 +1,10 @@
 //! `syndic balance`: what an account holds.
 
 use super::account::status_text;
-use crate::acting::parse;
 use crate::context::{AssetBook, GlobalArguments};
-use crate::failure::Failure;
-use crate::showing::{table, text};
+use crate::submission::acting::parse;
+use crate::terminal::failure::Failure;
+use crate::terminal::showing::{table, text};
 use clap::Args;
 use serde::Serialize;
 use syndic_client::api::account::{Account, AccountStatus, Balances, FreezeGrade};

@@ -1,7 +1,7 @@
 //! `syndic block`: a block and its transactions.
 
 use crate::context::GlobalArguments;
-use crate::failure::Failure;
+use crate::terminal::failure::Failure;
 use clap::Args;
 use syndic_client::api::block::BlockDetail;
 use syndic_client::api::transaction::TransactionState;

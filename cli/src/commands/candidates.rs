@@ -1,8 +1,8 @@
 //! `syndic candidates`: who stands for election, by whose stake, and why somebody would not be elected now.
 
 use crate::context::GlobalArguments;
-use crate::failure::Failure;
-use crate::showing::{table, text};
+use crate::terminal::failure::Failure;
+use crate::terminal::showing::{table, text};
 use serde::Serialize;
 use syndic_client::api::election::{ElectionQuery, LeftOut, TrialElection};
 use syndic_client::api::institution::{Institution, InstitutionStatus};

@@ -2,7 +2,7 @@
 
 use crate::commands::verify::{read_checkpoint, read_genesis};
 use crate::context::GlobalArguments;
-use crate::failure::{Exit, Failure};
+use crate::terminal::failure::{Exit, Failure};
 use clap::Args;
 use serde::Serialize;
 use std::fs;

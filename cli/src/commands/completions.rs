@@ -1,8 +1,8 @@
 //! `syndic completions`: completions for a shell; and the manual pages.
 
 use crate::commands::CommandLine;
-use crate::failure::Failure;
-use crate::output;
+use crate::terminal::failure::Failure;
+use crate::terminal::output;
 use clap::{Args, CommandFactory};
 use clap_complete::Shell;
 

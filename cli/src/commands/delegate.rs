@@ -1,9 +1,9 @@
 //! `syndic delegate`: say which candidates an institution's stake elects.
 
-use crate::acting::{SigningArguments, act, parse};
 use crate::context::{AssetBook, GlobalArguments};
-use crate::failure::Failure;
-use crate::output;
+use crate::submission::acting::{SigningArguments, act, parse};
+use crate::terminal::failure::Failure;
+use crate::terminal::output;
 use clap::Args;
 use std::collections::BTreeSet;
 use syndic_client::api::election::ElectionQuery;

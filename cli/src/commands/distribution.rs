@@ -1,9 +1,9 @@
 //! `syndic distribution`: dividends, coupons and the redemption of a security.
 
-use crate::acting::{SigningArguments, act, parse, with_reference};
 use crate::context::{AssetBook, GlobalArguments, amount_text};
-use crate::failure::Failure;
-use crate::terms_file::time_or_duration;
+use crate::submission::acting::{SigningArguments, act, parse, with_reference};
+use crate::terminal::failure::Failure;
+use crate::terms::terms_file::time_or_duration;
 use clap::ArgGroup;
 use clap::{Args, Subcommand};
 use syndic_client::api::families::distribution::{DISTRIBUTIONS, Distribution, DistributionQuery, terms_text};

@@ -1,10 +1,10 @@
 //! `syndic escrow`: an agreement of one clause that only its payer signs.
 
 use super::agreement::{sign_terms, whole_second};
-use crate::acting::{SigningArguments, with_reference};
 use crate::context::{AssetBook, GlobalArguments, amount_text};
-use crate::failure::Failure;
-use crate::terms_file::{Names, SIGNING_PERIOD, bounded, time_or_duration, value};
+use crate::submission::acting::{SigningArguments, with_reference};
+use crate::terminal::failure::Failure;
+use crate::terms::terms_file::{Names, SIGNING_PERIOD, bounded, time_or_duration, value};
 use clap::ArgGroup;
 use clap::Args;
 use std::collections::BTreeMap;

@@ -1,8 +1,8 @@
 //! `syndic evidence`: whose validators contradicted themselves, and how; and what an invalid batch proves.
 
-use crate::acting::parse;
 use crate::context::GlobalArguments;
-use crate::failure::{Exit, Failure};
+use crate::submission::acting::parse;
+use crate::terminal::failure::{Exit, Failure};
 use clap::Subcommand;
 use serde::Serialize;
 use std::fs;

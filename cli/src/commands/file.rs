@@ -1,14 +1,14 @@
 //! `syndic file inspect`: what a payment file says, without a network.
 
+use crate::back_office::pay_file::columns::{Columns, Fault};
+use crate::back_office::pay_file::input::FileArguments;
+use crate::back_office::pay_file::naming::check_spelling;
+use crate::back_office::similar::is_rounded;
+use crate::back_office::tables::rows::Row;
 use crate::context::GlobalArguments;
-use crate::failure::{Failure, Report};
-use crate::output;
-use crate::pay_file::columns::{Columns, Fault};
-use crate::pay_file::input::FileArguments;
-use crate::pay_file::naming::check_spelling;
-use crate::progress::Progress;
-use crate::similar::is_rounded;
-use crate::tables::rows::Row;
+use crate::terminal::failure::{Failure, Report};
+use crate::terminal::output;
+use crate::terminal::progress::Progress;
 use clap::Subcommand;
 use serde::Serialize;
 use std::collections::BTreeMap;

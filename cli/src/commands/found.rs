@@ -8,9 +8,10 @@ mod channel;
 
 use super::genesis::{check_founding, describe, make};
 use crate::context::GlobalArguments;
-use crate::failure::Failure;
+use crate::signing::key_file;
+use crate::terminal::failure::Failure;
+use crate::terminal::output;
 use crate::testnet::Programs;
-use crate::{key_file, output};
 use channel::Invitation;
 use clap::{Args, Subcommand};
 use futures::StreamExt;
@@ -215,7 +216,7 @@ impl Own {
         }
         let mut peers = Vec::new();
         for (code, given) in addresses.iter().filter(|(code, _)| *code != self.institution.as_str()) {
-            let code: InstitutionCode = crate::acting::parse("a member's code", code)?;
+            let code: InstitutionCode = crate::submission::acting::parse("a member's code", code)?;
             peers.push(format!(
                 "{code}={}",
                 address(given).map_err(|reason| Failure::usage(format!("address of {code}: {reason}")))?

@@ -1,10 +1,10 @@
 //! `syndic fx`: quotes, and payments from one currency into another.
 
 use super::agreement::basis_points;
-use crate::acting::{SigningArguments, act, parse, with_reference};
 use crate::context::{AssetBook, GlobalArguments, amount_text};
-use crate::failure::Failure;
-use crate::showing::{table, text};
+use crate::submission::acting::{SigningArguments, act, parse, with_reference};
+use crate::terminal::failure::Failure;
+use crate::terminal::showing::{table, text};
 use clap::{Args, Subcommand};
 use serde_json::json;
 use syndic_client::api::families::fx::{ListedQuote, QUOTES, QuotePage, QuotesQuery};

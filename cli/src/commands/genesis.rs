@@ -2,8 +2,8 @@
 
 use super::verify::read_genesis;
 use crate::context::GlobalArguments;
-use crate::failure::Failure;
-use crate::showing::{table, text};
+use crate::terminal::failure::Failure;
+use crate::terminal::showing::{table, text};
 use clap::Subcommand;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;

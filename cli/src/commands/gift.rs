@@ -1,9 +1,9 @@
 //! `syndic gift`: give to whoever has a link.
 
-use crate::acting::{Secret, Signed, SigningArguments, act, act_signed, parse, with_reference};
 use crate::context::{AssetBook, GlobalArguments, amount_text, pages_url};
-use crate::failure::Failure;
-use crate::output;
+use crate::submission::acting::{Secret, Signed, SigningArguments, act, act_signed, parse, with_reference};
+use crate::terminal::failure::Failure;
+use crate::terminal::output;
 use clap::{Args, Subcommand};
 use qrcode::QrCode;
 use qrcode::render::unicode::Dense1x2;

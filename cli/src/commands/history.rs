@@ -1,9 +1,9 @@
 //! `syndic history`: what touched an account, newest first.
 
-use crate::acting::parse;
 use crate::context::{AssetBook, GlobalArguments};
-use crate::failure::Failure;
-use crate::showing::{table, text};
+use crate::submission::acting::parse;
+use crate::terminal::failure::Failure;
+use crate::terminal::showing::{table, text};
 use clap::Args;
 use syndic_client::api::account::HistoryEntry;
 use syndic_client::api::families::{EventDetail, standing_order};

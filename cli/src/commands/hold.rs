@@ -3,11 +3,11 @@
 //! Every command can be run again: one that finds its work done says so and succeeds, and one that finds something else done
 //! under the same name fails.
 
-use crate::acting::parse;
-use crate::acting::{SigningArguments, act};
 use crate::context::{AssetBook, GlobalArguments, amount_text};
-use crate::failure::{Exit, Failure};
-use crate::showing::{table, text};
+use crate::submission::acting::parse;
+use crate::submission::acting::{SigningArguments, act};
+use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::showing::{table, text};
 use clap::{Args, Subcommand, ValueEnum};
 use serde::Serialize;
 use syndic_client::api::families::hold::{HOLD, HOLDS, Hold, HoldPage, HoldQuery, HoldStatus, HoldsQuery};
@@ -171,7 +171,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &HoldCommand) -> Resu
                 _ => failure,
             })?;
             if work.find(&id).await.is_ok_and(|hold| hold.is_some_and(|hold| hold.status == HoldStatus::Fenced)) {
-                crate::output::note(format_args!(
+                crate::terminal::output::note(format_args!(
                     "note: no hold {:?} had been reserved, so no funds were returned. If you expected one, check the \
                      reference with `syndic hold list`",
                     id.reference

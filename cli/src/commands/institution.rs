@@ -4,11 +4,11 @@
 //! - another vote key is not registered just before an epoch ends: its node could not say any more that it is ready, and the
 //!   validator would have no seat in the next.
 
-use crate::acting::{SigningArguments, act, parse};
 use crate::context::{AssetBook, GlobalArguments};
-use crate::failure::Failure;
-use crate::output;
-use crate::showing::{table, text};
+use crate::submission::acting::{SigningArguments, act, parse};
+use crate::terminal::failure::Failure;
+use crate::terminal::output;
+use crate::terminal::showing::{table, text};
 use clap::{Args, Subcommand};
 use std::path::PathBuf;
 use std::time::Duration;

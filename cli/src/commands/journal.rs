@@ -1,9 +1,9 @@
 //! `syndic journal`: every booking of an institution's accounts, for its general ledger.
 
-use crate::bookings::{self, Entry, Export, Period};
+use crate::back_office::bookings::{self, Entry, Export, Period};
+use crate::back_office::tables::workbook::{self, SheetWriter};
 use crate::context::{AssetBook, GlobalArguments};
-use crate::failure::Failure;
-use crate::tables::workbook::{self, SheetWriter};
+use crate::terminal::failure::Failure;
 use clap::{Args, ValueEnum};
 use serde::Serialize;
 use std::collections::BTreeMap;

@@ -1,9 +1,9 @@
 //! `syndic key-recovery`: an institution replaces a customer's lost keys, unless the customer objects.
 
 use super::account::Holder;
-use crate::acting::{SigningArguments, act};
 use crate::context::{AssetBook, GlobalArguments};
-use crate::failure::Failure;
+use crate::submission::acting::{SigningArguments, act};
+use crate::terminal::failure::Failure;
 use clap::{Args, Subcommand};
 use syndic_client::api::families::key_recovery::{KEY_RECOVERY, KeyRecovery};
 use syndic_client::api::routes::path;

@@ -1,9 +1,9 @@
 //! `syndic keys`: make and look at key files.
 
 use crate::context::GlobalArguments;
-use crate::failure::Failure;
-use crate::key_file::{self, KeyFile, Protection};
-use crate::pkcs11::{Token, Uri};
+use crate::signing::key_file::{self, KeyFile, Protection};
+use crate::signing::pkcs11::{Token, Uri};
+use crate::terminal::failure::Failure;
 use clap::Subcommand;
 use serde::Serialize;
 use std::path::{Path, PathBuf};

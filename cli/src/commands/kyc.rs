@@ -2,12 +2,12 @@
 
 mod dossier;
 
-use crate::acting::{SigningArguments, act, with_reference};
 use crate::context::{AssetBook, GlobalArguments};
-use crate::failure::{Exit, Failure};
-use crate::sealing::{Opener, keys_of, seal};
-use crate::signing_key::random;
-use crate::terms_file::fault;
+use crate::signing::sealing::{Opener, keys_of, seal};
+use crate::signing::signing_key::random;
+use crate::submission::acting::{SigningArguments, act, with_reference};
+use crate::terminal::failure::{Exit, Failure};
+use crate::terms::terms_file::fault;
 use clap::Subcommand;
 use dossier::{Dossier, SEALED_FORMAT, SealedDossier, read_json, write_private};
 use serde_json::json;

@@ -5,11 +5,11 @@ mod listing;
 
 use super::pay_file::{self, PayFile, Purpose};
 use super::standing_order::moment;
-use crate::acting::{SigningArguments, act, parse};
-use crate::bookings::Zone;
+use crate::back_office::bookings::Zone;
 use crate::clock::now;
 use crate::context::{AssetBook, GlobalArguments, amount_text};
-use crate::failure::{Exit, Failure};
+use crate::submission::acting::{SigningArguments, act, parse};
+use crate::terminal::failure::{Exit, Failure};
 use clap::{Args, Subcommand};
 use granting::{Grant, LimitArguments};
 use syndic_client::api::families::mandate::{MANDATES, MandatePage, MandatesQuery};

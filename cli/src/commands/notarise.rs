@@ -1,8 +1,8 @@
 //! `syndic notarise`: record a document's hash with time and author, or check one.
 
-use crate::acting::{SigningArguments, act};
 use crate::context::{AssetBook, GlobalArguments};
-use crate::failure::{Exit, Failure};
+use crate::submission::acting::{SigningArguments, act};
+use crate::terminal::failure::{Exit, Failure};
 use clap::Args;
 use std::fs::File;
 use std::path::{Path, PathBuf};
@@ -69,7 +69,7 @@ pub(crate) async fn run(global: &GlobalArguments, notarise: &Notarise) -> Result
     let instruction = Instruction::RecordPut {
         by,
         document,
-        topic: crate::acting::parse("--topic", &notarise.topic)?,
+        topic: crate::submission::acting::parse("--topic", &notarise.topic)?,
         supersedes: supersedes.map_err(|error| Failure::usage(format!("--supersedes: {error}")))?,
     };
     let signing = SigningArguments {

@@ -1,10 +1,10 @@
 //! `syndic offer`: swap assets, or exchange them at a rate.
 
-use crate::acting::{SigningArguments, act, act_for_id, parse, with_reference};
 use crate::context::{AssetBook, GlobalArguments, amount_text};
-use crate::failure::Failure;
-use crate::output;
-use crate::showing::{table, text};
+use crate::submission::acting::{SigningArguments, act, act_for_id, parse, with_reference};
+use crate::terminal::failure::Failure;
+use crate::terminal::output;
+use crate::terminal::showing::{table, text};
 use clap::{Args, Subcommand};
 use syndic_client::api::offer::{Leg, Offer, OfferStatus, parse_id};
 use syndic_client::client::Client;

@@ -2,25 +2,25 @@
 
 mod checking;
 
+use crate::back_office::pay_file::accounts::{Accounts, no_operator, payers_of};
+use crate::back_office::pay_file::columns::Fault;
+use crate::back_office::pay_file::forecast::Forecast;
+use crate::back_office::pay_file::input::{FileArguments, Input};
+use crate::back_office::pay_file::journal::{Journal, Noted};
+use crate::back_office::pay_file::orders::Order;
+use crate::back_office::pay_file::outcome::Outcome;
+use crate::back_office::pay_file::paid::Payments;
+use crate::back_office::pay_file::report::{self, Summary, beside};
+use crate::back_office::pay_file::sending::{Placed, Sender};
+use crate::back_office::pay_file::status_report::Results;
+use crate::back_office::pay_file::{outputs, payouts};
+use crate::back_office::similar::{self, Findings};
 use crate::context::{AssetBook, GlobalArguments};
-use crate::failure::{Exit, Failure, NEW_ID_HINT, Report};
-use crate::key_file;
-use crate::output;
-use crate::pay_file::accounts::{Accounts, no_operator, payers_of};
-use crate::pay_file::columns::Fault;
-use crate::pay_file::forecast::Forecast;
-use crate::pay_file::input::{FileArguments, Input};
-use crate::pay_file::journal::{Journal, Noted};
-use crate::pay_file::orders::Order;
-use crate::pay_file::outcome::Outcome;
-use crate::pay_file::paid::Payments;
-use crate::pay_file::report::{self, Summary, beside};
-use crate::pay_file::sending::{Placed, Sender};
-use crate::pay_file::status_report::Results;
-use crate::pay_file::{outputs, payouts};
-use crate::progress::Progress;
-use crate::signing_key::SigningKey;
-use crate::similar::{self, Findings};
+use crate::signing::key_file;
+use crate::signing::signing_key::SigningKey;
+use crate::terminal::failure::{Exit, Failure, NEW_ID_HINT, Report};
+use crate::terminal::output;
+use crate::terminal::progress::Progress;
 use checking::Checked;
 use clap::Args;
 use serde::Serialize;
@@ -213,7 +213,7 @@ fn run_label(text: &str) -> Result<Text<RUN_LABEL_BYTES_MAX>, Failure> {
         let needed = "expected a label such as 2026-11, without leading or trailing spaces";
         return Err(Failure::usage(format!("--run {text:?}: {needed}")));
     }
-    crate::acting::parse("--run", text)
+    crate::submission::acting::parse("--run", text)
 }
 
 /// The summary, and what is wrong, in one object.
@@ -433,7 +433,7 @@ impl PayFile {
                 Failure::usage(format!("--operator-key {text:?}: expected CODE=FILE, such as YZ=yz.key"))
             })?;
             let key = key_file::load(Path::new(path), &mut unprotected)?;
-            operators.insert(crate::acting::parse("--operator-key", code)?, key);
+            operators.insert(crate::submission::acting::parse("--operator-key", code)?, key);
         }
         key_file::note_unprotected(unprotected);
         let payers = payers_of(to_send.iter().map(|(_, order)| *order));

@@ -1,10 +1,10 @@
 //! `syndic return` and `syndic recall`: give any payment back, or ask for that.
 
-use crate::acting::{SigningArguments, act, parse};
-use crate::bookings;
+use crate::back_office::bookings;
 use crate::context::{AssetBook, GlobalArguments, amount_text};
-use crate::failure::Failure;
-use crate::signing_key::SigningKey;
+use crate::signing::signing_key::SigningKey;
+use crate::submission::acting::{SigningArguments, act, parse};
+use crate::terminal::failure::Failure;
 use clap::Args;
 use syndic_client::api::booking::{Booking, BookingsQuery};
 use syndic_client::api::text::DigestText;

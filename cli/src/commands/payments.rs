@@ -1,10 +1,10 @@
 //! `syndic payments`: search for payments.
 
-use crate::bookings::{self, Entry, Period};
+use crate::back_office::bookings::{self, Entry, Period};
 use crate::context::{AssetBook, GlobalArguments, amount_text};
-use crate::failure::Failure;
-use crate::output;
-use crate::showing::{table, text};
+use crate::terminal::failure::Failure;
+use crate::terminal::output;
+use crate::terminal::showing::{table, text};
 use clap::Args;
 use serde::Serialize;
 use syndic_client::api::booking::{Booking, BookingsQuery};

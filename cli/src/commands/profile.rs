@@ -1,8 +1,8 @@
 //! `syndic profile`: save the nodes and credentials of a connection under a name.
 
 use crate::context::GlobalArguments;
-use crate::failure::Failure;
-use crate::showing::{table, text};
+use crate::terminal::failure::Failure;
+use crate::terminal::showing::{table, text};
 use clap::Subcommand;
 use serde_json::json;
 use syndic_client::profile::{self, Profile, ProfileError};

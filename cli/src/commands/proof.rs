@@ -1,10 +1,10 @@
 //! `syndic proof`: get a proof that verifies without a network. Prints the proof file.
 
-use crate::acting::parse;
 use crate::commands::verify::read_checkpoint;
 use crate::context::GlobalArguments;
-use crate::failure::Failure;
-use crate::output;
+use crate::submission::acting::parse;
+use crate::terminal::failure::Failure;
+use crate::terminal::output;
 use clap::Subcommand;
 use std::path::PathBuf;
 use std::time::{Duration, Instant};

@@ -1,11 +1,11 @@
 //! `syndic proposal`: change the consortium together.
 
 use super::genesis::check_reveal;
-use crate::acting::{SigningArguments, act, act_for_id, parse};
 use crate::context::{AssetBook, GlobalArguments};
-use crate::failure::Failure;
-use crate::output;
-use crate::showing::{table, text};
+use crate::submission::acting::{SigningArguments, act, act_for_id, parse};
+use crate::terminal::failure::Failure;
+use crate::terminal::output;
+use crate::terminal::showing::{table, text};
 use clap::{Args, Subcommand};
 use std::collections::BTreeMap;
 use std::path::PathBuf;

@@ -1,15 +1,15 @@
 //! `syndic reconcile`: match an institution's own records against the ledger.
 
-use crate::acting::parse;
-use crate::bookings::{self, Export, Period};
+use crate::back_office::bookings::{self, Export, Period};
+use crate::back_office::pay_file::outputs;
+use crate::back_office::reconcile::books::{Books, BooksArguments};
+use crate::back_office::reconcile::matching::{self, Tolerance};
+use crate::back_office::reconcile::report::Report;
+use crate::back_office::reconcile::{Origin, Record, key};
 use crate::context::{AssetBook, GlobalArguments};
-use crate::failure::{Exit, Failure};
-use crate::output;
-use crate::pay_file::outputs;
-use crate::reconcile::books::{Books, BooksArguments};
-use crate::reconcile::matching::{self, Tolerance};
-use crate::reconcile::report::Report;
-use crate::reconcile::{Origin, Record, key};
+use crate::submission::acting::parse;
+use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::output;
 use clap::{Args, ValueEnum};
 use jiff::ToSpan;
 use std::collections::BTreeMap;

@@ -1,12 +1,12 @@
 //! `syndic recovery`: go on though a quorum of the validators is lost for good.
 
-use crate::acting::parse;
 use crate::clock::now;
 use crate::context::GlobalArguments;
-use crate::failure::Failure;
-use crate::key_file;
-use crate::output;
-use crate::showing::{table, text};
+use crate::signing::key_file;
+use crate::submission::acting::parse;
+use crate::terminal::failure::Failure;
+use crate::terminal::output;
+use crate::terminal::showing::{table, text};
 use clap::{Args, Subcommand};
 use std::path::{Path, PathBuf};
 use syndic_client::api::institution::{Institution, InstitutionStatus};

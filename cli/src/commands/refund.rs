@@ -1,9 +1,9 @@
 //! `syndic refund`: give back a payment or a part of it.
 
 use super::payment_return::{self, Reasoned, Return};
-use crate::acting::{SigningArguments, act, parse};
 use crate::context::{AssetBook, GlobalArguments, amount_text};
-use crate::failure::Failure;
+use crate::submission::acting::{SigningArguments, act, parse};
+use crate::terminal::failure::Failure;
 use clap::Args;
 use std::time::Duration;
 use syndic_client::api::instruction::InstructionKind;

@@ -1,10 +1,10 @@
 //! `syndic request`: ask for a payment, and pay what is asked for.
 
-use crate::acting::{SigningArguments, act, act_for_id, parse, with_reference};
 use crate::context::{AssetBook, GlobalArguments, amount_text, pages_url};
-use crate::failure::Failure;
-use crate::output;
-use crate::showing::{table, text};
+use crate::submission::acting::{SigningArguments, act, act_for_id, parse, with_reference};
+use crate::terminal::failure::Failure;
+use crate::terminal::output;
+use crate::terminal::showing::{table, text};
 use clap::{Args, Subcommand};
 use qrcode::QrCode;
 use qrcode::render::unicode::Dense1x2;

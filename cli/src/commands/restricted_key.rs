@@ -1,11 +1,11 @@
 //! `syndic restricted-key`: further keys that may do only some things, such as a till's.
 
 use super::offer::leg;
-use crate::acting::{SigningArguments, act, parse, with_reference};
 use crate::context::{AssetBook, GlobalArguments};
-use crate::failure::Failure;
-use crate::key_file;
-use crate::showing::{table, text};
+use crate::signing::key_file;
+use crate::submission::acting::{SigningArguments, act, parse, with_reference};
+use crate::terminal::failure::Failure;
+use crate::terminal::showing::{table, text};
 use clap::builder::{PossibleValue, PossibleValuesParser};
 use clap::{Args, Subcommand};
 use std::path::PathBuf;

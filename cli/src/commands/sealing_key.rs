@@ -1,10 +1,10 @@
 //! `syndic sealing-key`: the keys to which payment details and customer documents are encrypted.
 
-use crate::acting::{SigningArguments, act};
 use crate::context::{AssetBook, GlobalArguments};
-use crate::failure::Failure;
-use crate::sealing::Opener;
-use crate::showing::{table, text};
+use crate::signing::sealing::Opener;
+use crate::submission::acting::{SigningArguments, act};
+use crate::terminal::failure::Failure;
+use crate::terminal::showing::{table, text};
 use clap::Subcommand;
 use std::path::PathBuf;
 use syndic_client::api::families::sealed::{SEALING_KEYS, SealingKeyList};
@@ -39,7 +39,7 @@ pub(crate) enum SealingKeyCommand {
 }
 
 fn sealing_key(given: &str) -> Result<SealingKey, &'static str> {
-    let usable = parse_hex(given).filter(|key| crate::sealing::seal(key, &[], &[], &[0; 32]).is_ok());
+    let usable = parse_hex(given).filter(|key| crate::signing::sealing::seal(key, &[], &[], &[0; 32]).is_ok());
     usable.ok_or("expected the 64 hexadecimal digits that `syndic sealing-key show FILE` prints")
 }
 

@@ -4,11 +4,11 @@ mod file;
 mod simulating;
 mod views;
 
-use crate::acting::{Signed, act_signed};
-use crate::acting::{SigningArguments, act, parse};
 use crate::context::{AssetBook, GlobalArguments, amount_text};
-use crate::failure::Failure;
-use crate::terms_file::{bounded, fault, money_parts, value};
+use crate::submission::acting::{Signed, act_signed};
+use crate::submission::acting::{SigningArguments, act, parse};
+use crate::terminal::failure::Failure;
+use crate::terms::terms_file::{bounded, fault, money_parts, value};
 use clap::{Args, Subcommand};
 use std::path::PathBuf;
 use syndic_client::api::families::settlement::views::{

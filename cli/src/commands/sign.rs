@@ -2,9 +2,10 @@
 
 use super::verify::read_genesis;
 use crate::context::{AssetBook, GlobalArguments};
-use crate::failure::Failure;
-use crate::unsigned::{self, Summary};
-use crate::{key_file, output};
+use crate::signing::key_file;
+use crate::submission::unsigned::{self, Summary};
+use crate::terminal::failure::Failure;
+use crate::terminal::output;
 use clap::Args;
 use std::path::PathBuf;
 use syndic_client::transaction_file::TransactionFile;
@@ -58,7 +59,7 @@ pub(crate) fn run(global: &GlobalArguments, sign: &Sign) -> Result<(), Failure> 
     }
     output::note(format_args!("{}\n\n{notes}", shown.text()).to_string().trim_end());
     if !sign.yes {
-        crate::signed_terms::confirm("Sign this transaction? Type yes:")?;
+        crate::terms::signed_terms::confirm("Sign this transaction? Type yes:")?;
     }
     for key in key_file::load_all(&sign.key)? {
         file.sign(&key).map_err(Failure::usage)?;

@@ -1,8 +1,8 @@
 //! `syndic split`: pay several accounts at once.
 
-use crate::acting::{SigningArguments, act, parse};
 use crate::context::{AssetBook, GlobalArguments, amount_text};
-use crate::failure::Failure;
+use crate::submission::acting::{SigningArguments, act, parse};
+use crate::terminal::failure::Failure;
 use clap::Args;
 use syndic_types::codec::List;
 use syndic_types::instruction::{Instruction, Share, SplitPart};

@@ -1,10 +1,10 @@
 //! `syndic standing-order`: payments that the nodes make by themselves on their dates.
 
-use crate::acting::{SigningArguments, act, parse, with_reference};
-use crate::bookings::Zone;
+use crate::back_office::bookings::Zone;
 use crate::context::{AssetBook, GlobalArguments, amount_text};
-use crate::failure::Failure;
-use crate::showing::{table, text};
+use crate::submission::acting::{SigningArguments, act, parse, with_reference};
+use crate::terminal::failure::Failure;
+use crate::terminal::showing::{table, text};
 use clap::{Args, Subcommand};
 use syndic_client::api::families::standing_order::{STANDING_ORDERS, StandingOrderPage, StandingOrdersQuery};
 use syndic_client::api::text::AccountText;

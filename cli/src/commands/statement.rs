@@ -1,11 +1,11 @@
 //! `syndic statement`: an account's entries and balances for a period.
 
-use crate::bookings::{Export, Period};
+use crate::back_office::bookings::{Export, Period};
+use crate::back_office::statement::fetching::Request;
 use crate::context::GlobalArguments;
-use crate::failure::Failure;
-use crate::output;
-use crate::sealing::Opener;
-use crate::statement::fetching::Request;
+use crate::signing::sealing::Opener;
+use crate::terminal::failure::Failure;
+use crate::terminal::output;
 use clap::{Args, ValueEnum};
 use std::path::PathBuf;
 use syndic_client::api::families::alias::{ALIASES, Aliases, AliasesQuery};
@@ -55,7 +55,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &StatementCommand) ->
     let with_evidence = format == Format::Json && !command.no_evidence && command.sealing_key.is_empty();
     let openers = command.sealing_key.iter().map(|path| Opener::load(path)).collect::<Result<Vec<_>, _>>()?;
     if with_evidence {
-        crate::output::note(format_args!(
+        crate::terminal::output::note(format_args!(
             "note:  the evidence shows whole transactions, with other parties' payments and balances; --no-evidence leaves it out"
         ));
     }

@@ -3,8 +3,8 @@
 pub(crate) mod if_stopped;
 
 use crate::context::GlobalArguments;
-use crate::failure::{Exit, Failure};
-use crate::showing::{table, text};
+use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::showing::{table, text};
 use clap::Args;
 use if_stopped::IfStopped;
 use syndic_client::api::number::Whole;

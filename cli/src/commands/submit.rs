@@ -1,9 +1,9 @@
 //! `syndic submit`: combine the signatures in transaction files, and send the transaction.
 
-use crate::acting::{self, SigningArguments};
 use crate::context::{AssetBook, GlobalArguments};
-use crate::failure::{Exit, Failure};
-use crate::unsigned;
+use crate::submission::acting::{self, SigningArguments};
+use crate::submission::unsigned;
+use crate::terminal::failure::{Exit, Failure};
 use clap::Args;
 use std::path::PathBuf;
 

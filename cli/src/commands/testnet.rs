@@ -2,11 +2,11 @@
 //!
 //! Progress goes to standard error; the table of nodes and what to type next go to standard output.
 
-use crate::acting::parse;
 use crate::commands::status::if_stopped::IfStopped;
 use crate::context::GlobalArguments;
-use crate::failure::Failure;
-use crate::output;
+use crate::submission::acting::parse;
+use crate::terminal::failure::Failure;
+use crate::terminal::output;
 use crate::testnet::directory::{DEFAULT_DIRECTORY, Members, Node, Testnet, default_codes};
 use crate::testnet::first_payment::{self, FirstPayment};
 use crate::testnet::membership::Change;

@@ -1,12 +1,14 @@
 //! `syndic transfer`: pay one account.
 
-use crate::acting::{Signed, SigningArguments, act_signed, parse, with_reference};
+use crate::back_office::pay_file;
+use crate::back_office::similar::{self, Findings};
 use crate::clock::valid_for;
 use crate::context::{AssetBook, GlobalArguments, amount_text};
-use crate::failure::Failure;
-use crate::sealing::{Details, keys_of};
-use crate::similar::{self, Findings};
-use crate::{ordering, output, pay_file};
+use crate::signing::sealing::{Details, keys_of};
+use crate::submission::acting::{Signed, SigningArguments, act_signed, parse, with_reference};
+use crate::submission::ordering;
+use crate::terminal::failure::Failure;
+use crate::terminal::output;
 use clap::Args;
 use std::collections::BTreeSet;
 use std::time::Duration;

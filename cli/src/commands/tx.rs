@@ -1,9 +1,9 @@
 //! `syndic tx`: what became of a transaction.
 
 use super::history::moved;
-use crate::acting::parse;
 use crate::context::{AssetBook, GlobalArguments};
-use crate::failure::{Exit, Failure};
+use crate::submission::acting::parse;
+use crate::terminal::failure::{Exit, Failure};
 use clap::Args;
 use std::time::Duration;
 use syndic_client::api::transaction::{TransactionState, TransactionStatus};

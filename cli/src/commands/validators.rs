@@ -1,8 +1,8 @@
 //! `syndic validators`: the validators of the present epoch: by whose stake, who leads next, and who missed its turns.
 
 use crate::context::GlobalArguments;
-use crate::failure::Failure;
-use crate::showing::{table, text};
+use crate::terminal::failure::Failure;
+use crate::terminal::showing::{table, text};
 use syndic_client::api::number::Whole;
 use syndic_client::api::validator::{StakeShare, Validator, ValidatorList};
 

@@ -1,10 +1,10 @@
 //! `syndic verify`: check a proof file against a genesis or a checkpoint, without a network.
 
 use super::history::moved;
+use crate::back_office::statement::verifying;
 use crate::context::{AssetBook, GlobalArguments};
-use crate::failure::{Exit, Failure};
-use crate::outcomes::told;
-use crate::statement::verifying;
+use crate::submission::outcomes::told;
+use crate::terminal::failure::{Exit, Failure};
 use clap::Args;
 use serde::Serialize;
 use std::fs;

@@ -1,8 +1,8 @@
 //! `syndic watch`: follow blocks, and transactions if wanted, as they become final.
 
 use crate::context::GlobalArguments;
-use crate::failure::Failure;
-use crate::output;
+use crate::terminal::failure::Failure;
+use crate::terminal::output;
 use clap::Args;
 use std::time::Duration;
 use syndic_client::api::event::{Event, EventKind, EventsQuery};

@@ -6,8 +6,8 @@
 
 use super::programs::Programs;
 use super::{Bootstrap, NodePlan, failed, file_error, shell_word};
-use crate::failure::Failure;
-use crate::output;
+use crate::terminal::failure::Failure;
+use crate::terminal::output;
 use std::fs::{File, TryLockError};
 use std::net::SocketAddr;
 use std::os::unix::fs::MetadataExt;

@@ -5,7 +5,7 @@
 use super::directory::{Members, Testnet};
 use super::programs::{Programs, run};
 use super::{failed, file_error};
-use crate::failure::Failure;
+use crate::terminal::failure::Failure;
 use std::path::Path;
 use syndic_types::account::AccountId;
 
@@ -54,7 +54,7 @@ fn account(institution: &str, number: u64) -> Result<AccountId, Failure> {
 fn public_key(testnet: &Testnet, programs: &Programs, name: &str) -> Result<String, Failure> {
     let path: &Path = &testnet.key(name);
     if path.exists() {
-        return Ok(crate::key_file::KeyFile::read(path)?.public.to_string());
+        return Ok(crate::signing::key_file::KeyFile::read(path)?.public.to_string());
     }
     Ok(testnet.bootstrap(programs).key(name)?)
 }

@@ -4,7 +4,7 @@
 use super::directory::{Node, Testnet};
 use super::programs::Programs;
 use super::{failed, file_error, poll};
-use crate::failure::Failure;
+use crate::terminal::failure::Failure;
 use rustix::process::{Pid, Signal};
 use std::ffi::OsStr;
 use std::fs::File;

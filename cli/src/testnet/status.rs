@@ -2,7 +2,7 @@
 
 use super::directory::{Members, Node, Testnet};
 use super::{poll, process};
-use crate::failure::Failure;
+use crate::terminal::failure::Failure;
 use serde::Serialize;
 use std::fmt;
 use std::time::Duration;

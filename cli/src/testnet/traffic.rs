@@ -3,8 +3,8 @@
 use super::directory::{Members, Testnet};
 use super::programs::{Programs, run};
 use super::{failed, status};
-use crate::failure::Failure;
-use crate::output;
+use crate::terminal::failure::Failure;
+use crate::terminal::output;
 use serde::Deserialize;
 use std::process::Command;
 use std::time::{Duration, Instant};

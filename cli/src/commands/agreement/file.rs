@@ -1,6 +1,6 @@
 //! The TOML file of an agreement. `docs/integrate/agreements.md` describes it.
 
-use crate::terms_file::{Names, SIGNING_PERIOD, TimeValue, bounded, value};
+use crate::terms::terms_file::{Names, SIGNING_PERIOD, TimeValue, bounded, value};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use syndic_types::families::agreement::{Clause, Condition, Payment, Terms};

@@ -1,9 +1,9 @@
 //! `syndic agreement simulate`: the ledger's own rules run the terms in memory, with and without their conditions.
 
 use crate::context::GlobalArguments;
-use crate::failure::Failure;
-use crate::rehearsal::{Rehearsal, transfer};
-use crate::terms_file::Names;
+use crate::terminal::failure::Failure;
+use crate::terms::rehearsal::{Rehearsal, transfer};
+use crate::terms::terms_file::Names;
 use serde_json::json;
 use std::collections::BTreeMap;
 use syndic_types::account::AccountId;

@@ -1,10 +1,10 @@
 //! The options and commands of `syndic asset` that concern an asset's policy.
 
 use super::Kind;
-use crate::acting::{SigningArguments, act, parse};
 use crate::context::{AssetBook, GlobalArguments, amount_text};
-use crate::failure::Failure;
-use crate::terms_file::money_parts;
+use crate::submission::acting::{SigningArguments, act, parse};
+use crate::terminal::failure::Failure;
+use crate::terms::terms_file::money_parts;
 use clap::{Args, Subcommand, ValueEnum};
 use syndic_client::api::families::policy::{HOLDERS, Holder, HolderQuery};
 use syndic_client::api::text::{AccountText, AssetText};

@@ -1,8 +1,8 @@
 //! Watching blocks become final on every node, and what that sums to.
 
 use super::{Bench, Report, Sendings};
-use crate::failure::Failure;
-use crate::progress::Progress;
+use crate::terminal::failure::Failure;
+use crate::terminal::progress::Progress;
 use hdrhistogram::Histogram;
 use std::collections::BTreeMap;
 use std::sync::Mutex;

@@ -1,7 +1,7 @@
 //! The TOML file of a contract: its terms, and tests of them. `docs/integrate/contracts.md` describes it.
 
-use crate::failure::Failure;
-use crate::terms_file::{Names, SIGNING_PERIOD, TimeValue, bounded, fault, money_parts, read_bytes, value};
+use crate::terminal::failure::Failure;
+use crate::terms::terms_file::{Names, SIGNING_PERIOD, TimeValue, bounded, fault, money_parts, read_bytes, value};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};

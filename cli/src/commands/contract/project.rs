@@ -2,8 +2,8 @@
 
 use super::file::{File, read_module};
 use crate::context::GlobalArguments;
-use crate::failure::Failure;
-use crate::terms_file::{self, fault};
+use crate::terminal::failure::Failure;
+use crate::terms::terms_file::{self, fault};
 use clap::ValueEnum;
 use serde_json::json;
 use std::path::{Path, PathBuf};

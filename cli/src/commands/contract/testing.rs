@@ -3,9 +3,9 @@
 use super::file::{File, Test, TestStep};
 use crate::commands::agreement::whole_second;
 use crate::context::{AssetBook, GlobalArguments};
-use crate::failure::{Exit, Failure};
-use crate::rehearsal::{Rehearsal, transfer};
-use crate::terms_file::{self, Names, bounded, fault, time_or_duration, value};
+use crate::terminal::failure::{Exit, Failure};
+use crate::terms::rehearsal::{Rehearsal, transfer};
+use crate::terms::terms_file::{self, Names, bounded, fault, time_or_duration, value};
 use serde_json::json;
 use std::collections::BTreeSet;
 use std::path::Path;

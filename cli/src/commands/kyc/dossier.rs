@@ -1,8 +1,8 @@
 //! A customer's documents with the salt of their hash, as a file; and the same, sealed for another institution.
 
-use crate::failure::Failure;
-use crate::signing_key::random;
-use crate::terms_file::{fault, read_bytes};
+use crate::signing::signing_key::random;
+use crate::terminal::failure::Failure;
+use crate::terms::terms_file::{fault, read_bytes};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;

@@ -1,10 +1,10 @@
 //! The terms and limits of a mandate, from the command line.
 
 use super::{Name, moment};
-use crate::acting::parse;
-use crate::bookings::Zone;
+use crate::back_office::bookings::Zone;
 use crate::context::{AssetBook, amount_text};
-use crate::failure::Failure;
+use crate::submission::acting::parse;
+use crate::terminal::failure::Failure;
 use clap::{Args, ValueEnum};
 use syndic_client::api::families::mandate::DORMANT_AFTER_DEFAULT;
 use syndic_client::time_text::duration;

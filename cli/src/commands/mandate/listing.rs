@@ -1,8 +1,8 @@
 //! `syndic mandate list`: who may collect how much, what is left, and what is announced.
 
 use crate::context::{AssetBook, GlobalArguments};
-use crate::failure::Failure;
-use crate::showing::{table, text};
+use crate::terminal::failure::Failure;
+use crate::terminal::showing::{table, text};
 use clap::Args;
 use syndic_client::api::families::mandate::{LimitUsage, MANDATES, MandatePage, MandateStatus, MandatesQuery};
 use syndic_client::api::text::AccountText;

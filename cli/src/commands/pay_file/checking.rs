@@ -1,22 +1,22 @@
 //! Reading a payment file, and checking it and its accounts before anything is sent.
 
 use super::{PayFile, Purpose, Written, run_label};
+use crate::back_office::pay_file::accounts::{Accounts, payers_of};
+use crate::back_office::pay_file::columns::Fault;
+use crate::back_office::pay_file::input::{Input, Reading};
+use crate::back_office::pay_file::layout::LayoutError;
+use crate::back_office::pay_file::left_out;
+use crate::back_office::pay_file::message::Message;
+use crate::back_office::pay_file::naming::Directory;
+use crate::back_office::pay_file::orders::{self, Known, Order, OrderFile};
+use crate::back_office::pay_file::report::beside;
+use crate::back_office::similar;
 use crate::context::AssetBook;
-use crate::failure::Failure;
-use crate::key_file;
-use crate::output;
-use crate::pay_file::accounts::{Accounts, payers_of};
-use crate::pay_file::columns::Fault;
-use crate::pay_file::input::{Input, Reading};
-use crate::pay_file::layout::LayoutError;
-use crate::pay_file::left_out;
-use crate::pay_file::message::Message;
-use crate::pay_file::naming::Directory;
-use crate::pay_file::orders::{self, Known, Order, OrderFile};
-use crate::pay_file::report::beside;
-use crate::progress::Progress;
-use crate::signing_key::SigningKey;
-use crate::similar;
+use crate::signing::key_file;
+use crate::signing::signing_key::SigningKey;
+use crate::terminal::failure::Failure;
+use crate::terminal::output;
+use crate::terminal::progress::Progress;
 use std::collections::BTreeSet;
 use syndic_client::client::Client;
 use syndic_types::account::AccountId;

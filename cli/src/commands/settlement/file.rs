@@ -1,10 +1,10 @@
 //! Files of obligations: CSV or xlsx, with the columns `debtor`, `creditor` and `amount`, and optionally `priority` and
 //! `reference`.
 
-use crate::tables::numbers::NumberFormat;
-use crate::tables::rows::Row;
-use crate::tables::source::{Source, guessed_text, readings};
-use crate::tables::{ROWS_MAX, Table, too_many_rows};
+use crate::back_office::tables::numbers::NumberFormat;
+use crate::back_office::tables::rows::Row;
+use crate::back_office::tables::source::{Source, guessed_text, readings};
+use crate::back_office::tables::{ROWS_MAX, Table, too_many_rows};
 use std::path::Path;
 use syndic_types::families::settlement::PRIORITY_NORMAL;
 use syndic_types::numbers::Amount;

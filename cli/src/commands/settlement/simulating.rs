@@ -2,10 +2,10 @@
 
 use super::file;
 use crate::context::GlobalArguments;
-use crate::failure::Failure;
-use crate::output;
-use crate::showing::{table, text};
-use crate::terms_file::fault;
+use crate::terminal::failure::Failure;
+use crate::terminal::output;
+use crate::terminal::showing::{table, text};
+use crate::terms::terms_file::fault;
 use clap::Args;
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};

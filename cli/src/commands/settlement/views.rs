@@ -1,8 +1,8 @@
 //! What `syndic settlement` shows: positions, queues and reports.
 
 use crate::context::{AssetBook, GlobalArguments};
-use crate::failure::Failure;
-use crate::showing::{table, text};
+use crate::terminal::failure::Failure;
+use crate::terminal::showing::{table, text};
 use syndic_client::api::families::settlement::SettlementPosition;
 use syndic_client::api::families::settlement::views::{
     Clearing, CycleReport, OBLIGATIONS, ObligationPage, ObligationsQuery, REPORTS, ReportQuery, SETTLEMENT,

@@ -1,0 +1,337 @@
+//! Reading bookings from a node, the periods that select them, and their form in files.
+
+use crate::back_office::tables::formulas::guard;
+use crate::back_office::tables::workbook::Cell;
+use crate::terminal::failure::Failure;
+use crate::terminal::output;
+use crate::terminal::progress::Progress;
+use clap::Args;
+use jiff::civil::Date;
+use jiff::tz::TimeZone;
+use serde::{Deserialize, Serialize};
+use std::fs::File;
+use std::io::{self, BufWriter, IsTerminal, Write};
+use std::path::Path;
+use std::time::{Duration, Instant};
+use syndic_client::api::booking::{BOOKINGS, Booking, BookingKind, BookingPage, BookingsQuery};
+use syndic_client::api::number::Whole;
+use syndic_client::api::problem::ProblemKind;
+use syndic_client::api::transaction::Direction;
+use syndic_client::client::{Client, ClientError};
+use syndic_types::numbers::Amount;
+
+const PAGE_LIMIT: u32 = 5_000;
+/// For how long a node may say the same reason why it is not ready.
+const PATIENCE: Duration = Duration::from_secs(30);
+
+/// Gives each booking of a query to `take`, for as long as that says so; gives the height up to which the node lacks history.
+pub(crate) async fn each(
+    client: &Client,
+    mut query: BookingsQuery,
+    mut take: impl FnMut(Booking) -> bool,
+) -> Result<Option<u64>, Failure> {
+    query.limit = query.limit.or(Some(PAGE_LIMIT));
+    let (progress, mut waiting) = (Progress::start(0, "bookings read"), (String::new(), Instant::now()));
+    loop {
+        let page: BookingPage = match client.fetch(BOOKINGS, &query).await {
+            Err(ClientError::Problem(problem))
+                if problem.code == ProblemKind::NotReady && waiting.1.elapsed() < PATIENCE =>
+            {
+                if waiting.0 != problem.detail {
+                    output::note(format_args!("note:  {}", problem.detail));
+                    waiting = (problem.detail, Instant::now());
+                }
+                tokio::time::sleep(Duration::from_millis(50)).await;
+                continue;
+            }
+            page => page?,
+        };
+        waiting.1 = Instant::now();
+        progress.advance(page.bookings.len() as u64);
+        query.after = page.next;
+        if !page.bookings.into_iter().all(&mut take) || query.after.is_none() {
+            progress.finish();
+            return Ok(page.missing_through.map(|height| height.0));
+        }
+    }
+}
+
+/// The same where a gap in the node's history would make the result wrong.
+pub(crate) async fn all(
+    client: &Client,
+    query: BookingsQuery,
+    take: impl FnMut(Booking) -> bool,
+) -> Result<(), Failure> {
+    each(client, query, take).await?.map_or(Ok(()), |height| {
+        Err(Failure::usage(format!("this node has no history up to block {height}, which the period needs"))
+            .hint("use --node to choose a node that retains the full history, or begin with a later --from date"))
+    })
+}
+
+/// A time zone, with the name under which it was given.
+#[derive(Debug, Clone)]
+pub(crate) struct Zone {
+    pub(crate) name: String,
+    zone: TimeZone,
+}
+
+impl std::str::FromStr for Zone {
+    type Err = &'static str;
+
+    fn from_str(name: &str) -> Result<Self, Self::Err> {
+        let zone = jiff::fmt::temporal::DateTimeParser::new().parse_time_zone(name);
+        let expected = "expected a time zone such as UTC, Europe/Prague or Asia/Shanghai, or an offset such as +08:00";
+        Ok(Self { name: name.to_owned(), zone: zone.map_err(|_| expected)? })
+    }
+}
+
+impl Zone {
+    fn at(&self, time: u64) -> jiff::Zoned {
+        let time = i64::try_from(time).ok().and_then(|time| jiff::Timestamp::from_millisecond(time).ok());
+        time.unwrap_or(jiff::Timestamp::MAX).to_zoned(self.zone.clone())
+    }
+
+    pub(crate) fn date(&self, time: u64) -> Date {
+        self.at(time).date()
+    }
+
+    /// A time in RFC 3339, with milliseconds and the zone's offset.
+    pub(crate) fn text(&self, time: u64) -> String {
+        self.at(time).strftime("%Y-%m-%dT%H:%M:%S%.3f%:z").to_string()
+    }
+
+    /// The offset from UTC at a time, in minutes.
+    pub(crate) fn offset(&self, time: u64) -> i16 {
+        i16::try_from(self.at(time).offset().seconds() / 60).unwrap_or_default()
+    }
+
+    /// When a day begins.
+    pub(crate) fn start(&self, date: Date) -> Whole {
+        let start = date.to_zoned(self.zone.clone()).map_or(i64::MAX, |start| start.timestamp().as_millisecond());
+        Whole(u64::try_from(start).unwrap_or(0))
+    }
+
+    /// When a day ends.
+    pub(crate) fn end(&self, date: Date) -> Whole {
+        date.tomorrow().map_or(Whole(u64::MAX), |next| self.start(next))
+    }
+}
+
+fn date(text: &str) -> Result<Date, &'static str> {
+    text.parse().ok().filter(|_| text.len() <= 10).ok_or("expected a date such as 2026-11-30")
+}
+
+/// Whole days in a time zone.
+#[derive(Debug, Clone, Args)]
+pub(crate) struct Period {
+    /// First day, such as 2026-11-01
+    #[arg(long, value_name = "DATE", value_parser = date)]
+    pub(crate) from: Option<Date>,
+    /// Last day, which is included
+    #[arg(long, value_name = "DATE", value_parser = date)]
+    pub(crate) to: Option<Date>,
+    /// Time zone in which days begin and times are shown, such as Asia/Shanghai or +08:00
+    #[arg(long, value_name = "ZONE", default_value = "UTC", allow_hyphen_values = true)]
+    pub(crate) timezone: Zone,
+}
+
+impl Period {
+    /// The query for the period.
+    pub(crate) fn query(&self) -> Result<BookingsQuery, Failure> {
+        if let Some((from, to)) = self.from.zip(self.to).filter(|(from, to)| from > to) {
+            return Err(Failure::usage(format!("--from {from} is after --to {to}")));
+        }
+        let (from, until) = (self.from.map(|day| self.timezone.start(day)), self.to.map(|day| self.timezone.end(day)));
+        Ok(BookingsQuery { from, until, ..BookingsQuery::default() })
+    }
+
+    /// The same period, which ends today and begins with its last month unless it says otherwise.
+    pub(crate) fn or_this_month(&self) -> Self {
+        let to = self
+            .to
+            .unwrap_or_else(|| self.timezone.date(crate::clock::now().get()).max(self.from.unwrap_or(Date::MIN)));
+        Self { from: self.from.or(Some(to.first_of_month())), to: Some(to), timezone: self.timezone.clone() }
+    }
+}
+
+/// A booking for people and files: with decimal amounts and local time. What it does not have is empty.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Entry {
+    pub(crate) time: String,
+    pub(crate) account: String,
+    pub(crate) direction: Direction,
+    pub(crate) amount: String,
+    pub(crate) asset: String,
+    pub(crate) balance: String,
+    pub(crate) kind: BookingKind,
+    pub(crate) counterparty: String,
+    pub(crate) end_to_end_id: String,
+    pub(crate) run: String,
+    pub(crate) order: String,
+    pub(crate) remittance: String,
+    pub(crate) mandate: String,
+    pub(crate) returns: String,
+    pub(crate) reason_code: String,
+    pub(crate) payment: String,
+    pub(crate) block: String,
+}
+
+impl Entry {
+    pub(crate) const HEADINGS: [&str; 18] = [
+        "date",
+        "time",
+        "account",
+        "debit",
+        "credit",
+        "asset",
+        "balance",
+        "kind",
+        "counterparty",
+        "end_to_end_id",
+        "run",
+        "order",
+        "remittance",
+        "mandate",
+        "returns",
+        "reason_code",
+        "payment",
+        "block",
+    ];
+
+    pub(crate) fn of(booking: Booking, decimals: u8, zone: &Zone) -> Self {
+        let decimal = |units: Whole| Amount::new(units.0).to_decimal(decimals);
+        Self {
+            time: zone.text(booking.time.0),
+            account: booking.account.0.to_string(),
+            direction: booking.direction,
+            amount: decimal(booking.amount),
+            asset: booking.asset.0.to_string(),
+            balance: decimal(booking.balance),
+            kind: booking.kind,
+            counterparty: booking.counterparty.map(|account| account.0.to_string()).unwrap_or_default(),
+            end_to_end_id: booking.end_to_end_id.unwrap_or_default(),
+            run: booking.run.unwrap_or_default(),
+            order: booking.order.unwrap_or_default(),
+            remittance: booking
+                .remittance
+                .or_else(|| booking.sealed.map(|_| "[sealed]".to_owned()))
+                .unwrap_or_default(),
+            mandate: booking.mandate.unwrap_or_default(),
+            returns: booking.returns.map(|payment| payment.0.to_string()).unwrap_or_default(),
+            reason_code: booking.reason_code.unwrap_or_default(),
+            payment: booking.payment.0.to_string(),
+            block: booking.height.to_string(),
+        }
+    }
+
+    pub(crate) const fn kind_name(&self) -> &'static str {
+        match self.kind {
+            BookingKind::Transfer => "transfer",
+            BookingKind::Payout => "payout",
+            BookingKind::StandingOrder => "standing-order",
+            BookingKind::DirectDebit => "direct-debit",
+            BookingKind::Return => "return",
+            BookingKind::DirectDebitRefund => "direct-debit-refund",
+            BookingKind::Issuance => "issuance",
+            BookingKind::Agreement => "agreement",
+            BookingKind::Contract => "contract",
+            BookingKind::Fx => "fx",
+            BookingKind::Settlement => "settlement",
+            BookingKind::Distribution => "distribution",
+            BookingKind::Other => "other",
+            BookingKind::Unknown => "unknown",
+        }
+    }
+
+    /// The amount with its sign.
+    pub(crate) fn signed(&self) -> String {
+        format!("{}{}", if self.direction == Direction::Debit { '-' } else { '+' }, self.amount)
+    }
+
+    /// The date and the time of day, to the second.
+    pub(crate) fn moment(&self) -> String {
+        self.time.get(..19).unwrap_or_default().replace('T', " ")
+    }
+
+    /// The end-to-end id, or else the order id.
+    pub(crate) fn reference(&self) -> &str {
+        if self.end_to_end_id.is_empty() { &self.order } else { &self.end_to_end_id }
+    }
+
+    /// Its cells under [`Self::HEADINGS`].
+    pub(crate) fn cells(&self) -> impl Iterator<Item = Cell<'_>> {
+        let side = |side| Cell::Amount(if self.direction == side { &self.amount } else { "" });
+        let first = [self.time.get(..10).unwrap_or_default(), &self.time, &self.account].map(Cell::Text);
+        let money =
+            [side(Direction::Debit), side(Direction::Credit), Cell::Text(&self.asset), Cell::Amount(&self.balance)];
+        let references =
+            [self.kind_name(), &self.counterparty, &self.end_to_end_id, &self.run, &self.order, &self.remittance];
+        let rest = [&self.mandate, &self.returns, &self.reason_code, &self.payment, &self.block].map(String::as_str);
+        first.into_iter().chain(money).chain(references.into_iter().chain(rest).map(Cell::Text))
+    }
+
+    /// Writes it as a row of a CSV file, with text that a spreadsheet would run guarded.
+    pub(crate) fn write_to(&self, writer: &mut csv::Writer<&mut dyn Write>) -> io::Result<()> {
+        Ok(writer.write_record(self.cells().map(|(Cell::Text(text) | Cell::Amount(text))| guard(text)))?)
+    }
+}
+
+/// Where an export goes: a file, which appears only when it is whole, or standard output.
+pub(crate) struct Export<'a> {
+    path: Option<&'a Path>,
+    partial: Option<std::path::PathBuf>,
+    writer: Option<BufWriter<Box<dyn Write>>>,
+    /// For a terminal, where control characters are escaped.
+    shown: Vec<u8>,
+}
+
+impl<'a> Export<'a> {
+    pub(crate) fn begin(path: Option<&'a Path>, is_binary: bool) -> Result<Self, Failure> {
+        let is_device = |path: &Path| std::fs::metadata(path).is_ok_and(|found| !found.is_file());
+        let partial = path.filter(|path| !is_device(path)).map(|path| format!("{}.partial", path.display()).into());
+        let mut export = Self { path, partial, writer: None, shown: Vec::new() };
+        let writer: Option<Box<dyn Write>> = match export.partial.as_deref().or(path) {
+            Some(path) => Some(Box::new(File::create(path).map_err(|error| export.fault(error))?)),
+            None if !io::stdout().is_terminal() => Some(Box::new(io::stdout())),
+            None if is_binary => {
+                return Err(Failure::usage("a workbook cannot be shown in a terminal").hint("add --output FILE"));
+            }
+            None => None,
+        };
+        export.writer = writer.map(BufWriter::new);
+        Ok(export)
+    }
+
+    pub(crate) fn writer(&mut self) -> &mut dyn Write {
+        match &mut self.writer {
+            Some(writer) => writer,
+            None => &mut self.shown,
+        }
+    }
+
+    fn fault(&self, error: impl std::fmt::Display) -> Failure {
+        Failure::usage(format!(
+            "cannot write {}: {error}",
+            self.path.map_or_else(|| "the output".to_owned(), |path| path.display().to_string())
+        ))
+    }
+
+    /// Ends it, given how writing went.
+    pub(crate) fn end(mut self, written: io::Result<()>) -> Result<(), Failure> {
+        let finished =
+            written.and_then(|()| self.writer().flush()).and_then(|()| match self.partial.as_ref().zip(self.path) {
+                Some((partial, path)) => std::fs::rename(partial, path),
+                None => output::print(&String::from_utf8_lossy(&self.shown)).map(drop),
+            });
+        finished
+            .or_else(|error| if error.kind() == io::ErrorKind::BrokenPipe { Ok(()) } else { Err(self.fault(error)) })
+    }
+}
+
+impl Drop for Export<'_> {
+    fn drop(&mut self) {
+        // It is gone already if the export is whole.
+        let _ = self.partial.as_ref().map(std::fs::remove_file);
+    }
+}

@@ -1,0 +1,217 @@
+//! The accounts of a file: which are missing, who can sign for the payers, and opening those that are missing.
+
+use super::orders::Order;
+use crate::clock::valid_for;
+use crate::signing::signing_key::SigningKey;
+use crate::submission::acting::parse;
+use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::progress::Progress;
+use futures::StreamExt;
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+use syndic_client::api::account::{Account, AccountStatus, AccountsAnswer, AccountsRequest, FreezeGrade};
+use syndic_client::api::page::PAGE_LIMIT_MAX;
+use syndic_client::api::problem::ProblemKind;
+use syndic_client::api::routes::ACCOUNTS_QUERY;
+use syndic_client::api::text::AccountText;
+use syndic_client::client::{Client, ClientError};
+use syndic_client::signer::Signer;
+use syndic_client::submission::{VALIDITY_DEFAULT, fresh_reference};
+use syndic_types::account::{AccountId, KeySet, Label, WeightedKey};
+use syndic_types::codec::List;
+use syndic_types::institution::InstitutionCode;
+use syndic_types::instruction::Instruction;
+
+/// How many accounts are asked for at once.
+const QUESTIONS_AT_ONCE: usize = 32;
+/// How many accounts one transaction opens.
+const OPENED_AT_ONCE: usize = 64;
+/// How many such transactions are on their way at once.
+const OPENINGS_AT_ONCE: usize = 8;
+/// How long one of them may take.
+const OPENING_PATIENCE: Duration = Duration::from_secs(120);
+
+/// What the ledger says about the accounts of a file.
+#[derive(Debug, Default)]
+pub(crate) struct Accounts {
+    /// The keys of the payers that exist.
+    pub(crate) known: BTreeMap<AccountId, KeySet>,
+    /// Those that are frozen or closed.
+    pub(crate) restricted: BTreeMap<AccountId, (AccountStatus, Option<FreezeGrade>)>,
+    /// Those that do not exist.
+    pub(crate) missing: BTreeSet<AccountId>,
+    /// Those outside the credential's scope.
+    pub(crate) hidden: BTreeSet<AccountId>,
+}
+
+impl Accounts {
+    /// Asks for every account of the orders.
+    pub(crate) async fn look_up(client: &Client, orders: &[Order]) -> Result<Self, Failure> {
+        let mut all = BTreeSet::new();
+        all.extend(orders.iter().flat_map(|order| [order.payer, order.payee]));
+        let progress = Progress::start(u64::try_from(all.len()).unwrap_or(u64::MAX), "accounts looked up");
+        let (payers, mut accounts) = (payers_of(orders), Self::default());
+        let payees: Vec<AccountId> = all.difference(&payers).copied().collect();
+        for some in payees.chunks(PAGE_LIMIT_MAX as usize) {
+            let request = AccountsRequest { accounts: some.iter().copied().map(AccountText).collect() };
+            // A node of release 0.1.0 is asked for each account by itself.
+            let Ok(answer) = client.query::<AccountsAnswer>(ACCOUNTS_QUERY, &request).await else { break };
+            accounts.missing.extend(answer.missing.iter().map(|account| account.0));
+            accounts.hidden.extend(answer.hidden.iter().map(|account| account.0));
+            accounts
+                .restricted
+                .extend(answer.restricted.iter().map(|found| (found.account.0, (found.status, found.freeze_grade))));
+            some.iter().for_each(|account| _ = all.remove(account));
+            progress.advance(some.len() as u64);
+        }
+        let ask = async |account: AccountId| (account, client.account(&account.to_string()).await);
+        let mut answers = futures::stream::iter(all).map(ask).buffer_unordered(QUESTIONS_AT_ONCE);
+        while let Some((account, answer)) = answers.next().await {
+            progress.advance(1);
+            match answer {
+                Ok(found) => {
+                    accounts.known.insert(account, key_set(&found)?);
+                    if found.status != AccountStatus::Active {
+                        accounts.restricted.insert(account, (found.status, found.freeze_grade));
+                    }
+                }
+                Err(ClientError::Problem(problem)) if problem.code == ProblemKind::NotFound => {
+                    accounts.missing.insert(account);
+                }
+                // A payee outside the credential's scope: the ledger will say whether it can be paid.
+                Err(ClientError::Problem(problem)) if problem.status == 403 && !payers.contains(&account) => {
+                    accounts.hidden.insert(account);
+                }
+                Err(error) => return Err(error.into()),
+            }
+        }
+        progress.finish();
+        Ok(accounts)
+    }
+
+    /// Leaves out missing accounts that no order names: nobody asked for them.
+    pub(crate) fn keep_missing_of<'a>(&mut self, orders: impl Iterator<Item = &'a Order>) {
+        self.missing = orders
+            .flat_map(|order| [order.payer, order.payee])
+            .filter(|account| self.missing.contains(account))
+            .collect();
+    }
+
+    /// For each payer the given keys that act for it; payers for whom none suffice are left out.
+    pub(crate) fn signers(&self, orders: &[Order], keys: &[SigningKey]) -> BTreeMap<AccountId, Vec<SigningKey>> {
+        let signers_of = |payer: AccountId| {
+            let set = self.known.get(&payer)?;
+            let fitting: Vec<SigningKey> =
+                keys.iter().filter(|key| set.keys.iter().any(|known| known.key == key.public())).cloned().collect();
+            let public: Vec<_> = fitting.iter().map(SigningKey::public).collect();
+            set.is_met_by(&public).then_some((payer, fitting))
+        };
+        payers_of(orders).into_iter().filter_map(signers_of).collect()
+    }
+
+    /// Opens all missing accounts: payers for `payer_key`, others for the operator key of their institution.
+    pub(crate) async fn open_missing(
+        &mut self,
+        client: &Client,
+        payers: &BTreeSet<AccountId>,
+        payer_key: Option<&SigningKey>,
+        operators: &BTreeMap<InstitutionCode, SigningKey>,
+    ) -> Result<(), Failure> {
+        let mut by_institution: BTreeMap<InstitutionCode, Vec<(AccountId, KeySet)>> = BTreeMap::new();
+        for account in &self.missing {
+            let code = account.institution;
+            let operator = operators.get(&code).ok_or_else(|| no_operator(*account))?;
+            let holder = if payers.contains(account) { payer_key.unwrap_or(operator) } else { operator };
+            by_institution.entry(code).or_default().push((*account, KeySet::single(holder.public())));
+        }
+        let total = u64::try_from(self.missing.len()).unwrap_or(u64::MAX);
+        let progress = Progress::start(total, "accounts opened");
+        let jobs: Vec<(&SigningKey, Vec<(AccountId, KeySet)>)> = by_institution
+            .iter()
+            .filter_map(|(code, accounts)| Some((operators.get(code)?, accounts)))
+            .flat_map(|(key, accounts)| accounts.chunks(OPENED_AT_ONCE).map(move |chunk| (key, chunk.to_vec())))
+            .collect();
+        let open = async |(key, accounts): (&SigningKey, Vec<(AccountId, KeySet)>)| {
+            let result = open_some(client, key, &accounts).await;
+            progress.advance(u64::try_from(accounts.len()).unwrap_or_default());
+            result.map(|()| accounts)
+        };
+        let mut openings = futures::stream::iter(jobs).map(open).buffer_unordered(OPENINGS_AT_ONCE);
+        while let Some(opened) = openings.next().await {
+            for (account, keys) in opened? {
+                self.missing.remove(&account);
+                self.known.insert(account, keys);
+            }
+        }
+        progress.finish();
+        Ok(())
+    }
+}
+
+/// The payers of some orders. Collecting would first copy one for each order.
+pub(crate) fn payers_of<'a>(orders: impl IntoIterator<Item = &'a Order>) -> BTreeSet<AccountId> {
+    let mut payers = BTreeSet::new();
+    payers.extend(orders.into_iter().map(|order| order.payer));
+    payers
+}
+
+/// The failure for a missing account whose institution's operator key was not given.
+pub(crate) fn no_operator(account: AccountId) -> Failure {
+    let code = account.institution;
+    Failure::usage(format!("account {account} does not exist, and no operator key was given to open it")).hint(format!(
+        "check the number; if it is correct, add --operator-key {code}=FILE with the operator key of {code}"
+    ))
+}
+
+async fn open_some(client: &Client, operator: &SigningKey, accounts: &[(AccountId, KeySet)]) -> Result<(), Failure> {
+    let instructions = accounts
+        .iter()
+        .map(|(account, keys)| Instruction::AccountOpen {
+            account: *account,
+            keys: keys.clone(),
+            label: Label::default(),
+        })
+        .collect();
+    let valid_until = valid_for(VALIDITY_DEFAULT);
+    let signers: [&dyn Signer; 1] = [operator];
+    let signed = client.build_and_sign(instructions, &signers, fresh_reference(valid_until), valid_until).await?;
+    client.submit(&signed, OPENING_PATIENCE).await.map_err(|error| {
+        let failure = Failure::from(error);
+        Failure { error: format!("cannot open the missing accounts: {}", failure.error), ..failure }
+            .hint("no order was paid; run the command again, which skips the accounts that are already open")
+    })?;
+    Ok(())
+}
+
+fn key_set(account: &Account) -> Result<KeySet, Failure> {
+    let keys = account.keys.iter().map(|key| Ok(WeightedKey { key: parse("key", &key.key)?, weight: key.weight }));
+    let keys = keys.collect::<Result<Vec<_>, Failure>>()?;
+    let too_many = |reason| Failure::new(Exit::Unreachable, format!("account {}: {reason}", account.account));
+    Ok(KeySet { threshold: account.threshold, keys: List::try_from(keys).map_err(too_many)? })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use syndic_types::numbers::Amount;
+
+    #[test]
+    fn an_account_that_only_a_left_out_row_names_is_not_missed() {
+        let account = |number: u64| AccountId { institution: "YZ".parse().unwrap(), number: number.into() };
+        let order = Order {
+            line: 2,
+            id: "1".parse().unwrap(),
+            payer: account(1),
+            payee: account(2),
+            asset: "CZK".parse().unwrap(),
+            amount: Amount::new(1),
+            remittance: None,
+            end_to_end_id: None,
+            debit: None,
+        };
+        let missing = BTreeSet::from([account(2), account(3)]);
+        let mut accounts = Accounts { missing, ..Accounts::default() };
+        accounts.keep_missing_of(std::iter::once(&order));
+        assert_eq!(accounts.missing, BTreeSet::from([account(2)]));
+    }
+}

@@ -1,0 +1,172 @@
+//! The cells of a row by their headings, and the faults of a row that need no ledger to be seen.
+
+use super::layout::Layout;
+use crate::back_office::tables::headings::{Headed, Totals};
+use crate::back_office::tables::numbers::{NumberFormat, currency_code};
+use crate::back_office::tables::rows::Row;
+use std::fmt::Display;
+use syndic_iso20022::Decimal;
+
+/// A row that is no order.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Fault {
+    pub(crate) line: usize,
+    /// The heading of the column at fault, or empty for the whole row.
+    pub(crate) column: String,
+    pub(crate) reason: String,
+}
+
+impl Fault {
+    pub(crate) fn at(row: &Row, column: &str, reason: impl Display) -> Self {
+        Self { line: row.line, column: column.to_owned(), reason: reason.to_string() }
+    }
+}
+
+impl Display for Fault {
+    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        if self.column.is_empty() {
+            return write!(formatter, "line {}: {}", self.line, self.reason);
+        }
+        write!(formatter, "line {}, column {}: {}", self.line, self.column.replace('\n', " "), self.reason)
+    }
+}
+
+/// Where the columns are.
+pub(crate) struct Columns<'a> {
+    pub(crate) layout: &'a Layout,
+    headed: &'a Headed<'a>,
+    numbers: NumberFormat,
+    places: Vec<(&'a str, usize)>,
+}
+
+impl<'a> Columns<'a> {
+    pub(crate) fn find(headed: &'a Headed<'a>, layout: &'a Layout, numbers: NumberFormat) -> Result<Self, String> {
+        let place = |(_, name)| Ok((name, place_of(name, &headed.headings.cells)?));
+        Ok(Self {
+            layout,
+            headed,
+            numbers,
+            places: layout.columns().into_iter().map(place).collect::<Result<_, String>>()?,
+        })
+    }
+
+    /// The headings that the layout does not use.
+    pub(crate) fn unused(&self) -> Vec<String> {
+        let headings = self.headed.headings.cells.iter().enumerate();
+        let unused = headings
+            .filter(|(place, name)| !name.trim().is_empty() && self.places.iter().all(|(_, used)| used != place));
+        unused.map(|(_, name)| name.replace('\n', " ")).collect()
+    }
+
+    fn place(&self, column: &str) -> Option<usize> {
+        self.places.iter().find(|(name, _)| *name == column).map(|(_, place)| *place)
+    }
+
+    /// The cell without white space around it.
+    pub(crate) fn cell<'r>(&self, row: &'r Row, column: &str) -> &'r str {
+        self.place(column).map_or("", |place| row.cell(place))
+    }
+
+    /// The code of a row's asset, if the layout knows where that is.
+    pub(crate) fn asset<'r>(&'r self, row: &'r Row) -> Option<&'r str> {
+        let amount = &self.layout.amount;
+        amount.asset.as_deref().or_else(|| Some(currency_code(self.cell(row, amount.asset_column.as_deref()?))))
+    }
+
+    /// A row's amount with a decimal point and no separators.
+    pub(crate) fn amount(&self, row: &Row) -> Result<String, Fault> {
+        let column = &self.layout.amount.column;
+        let format = if self.place(column).is_some_and(|place| row.is_number(place)) {
+            NumberFormat::PLAIN
+        } else {
+            self.numbers
+        };
+        let asset = self.asset(row).filter(|asset| !asset.is_empty());
+        format.plain(self.cell(row, column), asset).map_err(|reason| Fault::at(row, column, reason))
+    }
+
+    /// Gives each row that is meant as an order, with its amount or with what is wrong with its shape or its amount. Total rows
+    /// are checked as control sums; gives the line of the last one.
+    pub(crate) fn each_order(
+        &self,
+        mut each: impl FnMut(&Row, Result<String, Fault>),
+    ) -> Result<Option<usize>, String> {
+        let Layout { payer, payee, amount, .. } = self.layout;
+        let accounts = [&payer.account_column, &payee.account_column]
+            .into_iter()
+            .filter_map(|column| self.place(column.as_deref()?));
+        let accounts: Vec<usize> = accounts.collect();
+        let amounts: Vec<usize> = [Some(&amount.column), amount.asset_column.as_ref()]
+            .into_iter()
+            .filter_map(|name| self.place(name?))
+            .collect();
+        let mut totals = Totals::default();
+        self.headed.each_row(|row| {
+            let plain = self.amount(&row);
+            let value = plain.as_ref().ok().and_then(|plain| plain.parse::<Decimal>().ok());
+            if Totals::is_total(&row, &amounts, &accounts) {
+                match value {
+                    Some(total) => return totals.check(row.line, total),
+                    None if self.cell(&row, &amount.column).is_empty() => return Ok(()),
+                    None => {}
+                }
+            }
+            totals.add(value);
+            each(&row, self.check_shape(&row).and(plain));
+            Ok(())
+        })?;
+        Ok(totals.confirmed)
+    }
+
+    fn check_shape(&self, row: &Row) -> Result<(), Fault> {
+        let (headings, width) = (&self.headed.headings.cells, self.headed.width());
+        let has_more = row.cells.iter().skip(headings.len()).any(|cell| !cell.trim().is_empty());
+        if row.cells.len() < width || has_more {
+            return Err(Fault::at(
+                row,
+                "",
+                format!("the row has {} cells, but the header has {width}", row.cells.len()),
+            ));
+        }
+        for (cell, heading) in row.cells.iter().zip(headings).filter(|(cell, _)| cell.contains(['\0', '\n'])) {
+            if let Some(place) = cell.chars().position(|character| character == '\0') {
+                return Err(Fault::at(row, heading, format!("character {} is a NUL byte", place.saturating_add(1))));
+            }
+            if self.holds_rows(cell) {
+                let last = row.line.saturating_add(cell.matches('\n').count());
+                let reason =
+                    format!("a quotation mark joins lines {} to {last}, which look like separate rows", row.line);
+                return Err(Fault::at(row, heading, reason));
+            }
+        }
+        Ok(())
+    }
+
+    /// Whether a quoted cell has as many delimiters as the rows that a stray quotation mark would have swallowed.
+    fn holds_rows(&self, cell: &str) -> bool {
+        let further_rows = cell.lines().filter(|line| !line.trim().is_empty()).count().saturating_sub(1);
+        let delimiters = further_rows.saturating_mul(self.headed.width().saturating_sub(1));
+        further_rows > 0 && self.headed.table.delimiter().is_some_and(|sign| cell.matches(sign).count() >= delimiters)
+    }
+}
+
+/// The place of a heading: the same text, or, if there is none, the only one that differs in case alone.
+pub(crate) fn place_of(wanted: &str, headings: &[String]) -> Result<usize, String> {
+    let places = |is_it: &dyn Fn(&str) -> bool| -> Vec<usize> {
+        headings.iter().enumerate().filter(|(_, name)| is_it(name.trim())).map(|(place, _)| place).collect()
+    };
+    let exact = places(&|name| name == wanted);
+    let found = if exact.is_empty() { places(&|name| name.to_lowercase() == wanted.to_lowercase()) } else { exact };
+    match found.as_slice() {
+        [place] => Ok(*place),
+        [] => {
+            let likely = |sign: &char| headings.len() == 1 && headings.iter().any(|name| name.contains(*sign));
+            let delimiter = [';', ',', '\t', '|'].into_iter().find(likely);
+            let hint = delimiter
+                .map(|sign| format!("; the file appears to use {sign:?} as its delimiter, so check the layout"));
+            let found: String = headings.join(", ").replace('\n', " ").chars().take(1_000).collect();
+            Err(format!("there is no column {wanted:?}; the file has {found}{}", hint.unwrap_or_default()))
+        }
+        _ => Err(format!("the column {wanted:?} occurs twice")),
+    }
+}

@@ -1,0 +1,242 @@
+//! The layout of a file of orders, in TOML: where in it is what. `docs/integrate/payment-files.md` has the whole description.
+
+use crate::back_office::tables::numbers::NumberFormat;
+use serde::{Deserialize, Serialize};
+
+/// The layout of a file of orders.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Layout {
+    /// What stands between two cells: one character. Without it, the one with which the columns are found.
+    pub(crate) delimiter: Option<String>,
+    /// What encloses a cell that holds delimiters or line ends; empty for none.
+    pub(crate) quote: Option<String>,
+    /// The encoding of the file. Without it, UTF-8 or what a byte order mark says.
+    pub(crate) encoding: Option<String>,
+    /// The sheet of a workbook.
+    pub(crate) sheet: Option<String>,
+    /// The decimal sign of amounts.
+    pub(crate) decimal: Option<String>,
+    /// Their thousands separator.
+    pub(crate) thousands: Option<String>,
+    /// Who pays.
+    pub(crate) payer: Party,
+    /// Who is paid.
+    pub(crate) payee: Party,
+    /// How much of what.
+    pub(crate) amount: AmountLayout,
+    /// The order's id.
+    pub(crate) order: Option<ColumnLayout>,
+    /// A text for the payee.
+    pub(crate) remittance: Option<ColumnLayout>,
+    /// The payer's own id of the payment.
+    pub(crate) end_to_end_id: Option<ColumnLayout>,
+    /// For direct debits: the reference of the mandate.
+    pub(crate) mandate: Option<ColumnLayout>,
+}
+
+/// Where an account stands.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Party {
+    /// The same account in every row.
+    pub(crate) account: Option<String>,
+    /// The same institution in every row.
+    pub(crate) institution: Option<String>,
+    /// The column of the institution's code.
+    pub(crate) institution_column: Option<String>,
+    /// The column of the account's number, or of the whole account.
+    pub(crate) account_column: Option<String>,
+}
+
+/// Where the amount and the asset stand.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct AmountLayout {
+    /// The column of the amount.
+    pub(crate) column: String,
+    /// The same asset in every row.
+    pub(crate) asset: Option<String>,
+    /// The column of the asset's code.
+    pub(crate) asset_column: Option<String>,
+}
+
+/// One column.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct ColumnLayout {
+    /// Its heading.
+    pub(crate) column: String,
+}
+
+/// What is wrong with a layout.
+#[derive(Debug, thiserror::Error)]
+pub(crate) enum LayoutError {
+    #[error("{0}")]
+    Toml(String),
+    #[error("{field} is {found:?}: it must be {expected}")]
+    Sign { field: &'static str, found: String, expected: &'static str },
+    #[error("the delimiter and the {field} are the same character")]
+    SameSign { field: &'static str },
+    #[error("[{party}] needs either account, or account_column with institution or institution_column")]
+    Party { party: &'static str },
+    #[error("[amount] needs either asset or asset_column")]
+    Asset,
+    #[error(
+        "each row needs an id, so that it is never paid twice: name the column with a unique id, such as an invoice or staff \
+         number, as `column` under [order], and add such a column if the file has none"
+    )]
+    NoId,
+}
+
+impl Layout {
+    /// Reads a layout.
+    pub(crate) fn parse(text: &str) -> Result<Self, LayoutError> {
+        let layout: Self =
+            toml::from_str(text).map_err(|error| LayoutError::Toml(error.to_string().trim_end().to_owned()))?;
+        layout.check()?;
+        Ok(layout)
+    }
+
+    /// The same with another delimiter.
+    pub(crate) fn with_delimiter(mut self, delimiter: &str) -> Result<Self, LayoutError> {
+        self.delimiter = Some(if delimiter == "\\t" { "\t".to_owned() } else { delimiter.to_owned() });
+        self.check_signs()?;
+        Ok(self)
+    }
+
+    fn check_signs(&self) -> Result<(), LayoutError> {
+        let quote = self.quote.as_ref().filter(|quote| !quote.is_empty());
+        for (field, sign) in
+            [("delimiter", self.delimiter.as_ref()), ("quote", quote), ("thousands", self.thousands.as_ref())]
+        {
+            sign.map_or(Ok(()), |sign| single(field, sign))?;
+        }
+        if let Some(found) = self.decimal.clone().filter(|sign| sign != "." && sign != ",") {
+            return Err(LayoutError::Sign { field: "decimal", found, expected: "\".\" or \",\"" });
+        }
+        if let Some(found) = self.thousands.clone().filter(|sign| self.decimal.as_ref() == Some(sign)) {
+            return Err(LayoutError::Sign {
+                field: "thousands",
+                found,
+                expected: "another character than the decimal sign",
+            });
+        }
+        if self.delimiter().is_some() && self.delimiter() == self.quote() {
+            Err(LayoutError::SameSign { field: "quote" })
+        } else {
+            Ok(())
+        }
+    }
+
+    /// Refuses a layout that does not say all that paying needs.
+    pub(crate) fn check(&self) -> Result<(), LayoutError> {
+        self.check_signs()?;
+        self.order.as_ref().ok_or(LayoutError::NoId)?;
+        self.payer.check("payer")?;
+        self.payee.check("payee")?;
+        match (&self.amount.asset, &self.amount.asset_column) {
+            (Some(_), None) | (None, Some(_)) => Ok(()),
+            _ => Err(LayoutError::Asset),
+        }
+    }
+
+    pub(crate) fn delimiter(&self) -> Option<char> {
+        self.delimiter.as_ref()?.chars().next()
+    }
+
+    /// The quotation mark, if there is one.
+    pub(crate) fn quote(&self) -> Option<char> {
+        self.quote.as_deref().unwrap_or("\"").chars().next()
+    }
+
+    /// How amounts are written.
+    pub(crate) fn numbers(&self) -> NumberFormat {
+        let [decimal, thousands] = [&self.decimal, &self.thousands].map(|sign| sign.as_ref()?.chars().next());
+        NumberFormat { decimal: decimal.or(Some(if thousands == Some('.') { ',' } else { '.' })), thousands }
+    }
+
+    /// Each column that it uses: what is in it, and its heading.
+    pub(crate) fn columns(&self) -> Vec<(&'static str, &str)> {
+        let single = [
+            ("order id", &self.order),
+            ("remittance", &self.remittance),
+            ("end-to-end id", &self.end_to_end_id),
+            ("mandate", &self.mandate),
+        ];
+        let parties = [
+            ("payer's bank", &self.payer.institution_column),
+            ("payer", &self.payer.account_column),
+            ("payee's bank", &self.payee.institution_column),
+            ("payee", &self.payee.account_column),
+            ("asset", &self.amount.asset_column),
+        ];
+        let parties = parties.into_iter().filter_map(|(name, column)| Some((name, column.as_deref()?)));
+        let single = single.into_iter().filter_map(|(name, column)| Some((name, column.as_ref()?.column.as_str())));
+        parties.chain([("amount", self.amount.column.as_str())]).chain(single).collect()
+    }
+}
+
+impl Party {
+    fn check(&self, party: &'static str) -> Result<(), LayoutError> {
+        let one_institution = self.institution.is_some() && self.institution_column.is_some();
+        match (&self.account, &self.account_column) {
+            (Some(_), None) if self.institution.is_none() && self.institution_column.is_none() => Ok(()),
+            (None, Some(_)) if !one_institution => Ok(()),
+            _ => Err(LayoutError::Party { party }),
+        }
+    }
+}
+
+fn single(field: &'static str, text: &str) -> Result<(), LayoutError> {
+    let mut characters = text.chars();
+    match (characters.next(), characters.next()) {
+        (Some(character), None) if character != '\n' && character != '\r' => Ok(()),
+        _ => Err(LayoutError::Sign { field, found: text.to_owned(), expected: "one character" }),
+    }
+}
+
+#[cfg(test)]
+pub(crate) mod tests {
+    use super::*;
+
+    pub(crate) const BERKA: &str = r#"
+delimiter = ";"
+[payer]
+institution = "KA"
+account_column = "account_id"
+[payee]
+institution_column = "bank_to"
+account_column = "account_to"
+[amount]
+column = "amount"
+asset = "CZK"
+[order]
+column = "order_id"
+[remittance]
+column = "k_symbol"
+"#;
+
+    #[test]
+    fn a_layout_says_only_what_differs() {
+        let layout = Layout::parse(BERKA).unwrap();
+        assert_eq!((layout.delimiter(), layout.quote(), layout.numbers()), (Some(';'), Some('"'), NumberFormat::PLAIN));
+        assert_eq!(layout.with_delimiter("\\t").unwrap().delimiter(), Some('\t'));
+    }
+
+    #[test]
+    fn faults_of_a_layout_are_named() {
+        let check = |from: &str, to: &str, expected: &str| {
+            assert!(BERKA.contains(from), "{from}");
+            let error = Layout::parse(&BERKA.replacen(from, to, 1)).unwrap_err().to_string();
+            assert!(error.contains(expected), "{error}");
+        };
+        check("delimiter = \";\"", "delimiter = \";;\"", "one character");
+        check("delimiter = \";\"", "delimiter = '\"'", "same character");
+        check("delimiter = \";\"", "delimeter = \";\"", "delimeter");
+        check("delimiter = \";\"", "decimal = \"x\"", "decimal");
+        check("institution = \"KA\"", "account = \"KA12-1\"", "[payer]");
+        check("asset = \"CZK\"", "", "[amount]");
+        check("[order]\ncolumn = \"order_id\"", "", "each row needs an id");
+    }
+}

@@ -1,0 +1,228 @@
+//! From the way a file names an account to the account: its id, its number at a bank, an IBAN, or a domestic number.
+//!
+//! An alias that several institutions have registered, or that contradicts the row's bank, names nobody.
+
+use crate::terminal::failure::Failure;
+use iban::Iban;
+use std::cell::RefCell;
+use std::collections::{BTreeSet, HashMap};
+use syndic_client::api::families::alias::{ALIASES_QUERY, ALIASES_QUERY_MAX, AliasOwners, Aliases};
+use syndic_client::api::instruction::parse_actor;
+use syndic_client::client::{Client, ClientError};
+use syndic_types::account::{AccountId, AccountIdError, AccountNumber};
+use syndic_types::families::alias::{Alias, is_bic, normalised};
+use syndic_types::institution::InstitutionCode;
+use syndic_types::instruction::Actor;
+
+/// Which cell is at fault.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Part {
+    Bank,
+    Account,
+}
+
+/// The institutions and the aliases that are known. It notes the aliases that it is asked for, so that they can be fetched.
+#[derive(Debug, Default)]
+pub(crate) struct Directory {
+    institutions: BTreeSet<InstitutionCode>,
+    owners: HashMap<Alias, Vec<Actor>>,
+    wanted: RefCell<BTreeSet<Alias>>,
+}
+
+/// Whether a text begins like an IBAN.
+pub(crate) fn is_like_iban(text: &str) -> bool {
+    let is_start = |start: &[u8]| {
+        start.iter().take(2).all(u8::is_ascii_alphabetic) && start.iter().skip(2).all(u8::is_ascii_digit)
+    };
+    text.len() >= 15 && !text.contains('-') && text.as_bytes().get(..4).is_some_and(is_start)
+}
+
+/// Refuses what can't be an account's name: a number with an exponent, or an IBAN with a typing error.
+pub(crate) fn check_spelling(text: &str) -> Result<(), String> {
+    if text.contains(['E', 'e']) && text.contains(['+', '.', ',']) && text.replace(',', ".").parse::<f64>().is_ok() {
+        return Err(format!(
+            "a spreadsheet has rounded the account number {text:?}: format the column as text, and enter the numbers again"
+        ));
+    }
+    match normalised(text).filter(|_| is_like_iban(text)).map(|alias| alias.as_str().parse::<Iban>()) {
+        Some(Err(error)) if !matches!(error, iban::ParseIbanError::UnknownCountry(_)) => {
+            Err(format!("invalid IBAN {text:?}: check its digits and its length"))
+        }
+        _ => Ok(()),
+    }
+}
+
+impl Directory {
+    pub(crate) fn of(institutions: impl IntoIterator<Item = InstitutionCode>) -> Self {
+        Self { institutions: institutions.into_iter().collect(), ..Self::default() }
+    }
+
+    /// Fetches the aliases that were asked for; says whether any exists. A node of release 0.1.0 has none.
+    pub(crate) async fn fetch(&mut self, client: &Client) -> Result<bool, Failure> {
+        let wanted: Vec<Alias> = self.wanted.take().into_iter().collect();
+        for some in wanted.chunks(ALIASES_QUERY_MAX) {
+            let request = Aliases { aliases: some.iter().map(ToString::to_string).collect() };
+            let answer: AliasOwners = match client.query(ALIASES_QUERY, &request).await {
+                Err(ClientError::Problem(problem)) if matches!(problem.status, 403 | 404) => break,
+                answer => answer?,
+            };
+            for (alias, owners) in some.iter().zip(answer.owners).filter(|(_, owners)| !owners.is_empty()) {
+                self.add(alias.clone(), owners.iter().filter_map(|owner| parse_actor(owner).ok()));
+            }
+        }
+        Ok(!self.owners.is_empty())
+    }
+
+    pub(crate) fn add(&mut self, alias: Alias, owners: impl IntoIterator<Item = Actor>) {
+        self.owners.entry(alias).or_default().extend(owners);
+    }
+
+    fn owners(&self, text: &str) -> &[Actor] {
+        let Some(alias) = normalised(text) else { return &[] };
+        self.owners.get(&alias).map(Vec::as_slice).unwrap_or_else(|| {
+            self.wanted.borrow_mut().insert(alias);
+            &[]
+        })
+    }
+
+    /// The institution that a code, a BIC or a bank code names; none if it is well-formed, but nobody has registered it.
+    fn institution(&self, text: &str) -> Result<Option<InstitutionCode>, String> {
+        let code = text.parse::<InstitutionCode>();
+        if let Some(code) = code.as_ref().ok().filter(|code| self.institutions.contains(code)) {
+            return Ok(Some(*code));
+        }
+        // A branch belongs to the institution of its head office.
+        let head_office = text.get(..8).filter(|_| is_bic(text)).unwrap_or_default();
+        let registered = |text| {
+            self.owners(text)
+                .iter()
+                .filter_map(|owner| if let Actor::Institution(code) = owner { Some(*code) } else { None })
+        };
+        let found: Vec<InstitutionCode> = [text, head_office]
+            .map(|text| registered(text).collect::<Vec<_>>())
+            .into_iter()
+            .find(|found| !found.is_empty())
+            .unwrap_or_default();
+        match (found.as_slice(), code) {
+            ([one], _) => Ok(Some(*one)),
+            ([first, second, ..], _) => {
+                Err(format!("both {first} and {second} have registered {text:?}, so it is ambiguous"))
+            }
+            _ if is_bic(text)
+                || text.contains(|character: char| {
+                    character.is_ascii_digit() || character == ' ' || !character.is_ascii()
+                }) =>
+            {
+                Ok(None)
+            }
+            (_, Ok(code)) => Err(format!("there is no institution {code}")),
+            (_, Err(reason)) => Err(format!("{text:?}: {reason}")),
+        }
+    }
+
+    /// The account that a row names, which need not exist. `bank` may be empty.
+    pub(crate) fn account(&self, bank: &str, text: &str) -> Result<AccountId, (Part, String)> {
+        let (fault, text) = (|reason: String| (Part::Account, reason), text.trim_start_matches('\''));
+        let institution = if bank.is_empty() { Ok(None) } else { self.institution(bank) };
+        let is_id = text.split_once('-').is_some_and(|(code, _)| code.starts_with(char::is_alphabetic));
+        let owners = if is_id { &[] } else { self.owners(text) };
+        let registered =
+            owners.iter().filter_map(|owner| if let Actor::Account(account) = owner { Some(*account) } else { None });
+        let institution = institution.map_err(|reason| (Part::Bank, reason))?;
+        let unknown_bank = || {
+            (
+                Part::Bank,
+                format!(
+                    "no institution has registered the BIC or bank code {bank:?}; its operator can do so with `syndic alias add`"
+                ),
+            )
+        };
+        // Only an id or an IBAN means the same at every bank.
+        if institution.is_none() && !bank.is_empty() && !is_id && !is_like_iban(text) {
+            return Err(unknown_bank());
+        }
+        check_spelling(text).map_err(fault)?;
+        let fitting: Vec<AccountId> =
+            registered.clone().filter(|account| institution.is_none_or(|code| code == account.institution)).collect();
+        let account = match (fitting.as_slice(), registered.clone().next()) {
+            ([one], _) => *one,
+            ([first, second, ..], _) => {
+                return Err(fault(format!("{text:?} is registered for both {first} and {second}: name the bank too")));
+            }
+            ([], Some(elsewhere)) if is_like_iban(text) => elsewhere,
+            ([], _) if is_like_iban(text) => {
+                return Err(fault(format!(
+                    "no account has registered the IBAN {text:?}; its institution can do so with `syndic alias add`"
+                )));
+            }
+            ([], _) if is_id => {
+                without_padding(text).parse().map_err(|reason: AccountIdError| fault(format!("{text:?}: {reason}")))?
+            }
+            ([], _) => {
+                let digits = normalised(text).map_or_else(|| text.to_owned(), |alias| alias.to_string());
+                let number = AccountNumber::parse(&digits).map_err(|_| {
+                    fault(format!("invalid account number {text:?}: expected 1 to 20 digits, or a registered alias"))
+                })?;
+                let unplaced = || {
+                    fault(format!(
+                        "{text:?} is not a full account id or a registered alias, and the layout specifies no institution"
+                    ))
+                };
+                AccountId { institution: institution.ok_or_else(unplaced)?, number }
+            }
+        };
+        match institution {
+            Some(code) if code != account.institution => Err(fault(format!("{account} is not an account of {code}"))),
+            _ if !self.institutions.contains(&account.institution) => {
+                Err(fault(format!("there is no institution {}", account.institution)))
+            }
+            _ => Ok(account),
+        }
+    }
+}
+
+/// An account id whose number has no leading zeros.
+fn without_padding(id: &str) -> String {
+    let (code, number) = id.split_once('-').unwrap_or_default();
+    format!("{code}-{}", Some(number.trim_start_matches('0')).filter(|digits| !digits.is_empty()).unwrap_or(number))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const IBAN: &str = "DE89 3704 0044 0532 0130 00";
+
+    #[test]
+    fn an_alias_resolves_only_where_it_can_mean_one_account() {
+        let account = |code: &str, number: u64| AccountId { institution: code.parse().unwrap(), number: number.into() };
+        let mut directory = Directory::of(["AB", "CD"].map(|code| code.parse().unwrap()));
+        directory.add(normalised("COBADEFF").unwrap(), [Actor::Institution("CD".parse().unwrap())]);
+        directory.add(normalised(IBAN).unwrap(), [Actor::Account(account("CD", 7))]);
+        directory
+            .add(normalised("19-2000").unwrap(), [Actor::Account(account("AB", 1)), Actor::Account(account("CD", 7))]);
+        let padded = account("CD", 7).to_string().replace('-', "-00");
+        for (bank, text) in [
+            ("", IBAN),
+            ("COBADEFF370", IBAN),
+            ("OTHRDEFF", IBAN),
+            ("COBADEFF", "0007"),
+            ("CD", "19-2000"),
+            ("", &padded),
+        ] {
+            assert_eq!(directory.account(bank, text), Ok(account("CD", 7)), "{bank} {text}");
+        }
+        for (bank, text, expected) in [
+            ("AB", IBAN, "is not an account of AB"),
+            ("", "19-2000", "registered for both"),
+            ("OTHRDEFF", "7", "no institution has registered the BIC"),
+            ("", "DE88 3704 0044 0532 0130 00", "invalid IBAN"),
+            ("", "GB82WEST12345698765432", "no account has registered the IBAN"),
+            ("CD", "6,22202E+18", "a spreadsheet has rounded"),
+            ("", "7", "specifies no institution"),
+        ] {
+            let (_, reason) = directory.account(bank, text).unwrap_err();
+            assert!(reason.contains(expected), "{bank} {text}: {reason}");
+        }
+    }
+}

@@ -1,0 +1,138 @@
+use super::*;
+use crate::back_office::pay_file::layout::Layout;
+use crate::back_office::pay_file::layout::tests::BERKA;
+use crate::back_office::tables::source::readings;
+
+const HEAD: &str = "order_id;account_id;bank_to;account_to;amount;k_symbol\n";
+
+fn read_text(text: &str) -> Result<OrderFile, String> {
+    read_as(text, BERKA)
+}
+
+pub(crate) fn reading<'a>(text: &'a str, layout: &str) -> Result<Reading<'a>, String> {
+    let layout = Layout::parse(layout).unwrap();
+    Reading::by(layout.clone(), readings(text, layout.delimiter(), layout.quote())?)
+}
+
+pub(crate) fn read_as(text: &str, layout: &str) -> Result<OrderFile, String> {
+    let directory = &Directory::of(["KA", "YZ", "ST"].map(|code| code.parse().unwrap()));
+    let known = Known { decimals_of: &|asset| (asset == "CZK").then_some(2), directory, creditor: None };
+    read(&reading(text, layout)?, &known, || ())
+}
+
+#[test]
+fn what_spreadsheets_put_around_the_rows_changes_no_order() {
+    let rows = "1;1;YZ;5;1250.50;x\n2;1;YZ;6;7.00;y\n";
+    let content = |text: &str| {
+        let file = read_text(text).unwrap();
+        assert_eq!(file.faults, [], "{text}");
+        file.orders.iter().map(Order::digest).collect::<Vec<_>>()
+    };
+    for text in [
+        format!("sep=,\n{HEAD}{rows}").replace(';', ","),
+        format!("Payroll;;\n;;;\n{HEAD};;;;;\n{rows}{HEAD}"),
+        format!("{}{rows}", HEAD.replace('\n', ";\n")),
+        format!("{HEAD}{}", rows.replace('\n', ";;\n")),
+        format!("{HEAD}{rows}Total;;;;1257.50;\n"),
+        format!("{HEAD}{rows};;;合计：;1,257.50\n"),
+        format!("{HEAD}{rows};;;;1257.5;\n"),
+        format!("{HEAD}1;001;YZ;0005;1,250.50;x\nSubtotal;;;;1250.50;\n2;1;YZ;6;7;y\nSubtotal;;;;7;\n"),
+    ] {
+        assert_eq!(content(&text), content(&format!("{HEAD}{rows}")), "{text}");
+    }
+    let error = read_text(&format!("{HEAD}{rows}Total;;;;1257.51;\n")).unwrap_err();
+    assert_eq!(error, "line 4: the control sum in the total row is 1257.51, but the amounts add up to 1257.50");
+    assert_eq!(content(&format!("{HEAD}Total;1;YZ;5;1.00;x\n")).len(), 1, "a row with accounts is an order");
+}
+
+#[test]
+fn a_row_of_the_bank_becomes_an_order() {
+    let file =
+        read_text(&format!("{HEAD}29401;1;\"YZ\";\"87144583\";2452.00;\"SIPO\"\n29402;2;YZ;1;3372.7;\" \"\n")).unwrap();
+    assert_eq!(file.faults, []);
+    let [first, second] = file.orders.as_slice() else { panic!("{file:?}") };
+    assert_eq!(first.payer.institution.as_str(), "KA");
+    assert!(first.payee.to_string().ends_with("-87144583"));
+    assert_eq!((first.amount, second.amount), (Amount::new(245_200), Amount::new(337_270)));
+    assert_eq!(first.remittance.as_ref().unwrap().as_str(), "SIPO");
+    assert_eq!(second.remittance, None);
+    assert_eq!(first.line, 2);
+}
+
+#[test]
+fn each_fault_names_line_column_and_reason() {
+    let check = |row: &str, column: &str, reason: &str| {
+        let file = read_text(&format!("{HEAD}1;1;YZ;5;1.00;x\n{row}\n")).unwrap();
+        let [fault] = file.faults.as_slice() else { panic!("{row}: {file:?}") };
+        assert_eq!((fault.line, fault.column.as_str()), (3, column), "{fault}");
+        assert!(fault.reason.contains(reason), "{fault}");
+        assert_eq!(file.orders.len(), 1);
+    };
+    check("2;1;YZ;5;1,00;x", "amount", "invalid amount");
+    check("2;1;YZ;5;1.005;x", "amount", "never rounded");
+    check("2;1;YZ;5;-1;x", "amount", "invalid amount");
+    check("2;1;YZ;5;1e3;x", "amount", "invalid amount");
+    check("2;1;YZ;5;0.00;x", "amount", "zero");
+    check("2;1;YZ;5;;x", "amount", "invalid amount");
+    check("2;1;yz;5;1;x", "bank_to", "2 to 8 capital letters");
+    check("2;1;XX;5;1;x", "bank_to", "there is no institution XX");
+    check("2;1;YZ;5;1,234;x", "amount", "\"1,234\" is ambiguous");
+    check("2;1;YZ;6.2E+18;1;x", "account_to", "rounded");
+    check("2;1;YZ;abc;1;x", "account_to", "invalid account number");
+    check("2;1;YZ;XX12-1;1;x", "account_to", "check digits");
+    check("2;;YZ;5;1;x", "account_id", "invalid account number");
+    check(";1;YZ;5;1;x", "order_id", "no id");
+    check("1;1;YZ;5;1;x", "order_id", "already has an order 1 on line 2");
+    check("1234567890123456789012345678901234567;1;YZ;5;1;x", "order_id", "at most 36");
+    check("2;1;KA;1;1;x", "", "the same account");
+    check("2;1;YZ;5;1", "", "5 cells");
+    check("2;1;YZ;5;1;x;y", "", "7 cells");
+    check("2;1;YZ;5;1;x\0", "k_symbol", "NUL");
+    check(&format!("2;1;YZ;5;1;{}", "x".repeat(141)), "k_symbol", "at most 140");
+    check("2;1;YZ;5;1;a\u{7}", "k_symbol", "control character");
+}
+
+#[test]
+fn an_example_of_an_amount_has_the_decimal_sign_of_the_layout() {
+    for (sign, bad, example) in [(".", "1,00", "such as 12.50"), (",", "1.00", "such as 12,50")] {
+        let file = read_as(&format!("{HEAD}1;1;YZ;5;{bad};x\n"), &format!("decimal = \"{sign}\"\n{BERKA}")).unwrap();
+        assert!(file.faults[0].reason.contains(example), "{}", file.faults[0]);
+    }
+}
+
+#[test]
+fn the_same_id_of_another_payer_is_another_order() {
+    assert_eq!(read_text(&format!("{HEAD}1;1;YZ;5;1;x\n1;2;YZ;5;1;x\n")).unwrap().orders.len(), 2);
+}
+
+#[test]
+fn columns_are_found_by_name_in_any_order_and_case() {
+    let file = read_text("K_Symbol;AMOUNT;account_to;extra;bank_to;account_id;order_id\nx;1.50;5;z;YZ;1;7\n").unwrap();
+    assert_eq!(file.orders[0].amount, Amount::new(150));
+    assert_eq!(file.unused_columns, ["extra"]);
+    let check = |text: &str, expected: &str| {
+        let error = read_text(text).unwrap_err();
+        assert!(error.contains(expected), "{error}");
+    };
+    check("", "empty");
+    check("order_id;account_id;bank_to;account_to;amount\n", "no column \"k_symbol\"");
+    check("order_id;order_id;account_id;bank_to;account_to;amount;k_symbol\n", "\"order_id\" occurs twice");
+    check("order_id,account_id,bank_to,account_to,amount,k_symbol\n", "use ',' as its delimiter");
+}
+
+#[test]
+fn a_line_end_within_a_text_becomes_a_blank() {
+    let file = read_text(&format!("{HEAD}1;1;YZ;5;1;\"two\nlines\"\n2;1;YZ;5;1;x\n")).unwrap();
+    assert_eq!(file.orders[0].remittance.as_ref().unwrap().as_str(), "two lines");
+    assert_eq!(file.orders[1].line, 4);
+}
+
+#[test]
+fn an_edited_row_has_another_digest() {
+    let order = |row: &str| read_text(&format!("{HEAD}{row}\n")).unwrap().orders.remove(0);
+    let before = order("1;1;YZ;5;1.00;x");
+    assert_eq!(before.digest(), order("\"1\";1;YZ;5;1;x").digest());
+    for edited in ["1;1;YZ;5;1.01;x", "1;1;YZ;6;1.00;x", "1;2;YZ;5;1.00;x", "1;1;ST;5;1.00;x", "1;1;YZ;5;1.00;y"] {
+        assert_ne!(before.digest(), order(edited).digest(), "{edited}");
+    }
+}

@@ -1,0 +1,123 @@
+//! Account statements: opening balance + credits - debits = closing balance, for each asset.
+//!
+//! [`fetching`] makes one from a node, [`formats`] writes it, and [`verifying`] checks its JSON form without a network.
+
+pub(crate) mod fetching;
+pub(crate) mod formats;
+pub(crate) mod verifying;
+
+use crate::back_office::bookings::{Entry, Zone};
+use serde::{Deserialize, Serialize};
+use syndic_client::api::booking::{Booking, TransactionEvidence};
+use syndic_client::api::number::Whole;
+use syndic_client::api::text::{AccountText, AssetText};
+use syndic_iso20022::Decimal;
+use syndic_types::asset::AssetCode;
+
+/// What stands in [`Statement::format`].
+pub(crate) const FORMAT: &str = "syndic statement 1";
+
+/// A statement, as its JSON file has it.
+#[derive(Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Statement {
+    pub(crate) format: String,
+    pub(crate) chain: String,
+    pub(crate) account: AccountText,
+    pub(crate) from: String,
+    pub(crate) to: String,
+    pub(crate) timezone: String,
+    pub(crate) assets: Vec<Section>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) evidence: Option<Evidence>,
+}
+
+/// The part of a statement that is about one asset.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Section {
+    pub(crate) asset: AssetText,
+    pub(crate) decimals: u8,
+    pub(crate) opening_balance: String,
+    pub(crate) credits: String,
+    pub(crate) debits: String,
+    pub(crate) closing_balance: String,
+    /// The last block that it covers. If that is before the end of the period, more entries may follow.
+    pub(crate) through_block: Whole,
+    pub(crate) entries: Vec<Entry>,
+}
+
+/// What lets a statement be verified offline.
+#[derive(Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Evidence {
+    /// Oldest first: the transactions of the entries, and for each asset those of the bookings just before and after the period.
+    pub(crate) transactions: Vec<TransactionEvidence>,
+    /// For each asset, in the order of the sections, its balance at `through_block`.
+    pub(crate) balances: Vec<BalanceEvidence>,
+}
+
+/// A balance under an attested state root, hex-encoded.
+#[derive(Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct BalanceEvidence {
+    pub(crate) proof: String,
+    pub(crate) block: String,
+}
+
+/// An account's balance of an asset after a block.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Anchor {
+    pub(crate) asset: AssetCode,
+    pub(crate) decimals: u8,
+    pub(crate) height: u64,
+    pub(crate) balance: u64,
+}
+
+impl Section {
+    /// The section for the bookings of a period, and its opening balance. The closing balance is the anchor's, unless there is a
+    /// `later` booking: then it is the balance before that. Fails where a booking does not follow from the one before it.
+    pub(crate) fn of(
+        anchor: Anchor,
+        bookings: Vec<Booking>,
+        later: Option<&Booking>,
+        zone: &Zone,
+    ) -> Result<(Self, i128), String> {
+        let before = |booking: &Booking| i128::from(booking.balance.0) - booking.signed();
+        let closing = later.map_or(i128::from(anchor.balance), before);
+        let opening = bookings.first().map_or(closing, before);
+        let (mut balance, mut credits, mut debits) = (opening, 0, 0);
+        for booking in &bookings {
+            if before(booking) != balance {
+                return Err(format!("a booking of {} is missing before payment {}", anchor.asset, booking.payment.0));
+            }
+            balance += booking.signed();
+            *if booking.signed() < 0 { &mut debits } else { &mut credits } += booking.signed().abs();
+        }
+        if balance != closing {
+            return Err(format!("a booking of {} is missing at the end of the period", anchor.asset));
+        }
+        let Anchor { asset, decimals, height, .. } = anchor;
+        let text = |units| format!("{:.*}", usize::from(decimals), Decimal::of_units(units, decimals));
+        let section = Self {
+            asset: AssetText(asset),
+            decimals,
+            opening_balance: text(opening),
+            credits: text(credits),
+            debits: text(debits),
+            closing_balance: text(closing),
+            through_block: Whole(height),
+            entries: bookings.into_iter().map(|booking| Entry::of(booking, decimals, zone)).collect(),
+        };
+        Ok((section, opening))
+    }
+
+    /// The sum in one line.
+    pub(crate) fn equation(&self) -> String {
+        let Self { asset, opening_balance, credits, debits, closing_balance, .. } = self;
+        format!(
+            "opening balance {opening_balance} + credits {credits} - debits {debits} = closing balance {closing_balance} {}",
+            asset.0
+        )
+    }
+}

@@ -1,0 +1,205 @@
+//! Making a statement from a node's bookings, with its evidence if that is wanted.
+
+use super::{Anchor, BalanceEvidence, Evidence, FORMAT, Section, Statement};
+use crate::back_office::bookings::{self, Period};
+use crate::context::AssetBook;
+use crate::signing::sealing::{Details, Opener};
+use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::output;
+use crate::terminal::progress::Progress;
+use std::collections::{BTreeMap, BTreeSet};
+use syndic_client::api::booking::{self, Booking, BookingsQuery, EVIDENCE_MAX, EvidenceRequest, PROOF_TRANSACTIONS};
+use syndic_client::api::number::Whole;
+use syndic_client::api::text::{AccountText, AssetText, DigestText};
+use syndic_client::client::Client;
+use syndic_types::account::AccountId;
+use syndic_types::asset::AssetCode;
+use syndic_types::transaction::TransactionId;
+
+/// What a statement is asked for.
+pub(crate) struct Request<'a> {
+    pub(crate) client: &'a Client,
+    pub(crate) account: AccountId,
+    /// With both of its days.
+    pub(crate) period: Period,
+    /// None for each asset that the account holds now, or that moved in the period.
+    pub(crate) asset: Option<AssetCode>,
+    pub(crate) with_evidence: bool,
+    /// The keys that open sealed notes.
+    pub(crate) openers: &'a [Opener],
+}
+
+/// The evidence while it is gathered.
+#[derive(Default)]
+struct Wanted {
+    transactions: BTreeSet<(u64, TransactionId)>,
+    /// The proof of each section's balance, with its height.
+    balances: Vec<(String, Whole)>,
+    /// Why there is none.
+    obstacle: Option<String>,
+}
+
+impl Request<'_> {
+    pub(crate) async fn statement(&self) -> Result<Statement, Failure> {
+        let (client, book) = (self.client, AssetBook::load(self.client).await?);
+        let query = BookingsQuery {
+            account: Some(AccountText(self.account)),
+            asset: self.asset.map(AssetText),
+            ..self.period.query()?
+        };
+        let mut by_asset: BTreeMap<AssetCode, Vec<Booking>> =
+            self.asset.iter().map(|asset| (*asset, Vec::new())).collect();
+        let held = client.balances(&self.account.to_string()).await?.balances;
+        by_asset.extend(
+            held.iter()
+                .filter(|_| self.asset.is_none())
+                .filter_map(|each| Some((each.asset.parse().ok()?, Vec::new()))),
+        );
+        let add = |booking: Booking| {
+            by_asset.entry(booking.asset.0).or_default().push(booking);
+            true
+        };
+        bookings::all(client, query.clone(), add).await?;
+        let (mut assets, mut wanted) = (Vec::new(), Wanted::default());
+        for (asset, entries) in by_asset {
+            let anchor = self.anchor(asset, book.decimals(asset.as_str())?, &mut wanted).await?;
+            assets.push(
+                self.section(
+                    anchor,
+                    entries,
+                    &BookingsQuery { asset: Some(AssetText(asset)), ..query.clone() },
+                    &mut wanted,
+                )
+                .await?,
+            );
+        }
+        let evidence = if self.with_evidence { Some(self.evidence(wanted).await) } else { None };
+        let evidence = evidence.and_then(|found| {
+            found
+                .inspect_err(|reason| {
+                    output::note(format_args!("warning: the statement cannot be verified offline: {reason}"))
+                })
+                .ok()
+        });
+        let [from, to] = [self.period.from, self.period.to].map(|day| day.unwrap_or_default().to_string());
+        let (format, chain) = (FORMAT.to_owned(), client.chain().await?.to_string());
+        Ok(Statement {
+            format,
+            chain,
+            account: AccountText(self.account),
+            from,
+            to,
+            timezone: self.period.timezone.name.clone(),
+            assets,
+            evidence,
+        })
+    }
+
+    /// The present balance: an attested one where evidence is wanted.
+    async fn anchor(&self, asset: AssetCode, decimals: u8, wanted: &mut Wanted) -> Result<Anchor, Failure> {
+        let account = self.account.to_string();
+        if self.with_evidence && wanted.obstacle.is_none() {
+            match self.client.prove_balance(&account, asset.as_str(), None).await {
+                Ok(proven) => {
+                    let balance =
+                        proven.available.unwrap_or_default().0.saturating_add(proven.held.unwrap_or_default().0);
+                    wanted.balances.push((proven.proof, proven.height));
+                    return Ok(Anchor { asset, decimals, height: proven.height.0, balance });
+                }
+                Err(error) => wanted.obstacle = Some(Failure::from(error).error),
+            }
+        }
+        let all = self.client.balances(&account).await?;
+        let found = all.balances.iter().find(|each| each.asset == asset.as_str());
+        Ok(Anchor {
+            asset,
+            decimals,
+            height: all.height.0,
+            balance: found.map_or(0, |each| each.available.0.saturating_add(each.held.0)),
+        })
+    }
+
+    /// Completes the entries up to the anchor's block, and finds the bookings on both sides of the period.
+    async fn section(
+        &self,
+        anchor: Anchor,
+        mut entries: Vec<Booking>,
+        query: &BookingsQuery,
+        wanted: &mut Wanted,
+    ) -> Result<Section, Failure> {
+        self.client.require_height(anchor.height);
+        let (from, seen) = entries.last().map_or((query.from, 0), |last| (Some(last.time), last.height.0));
+        let add = |booking: Booking| {
+            entries.extend(Some(booking).filter(|booking| booking.height.0 > seen));
+            true
+        };
+        bookings::all(self.client, BookingsQuery { from, ..query.clone() }, add).await?;
+        entries.retain(|booking| booking.height.0 <= anchor.height);
+        let later = self.first(BookingsQuery { from: query.until, until: None, ..query.clone() }).await?.0;
+        let later = later.filter(|booking| booking.height.0 <= anchor.height);
+        if self.with_evidence {
+            let (earlier, missing) = self
+                .first(BookingsQuery { from: None, until: query.from, newest_first: Some(true), ..query.clone() })
+                .await?;
+            if earlier.is_none() && missing.is_some() {
+                wanted.obstacle =
+                    Some("this node no longer has the account's last booking before the period".to_owned());
+            }
+            let all = earlier.iter().chain(&entries).chain(&later);
+            wanted.transactions.extend(all.map(|booking| (booking.height.0, booking.payment.0.transaction)));
+        }
+        let chain = self.client.chain().await?;
+        for booking in entries.iter_mut().filter(|_| !self.openers.is_empty()) {
+            let Some((note, payment)) = booking.sealed.as_ref().zip(booking.original()) else { continue };
+            let opened = Details::open(note, (chain, payment.payer, payment.payee), self.openers);
+            let parts = booking
+                .remittance
+                .take()
+                .into_iter()
+                .chain([opened.map_or_else(str::to_owned, |details| details.line())]);
+            booking.remittance = Some(parts.collect::<Vec<_>>().join("; "));
+        }
+        let (section, _) = Section::of(anchor, entries, later.as_ref(), &self.period.timezone).map_err(|reason| {
+            Failure::new(Exit::Unreachable, format!("the node's bookings do not add up: {reason}"))
+                .hint("try another node")
+        })?;
+        Ok(section)
+    }
+
+    async fn first(&self, query: BookingsQuery) -> Result<(Option<Booking>, Option<u64>), Failure> {
+        let mut first = None;
+        let missing = bookings::each(self.client, BookingsQuery { limit: Some(1), ..query }, |booking| {
+            first.replace(booking).is_some()
+        })
+        .await?;
+        Ok((first, missing))
+    }
+
+    async fn evidence(&self, wanted: Wanted) -> Result<Evidence, String> {
+        wanted.obstacle.map_or(Ok(()), Err)?;
+        let ask = async |request: EvidenceRequest| {
+            self.client
+                .query::<booking::Evidence>(PROOF_TRANSACTIONS, &request)
+                .await
+                .map_err(|error| Failure::from(error).error)
+        };
+        let ids: Vec<DigestText> = wanted.transactions.into_iter().map(|(_, id)| DigestText(id.0)).collect();
+        let (progress, mut since) = (Progress::start(ids.len() as u64, "proofs"), None);
+        let mut evidence = Evidence { transactions: Vec::new(), balances: Vec::new() };
+        for some in ids.chunks(EVIDENCE_MAX) {
+            let answer = ask(EvidenceRequest { transactions: some.to_vec(), heights: Vec::new(), since }).await?;
+            since = Some(answer.epoch);
+            evidence.transactions.extend(answer.transactions);
+            progress.advance(some.len() as u64);
+        }
+        progress.finish();
+        for (proof, height) in wanted.balances {
+            let block = ask(EvidenceRequest { transactions: Vec::new(), heights: vec![height], since: None })
+                .await?
+                .blocks
+                .concat();
+            evidence.balances.push(BalanceEvidence { proof, block });
+        }
+        Ok(evidence)
+    }
+}

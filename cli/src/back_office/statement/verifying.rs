@@ -1,0 +1,205 @@
+//! Checking a statement without a network: it is made again from its evidence, and must come out the same.
+//!
+//! Each receipt has the account's balance after every posting, so a missing entry breaks the chain from the last booking before
+//! the period to the first one after it, or to the attested balance. Only entries that cancel out exactly could be left out.
+
+use super::{Anchor, BalanceEvidence, FORMAT, Section, Statement};
+use crate::back_office::bookings::{Entry, Zone};
+use std::collections::BTreeSet;
+use syndic_client::api::booking::{Booking, BookingKind, TransactionEvidence};
+use syndic_client::api::lookup::Lookup;
+use syndic_types::account::AccountId;
+use syndic_types::asset::DECIMALS_MAX;
+use syndic_types::block::Block;
+use syndic_types::codec::{self, Decode, ENCODED_BYTES_MAX, Encode};
+use syndic_types::genesis::Genesis;
+use syndic_types::instruction::Instruction;
+use syndic_types::proof::{Proof, Statement as Proven};
+use syndic_types::transaction::Transaction;
+use syndic_types::validator_set::ValidatorSet;
+
+fn decoded<T: Decode<()> + Encode>(text: &str) -> Result<T, String> {
+    let bytes = hex::decode(text).map_err(|error| format!("the evidence is damaged: {error}"))?;
+    codec::decode(&bytes, ENCODED_BYTES_MAX).map_err(|error| format!("the evidence is damaged: {error}"))
+}
+
+/// A proof that holds, its block, and the validators who attest it.
+fn attested(proof: &str, block: &str, trusted: &ValidatorSet) -> Result<(Proof, Block, ValidatorSet), String> {
+    let (proof, block): (Proof, Block) = (decoded(proof)?, decoded(block)?);
+    let validators = proof.verify(trusted).map_err(|error| error.to_string())?;
+    if block.digest() != proof.attested.attestation.block {
+        return Err(format!(
+            "the evidence has another block than the attested block {}",
+            proof.attested.attestation.height
+        ));
+    }
+    Ok((proof, block, validators))
+}
+
+/// The account's bookings in the evidence, in the order of the chain; and the payments whose references it does not prove.
+fn proven_bookings(
+    all: &[TransactionEvidence],
+    account: AccountId,
+    trusted: &ValidatorSet,
+) -> Result<(Vec<Booking>, BTreeSet<String>), String> {
+    let (mut trusted, mut found, mut unproven) = (trusted.clone(), Vec::new(), BTreeSet::new());
+    for evidence in all {
+        let (proof, block, validators) = attested(&evidence.proof, &evidence.block, &trusted)?;
+        trusted = validators;
+        let Proven::Receipt { receipt, path, .. } = proof.statement else {
+            return Err("a proof is not that of a receipt".to_owned());
+        };
+        let content: Option<Transaction> = evidence.content.as_deref().map(decoded).transpose()?;
+        if content.as_ref().is_some_and(|content| content.id() != receipt.transaction) {
+            return Err(format!("the evidence has another content than transaction {}", receipt.transaction));
+        }
+        let instructions = content.as_ref().map(|content| &*content.instructions);
+        let bookings = Booking::all_of(&block, &receipt, instructions, |each| each == account, Lookup(&|_| None));
+        for booking in &bookings {
+            // These take their references from state entries.
+            let instruction = instructions.and_then(|all| all.get(usize::from(booking.payment.0.instruction)));
+            if matches!(booking.kind, BookingKind::Agreement | BookingKind::Contract | BookingKind::Other)
+                || matches!(instruction, None | Some(Instruction::RequestPay { .. }))
+            {
+                unproven.insert(booking.payment.0.to_string());
+            }
+        }
+        found.push(((block.height, path.position), bookings));
+    }
+    found.sort_by_key(|(place, _)| *place);
+    found.dedup_by_key(|(place, _)| *place);
+    Ok((found.into_iter().flat_map(|(_, bookings)| bookings).collect(), unproven))
+}
+
+struct Check<'a> {
+    account: AccountId,
+    zone: Zone,
+    period: std::ops::Range<u64>,
+    bookings: Vec<Booking>,
+    unproven: BTreeSet<String>,
+    trusted: &'a ValidatorSet,
+    genesis: Option<&'a Genesis>,
+}
+
+/// Gives what is proven, in words; or why the statement is not true.
+pub(crate) fn verify(
+    statement: &Statement,
+    trusted: &ValidatorSet,
+    genesis: Option<&Genesis>,
+) -> Result<Vec<String>, String> {
+    let Statement { format, chain, account, from, to, timezone, assets, evidence } = statement;
+    let evidence =
+        evidence.as_ref().ok_or("the statement has no evidence: make it with `syndic statement --format json`")?;
+    if format != FORMAT || *chain != trusted.chain().to_string() {
+        return Err(format!("this is a {format:?} of chain {chain}, not a {FORMAT:?} of chain {}", trusted.chain()));
+    }
+    if assets.is_empty() || assets.len() != evidence.balances.len() {
+        return Err("the statement must have at least one asset, and one balance proof for each".to_owned());
+    }
+    let zone: Zone = timezone.parse()?;
+    let [first, last] = [from, to].map(|day| day.parse().map_err(|_| format!("{day:?} is not a date")));
+    let (bookings, unproven) = proven_bookings(&evidence.transactions, account.0, trusted)?;
+    let check = Check {
+        account: account.0,
+        period: zone.start(first?).0..zone.end(last?).0,
+        zone,
+        bookings,
+        unproven,
+        trusted,
+        genesis,
+    };
+    let mut lines = vec![format!("statement of {} from {from} to {to} ({timezone}) on chain {chain}", account.0)];
+    for (section, balance) in assets.iter().zip(&evidence.balances) {
+        lines.extend(check.section(section, balance)?.into_iter().map(|line| format!("  {line}")));
+    }
+    Ok(lines)
+}
+
+impl Check<'_> {
+    fn section(&self, claimed: &Section, evidence: &BalanceEvidence) -> Result<Vec<String>, String> {
+        let (asset, decimals) = (claimed.asset.0, claimed.decimals);
+        let (proof, block, _) = attested(&evidence.proof, &evidence.block, self.trusted)?;
+        let holding = proof.holding().ok().flatten().filter(|found| (found.0, found.1) == (self.account, asset));
+        let (.., holding) =
+            holding.ok_or_else(|| format!("the balance proof is not about the {asset} of {}", self.account))?;
+        let founded = self.genesis.and_then(|genesis| genesis.assets.iter().find(|each| each.asset == asset));
+        if decimals > DECIMALS_MAX || founded.is_some_and(|founded| founded.decimals != decimals) {
+            return Err(format!("{asset} does not have {decimals} decimals"));
+        }
+        let anchor = Anchor {
+            asset,
+            decimals,
+            height: block.height.get(),
+            balance: holding.available.get().saturating_add(holding.held.get()),
+        };
+        let own =
+            || self.bookings.iter().filter(|booking| booking.asset.0 == asset && booking.height.0 <= anchor.height);
+        let within = own().filter(|booking| self.period.contains(&booking.time.0)).cloned().collect();
+        let later = own().find(|booking| booking.time.0 >= self.period.end);
+        let (proven, opening) = Section::of(anchor, within, later, &self.zone)?;
+        let earlier = own().rfind(|booking| booking.time.0 < self.period.start);
+        if opening != i128::from(earlier.map_or_else(|| self.founding_balance(claimed), |booking| booking.balance.0)) {
+            return Err(format!("nothing in the evidence or the genesis explains the opening balance of {asset}"));
+        }
+        self.compare(claimed, proven)?;
+        let mut lines = vec![format!("{}; {} entries", claimed.equation(), claimed.entries.len())];
+        let (root, time) = (proof.attested.attestation.state_root, self.zone.text(block.timestamp.get()));
+        let is_interim = block.timestamp.get() < self.period.end;
+        lines.push(format!(
+            "{} block {} at {time}, state root {root}",
+            if is_interim { "the period was not over: it is covered up to" } else { "checked against" },
+            block.height
+        ));
+        lines.extend(founded.is_none().then(|| {
+            format!("amounts are proven in minor units; the number of decimals of {asset} ({decimals}) is not proven")
+        }));
+        let unproven = claimed.entries.iter().filter(|entry| self.unproven.contains(&entry.payment)).count();
+        lines.extend((unproven > 0).then(|| format!("the references and texts of {unproven} entries are not proven")));
+        Ok(lines)
+    }
+
+    fn founding_balance(&self, section: &Section) -> u64 {
+        let founding =
+            self.genesis.and_then(|genesis| genesis.accounts.iter().find(|each| each.account == self.account));
+        let holding =
+            founding.and_then(|founding| founding.holdings.iter().find(|(asset, _)| *asset == section.asset.0));
+        holding.map_or(0, |(_, amount)| amount.get())
+    }
+
+    fn compare(&self, claimed: &Section, mut proven: Section) -> Result<(), String> {
+        let asset = claimed.asset.0;
+        for (number, (claimed, proven)) in (1..).zip(claimed.entries.iter().zip(&mut proven.entries)) {
+            if self.unproven.contains(&proven.payment) {
+                let Entry { time, account, direction, amount, asset, balance, counterparty, payment, block, .. } =
+                    proven.clone();
+                *proven = Entry {
+                    time,
+                    account,
+                    direction,
+                    amount,
+                    asset,
+                    balance,
+                    counterparty,
+                    payment,
+                    block,
+                    ..claimed.clone()
+                };
+            }
+            if claimed != proven {
+                return Err(format!(
+                    "entry {number} of {asset} was changed: the evidence has {}",
+                    serde_json::to_string(proven).unwrap_or_default()
+                ));
+            }
+        }
+        if *claimed == proven {
+            return Ok(());
+        }
+        Err(format!(
+            "the statement was changed: the evidence has {} entries through block {}, with {}",
+            proven.entries.len(),
+            proven.through_block,
+            proven.equation()
+        ))
+    }
+}

@@ -1,0 +1,6 @@
+//! Keys, wherever their secret half is kept, and the sealing of notes and dossiers.
+
+pub(crate) mod key_file;
+pub(crate) mod pkcs11;
+pub(crate) mod sealing;
+pub(crate) mod signing_key;

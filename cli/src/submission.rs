@@ -1,0 +1,6 @@
+//! Signing and submitting a transaction, or writing it to a file, and reporting its outcome.
+
+pub(crate) mod acting;
+pub(crate) mod ordering;
+pub(crate) mod outcomes;
+pub(crate) mod unsigned;

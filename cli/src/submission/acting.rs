@@ -1,0 +1,453 @@
+//! Acting on the ledger: sign, submit, wait, and say in one line what happened.
+
+use crate::clock::{now, valid_for};
+use crate::context::{AssetBook, GlobalArguments};
+use crate::signing::key_file;
+use crate::signing::signing_key::{SigningKey, random};
+use crate::submission::ordering::{Payment, Repeated};
+use crate::submission::outcomes::{Made, short_meaning, told};
+use crate::submission::unsigned;
+pub(crate) use crate::submission::unsigned::Secret;
+use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::output;
+use clap::Args;
+use serde::Serialize;
+use std::path::PathBuf;
+use std::time::{Duration, Instant};
+use syndic_client::api::families::ReceiptEvent;
+use syndic_client::api::families::idempotency::REPEATED;
+use syndic_client::api::instruction::parse_actor;
+use syndic_client::api::number::Whole;
+use syndic_client::api::refusal::ORDER_REPEATED;
+use syndic_client::api::transaction::{Posting, TransactionState, TransactionStatus};
+use syndic_client::client::Client;
+use syndic_client::signer::Signer;
+use syndic_client::submission::{SubmitError, build, fresh_reference, valid_until_of};
+use syndic_types::families::idempotency;
+use syndic_types::hash::{self, parse_hex};
+use syndic_types::instruction::{Instruction, Transfer, TransferAmount};
+use syndic_types::numbers::Timestamp;
+use syndic_types::transaction::{SignedTransaction, VALIDITY_MILLISECONDS_MAX};
+
+/// How a reference of this program can be told from any other bytes: its time is within the last year. An old one is
+/// executed no more, and a node says what became of it.
+const REFERENCE_AGE_MILLISECONDS_MAX: u64 = 366 * 24 * 60 * 60 * 1000;
+
+/// Options of every command that signs.
+#[derive(Debug, Clone, Default, Args)]
+pub(crate) struct SigningArguments {
+    /// Key file to sign with; repeat for several keys
+    #[arg(long, env = "SYNDIC_KEY", value_name = "FILE", value_delimiter = ',', required = true)]
+    pub(crate) key: Vec<PathBuf>,
+
+    /// Send nothing, but write the transaction to this file for `syndic sign` and `syndic submit`. --key then names each
+    /// signer by key file or public key, and the transaction is valid for an hour by default
+    #[arg(long, value_name = "FILE")]
+    pub(crate) unsigned: Option<PathBuf>,
+
+    /// Retry reference printed by an earlier attempt. A retry with the same arguments and keys is idempotent. A node
+    /// that has recently seen the first attempt refuses a retry with different arguments
+    #[arg(long, value_name = "HEX")]
+    pub(crate) reference: Option<String>,
+
+    /// Idempotency key of an account or institution that signs, such as AB11-1001/invoice-17. The ledger applies at most
+    /// one transaction with this key, from any machine and at any later time within its retention. Needs protocol 3
+    #[arg(long, value_name = "OWNER/KEY", value_parser = idempotency_key)]
+    pub(crate) idempotency_key: Option<idempotency::Instruction>,
+
+    /// Whether this command made the reference, so that nobody has its transaction yet.
+    #[arg(skip)]
+    pub(crate) is_new: bool,
+
+    /// Whether the ledger applies the command's instruction once, however often it is signed.
+    #[arg(skip)]
+    pub(crate) is_idempotent: bool,
+
+    /// Seconds to wait for the outcome
+    #[arg(long, value_name = "SECONDS", default_value_t = 30)]
+    pub(crate) timeout: u64,
+
+    /// Validity period of the transaction in seconds, at most 3600
+    #[arg(long, value_name = "SECONDS", default_value_t = 300, default_value_if("unsigned", clap::builder::ArgPredicate::IsPresent, "3600"), value_parser = clap::value_parser!(u64).range(1..=3600))]
+    pub(crate) valid_for: u64,
+}
+
+/// What happened, for programs.
+#[derive(Serialize)]
+struct Report<'a> {
+    state: TransactionState,
+    transaction: &'a str,
+    /// Set if it was done before, and nothing moved now: `order_repeated` or `idempotency_key_repeated`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    code: Option<&'a str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    payment_transaction: Option<&'a str>,
+    reference: String,
+    height: Option<Whole>,
+    position: Option<u32>,
+    block: Option<&'a str>,
+    time: Option<Whole>,
+    meaning: &'a [String],
+    postings: &'a [Posting],
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    events: &'a [ReceiptEvent],
+    milliseconds: Whole,
+    #[serde(flatten)]
+    made: Option<Made>,
+    #[serde(flatten)]
+    secret: Option<Secret<'a>>,
+}
+
+/// Signs instructions with the given keys, submits them and says what happened.
+pub(crate) async fn act(
+    global: &GlobalArguments,
+    client: &Client,
+    signing: &SigningArguments,
+    assets: &AssetBook,
+    instructions: Vec<Instruction>,
+) -> Result<(), Failure> {
+    act_for_id(global, client, signing, assets, instructions).await.map(drop)
+}
+
+/// The same; gives the id of the transaction.
+pub(crate) async fn act_for_id(
+    global: &GlobalArguments,
+    client: &Client,
+    signing: &SigningArguments,
+    assets: &AssetBook,
+    instructions: Vec<Instruction>,
+) -> Result<String, Failure> {
+    let keys = signing.keys()?;
+    act_signed(global, client, &Signed { signing, keys, secret: None }, assets, instructions).await
+}
+
+/// What is signed with, where that is not only the key files of the options.
+pub(crate) struct Signed<'a> {
+    /// The options.
+    pub(crate) signing: &'a SigningArguments,
+    /// The keys.
+    pub(crate) keys: Vec<SigningKey>,
+    /// What comes into being with the transaction.
+    pub(crate) secret: Option<Secret<'a>>,
+}
+
+/// The same with keys that are at hand.
+pub(crate) async fn act_signed(
+    global: &GlobalArguments,
+    client: &Client,
+    signed: &Signed<'_>,
+    assets: &AssetBook,
+    mut instructions: Vec<Instruction>,
+) -> Result<String, Failure> {
+    let Signed { signing, keys, secret } = signed;
+    if let Some(key) = signing.idempotency_key.clone() {
+        // Last, so that what the others make keeps its id; but these two must be last themselves.
+        let is_taken = matches!(instructions[..], [Instruction::GiftClaim { .. } | Instruction::AuctionSettle { .. }]);
+        instructions.insert(if is_taken { 0 } else { instructions.len() }, key.into());
+    }
+    let reference = reference(signing)?;
+    if let Some(path) = &signing.unsigned {
+        let public: Vec<_> = keys.iter().map(SigningKey::public).collect();
+        let content = build(client.chain().await?, instructions, &public, reference, valid_until_of(&reference));
+        unsigned::create(global, path, content.map_err(SubmitError::from)?, keys, assets, *secret)?;
+        return Err(Failure::reported(Exit::Deferred));
+    }
+    let signers: Vec<&dyn Signer> = keys.iter().map(|key| key as &dyn Signer).collect();
+    let transaction = client.build_and_sign(instructions, &signers, reference, valid_until_of(&reference)).await?;
+    submit(global, client, (signing, *secret), assets, &transaction).await
+}
+
+/// Submits a signed transaction and says what happened; gives its id.
+pub(crate) async fn submit(
+    global: &GlobalArguments,
+    client: &Client,
+    (signing, secret): (&SigningArguments, Option<Secret<'_>>),
+    assets: &AssetBook,
+    signed: &SignedTransaction,
+) -> Result<String, Failure> {
+    let (started, instructions) = (Instant::now(), &*signed.content.instructions);
+    let mut written = hex::encode(signed.content.reference);
+    let signed_once = signing.idempotency_key.is_some() || signing.is_idempotent;
+    let order = instructions.iter().find_map(ordered);
+    // An order is paid once anyway, whoever repeats it, and an account claims a gift once.
+    let is_once = order.is_some() || signed_once || matches!(instructions[..], [Instruction::GiftClaim { .. }]);
+    if signing.reference.is_none() && !is_once {
+        note_new(&written);
+    }
+    let (id, patience) = (signed.content.id(), Duration::from_secs(signing.timeout));
+    let submitted = match signing.is_repeat() {
+        true => client.submit_again(signed, patience).await,
+        false => client.submit(signed, patience).await,
+    };
+    let (status, repeat) = match submitted {
+        Ok(status) => (status, None),
+        Err(error) if first_with_key(&error).is_some() => {
+            let first = parse("transaction", first_with_key(&error).unwrap_or_default())?;
+            let status = client.transaction(first, None, Duration::ZERO).await?;
+            written = status.content.as_ref().map(|content| content.reference.clone()).unwrap_or_default();
+            // A node that has pruned the receipt still knows that the key was applied.
+            (TransactionStatus { state: TransactionState::Applied, ..status }, Some(REPEATED))
+        }
+        Err(error) => match paid_before(client, order, &error).await {
+            Some((transfer, before)) => {
+                before.compare(transfer, assets)?;
+                written = before.status.content.as_ref().map(|content| content.reference.clone()).unwrap_or_default();
+                (before.status, Some(ORDER_REPEATED))
+            }
+            None if signing.is_repeat() && matches!(error, SubmitError::Expired { .. }) => {
+                let hint = "if any argument differs from the first attempt, that attempt may have succeeded: check \
+                            the account's history before retrying";
+                return Err(Failure::from(error).hint(hint));
+            }
+            None => return Err(explain(error, client.node(), &id.to_string(), &written, is_once)),
+        },
+    };
+    // So that what the command asks next is answered with its effects, by whichever node.
+    client.require_height(status.height.unwrap_or_default().0);
+    let milliseconds = u64::try_from(started.elapsed().as_millis()).unwrap_or(u64::MAX);
+    let meanings = meanings(instructions, &status, assets);
+    let report = Report {
+        state: status.state,
+        transaction: &status.id,
+        code: repeat,
+        payment_transaction: repeat.map(|_| status.id.as_str()),
+        reference: written,
+        height: status.height,
+        position: status.position,
+        block: status.block.as_deref(),
+        time: status.time,
+        meaning: &meanings,
+        postings: &status.postings,
+        events: &status.events,
+        milliseconds: Whole(milliseconds),
+        made: instructions.iter().find_map(Made::by),
+        // That of an earlier transaction was derived from another reference.
+        secret: secret.filter(|_| repeat.is_none()),
+    };
+    global.answer_done(&report, || match repeat {
+        Some(code) => format!(
+            "{}: {}; final in block {}, transaction {}",
+            if code == REPEATED { "already done, not done again" } else { "already paid, not paid again" },
+            meanings.join("; "),
+            status.height.unwrap_or_default(),
+            status.id
+        ),
+        None => {
+            let short = instructions
+                .iter()
+                .zip(&meanings)
+                .map(|(each, long)| short_meaning(each).unwrap_or_else(|| long.clone()));
+            sentence(&short.chain(told(&status.events, assets)).collect::<Vec<_>>(), &status, milliseconds)
+        }
+    });
+    Ok(status.id)
+}
+
+/// Reads `OWNER/KEY`.
+fn idempotency_key(text: &str) -> Result<idempotency::Instruction, String> {
+    let parts = text.split_once('/').filter(|(_, key)| !key.is_empty());
+    let (owner, key) =
+        parts.ok_or("expected an account or institution, a slash and a key, such as AB11-1001/invoice-17")?;
+    let by = parse_actor(owner).map_err(|reason| format!("{owner}: {reason}"))?;
+    Ok(idempotency::Instruction::Claim { by, key: key.parse().map_err(|reason| format!("{reason}"))? })
+}
+
+/// The transaction that applied the same instructions with the same idempotency key.
+fn first_with_key(error: &SubmitError) -> Option<&str> {
+    let refusal = match error {
+        SubmitError::RefusedBeforeSending(problem) => problem.refusal.as_ref(),
+        SubmitError::Refused(status) => status.refusal.as_ref(),
+        _ => None,
+    };
+    refusal.filter(|refusal| refusal.code == REPEATED)?.payment_transaction.as_deref()
+}
+
+/// The transfer that an instruction makes for an order.
+fn ordered(instruction: &Instruction) -> Option<&Transfer> {
+    match instruction {
+        Instruction::Transfer(transfer) if transfer.order.is_some() => Some(transfer),
+        _ => None,
+    }
+}
+
+/// What a refused order has to do with an earlier payment, if there is one.
+async fn paid_before<'a>(
+    client: &Client,
+    order: Option<&'a Transfer>,
+    error: &SubmitError,
+) -> Option<(&'a Transfer, Repeated)> {
+    match error {
+        SubmitError::RefusedBeforeSending(_) | SubmitError::Refused(_) => {
+            Some((order?, Repeated::find(client, order?).await?))
+        }
+        _ => None,
+    }
+}
+
+/// What was done, in words. Where the ledger chose the amount, it is the one that moved.
+fn meanings(instructions: &[Instruction], status: &TransactionStatus, assets: &AssetBook) -> Vec<String> {
+    let exact = |place: usize, instruction: &Instruction| match (instruction, u8::try_from(place)) {
+        (Instruction::Transfer(transfer), Ok(place)) if !matches!(transfer.amount, TransferAmount::Exact(_)) => {
+            let amount = TransferAmount::Exact(Payment::of(status, place)?.amount);
+            Some(Instruction::Transfer(Transfer { amount, ..transfer.clone() }))
+        }
+        _ => None,
+    };
+    let all = instructions.iter().enumerate();
+    all.map(|(place, instruction)| assets.describe(exact(place, instruction).as_ref().unwrap_or(instruction))).collect()
+}
+
+fn sentence(meanings: &[String], status: &TransactionStatus, milliseconds: u64) -> String {
+    let height = status.height.map(|height| height.to_string()).unwrap_or_default();
+    let (seconds, tenths) = (milliseconds / 1000, milliseconds % 1000 / 100);
+    format!(
+        "done: {}; final in block {height} after {seconds}.{tenths} s, transaction {}",
+        meanings.join("; "),
+        status.id
+    )
+}
+
+fn explain(error: SubmitError, node: &str, id: &str, reference: &str, is_once: bool) -> Failure {
+    match error {
+        error @ SubmitError::Unknown { .. } => {
+            let repeating = if is_once {
+                "run the same command again, which is idempotent".to_owned()
+            } else {
+                format!("retry safely by running the same command with --reference {reference}")
+            };
+            Failure::from(error)
+                .hint(format!("check the outcome with `syndic tx {id} --wait 30 --node {node}`, or {repeating}"))
+        }
+        other => Failure::from(other),
+    }
+}
+
+/// Said before anything is sent, also to programs: one that is killed while it waits has nothing else to repeat by.
+fn note_new(reference: &str) {
+    output::note(format_args!("note:  to retry this command without executing it twice, add --reference {reference}"));
+}
+
+impl SigningArguments {
+    /// Whether an earlier command may have sent the same transaction.
+    pub(crate) const fn is_repeat(&self) -> bool {
+        self.reference.is_some() && !self.is_new
+    }
+
+    /// The time in the reference that was given: a repeated command counts from it, so that it says the same.
+    pub(crate) fn base_time(&self) -> Option<Timestamp> {
+        self.reference.as_deref().and_then(parse_hex::<16>).map(|reference| valid_until_of(&reference))
+    }
+
+    /// When the act began that the reference stands for: other times count from it, so that a repeated command says the same.
+    pub(crate) fn begun(&self) -> Timestamp {
+        let valid_for = self.valid_for.saturating_mul(1000);
+        self.base_time().map_or_else(now, |until| until.saturating_sub(valid_for))
+    }
+
+    /// A secret for this act that only whoever has the key can work out, and does again when the command is repeated.
+    /// For a transaction file no key is at hand, so the secret is random.
+    pub(crate) fn secret(&self, keys: &[SigningKey]) -> Result<[u8; 32], Failure> {
+        if self.unsigned.is_some() {
+            return random();
+        }
+        let text = format!("syndic secret of {}", self.reference.as_deref().unwrap_or_default());
+        let signed = keys.first().map(|key| key.sign_bytes(text.as_bytes())).transpose().map_err(Failure::usage)?;
+        Ok(*hash::hash_of(hash::Context::Document, &signed).as_bytes())
+    }
+
+    /// The keys that sign: now, or later in a transaction file.
+    pub(crate) fn keys(&self) -> Result<Vec<SigningKey>, Failure> {
+        if self.unsigned.is_some() {
+            return self.key.iter().map(|given| key_file::public_key(given).map(SigningKey::Absent)).collect();
+        }
+        if self.key.iter().any(|given| given.to_str().is_some_and(|text| text.starts_with("ed25519:"))) {
+            return Err(Failure::usage("--key: a public key cannot sign")
+                .hint("name a key file, or add --unsigned FILE to have the transaction signed elsewhere"));
+        }
+        key_file::load_all(&self.key)
+    }
+}
+
+/// The options with the reference of this act, said now if it is new; for what follows from it.
+pub(crate) fn with_reference(signing: &SigningArguments) -> Result<SigningArguments, Failure> {
+    let written = hex::encode(reference(signing)?);
+    if signing.reference.is_none() && signing.unsigned.is_none() {
+        note_new(&written);
+    }
+    Ok(SigningArguments { reference: Some(written), is_new: !signing.is_repeat(), ..signing.clone() })
+}
+
+/// The reference that was given, or a fresh one.
+fn reference(signing: &SigningArguments) -> Result<[u8; 16], Failure> {
+    let Some(text) = &signing.reference else {
+        return Ok(fresh_reference(valid_for(Duration::from_secs(signing.valid_for))));
+    };
+    let fault = || {
+        Failure::usage(format!("--reference {text}: not a reference printed by syndic")).hint(
+            "use the 32 hexadecimal digits printed by the earlier attempt, or omit --reference to send a new \
+             transaction",
+        )
+    };
+    let reference = parse_hex::<16>(text).ok_or_else(fault)?;
+    let (time, present) = (valid_until_of(&reference), now());
+    let age = present.since(time);
+    if age > REFERENCE_AGE_MILLISECONDS_MAX || time.since(present) > VALIDITY_MILLISECONDS_MAX {
+        return Err(fault());
+    }
+    Ok(reference)
+}
+
+/// Reads an argument that is one of the ledger's values.
+pub(crate) fn parse<T: std::str::FromStr<Err: std::fmt::Display>>(name: &str, text: &str) -> Result<T, Failure> {
+    text.parse().map_err(|reason| Failure::new(Exit::Usage, format!("{name} {text:?}: {reason}")))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use syndic_types::account::AccountId;
+    use syndic_types::numbers::Amount;
+
+    fn signing(reference: Option<String>) -> SigningArguments {
+        SigningArguments { reference, timeout: 1, valid_for: 300, ..SigningArguments::default() }
+    }
+
+    #[test]
+    fn a_printed_reference_gives_the_same_transaction_again() {
+        let first = reference(&signing(None)).unwrap();
+        let again = reference(&signing(Some(hex::encode(first)))).unwrap();
+        assert_eq!((first, valid_until_of(&first)), (again, valid_until_of(&again)));
+        let of_last_month = fresh_reference(now().saturating_sub(30 * 24 * 60 * 60 * 1000));
+        assert_eq!(reference(&signing(Some(hex::encode(of_last_month)))).unwrap(), of_last_month);
+        let made = with_reference(&signing(None)).unwrap();
+        assert!(!made.is_repeat() && with_reference(&signing(made.reference)).unwrap().is_repeat());
+    }
+
+    #[test]
+    fn bytes_that_are_no_reference_are_refused_before_anything_is_sent() {
+        for text in ["", "00", "00000000000000000000000000000000", "ffffffffffffffffffffffffffffffff", "zz"] {
+            let failure = reference(&signing(Some(text.to_owned()))).unwrap_err();
+            assert_eq!(failure.exit, Exit::Usage, "{text}");
+        }
+    }
+
+    #[test]
+    fn an_amount_that_the_ledger_chose_is_the_one_that_moved() {
+        let account = |code: &str| AccountId { institution: code.parse().unwrap(), number: 1.into() };
+        let (from, to) = (account("AB"), account("CD"));
+        let amount = TransferAmount::UpTo { min: Amount::new(100), max: Amount::new(500) };
+        let asset = "DEM".parse().unwrap();
+        let (order, end_to_end_id, remittance, refundable_until) = (None, None, None, None);
+        let transfer = Transfer { from, to, asset, amount, order, end_to_end_id, remittance, refundable_until };
+        let status = serde_json::json!({
+            "id": "t", "state": "applied", "is_safe_to_repeat": true,
+            "postings": [
+                {"instruction": 1, "account": from.to_string(), "asset": "DEM", "amount": "321", "direction": "debit", "after": "0"},
+                {"instruction": 1, "account": to.to_string(), "asset": "DEM", "amount": "321", "direction": "credit", "after": "321"}
+            ]
+        });
+        let instructions = [Instruction::AccountClose { account: from }, Instruction::Transfer(transfer)];
+        let said = meanings(&instructions, &serde_json::from_value(status).unwrap(), &AssetBook::default());
+        assert_eq!(said[1], format!("{from} pays 321 minor units of DEM to {to}"));
+    }
+}

@@ -1,0 +1,196 @@
+//! Orders that the ledger has paid: what it moved for them, and how that compares with what is asked for now.
+//!
+//! An order is paid once, as it was first asked for. Whoever repeats it is told so; whoever repeats it with another
+//! content is told what was paid, and is never led to pay a second time.
+
+use crate::context::AssetBook;
+use crate::terminal::failure::{Exit, Failure, NEW_ID_HINT};
+use std::time::Duration;
+use syndic_client::api::instruction::InstructionFields;
+use syndic_client::api::number::Whole;
+use syndic_client::api::order::{OrderQuery, OrderState, OrdersRequest};
+use syndic_client::api::refusal::ORDER_REPEATED;
+use syndic_client::api::transaction::{Direction, Posting, TransactionStatus};
+use syndic_client::client::Client;
+use syndic_types::account::AccountId;
+use syndic_types::asset::AssetCode;
+use syndic_types::instruction::{Instruction, Transfer, TransferAmount};
+use syndic_types::numbers::Amount;
+
+/// What the ledger moved for an order.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Payment {
+    pub(crate) payee: AccountId,
+    pub(crate) asset: AssetCode,
+    pub(crate) amount: Amount,
+}
+
+impl Payment {
+    /// What a transfer moved, by its place in an applied transaction.
+    pub(crate) fn of(status: &TransactionStatus, instruction: u8) -> Option<Self> {
+        Self::of_side(status, instruction, Direction::Credit)
+    }
+
+    /// The same with the account on one side of it in place of the payee.
+    pub(crate) fn of_side(status: &TransactionStatus, instruction: u8, side: Direction) -> Option<Self> {
+        let is_wanted = |posting: &&Posting| posting.instruction == instruction && posting.direction == side;
+        let credit = status.postings.iter().find(is_wanted)?;
+        Some(Self {
+            payee: credit.account.as_ref()?.parse().ok()?,
+            asset: credit.asset.parse().ok()?,
+            amount: Amount::new(credit.amount.0),
+        })
+    }
+
+    /// It in words, such as `12.50 CZK to YZ17-87144583`.
+    pub(crate) fn text(&self, assets: &AssetBook) -> String {
+        format!("{} to {}", assets.text(self.amount.get(), self.asset.as_str()), self.payee)
+    }
+}
+
+/// What the ledger says of a transfer's order; none if it has none, or no node answers.
+pub(crate) async fn state_of(client: &Client, transfer: &Transfer) -> Option<OrderState> {
+    let order = transfer.order.as_ref()?;
+    let query = OrderQuery { payer: transfer.from.to_string(), run: order.run.to_string(), id: order.id.to_string() };
+    client.orders(&OrdersRequest { orders: vec![query] }).await.ok()?.orders.into_iter().next()
+}
+
+/// An order that was paid before.
+#[derive(Debug)]
+pub(crate) struct Repeated {
+    /// The transaction that paid it.
+    pub(crate) status: TransactionStatus,
+    pub(crate) payment: Payment,
+    /// The transfer that paid it, if the node still has its text.
+    paid: Option<InstructionFields>,
+}
+
+impl Repeated {
+    /// Asks whether a transfer's order was paid before; none if it was not, or nobody says.
+    pub(crate) async fn find(client: &Client, transfer: &Transfer) -> Option<Self> {
+        let state = state_of(client, transfer).await.filter(|state| state.is_paid)?;
+        let place = state.instruction.unwrap_or_default();
+        let status = client.transaction(state.transaction?.parse().ok()?, None, Duration::ZERO).await.ok()?;
+        let payment = Payment::of(&status, place)?;
+        let paid = status.content.as_ref().and_then(|content| content.instructions.get(usize::from(place)).cloned());
+        Some(Self { status, payment, paid })
+    }
+
+    /// Fails if something else was paid than the transfer asks for.
+    pub(crate) fn compare(&self, transfer: &Transfer, assets: &AssetBook) -> Result<(), Failure> {
+        if self.is_same(transfer) {
+            return Ok(());
+        }
+        let order = transfer.order.as_ref().map(|order| format!("order {} of run {}", order.id, order.run));
+        let texts = self.paid.as_ref().map(|paid| {
+            let remittance = paid.remittance.as_ref().map(|text| format!(", remittance text {text:?}"));
+            let end_to_end = paid.end_to_end_id.as_ref().map(|id| format!(", end-to-end id {id}"));
+            format!("{}{}", remittance.unwrap_or_default(), end_to_end.unwrap_or_default())
+        });
+        let error = format!(
+            "{} was already paid with different details: {}{}, in transaction {}; no new payment was made",
+            order.unwrap_or_default(),
+            self.payment.text(assets),
+            texts.unwrap_or_default(),
+            self.status.id
+        );
+        let failure = Failure::new(Exit::Refused, error).hint(NEW_ID_HINT).code(ORDER_REPEATED);
+        Err(Failure { payment_transaction: Some(self.status.id.clone()), ..failure })
+    }
+
+    fn is_same(&self, transfer: &Transfer) -> bool {
+        let Some(paid) = &self.paid else {
+            let is_amount_same = match transfer.amount {
+                TransferAmount::Exact(amount) => amount == self.payment.amount,
+                TransferAmount::UpTo { .. } | TransferAmount::AllBut(_) => true,
+            };
+            return is_amount_same && (transfer.to, transfer.asset) == (self.payment.payee, self.payment.asset);
+        };
+        // Until when it can be refunded counts from when the command was given.
+        let without_time = |mut fields: InstructionFields| {
+            fields.refundable_until = fields.refundable_until.map(|_| Whole(0));
+            fields
+        };
+        without_time(InstructionFields::from(&Instruction::Transfer(transfer.clone()))) == without_time(paid.clone())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use syndic_client::api::transaction::{TransactionContent, TransactionState};
+    use syndic_types::instruction::Order;
+    use syndic_types::numbers::Timestamp;
+
+    fn account(code: &str) -> AccountId {
+        AccountId { institution: code.parse().unwrap(), number: 1.into() }
+    }
+
+    fn transfer(units: u64) -> Transfer {
+        Transfer {
+            from: account("AB"),
+            to: account("CD"),
+            asset: "DEM".parse().unwrap(),
+            amount: TransferAmount::Exact(Amount::new(units)),
+            order: Some(Order { run: "r".parse().unwrap(), id: "17".parse().unwrap() }),
+            end_to_end_id: None,
+            remittance: None,
+            refundable_until: Some(Timestamp::new(units)),
+        }
+    }
+
+    /// A transfer that was paid, with the amount that moved; without its text if the node lost it.
+    fn paid(transfer: &Transfer, moved: u64, has_text: bool) -> Repeated {
+        let posting = |account: AccountId, direction| Posting {
+            instruction: 0,
+            account: Some(account.to_string()),
+            asset: "DEM".to_owned(),
+            amount: Whole(moved),
+            direction,
+            after: Whole(0),
+        };
+        let fields = InstructionFields::from(&Instruction::Transfer(transfer.clone()));
+        let status = TransactionStatus {
+            events: Default::default(),
+            id: "t1".to_owned(),
+            state: TransactionState::Applied,
+            is_safe_to_repeat: true,
+            height: Some(Whole(7)),
+            position: None,
+            block: None,
+            time: None,
+            refusal: None,
+            postings: vec![posting(transfer.from, Direction::Debit), posting(transfer.to, Direction::Credit)],
+            content: None::<TransactionContent>,
+        };
+        let payment = Payment::of(&status, 0).unwrap();
+        Repeated { status, payment, paid: has_text.then_some(fields) }
+    }
+
+    #[test]
+    fn the_same_order_is_paid_and_another_content_says_what_was_paid() {
+        let book = AssetBook::default();
+        for has_text in [true, false] {
+            let before = paid(&transfer(100), 100, has_text);
+            let later = Transfer { refundable_until: Some(Timestamp::new(5)), ..transfer(100) };
+            assert!(before.compare(&later, &book).is_ok());
+            let other_payee = Transfer { to: account("EF"), ..transfer(100) };
+            for other in [transfer(300), other_payee] {
+                let failure = before.compare(&other, &book).unwrap_err();
+                assert_eq!((failure.exit, failure.code.as_deref()), (Exit::Refused, Some(ORDER_REPEATED)));
+                assert_eq!(failure.payment_transaction.as_deref(), Some("t1"));
+                let said = format!("100 minor units of DEM to {}", account("CD"));
+                assert!(failure.error.contains(&said), "{}", failure.error);
+                assert!(failure.hint.unwrap().contains("would make a second payment"));
+            }
+        }
+        let text = Transfer { remittance: Some("rent".parse().unwrap()), ..transfer(100) };
+        assert!(paid(&text, 100, true).compare(&transfer(100), &book).unwrap_err().error.contains("text \"rent\""));
+    }
+
+    #[test]
+    fn all_that_was_free_is_the_same_order_whatever_it_came_to() {
+        let all = Transfer { amount: TransferAmount::AllBut(Amount::new(0)), ..transfer(0) };
+        assert!(paid(&all, 123, true).compare(&all, &AssetBook::default()).is_ok());
+    }
+}

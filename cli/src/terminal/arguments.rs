@@ -1,0 +1,23 @@
+//! The error for a command line that does not parse.
+
+use crate::terminal::failure::Failure;
+use clap::error::ErrorKind;
+use std::ffi::OsString;
+use std::process::ExitCode;
+
+/// Says why arguments are no command line, or the help that they ask for. With `--json` among them, a program reads it.
+pub(crate) fn refuse(error: &clap::Error, arguments: impl Iterator<Item = OsString>) -> ExitCode {
+    // Whoever does not read it has the exit status.
+    let _ = error.print();
+    let is_json = arguments.take_while(|argument| argument != "--").any(|argument| argument == "--json");
+    if !error.use_stderr() {
+        return ExitCode::SUCCESS;
+    }
+    let text = error.render().to_string();
+    let said = match error.kind() {
+        ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand => "no command was given",
+        _ => text.split("\n\n").next().unwrap_or_default().trim_start_matches("error: "),
+    };
+    let said: Vec<&str> = said.split_whitespace().collect();
+    Failure::usage(said.join(" ")).hint("run the command with --help to see its usage").said().report(is_json)
+}

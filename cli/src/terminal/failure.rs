@@ -1,0 +1,246 @@
+//! What a command that did not do its work says: `error:`, `hint:`, and an exit status that programs act upon.
+
+use crate::terminal::output;
+use serde::Serialize;
+use std::fmt;
+use std::process::ExitCode;
+use syndic_client::api::problem::ProblemKind;
+use syndic_client::api::refusal::ORDER_REPEATED;
+use syndic_client::client::ClientError;
+use syndic_client::submission::SubmitError;
+
+/// What to know before giving a paid order another id.
+pub(crate) const NEW_ID_HINT: &str = "using a new order id would make a second payment";
+
+/// The name of the refusal that a signature is missing.
+const UNAUTHORISED: &str = "unauthorised";
+
+/// The exit status.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Exit {
+    /// No failure: the transaction was written to a file, and the command ends there.
+    Deferred = 0,
+    /// Refused by the ledger. Final.
+    Refused = 1,
+    /// Wrong usage, or refused before anything was sent.
+    Usage = 2,
+    /// No node could be reached; nothing was sent.
+    Unreachable = 3,
+    /// The outcome is not known; repeating is safe.
+    Unknown = 4,
+    /// Expired without being executed. Final.
+    Expired = 5,
+}
+
+/// Why a command did not do its work.
+#[derive(Debug)]
+pub(crate) struct Failure {
+    /// The exit status.
+    pub(crate) exit: Exit,
+    /// What was wrong, and where.
+    pub(crate) error: String,
+    /// What to do.
+    pub(crate) hint: Option<String>,
+    /// The name of the reason, for programs: a refusal's, or a problem's.
+    pub(crate) code: Option<String>,
+    /// The transaction that paid an order before.
+    pub(crate) payment_transaction: Option<String>,
+    /// What is left to say.
+    pub(crate) unsaid: Unsaid,
+}
+
+/// What is left to say of a failure, besides the exit status.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Unsaid {
+    Everything,
+    /// The words for people: the answer's object holds the rest, and there is never a second one.
+    Words,
+    /// The object for programs.
+    Object,
+    Nothing,
+}
+
+/// A failure for programs: alone, or as a part of an answer.
+#[derive(Debug, Serialize)]
+pub(crate) struct Report<'a> {
+    error: &'a str,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    hint: Option<&'a str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    code: Option<&'a str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    payment_transaction: Option<&'a str>,
+    exit_status: u8,
+}
+
+impl Failure {
+    pub(crate) fn new(exit: Exit, error: impl fmt::Display) -> Self {
+        Self {
+            exit,
+            error: error.to_string(),
+            hint: None,
+            code: None,
+            payment_transaction: None,
+            unsaid: Unsaid::Everything,
+        }
+    }
+
+    /// Wrong usage.
+    pub(crate) fn usage(error: impl fmt::Display) -> Self {
+        Self::new(Exit::Usage, error)
+    }
+
+    /// Everything was printed already.
+    pub(crate) fn reported(exit: Exit) -> Self {
+        Self { unsaid: Unsaid::Nothing, ..Self::new(exit, "") }
+    }
+
+    /// The same, of which an answer said the object already.
+    pub(crate) fn answered(mut self) -> Self {
+        self.unsaid = Unsaid::Words;
+        self
+    }
+
+    /// The same, saying what to do.
+    pub(crate) fn hint(mut self, hint: impl fmt::Display) -> Self {
+        self.hint = Some(hint.to_string());
+        self
+    }
+
+    /// The same, said already to people.
+    pub(crate) fn said(mut self) -> Self {
+        self.unsaid = Unsaid::Object;
+        self
+    }
+
+    /// The same, with the name of its reason.
+    pub(crate) fn code(mut self, code: impl Into<String>) -> Self {
+        self.code = Some(code.into());
+        self
+    }
+
+    /// It as an object.
+    pub(crate) fn object(&self) -> Report<'_> {
+        Report {
+            error: &self.error,
+            hint: self.hint.as_deref(),
+            code: self.code.as_deref(),
+            payment_transaction: self.payment_transaction.as_deref(),
+            exit_status: self.exit as u8,
+        }
+    }
+
+    /// Says it, and gives the exit status.
+    pub(crate) fn report(&self, is_json: bool) -> ExitCode {
+        if matches!(self.unsaid, Unsaid::Everything | Unsaid::Words) {
+            output::note(format_args!("error: {}", self.error));
+            if let Some(hint) = &self.hint {
+                output::note(format_args!("hint:  {hint}"));
+            }
+        }
+        if is_json && matches!(self.unsaid, Unsaid::Everything | Unsaid::Object) {
+            // Whoever does not read it has the exit status.
+            let _ = output::print(&format!("{}\n", serde_json::to_string(&self.object()).unwrap_or_default()));
+        }
+        ExitCode::from(self.exit as u8)
+    }
+}
+
+impl From<ClientError> for Failure {
+    fn from(error: ClientError) -> Self {
+        let text = error.to_string();
+        match error {
+            ClientError::Address { .. } => Self::usage(text),
+            ClientError::Unreachable { reason, .. } if reason.contains("invalid peer certificate") => {
+                Self::new(Exit::Unreachable, text).hint(
+                    "pass the certificate of the node's CA with --ca FILE, and use a host name that the node's certificate lists",
+                )
+            }
+            ClientError::Unreachable { .. } => Self::new(Exit::Unreachable, text)
+                .hint("check that the node is running, or choose another node with --node or SYNDIC_NODE"),
+            ClientError::Interrupted { reason, .. } if reason.contains("invalid HTTP version") => {
+                Self::new(Exit::Unreachable, text).hint("if this port uses TLS, begin the URL with https://")
+            }
+            // Asking changes nothing, so nothing is unknown: there is just no answer.
+            ClientError::Interrupted { .. } => {
+                Self::new(Exit::Unreachable, text).hint("it is safe to run the command again")
+            }
+            ClientError::Answer { .. } => Self::new(Exit::Unreachable, text)
+                .hint("check the URL: the server may not be a Syndic node, or may run an incompatible version"),
+            ClientError::Problem(problem) => {
+                let exit = match problem.code {
+                    ProblemKind::TryLater | ProblemKind::NotReady | ProblemKind::Failed => Exit::Unknown,
+                    ProblemKind::Expired => Exit::Expired,
+                    _ => Exit::Usage,
+                };
+                Self { hint: problem.hint.clone(), ..Self::new(exit, text) }.code(problem.code.code())
+            }
+        }
+    }
+}
+
+impl From<SubmitError> for Failure {
+    fn from(error: SubmitError) -> Self {
+        let text = error.to_string();
+        match error {
+            SubmitError::Build(_) | SubmitError::Sign(_) => Self::usage(text),
+            SubmitError::Unreachable(error) => Self { error: text, ..Self::from(error) },
+            SubmitError::RefusedBeforeSending(problem) => {
+                let refusal = problem.refusal.as_ref();
+                let code = refusal.map_or(problem.code.code(), |refusal| refusal.code.as_str());
+                let hint = match code {
+                    ORDER_REPEATED => Some(NEW_ID_HINT.to_owned()),
+                    UNAUTHORISED => Some("pass --key FILE once for each key that must sign".to_owned()),
+                    _ => problem.hint.clone(),
+                };
+                let payment_transaction = refusal.and_then(|refusal| refusal.payment_transaction.clone());
+                // That an order was paid is final, and nothing about the command is wrong.
+                let exit = if code == ORDER_REPEATED { Exit::Refused } else { Exit::Usage };
+                Self { hint, payment_transaction, ..Self::new(exit, format!("{text}; nothing was sent")) }.code(code)
+            }
+            SubmitError::Refused(status) => {
+                let failure = Self::new(Exit::Refused, text)
+                    .hint("the refusal is final: this transaction id cannot be used again");
+                let Some(refusal) = status.refusal else { return failure };
+                let is_repeated = refusal.code == ORDER_REPEATED;
+                let failure = if is_repeated { failure.hint(NEW_ID_HINT) } else { failure };
+                Self { payment_transaction: refusal.payment_transaction, ..failure.code(refusal.code) }
+            }
+            SubmitError::Expired { .. } => Self::new(Exit::Expired, text).hint(
+                "the transaction was not executed and never will be; you can run the command again. If it expires \
+                 again, check this machine's clock and the warnings of `syndic status`",
+            ),
+            SubmitError::Unknown { .. } => Self::new(Exit::Unknown, text),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use syndic_client::api::problem::Problem;
+    use syndic_client::api::transaction::Refusal;
+
+    #[test]
+    fn a_refusal_says_what_helps_and_never_to_pay_a_paid_order_anew() {
+        let check = |code: &str, exit: Exit, hint: &str| {
+            let (code, message) = (code.to_owned(), String::new());
+            let refusal = Refusal {
+                code,
+                instruction: 0,
+                message,
+                payment_transaction: Some("t".to_owned()),
+                first_payment: None,
+                differs: None,
+            };
+            let problem = Problem::new(ProblemKind::RefusedDryRun, "no").with_hint("correct it, and sign it anew");
+            let problem = Problem { refusal: Some(refusal), ..problem };
+            let failure = Failure::from(SubmitError::RefusedBeforeSending(Box::new(problem)));
+            assert_eq!(failure.exit, exit);
+            assert!(failure.hint.as_ref().is_some_and(|found| found.contains(hint)), "{failure:?}");
+        };
+        check(ORDER_REPEATED, Exit::Refused, "would make a second payment");
+        check(UNAUTHORISED, Exit::Usage, "each key that must sign");
+        check("amount_zero", Exit::Usage, "correct it");
+    }
+}

@@ -1,0 +1,5 @@
+//! What the commands for agreements and contracts share: files of terms, simulation and signing.
+
+pub(crate) mod rehearsal;
+pub(crate) mod signed_terms;
+pub(crate) mod terms_file;
