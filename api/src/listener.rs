@@ -10,7 +10,7 @@ pub use syncing::Progress;
 use crate::access::{Access, Listener};
 use crate::query::Api;
 use crate::routes::router_for;
-use crate::server::connection_limit::{Bounds, HANDLES_MAX, Seats};
+use crate::server::connection_limit::{Bounds, ConnectionLimit, HANDLES_MAX};
 use crate::server::guard::Hosts;
 use axum::Router;
 use axum::http::{Request, Uri};
@@ -21,9 +21,9 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 use syndic_node_core::config::{AccessConfig, Endpoint};
-use syndic_node_core::context::Shared;
+use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::run_error::{RunError, said};
-use syndic_node_core::process::status::Board;
+use syndic_node_core::process::status::StatusBoard;
 use tokio::net::TcpListener;
 use tokio::runtime::{Handle, Runtime};
 use tokio::sync::watch;
@@ -93,7 +93,12 @@ impl Listeners {
     ///
     /// # Errors
     /// A listener fails.
-    pub async fn serve(self, workers: &Handle, shared: Arc<Shared>, stopping: watch::Receiver<bool>) -> io::Result<()> {
+    pub async fn serve(
+        self,
+        workers: &Handle,
+        shared: Arc<NodeContext>,
+        stopping: watch::Receiver<bool>,
+    ) -> io::Result<()> {
         let Self { access, sockets, grpc } = self;
         let (own_api, mut visitors, mut tasks) = (Arc::new(Api::new(shared.clone(), access.clone())), None, Vec::new());
         let mut spawn = |workers: &Handle, service: Service, socket| {
@@ -168,7 +173,7 @@ fn public_runtime() -> io::Result<Runtime> {
 pub async fn serve(
     workers: &Handle,
     listener: TcpListener,
-    shared: Arc<Shared>,
+    shared: Arc<NodeContext>,
     stopping: watch::Receiver<bool>,
 ) -> io::Result<()> {
     let sockets = vec![(Listener::Local, listener.into_std()?)];
@@ -191,9 +196,9 @@ impl Service {
         socket: TcpListener,
         mut stopping: watch::Receiver<bool>,
         bounds: Bounds,
-        board: Arc<Board>,
+        board: Arc<StatusBoard>,
     ) -> io::Result<()> {
-        let seats = Seats::new(bounds, board, self.tls.is_none() && !self.is_grpc);
+        let seats = ConnectionLimit::new(bounds, board, self.tls.is_none() && !self.is_grpc);
         let handle = axum_server::Handle::new();
         let server = axum_server::Server::<SocketAddr>::from_listener(socket)
             .handle(handle.clone())

@@ -15,12 +15,12 @@ pub(crate) mod top_k;
 use crate::access::Access;
 use crate::server::error::Failure;
 use crate::server::eviction;
-use crate::server::read_queue::{self, Turns};
+use crate::server::read_queue::{self, ReadQueue};
 use std::sync::{Arc, Mutex};
 use std::time::Instant;
 use syndic_api_schema::status::DiskPart;
 use syndic_node_core::chain::epoch_proofs::LastWay;
-use syndic_node_core::context::Shared;
+use syndic_node_core::context::NodeContext;
 use tokio::sync::Semaphore;
 
 /// Long reads (pages of history and blocks) that run at a time: they compete with execution for the disk.
@@ -37,17 +37,17 @@ pub(crate) const WAITS_MAX: usize = 512;
 
 /// What the handlers share.
 pub(crate) struct Api {
-    pub(crate) shared: Arc<Shared>,
+    pub(crate) shared: Arc<NodeContext>,
     pub(crate) access: Arc<Access>,
     pub(crate) long_reads: Arc<Semaphore>,
     pub(crate) audits: Arc<Semaphore>,
     pub(crate) event_streams: Arc<Semaphore>,
     /// For event streams.
-    pub(crate) streams: Turns,
+    pub(crate) streams: ReadQueue,
     /// For pieces of the genesis file.
-    pub(crate) downloads: Turns,
+    pub(crate) downloads: ReadQueue,
     /// For lists that go through all objects of a kind.
-    pub(crate) scans: Turns,
+    pub(crate) scans: ReadQueue,
     pub(crate) batches: Arc<Semaphore>,
     pub(crate) singles: Arc<Semaphore>,
     pub(crate) waits: eviction::Places,
@@ -74,14 +74,14 @@ pub(crate) fn processors_shared() -> usize {
 }
 
 impl Api {
-    pub(crate) fn new(shared: Arc<Shared>, access: Arc<Access>) -> Self {
+    pub(crate) fn new(shared: Arc<NodeContext>, access: Arc<Access>) -> Self {
         Self {
             long_reads: Arc::new(Semaphore::new(LONG_READS_MAX)),
             audits: Arc::new(Semaphore::new(AUDITS_MAX)),
             event_streams: Arc::new(Semaphore::new(EVENT_STREAMS_MAX)),
-            streams: Turns::new(processors_shared()),
-            downloads: Turns::new(1),
-            scans: Turns::new(processors_shared()),
+            streams: ReadQueue::new(processors_shared()),
+            downloads: ReadQueue::new(1),
+            scans: ReadQueue::new(processors_shared()),
             batches: Arc::new(Semaphore::new(processors_shared())),
             singles: Arc::new(Semaphore::new(SINGLES_MAX)),
             waits: eviction::Places::default(),

@@ -63,7 +63,7 @@ use syndic_api_schema::families::{
 use syndic_api_schema::problem::Problem;
 use syndic_api_schema::routes;
 use syndic_api_schema::{booking, redemption, wallet};
-use syndic_node_core::context::Shared;
+use syndic_node_core::context::NodeContext;
 
 macro_rules! routed {
     ($($method:ident $path:expr => $module:ident::$handler:ident $rule:tt;)*) => {
@@ -180,7 +180,7 @@ fn rule_of(method: &Method, route: &str) -> Option<Rule> {
 }
 
 /// The API of a running node, for loopback hosts only.
-pub fn router(shared: Arc<Shared>) -> Router {
+pub fn router(shared: Arc<NodeContext>) -> Router {
     router_for(Arc::new(Api::new(shared, Arc::default())), Listener::Local, Hosts::loopback())
 }
 

@@ -67,7 +67,7 @@ const RECENT_MAX: usize = 16;
 
 /// The state of one node in the agreement of one epoch.
 #[derive(Clone)]
-pub struct Agreement {
+pub struct Simplex {
     config: Config,
     schedule: LeaderSchedule,
     /// The view that the node is in.
@@ -91,7 +91,11 @@ pub struct Agreement {
     outputs: Vec<Output>,
 }
 
-impl Agreement {
+/// The name up to release 0.2.0.
+#[doc(hidden)]
+pub use Simplex as Agreement;
+
+impl Simplex {
     /// Takes in what happened and says what is to be done, in order.
     pub fn step(&mut self, now: Timestamp, input: Input) -> Vec<Output> {
         // What was on its way to the core of another epoch says nothing about this one.

@@ -9,7 +9,7 @@ mod read_budget;
 mod replay_protection;
 mod work_budget;
 
-use crate::context::Moment;
+use crate::context::BlockContext;
 use crate::families::{self, Class};
 use crate::growth::Growth;
 use crate::state::{Overlay, StateRead, Unreadable};
@@ -157,7 +157,7 @@ pub fn execute(
         work: Work::new(config.work_budget_steps),
         config,
         block,
-        moment: Moment::of(block, protocol, randomness),
+        moment: BlockContext::of(block, protocol, randomness),
         receipts: Vec::new(),
         entries: Vec::new(),
         skipped: Vec::new(),
@@ -198,7 +198,7 @@ pub fn execute(
 /// The state could not be read.
 pub fn dry_run(
     state: &impl StateRead,
-    moment: Moment,
+    moment: BlockContext,
     transaction: &IdentifiedTransaction,
 ) -> Result<Outcome, Unreadable> {
     let mut overlay = Overlay::new(state);
@@ -270,7 +270,7 @@ struct BlockRun<'a, S> {
     work: Work,
     config: &'static ProtocolConfig,
     block: &'a Block,
-    moment: Moment,
+    moment: BlockContext,
     receipts: Vec<Receipt>,
     entries: Vec<Executed>,
     skipped: Vec<Skipped>,

@@ -6,7 +6,7 @@ use syndic_types::numbers::{Epoch, Timestamp};
 
 /// When something is executed, and by which rules.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Moment {
+pub struct BlockContext {
     /// The time of the block.
     pub now: Timestamp,
     /// Its epoch.
@@ -18,7 +18,7 @@ pub struct Moment {
     pub randomness: Digest,
 }
 
-impl Moment {
+impl BlockContext {
     /// That of a block.
     pub(crate) const fn of(block: &Block, protocol: u32, randomness: Digest) -> Self {
         Self { now: block.timestamp, epoch: block.epoch, protocol, randomness }

@@ -14,7 +14,7 @@ pub(crate) mod restricted;
 pub(crate) mod returns;
 pub(crate) mod signers;
 
-use crate::context::Moment;
+use crate::context::BlockContext;
 use crate::state::{Overlay, StateRead, Unreadable};
 use expiry::is_over;
 use syndic_types::account::{AccountId, FreezeGrade};
@@ -58,7 +58,7 @@ pub(crate) struct Execution<'o, 'a, S> {
     pub(crate) overlay: &'o mut Overlay<'a, S>,
     pub(crate) now: Timestamp,
     /// The epoch of the block, and the rules that are in force there.
-    pub(crate) moment: Moment,
+    pub(crate) moment: BlockContext,
     pub(crate) config: &'static ProtocolConfig,
     /// The parameters at the start of the transaction.
     pub(crate) parameters: Parameters,
@@ -117,7 +117,7 @@ impl<'o, 'a, S: StateRead> Execution<'o, 'a, S> {
     /// Before the first instruction of a transaction.
     pub(crate) fn new(
         overlay: &'o mut Overlay<'a, S>,
-        moment: Moment,
+        moment: BlockContext,
         transaction: TransactionId,
         instructions: &'o [Instruction],
     ) -> Result<Self, Unreadable> {

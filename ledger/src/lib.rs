@@ -40,7 +40,10 @@ pub use block::{
     skip_reason,
 };
 pub use checks::{HistoryViolation, Violation};
-pub use context::Moment;
+pub use context::BlockContext;
+/// The name up to release 0.2.0.
+#[doc(hidden)]
+pub use context::BlockContext as Moment;
 pub use execution::expiry::Reservation;
 pub use families::settlement::cycle::{Forecast, settlement_preview};
 pub use families::{reservation, reservation_prefixes};

@@ -1,6 +1,6 @@
 //! What a proposal would change if it took effect now, for those who decide about it.
 
-use crate::context::Moment;
+use crate::context::BlockContext;
 use crate::execution::{Execution, Stop};
 use crate::state::{Overlay, StateRead, Unreadable};
 use syndic_types::governance::{Change, ProposalNumber};
@@ -15,7 +15,7 @@ use syndic_types::transaction::TransactionId;
 /// The state could not be read.
 pub fn preview(
     state: &impl StateRead,
-    moment: Moment,
+    moment: BlockContext,
     changes: &[Change],
 ) -> Result<Result<Vec<(StateKey, StateValue)>, RefusalReason>, Unreadable> {
     let mut overlay = Overlay::new(state);
@@ -36,7 +36,7 @@ pub fn preview(
 /// The state could not be read.
 pub fn is_void(
     state: &impl StateRead,
-    moment: Moment,
+    moment: BlockContext,
     number: ProposalNumber,
     changes: &[Change],
 ) -> Result<bool, Unreadable> {

@@ -2,7 +2,7 @@
 //!
 //! The rules are in `docs/reference/ledger/README.md`, under "State quota".
 
-use crate::context::Moment;
+use crate::context::BlockContext;
 use crate::execution::expiry::{self, is_over};
 use crate::families::{self, Class};
 use crate::growth::{DAY_MILLISECONDS, Growth};
@@ -51,7 +51,7 @@ pub(crate) fn growth_at<S: StateRead>(
 pub(crate) fn charge<S: StateRead>(
     overlay: &mut Overlay<'_, S>,
     growth: &mut Option<Growth>,
-    moment: Moment,
+    moment: BlockContext,
     payer: Actor,
     instructions: &[Instruction],
 ) -> Result<bool, Unreadable> {

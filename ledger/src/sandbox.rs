@@ -1,7 +1,7 @@
 //! A ledger in memory, for trying agreements and contracts before anybody signs them. It runs the real rules, and also does
 //! what nodes do by themselves. One key signs for every account and institution.
 
-use crate::context::Moment;
+use crate::context::BlockContext;
 use crate::execution::listed;
 use crate::families::reservation;
 use crate::genesis::genesis_state;
@@ -126,7 +126,8 @@ impl Sandbox {
             signers: listed([self.key]),
             instructions: listed(instructions),
         };
-        let moment = Moment { now: self.now, epoch: Epoch::ZERO, protocol: PROTOCOL_NEWEST, randomness: Digest::ZERO };
+        let moment =
+            BlockContext { now: self.now, epoch: Epoch::ZERO, protocol: PROTOCOL_NEWEST, randomness: Digest::ZERO };
         let (id, mut overlay) = (transaction.id(), Overlay::new(self));
         let ran = run_transaction(&mut overlay, &mut None, moment, id, &transaction)?;
         for (key, value) in overlay.into_changes() {

@@ -1,7 +1,7 @@
 //! One transaction: its signers, its instructions in order, then the invariants. All of it takes effect, or nothing.
 
 use crate::checks::TransactionChange;
-use crate::context::Moment;
+use crate::context::BlockContext;
 use crate::execution::restricted::Need;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
@@ -73,7 +73,7 @@ pub fn actors(state: &impl StateRead, now: Timestamp, transaction: &Transaction)
 pub(crate) fn run_transaction<S: StateRead>(
     overlay: &mut Overlay<'_, S>,
     growth: &mut Option<Growth>,
-    moment: Moment,
+    moment: BlockContext,
     id: TransactionId,
     content: &Transaction,
 ) -> Result<Ran, Unreadable> {
@@ -125,7 +125,7 @@ pub(crate) fn run_transaction<S: StateRead>(
 
 fn run_instructions<S: StateRead>(
     overlay: &mut Overlay<'_, S>,
-    moment: Moment,
+    moment: BlockContext,
     transaction: TransactionId,
     instructions: &[Instruction],
     restricted: &[(u8, restricted_key::Key)],

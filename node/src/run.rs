@@ -5,9 +5,9 @@ mod startup_log;
 
 use crate::steps::consensus::restart;
 use crate::steps::consensus::{EVENTS_MAX, Event, Host, Wiring};
-use crate::steps::execute::{Ahead, Executor};
+use crate::steps::execute::{Executor, Speculation};
 use crate::steps::fetch::{Fetcher, WANTED_MAX};
-use crate::steps::persist::{KEEP_QUEUE_MAX, Keeper};
+use crate::steps::persist::{BatchWriter, KEEP_QUEUE_MAX};
 use crate::steps::seal::Sealer;
 use crate::steps::serve::OpenBlocks;
 use crate::sync::divergence;
@@ -23,27 +23,27 @@ use syndic_consensus::agreement::Recovered;
 use syndic_network::{Network, NetworkEvents, NetworkHandle};
 use syndic_node_core::chain::disaster_recovery::Recoveries;
 use syndic_node_core::chain::epochs::{self, EpochInForce, Epochs};
-use syndic_node_core::chain::expiry_index::Overdue;
+use syndic_node_core::chain::expiry_index::ExpiryIndex;
 use syndic_node_core::chain::members::{self, Members};
 use syndic_node_core::chain::snapshots::Snapshots;
 use syndic_node_core::chain::voter::Voter;
 use syndic_node_core::config::Config;
-use syndic_node_core::context::Shared;
+use syndic_node_core::context::NodeContext;
 use syndic_node_core::context::{health, protocol};
 pub use syndic_node_core::keys::identity::read_genesis;
 use syndic_node_core::keys::identity::{Identity, open_genesis};
 use syndic_node_core::keys::next_vote_key::NextKey;
 use syndic_node_core::keys::node_key_rotation::OwnKey;
-use syndic_node_core::mempool::author_quota::Outstanding;
+use syndic_node_core::mempool::author_quota::AuthorQuota;
 use syndic_node_core::mempool::batch_cache::BatchCache;
-use syndic_node_core::mempool::in_flight::Arriving;
+use syndic_node_core::mempool::in_flight::InFlight;
 use syndic_node_core::mempool::submit::StateAndWork;
 use syndic_node_core::mempool::waiters::Waiters;
 use syndic_node_core::process::alarm::Alarm;
 pub use syndic_node_core::process::run_error::RunError;
 use syndic_node_core::process::run_error::said;
-use syndic_node_core::process::status::Board;
-use syndic_node_core::process::supervisor::Stopper;
+use syndic_node_core::process::status::StatusBoard;
+use syndic_node_core::process::supervisor::Supervisor;
 use syndic_node_core::process::{clock, entropy, fd_limit};
 use syndic_storage::{BatchStore, ChainStart, ChainStore, JournalContent, VoteJournal};
 use syndic_types::institution::InstitutionCode;
@@ -176,8 +176,8 @@ pub async fn run(config: Config, api_workers: &tokio::runtime::Handle) -> Result
         stores.close_unused();
         said(error)
     })?;
-    let board = Arc::new(Board::default());
-    let (stopper, stopping) = Stopper::new(board.clone());
+    let board = Arc::new(StatusBoard::default());
+    let (stopper, stopping) = Supervisor::new(board.clone());
     tokio::spawn(stop_on_signal(stopper.clone()));
     let running = wire(&config, identity, stores, network.clone(), events, board.clone(), &stopper, stopping.clone())?;
     let (peers, reloaded_peers) = watch::channel((config.peers.clone(), named_keys));
@@ -213,7 +213,7 @@ pub async fn run(config: Config, api_workers: &tokio::runtime::Handle) -> Result
     }
 }
 
-async fn stop_on_signal(stopper: Stopper) {
+async fn stop_on_signal(stopper: Supervisor) {
     use tokio::signal::unix::{SignalKind, signal};
     let (Ok(mut terminate), Ok(mut interrupt)) = (signal(SignalKind::terminate()), signal(SignalKind::interrupt()))
     else {
@@ -231,7 +231,7 @@ async fn stop_on_signal(stopper: Stopper) {
 
 /// What has to be ended.
 struct Running {
-    shared: Arc<Shared>,
+    shared: Arc<NodeContext>,
     events: std::sync::mpsc::SyncSender<Event>,
     threads: Vec<std::thread::JoinHandle<()>>,
 }
@@ -243,8 +243,8 @@ fn wire(
     stores: Stores,
     network: NetworkHandle,
     incoming: NetworkEvents,
-    board: Arc<Board>,
-    stopper: &Stopper,
+    board: Arc<StatusBoard>,
+    stopper: &Supervisor,
     stopping: watch::Receiver<bool>,
 ) -> Result<Running, RunError> {
     let chain = identity.set.chain();
@@ -255,9 +255,9 @@ fn wire(
     let (executed, executed_height) = watch::channel(stores.chain.head().height.get());
     let (cache, waiters) = (Arc::new(BatchCache::default()), Arc::new(Waiters::default()));
     let open: OpenBlocks = Arc::default();
-    let arriving = Arc::new(Arriving::default());
+    let arriving = Arc::new(InFlight::default());
 
-    let outstanding: Arc<Outstanding> = Arc::default();
+    let outstanding: Arc<AuthorQuota> = Arc::default();
     let (epochs, members) = (stores.epochs, stores.members);
     let view = StateAndWork {
         store: stores.chain.clone(),
@@ -278,7 +278,7 @@ fn wire(
         tracing::warn!("the references of recent transactions could not be read: {error}");
     }
     let snapshots = Arc::new(Snapshots::open(&config.data, Duration::from_secs(config.snapshot_every), &stores.chain));
-    let shared = Arc::new(Shared {
+    let shared = Arc::new(NodeContext {
         institution: config.institution,
         chain,
         genesis: identity.genesis,
@@ -297,7 +297,7 @@ fn wire(
         network: network.clone(),
         submitter: submitter.clone(),
         waiters: waiters.clone(),
-        reservations: Arc::new(Overdue::within(config.state_cache)),
+        reservations: Arc::new(ExpiryIndex::within(config.state_cache)),
         outstanding: outstanding.clone(),
         board: board.clone(),
         executed: executed_height,
@@ -332,7 +332,7 @@ fn wire(
         pending: submitter.pending(),
         board: board.clone(),
     };
-    let keeper = Keeper {
+    let keeper = BatchWriter {
         store: stores.batches.clone(),
         arriving,
         cache: cache.clone(),
@@ -349,7 +349,7 @@ fn wire(
         members,
         snapshots,
         overdue,
-        ahead: Ahead::default(),
+        ahead: Speculation::default(),
         recoveries: stores.recoveries.clone(),
         turns: None,
         batches: stores.batches,
@@ -389,7 +389,7 @@ fn wire(
 }
 
 fn read_promises(
-    shared: &Shared,
+    shared: &NodeContext,
     journal: Option<(VoteJournal, JournalContent)>,
     signs_from: Epoch,
 ) -> Result<(Voter, Option<VoteJournal>, Recovered), RunError> {
@@ -419,7 +419,7 @@ fn read_promises(
 }
 
 /// A journal of another institution's is one of another node: files were mixed up. A key that nobody has registered is new.
-fn check_vote_key(shared: &Shared, epoch: &EpochInForce, vote_key: PublicKey) -> Result<(), RunError> {
+fn check_vote_key(shared: &NodeContext, epoch: &EpochInForce, vote_key: PublicKey) -> Result<(), RunError> {
     let members = shared.members.present();
     // Anybody can register any key. It is another institution's only once its node has signed with it.
     let proved = members.iter().filter(|(code, member)| **code == shared.institution || member.ready.is_some());
@@ -448,7 +448,7 @@ fn check_vote_key(shared: &Shared, epoch: &EpochInForce, vote_key: PublicKey) ->
     }
 }
 
-async fn tell_status(shared: Arc<Shared>) {
+async fn tell_status(shared: Arc<NodeContext>) {
     let mut tick = tokio::time::interval(STATUS_EVERY);
     let mut stopping = shared.stopping.clone();
     loop {

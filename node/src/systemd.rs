@@ -2,7 +2,7 @@
 
 use sd_notify::NotifyState;
 use std::sync::{Arc, OnceLock, Weak};
-use syndic_node_core::context::Shared;
+use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::status::Health;
 
 /// The node's listeners answer.
@@ -22,11 +22,11 @@ fn notify(states: &[NotifyState<'_>]) {
 
 /// Feeds the watchdog until the node's threads have been stalled so long that only a restart helps. A lost quorum or a full disk
 /// is no such case.
-pub(crate) struct Watchdog(Arc<OnceLock<Weak<Shared>>>);
+pub(crate) struct Watchdog(Arc<OnceLock<Weak<NodeContext>>>);
 
 impl Watchdog {
     pub(crate) fn start() -> Self {
-        let watched: Arc<OnceLock<Weak<Shared>>> = Arc::default();
+        let watched: Arc<OnceLock<Weak<NodeContext>>> = Arc::default();
         if let Some(limit) = sd_notify::watchdog_enabled() {
             let watched = watched.clone();
             tokio::spawn(async move {
@@ -42,7 +42,7 @@ impl Watchdog {
     }
 
     /// From now on, the node's health counts.
-    pub(crate) fn follow(&self, shared: &Arc<Shared>) {
+    pub(crate) fn follow(&self, shared: &Arc<NodeContext>) {
         self.0.get_or_init(|| Arc::downgrade(shared));
     }
 }

@@ -27,7 +27,7 @@ use syndic_api_schema::instruction::{actor_text, parse_actor};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::routes;
-use syndic_node_core::context::Shared;
+use syndic_node_core::context::NodeContext;
 use syndic_types::instruction::Actor;
 use tokio::sync::Semaphore;
 
@@ -48,7 +48,7 @@ pub(crate) type Rules = fn(&Method, &str) -> Option<Rule>;
 pub(crate) struct Gate {
     access: Arc<Access>,
     listener: Listener,
-    shared: Arc<Shared>,
+    shared: Arc<NodeContext>,
     rules: Rules,
     height_waits: Semaphore,
     open: OpenRequests,
@@ -93,7 +93,7 @@ pub(crate) async fn enforce(State(gate): State<Arc<Gate>>, mut request: Request,
 }
 
 impl Gate {
-    pub(crate) fn new(access: Arc<Access>, listener: Listener, shared: Arc<Shared>, rules: Rules) -> Self {
+    pub(crate) fn new(access: Arc<Access>, listener: Listener, shared: Arc<NodeContext>, rules: Rules) -> Self {
         Self {
             access,
             listener,

@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 use std::sync::{Mutex, PoisonError};
 use syndic_api_schema::access::SignedRead;
 use syndic_api_schema::problem::ProblemKind;
-use syndic_node_core::context::Shared;
+use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::clock;
 use syndic_types::families::restricted_key::{Key, Permission};
 use syndic_types::instruction::Actor;
@@ -39,7 +39,13 @@ impl SignedReads {
         Self(Mutex::new(Seen { complete_from: started.saturating_add(AHEAD_MAX), nonces: BTreeSet::new() }))
     }
 
-    pub(super) fn verify(&self, shared: &Shared, read: &SignedRead, url: &str, now: Timestamp) -> Result<(), Failure> {
+    pub(super) fn verify(
+        &self,
+        shared: &NodeContext,
+        read: &SignedRead,
+        url: &str,
+        now: Timestamp,
+    ) -> Result<(), Failure> {
         let time = read.claim.time;
         if now.since(time) > AGE_MAX || time.since(now) > AHEAD_MAX {
             let detail = format!("the signed read is too old or dated ahead: the node's time is {}", utc(now));
@@ -75,7 +81,7 @@ impl SignedReads {
 }
 
 /// Refuses a key that is neither one of the account's own nor a restricted one that may read. An unknown account gets the same answer.
-pub(super) fn check_key(shared: &Shared, read: &SignedRead) -> Result<(), Failure> {
+pub(super) fn check_key(shared: &NodeContext, read: &SignedRead) -> Result<(), Failure> {
     let (account, key) = (read.claim.account, read.key);
     if let Some(StateValue::Account(state)) = shared.store.state(&StateKey::Account(account))? {
         if state.keys.keys.iter().any(|own| own.key == key) {

@@ -2,13 +2,13 @@
 //! that of a node which is asked for them.
 
 /// Gathers things and keeps the first ones.
-pub(crate) struct First<T, K> {
+pub(crate) struct TopK<T, K> {
     most: usize,
     key: fn(&T) -> K,
     found: Vec<T>,
 }
 
-impl<T, K: Ord> First<T, K> {
+impl<T, K: Ord> TopK<T, K> {
     /// So many at most, in the order of a key.
     pub(crate) fn new(most: usize, key: fn(&T) -> K) -> Self {
         Self { most, key, found: Vec::new() }
@@ -40,7 +40,7 @@ mod tests {
 
     #[test]
     fn the_first_are_found_among_any_number_in_the_room_of_a_few() {
-        let mut first = First::new(10, |number: &u64| *number);
+        let mut first = TopK::new(10, |number: &u64| *number);
         for number in 0..10_000 {
             first.add(number * 7_919 % 10_000);
             assert!(first.found.len() < 20);

@@ -4,7 +4,7 @@ use super::openapi::Problems;
 use crate::access::caller::Caller;
 use crate::query::Api;
 use crate::query::pagination;
-use crate::query::top_k::First;
+use crate::query::top_k::TopK;
 use crate::server::error::{Failure, parsed};
 use crate::server::extract::{Arguments, Segment, page_limit};
 use axum::Json;
@@ -132,7 +132,7 @@ pub(crate) async fn list_holders(
     let code: AssetCode = parsed("asset", &code)?;
     let read = move |api: &Api| {
         api.decimals_of(code).ok_or_else(|| Failure::not_found(format!("there is no asset {code}")))?;
-        let mut largest = First::new(page_limit(query.limit), |holder: &(Reverse<u64>, AccountId)| *holder);
+        let mut largest = TopK::new(page_limit(query.limit), |holder: &(Reverse<u64>, AccountId)| *holder);
         let (snapshot, mut count) = (api.shared.store.snapshot()?, 0);
         for entry in snapshot.scan(StatePrefix::Holdings, None)? {
             let (StateKey::Holding(account, asset), StateValue::Holding(holding)) = entry? else { continue };

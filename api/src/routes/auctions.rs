@@ -2,7 +2,7 @@
 
 use super::openapi::Problems;
 use crate::query::Api;
-use crate::query::top_k::First;
+use crate::query::top_k::TopK;
 use crate::server::error::Failure;
 use axum::Json;
 use axum::extract::{Path, State};
@@ -11,7 +11,7 @@ use syndic_api_schema::auction::{Auction, AuctionKind, AuctionList, AuctionStatu
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::offer::{Leg, id_text, parse_id};
 use syndic_api_schema::routes;
-use syndic_node_core::context::Shared;
+use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::clock;
 use syndic_storage::StatePrefix;
 use syndic_types::auction::{self as types, AuctionState};
@@ -33,7 +33,7 @@ const LISTED_MAX: usize = 1_000;
 pub(crate) async fn list_auctions(State(api): State<Arc<Api>>) -> Result<Json<AuctionList>, Failure> {
     let read = |api: &Api| {
         let (snapshot, now) = (api.shared.store.snapshot()?, clock::now());
-        let mut found = First::new(LISTED_MAX, |(id, state): &(PaymentId, AuctionState)| (state.end(), *id));
+        let mut found = TopK::new(LISTED_MAX, |(id, state): &(PaymentId, AuctionState)| (state.end(), *id));
         for entry in snapshot.scan(StatePrefix::Auctions, None)? {
             if let (StateKey::Auction(id), StateValue::Auction(state)) = entry?
                 && !state.is_settled
@@ -67,7 +67,7 @@ pub(crate) async fn get_auction(State(api): State<Arc<Api>>, Path(id): Path<Stri
     api.long_read(read).await.map(Json)
 }
 
-fn describe(shared: &Shared, id: &PaymentId, state: &AuctionState) -> Auction {
+fn describe(shared: &NodeContext, id: &PaymentId, state: &AuctionState) -> Auction {
     let leg = |leg: &offer::Leg, amount: Amount| Leg { asset: leg.asset.to_string(), amount: Whole(amount.get()) };
     let (terms, now) = (&state.auction, clock::now());
     // Sealed bids are revealed once no block takes another one: before that no node passes a revealed one on.

@@ -22,7 +22,7 @@ use syndic_consensus::election::{self, Elector};
 use syndic_consensus::turns::Turns;
 use syndic_node_core::chain::epochs::{self, EpochInForce};
 use syndic_node_core::chain::members::MemberList;
-use syndic_node_core::context::Shared;
+use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::clock;
 use syndic_types::block::Block;
 use syndic_types::codec::List;
@@ -95,7 +95,7 @@ pub(crate) struct Trial {
 
 impl Trial {
     /// An election over these institutions and parameters, by what this node knows now.
-    pub(crate) fn of(shared: &Shared, parameters: Parameters, members: MemberList) -> Self {
+    pub(crate) fn of(shared: &NodeContext, parameters: Parameters, members: MemberList) -> Self {
         let epoch = shared.epoch();
         let turns = shared.board.turns(epoch.terms.epoch()).unwrap_or_else(|| Turns::new(&epoch.set));
         let heard = heard(shared, &epoch.terms, &members);
@@ -255,7 +255,7 @@ impl Trial {
 }
 
 /// The institutions whose nodes are there, this one's included, by the node keys that they would have.
-fn heard(shared: &Shared, terms: &EpochTerms, members: &MemberList) -> BTreeSet<InstitutionCode> {
+fn heard(shared: &NodeContext, terms: &EpochTerms, members: &MemberList) -> BTreeSet<InstitutionCode> {
     let connected = shared.network.peers().into_iter().filter(|peer| peer.connected);
     let mut keys: BTreeSet<PublicKey> = connected.map(|peer| peer.key).collect();
     let observes = shared.vote_key.is_none()

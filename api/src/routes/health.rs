@@ -11,7 +11,7 @@ use axum::http::header;
 use axum::response::IntoResponse;
 use std::sync::Arc;
 use syndic_api_schema::problem::ProblemKind;
-use syndic_node_core::context::Shared;
+use syndic_node_core::context::NodeContext;
 use syndic_node_core::context::health::presence;
 use syndic_node_core::context::protocol;
 use syndic_node_core::context::sync_status::Standing;
@@ -121,7 +121,7 @@ pub(crate) async fn get_metrics(State(api): State<Arc<Api>>) -> impl IntoRespons
     ([(header::CONTENT_TYPE, metrics::CONTENT_TYPE)], text)
 }
 
-fn state_quota_used(shared: &Shared) -> u64 {
+fn state_quota_used(shared: &NodeContext) -> u64 {
     let protocol = shared.epoch().terms.parameters.protocol;
     if !syndic_types::protocol::ProtocolConfig::for_version(protocol).state_quotas {
         return shared.store.state_entries();
@@ -132,7 +132,7 @@ fn state_quota_used(shared: &Shared) -> u64 {
     used.unwrap_or_default()
 }
 
-fn memory(shared: &Shared) -> Vec<(String, u64)> {
+fn memory(shared: &NodeContext) -> Vec<(String, u64)> {
     let parts = |store: &str, usage: [(&str, u64); 3]| usage.map(|(kind, bytes)| (format!("{store}/{kind}"), bytes));
     let batches = parts("batches", shared.batches.memory_usage());
     parts("chain", shared.store.memory_usage())

@@ -13,7 +13,7 @@ use std::sync::atomic::Ordering;
 use syndic_api_schema::status::ProtocolReport;
 use syndic_consensus::agreement::VotingState;
 use syndic_network::{Counters, PeerState};
-use syndic_node_core::process::status::Board;
+use syndic_node_core::process::status::StatusBoard;
 
 /// The media type of [`render`]'s text.
 pub const CONTENT_TYPE: &str = "text/plain; version=0.0.4; charset=utf-8";
@@ -67,7 +67,7 @@ pub struct Facts<'a> {
     /// How much of `state_entries_max` is used: by this institution, or before protocol 3 by the whole state.
     pub state_quota_used: u64,
     /// All else.
-    pub board: &'a Board,
+    pub board: &'a StatusBoard,
 }
 
 /// The families so far.
@@ -179,7 +179,7 @@ pub(crate) struct Service<'a> {
 }
 
 /// The text that follows that of [`render`].
-pub(crate) fn render_service(service: &Service<'_>, board: &Board) -> String {
+pub(crate) fn render_service(service: &Service<'_>, board: &StatusBoard) -> String {
     let (mut page, (connected, total), access) = (Page(Vec::new()), service.weight, service.access);
     page.gauge(
         "quorum_weight_connected",
@@ -323,7 +323,7 @@ mod tests {
     use syndic_types::validator_set::ValidatorIndex;
 
     fn text() -> String {
-        let board = Board::default();
+        let board = StatusBoard::default();
         board.post_agreement(AgreementReport {
             epoch: syndic_types::numbers::Epoch::ZERO,
             view: View::new(9),

@@ -3,7 +3,7 @@
 use super::openapi::Problems;
 use crate::access::caller::Caller;
 use crate::query::Api;
-use crate::query::top_k::First;
+use crate::query::top_k::TopK;
 use crate::server::error::Failure;
 use axum::Json;
 use axum::extract::{Path, State};
@@ -33,7 +33,7 @@ pub(crate) async fn list_offers(State(api): State<Arc<Api>>, caller: Caller) -> 
     let read = move |api: &Api| {
         let (snapshot, now) = (api.shared.store.snapshot()?, clock::now());
         let newest = |(id, state): &(PaymentId, OfferState)| (Reverse(state.created), *id);
-        let mut found = First::new(LISTED_MAX, newest);
+        let mut found = TopK::new(LISTED_MAX, newest);
         for entry in snapshot.scan(StatePrefix::Offers, None)? {
             if let (StateKey::Offer(id), StateValue::Offer(state)) = entry?
                 && !state.left.is_empty()

@@ -2,7 +2,7 @@
 
 use super::openapi::Problems;
 use crate::query::Api;
-use crate::query::top_k::First;
+use crate::query::top_k::TopK;
 use crate::server::error::{Failure, parsed};
 use crate::server::extract::Arguments;
 use axum::Json;
@@ -39,7 +39,7 @@ pub(crate) async fn list_requests(
     let read = move |api: &Api| {
         let snapshot = api.shared.store.snapshot()?;
         let newest = |(id, state): &(PaymentId, RequestState)| (Reverse(state.created), *id);
-        let mut found = First::new(LISTED_MAX, newest);
+        let mut found = TopK::new(LISTED_MAX, newest);
         for entry in snapshot.scan(StatePrefix::Requests, None)? {
             if let (StateKey::Request(id), StateValue::Request(state)) = entry?
                 && (state.request.to == account || state.request.from == Some(account))

@@ -21,7 +21,7 @@ use syndic_api_schema::number::Whole;
 use syndic_api_schema::page::BeforeQuery;
 use syndic_api_schema::routes;
 use syndic_node_core::chain::members::MemberList;
-use syndic_node_core::context::Shared;
+use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::clock;
 use syndic_storage::StateSnapshot;
 use syndic_types::genesis::Parameters;
@@ -255,7 +255,7 @@ fn stake_that_counts(member: &InstitutionState) -> Weight {
 }
 
 /// The parameters that governance wants.
-pub(crate) fn parameters(shared: &Shared) -> Parameters {
+pub(crate) fn parameters(shared: &NodeContext) -> Parameters {
     match shared.store.state(&StateKey::Parameters) {
         Ok(Some(StateValue::Parameters(state))) => state.parameters,
         _ => shared.epoch().terms.parameters,
@@ -359,7 +359,7 @@ fn present(change: &governance::Change, members: &MemberList) -> Option<String> 
 
 /// What the next election would give if it took effect now, and what speaks against it: that it can't, that nodes do not know
 /// a new version of the protocol, or that no quorum of the next validators is there.
-fn judge(shared: &Shared, changes: &[governance::Change]) -> (Option<TrialElection>, Vec<String>) {
+fn judge(shared: &NodeContext, changes: &[governance::Change]) -> (Option<TrialElection>, Vec<String>) {
     let moment = shared.epoch().moment(clock::now());
     let written = match shared.store.with_state(|state| syndic_ledger::preview(state, moment, changes)) {
         Ok(Ok(written)) => written,

@@ -17,7 +17,7 @@ use syndic_api_schema::status::{
 };
 use syndic_consensus::agreement::{ViewEnd, VotingState};
 use syndic_network::PeerState;
-use syndic_node_core::context::Shared;
+use syndic_node_core::context::NodeContext;
 use syndic_node_core::context::health::presence::{self, Neighbour};
 use syndic_node_core::context::protocol;
 use syndic_node_core::context::sync_status::Standing;
@@ -89,7 +89,11 @@ fn milliseconds(offset: i64) -> i32 {
     i32::try_from(offset).unwrap_or(if offset < 0 { i32::MIN } else { i32::MAX })
 }
 
-pub(super) fn voting(shared: &Shared, health: &Health, neighbours: &BTreeMap<InstitutionCode, Neighbour>) -> Voting {
+pub(super) fn voting(
+    shared: &NodeContext,
+    health: &Health,
+    neighbours: &BTreeMap<InstitutionCode, Neighbour>,
+) -> Voting {
     let (agreement, epoch) = (shared.board.agreement(), shared.epoch());
     let set = &epoch.set;
     let is_observer = agreement.as_ref().is_some_and(|report| report.voting == VotingState::Observer);
@@ -140,7 +144,7 @@ pub(super) fn voting(shared: &Shared, health: &Health, neighbours: &BTreeMap<Ins
 }
 
 fn peers(
-    shared: &Shared,
+    shared: &NodeContext,
     connections: &BTreeMap<PublicKey, PeerState>,
     neighbours: &BTreeMap<InstitutionCode, Neighbour>,
 ) -> Vec<Peer> {
@@ -167,7 +171,7 @@ fn peers(
 }
 
 /// The present view, and those before it, newest first.
-fn views(shared: &Shared, head: &Head) -> Vec<ViewReport> {
+fn views(shared: &NodeContext, head: &Head) -> Vec<ViewReport> {
     let Some(report) = shared.board.agreement() else { return Vec::new() };
     let Ok(epoch) = shared.epochs.of(&shared.store, report.epoch) else { return Vec::new() };
     // The last block may still be that of the epoch before.
@@ -193,7 +197,7 @@ fn views(shared: &Shared, head: &Head) -> Vec<ViewReport> {
     std::iter::once(open).chain(ended).collect()
 }
 
-fn queues(shared: &Shared) -> Vec<Queue> {
+fn queues(shared: &NodeContext) -> Vec<Queue> {
     let board = &shared.board;
     let queue = |name: &str, length: u64, limit: u64| Queue {
         name: name.to_owned(),
@@ -248,6 +252,6 @@ fn disk_parts(store: &str, usage: &DiskUsage) -> Vec<DiskPart> {
 }
 
 /// Bytes that a process without privileges may still write beside the data; none if the system does not say.
-fn disk_free(shared: &Shared) -> Option<Whole> {
+fn disk_free(shared: &NodeContext) -> Option<Whole> {
     free_space::free_bytes(&shared.data).ok().map(Whole)
 }

@@ -20,7 +20,7 @@ use std::sync::{Arc, Mutex};
 use std::task::{Context, Poll};
 use std::time::Duration;
 use syndic_api_schema::problem::{PROBLEM_MEDIA_TYPE, Problem, ProblemKind};
-use syndic_node_core::process::status::{Board, add};
+use syndic_node_core::process::status::{StatusBoard, add};
 use tokio::io::{AsyncRead, AsyncWrite, AsyncWriteExt, ReadBuf};
 use tokio::net::TcpStream;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
@@ -66,14 +66,14 @@ const SEAT_WAIT: Duration = Duration::from_secs(1);
 
 /// The seats. Cheap to clone.
 #[derive(Clone)]
-pub(crate) struct Seats {
+pub(crate) struct ConnectionLimit {
     bounds: Bounds,
     free: Arc<Semaphore>,
     doorway: Arc<Semaphore>,
     /// The connections that the node waits for.
     waited_for: Places,
     /// Where it is counted who lost a seat or got none.
-    board: Arc<Board>,
+    board: Arc<StatusBoard>,
     /// Whether a refusal can be written without a TLS handshake.
     is_plain: bool,
 }
@@ -82,8 +82,8 @@ pub(crate) struct Seats {
 #[derive(Clone, Copy)]
 pub(crate) struct PeerAddress(pub(crate) std::net::IpAddr);
 
-impl Seats {
-    pub(crate) fn new(bounds: Bounds, board: Arc<Board>, is_plain: bool) -> Self {
+impl ConnectionLimit {
+    pub(crate) fn new(bounds: Bounds, board: Arc<StatusBoard>, is_plain: bool) -> Self {
         let free = Arc::new(Semaphore::new(bounds.connections));
         let doorway = Arc::new(Semaphore::new(DOORWAY_MAX as usize));
         Self { bounds, free, doorway, waited_for: Places::default(), board, is_plain }
@@ -163,7 +163,7 @@ impl Seat {
     }
 }
 
-impl<S: Send + 'static> Accept<TcpStream, S> for Seats {
+impl<S: Send + 'static> Accept<TcpStream, S> for ConnectionLimit {
     type Stream = Seated;
     type Service = Noted<S>;
     type Future = Pin<Box<dyn Future<Output = io::Result<(Seated, Noted<S>)>> + Send>>;

@@ -1,4 +1,4 @@
-//! Turns: reads that cost a node much more than it costs to ask for them wait for each other, first come, first served, and so
+//! Read queue: reads that cost a node much more than it costs to ask for them wait for each other, first come, first served, and so
 //! hold up no payment. Hundreds of event streams would otherwise all wake with each block.
 
 use super::error::Failure;
@@ -13,12 +13,12 @@ const PAUSE: Duration = Duration::from_millis(1);
 
 /// The turns of one kind of reads. Cheap to clone.
 #[derive(Clone)]
-pub(crate) struct Turns {
+pub(crate) struct ReadQueue {
     readers: Arc<Semaphore>,
     last_begun: Arc<Mutex<Option<Instant>>>,
 }
 
-impl Turns {
+impl ReadQueue {
     /// So many read at a time.
     pub(crate) fn new(readers: usize) -> Self {
         Self { readers: Arc::new(Semaphore::new(readers)), last_begun: Arc::default() }
@@ -72,14 +72,14 @@ mod tests {
 
     #[tokio::test]
     async fn turns_begin_a_pause_apart() {
-        let (turns, begun) = (Turns::new(4), Instant::now());
+        let (turns, begun) = (ReadQueue::new(4), Instant::now());
         futures::future::try_join_all((0..=50).map(|_| turns.read(|| Ok(())))).await.unwrap();
         assert!(begun.elapsed() >= 50 * PAUSE);
     }
 
     #[tokio::test]
     async fn who_gives_up_reads_nothing_and_who_is_not_polled_holds_nobody_up() {
-        let (turns, reads) = (Turns::new(1), Arc::new(AtomicUsize::new(0)));
+        let (turns, reads) = (ReadQueue::new(1), Arc::new(AtomicUsize::new(0)));
         let read = || {
             let reads = Arc::clone(&reads);
             turns.read(move || Ok(reads.fetch_add(1, Ordering::Relaxed)))

@@ -5,7 +5,7 @@
 //! - a quorum under another result than this node's own is a divergence: the node must stop;
 //! - where no result can get a quorum any more nothing above is attested, and soon nothing ordered: people must know who found what.
 
-use super::{Agreement, Output, Promise, Recovered, StopReason};
+use super::{Output, Promise, Recovered, Simplex, StopReason};
 use std::collections::BTreeMap;
 use std::ops::Bound;
 use syndic_types::certificate::AttestationCertificate;
@@ -155,7 +155,7 @@ impl Attestations {
     }
 }
 
-impl Agreement {
+impl Simplex {
     /// Where validators found different results, so that the chain can't go on for long; `None` as long as a quorum can agree.
     pub fn disagreement(&self) -> Option<Disagreement> {
         let above = (Bound::Excluded(self.attestations.newest_height()), Bound::Unbounded);

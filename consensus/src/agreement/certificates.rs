@@ -7,7 +7,7 @@
 
 use super::chain::Path;
 use super::votes::VIEWS_AHEAD;
-use super::{Agreement, Fetch, Output, Proven, StopReason, To, ViewEnd};
+use super::{Fetch, Output, Proven, Simplex, StopReason, To, ViewEnd};
 use std::collections::BTreeMap;
 use syndic_types::block::Block;
 use syndic_types::certificate::Certificate;
@@ -111,7 +111,7 @@ impl Certificates {
     }
 }
 
-impl Agreement {
+impl Simplex {
     pub(super) fn on_certificate(&mut self, now: Timestamp, certificate: Verified<Certificate>) {
         let view = certificate.view;
         if self.chain.is_closed()

@@ -3,7 +3,7 @@
 
 use super::chain::Branch;
 use super::pool;
-use super::{Agreement, Fetch, Output, Timer};
+use super::{Fetch, Output, Simplex, Timer};
 use std::collections::BTreeSet;
 use syndic_types::block::{Block, Proposal};
 use syndic_types::hash::Digest;
@@ -22,7 +22,7 @@ enum Verdict {
     Lacking(Vec<Digest>),
 }
 
-impl Agreement {
+impl Simplex {
     pub(super) fn judge(&mut self, now: Timestamp) {
         let view = self.view;
         let Some(stored) = self.proposals.get(view) else { return };

@@ -5,7 +5,7 @@ use super::chain::Branch;
 use super::pool::Room;
 use super::timing::{BACKLOG_BLOCKS, FILLED_AFTER, PAUSE, PAUSE_SHORT, SLOW_AFTER};
 use super::votes::VIEWS_AHEAD;
-use super::{Agreement, Output, Promise, StopReason, Timer};
+use super::{Output, Promise, Simplex, StopReason, Timer};
 use std::collections::BTreeMap;
 use syndic_types::block::{Block, Proposal};
 use syndic_types::codec::{List, Version};
@@ -80,7 +80,7 @@ impl Proposals {
     }
 }
 
-impl Agreement {
+impl Simplex {
     pub(super) fn on_proposal(&mut self, proposal: Verified<Proposal>) {
         // Who was away for long learns by it where attestations are now.
         if let Some(attested) = proposal.attested() {

@@ -10,14 +10,14 @@ use super::resending::Resending;
 use super::starting::Starts;
 use super::timing::Timing;
 use super::votes::Tallies;
-use super::{Agreement, BatchInfo, Config, Output, Promise, Recovered};
+use super::{BatchInfo, Config, Output, Promise, Recovered, Simplex};
 use crate::leader_schedule::LeaderSchedule;
 use std::collections::{BTreeMap, VecDeque};
 use syndic_types::message::ANNOUNCED_MAX;
 use syndic_types::numbers::{Timestamp, View};
 use syndic_types::vote::Subject;
 
-impl Agreement {
+impl Simplex {
     /// Starts from what the disk holds; gives what is to be done first.
     pub fn new(config: Config, recovered: Recovered, now: Timestamp) -> (Self, Vec<Output>) {
         let epoch = (config.set.epoch(), config.ends);

@@ -3,7 +3,7 @@
 //! and from a full stop of all nodes.
 
 use super::pool::LastChosen;
-use super::{Agreement, BatchInfo, Fetch, Output, Timer};
+use super::{BatchInfo, Fetch, Output, Simplex, Timer};
 use std::collections::BTreeMap;
 use syndic_types::codec::List;
 use syndic_types::hash::Digest;
@@ -101,7 +101,7 @@ impl Resending {
     }
 }
 
-impl Agreement {
+impl Simplex {
     /// Something moved: the back-off begins anew. Who is behind keeps a timer that is near: the views of others, which
     /// move faster, would put off for ever that it asks for what it lacks.
     pub(super) fn moved(&mut self, now: Timestamp) {

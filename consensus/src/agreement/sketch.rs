@@ -1,6 +1,6 @@
 //! What a state comes down to, for a search through all states.
 
-use super::Agreement;
+use super::Simplex;
 use std::collections::BTreeMap;
 use syndic_types::hash::Digest;
 use syndic_types::numbers::View;
@@ -25,7 +25,7 @@ pub struct Sketch {
     may_sign: bool,
 }
 
-impl Agreement {
+impl Simplex {
     /// What the state comes down to.
     pub fn sketch(&self) -> Sketch {
         let mut signed: Vec<(View, Subject)> = self.journal.votes().map(|vote| (vote.view, vote.subject)).collect();

@@ -13,7 +13,7 @@
 
 use super::pool::LastChosen;
 use super::resending::is_over;
-use super::{Agreement, Output, Promise, StopReason, To};
+use super::{Output, Promise, Simplex, StopReason, To};
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_types::codec::List;
 use syndic_types::message::{ANNOUNCED_MAX, Message};
@@ -90,7 +90,7 @@ impl Starts {
     }
 }
 
-impl Agreement {
+impl Simplex {
     /// Announces our start; our own record of it is the promise itself.
     pub(super) fn announce_start(&mut self) {
         let Some(me) = self.config.me.as_ref().filter(|_| self.stopped.is_none()) else { return };

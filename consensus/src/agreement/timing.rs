@@ -7,7 +7,7 @@
 //! nothing since it was waited for in vain.
 
 use super::chain::Branch;
-use super::{Agreement, Output, Timer};
+use super::{Output, Simplex, Timer};
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_types::numbers::{Timestamp, Weight};
 use syndic_types::validator_set::ValidatorIndex;
@@ -115,7 +115,7 @@ impl Timing {
     }
 }
 
-impl Agreement {
+impl Simplex {
     /// How long the leader of the present view has, in milliseconds.
     fn leader_timeout(&self, now: Timestamp) -> u64 {
         let (timing, parameters) = (&self.timing, &self.config.parameters);

@@ -1,14 +1,14 @@
 //! Votes: our own pass the journal, those of others are counted, contradictions become evidence.
 
 use super::votes::{Counted, VIEWS_AHEAD};
-use super::{Agreement, Output, Promise, StopReason, To};
+use super::{Output, Promise, Simplex, StopReason, To};
 use syndic_types::evidence::Evidence;
 use syndic_types::message::Message;
 use syndic_types::numbers::{Timestamp, View};
 use syndic_types::verified::Verified;
 use syndic_types::vote::{Subject, Vote};
 
-impl Agreement {
+impl Simplex {
     /// Signs a vote if the journal permits it: promised, sent, and counted like everybody's.
     pub(super) fn vote(&mut self, now: Timestamp, view: View, subject: Subject) {
         let Some(me) = self.signer() else { return };

@@ -12,7 +12,7 @@ use crate::vouchers::{Became, Shown};
 pub(crate) use orders::Order;
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
-use syndic_ledger::{Effects, Moment, StateRead, Unreadable, audit, dry_run, execute, genesis_state};
+use syndic_ledger::{BlockContext, Effects, StateRead, Unreadable, audit, dry_run, execute, genesis_state};
 use syndic_types::account::{AccountId, AccountNumber, KeySet, WeightedKey};
 use syndic_types::asset::{AssetCode, AssetKind, Power, Powers};
 use syndic_types::batch::{Batch, BatchContent, CheckedBatch};
@@ -418,7 +418,7 @@ impl World {
     fn dry(&self, transaction: Transaction) -> Outcome {
         let id = transaction.id();
         let transaction = IdentifiedTransaction { id, signed: unsigned(transaction) };
-        let moment = Moment {
+        let moment = BlockContext {
             now: Timestamp::new(self.now),
             epoch: Epoch::ZERO,
             protocol: self.model.protocol,

@@ -6,16 +6,16 @@ pub mod sync_status;
 
 use crate::chain::certificate_cache::KnownCertificates;
 use crate::chain::epochs::{EpochInForce, Epochs};
-use crate::chain::expiry_index::Overdue;
+use crate::chain::expiry_index::ExpiryIndex;
 use crate::chain::members::Members;
 use crate::chain::snapshots::Snapshots;
 use crate::config::ReadyBounds;
-use crate::mempool::author_quota::Outstanding;
-use crate::mempool::in_flight::Arriving;
+use crate::mempool::author_quota::AuthorQuota;
+use crate::mempool::in_flight::InFlight;
 use crate::mempool::invalid_batches;
 use crate::mempool::submit::Submitter;
 use crate::mempool::waiters::Waiters;
-use crate::process::status::{Board, add};
+use crate::process::status::{StatusBoard, add};
 use std::collections::BTreeMap;
 use std::fs::File;
 use std::io::Read;
@@ -33,7 +33,7 @@ use syndic_types::verified::Verified;
 use tokio::sync::watch;
 
 /// The parts of a running node.
-pub struct Shared {
+pub struct NodeContext {
     /// The institution that runs the node.
     pub institution: InstitutionCode,
     /// The chain id.
@@ -61,7 +61,7 @@ pub struct Shared {
     /// Batches.
     pub batches: Arc<BatchStore>,
     /// Batches of others that are not stored yet.
-    pub arriving: Arc<Arriving>,
+    pub arriving: Arc<InFlight>,
     /// Certificates that need not be verified again.
     pub known: Arc<KnownCertificates>,
     /// The other nodes.
@@ -71,16 +71,20 @@ pub struct Shared {
     /// Who waits for outcomes.
     pub waiters: Arc<Waiters>,
     /// The open reservations.
-    pub reservations: Arc<Overdue>,
+    pub reservations: Arc<ExpiryIndex>,
     /// The batches that are not executed yet.
-    pub outstanding: Arc<Outstanding>,
+    pub outstanding: Arc<AuthorQuota>,
     /// What the node's threads say of themselves, for status and metrics.
-    pub board: Arc<Board>,
+    pub board: Arc<StatusBoard>,
     /// The height of the last executed block; it changes after the block is stored.
     pub executed: watch::Receiver<u64>,
     /// Turns true when the node shuts down: long answers end.
     pub stopping: watch::Receiver<bool>,
 }
+
+/// The name up to release 0.2.0.
+#[doc(hidden)]
+pub use NodeContext as Shared;
 
 /// Reads a file that others read too, each at a place of its own.
 struct ReaderAt<'a>(&'a File, u64);
@@ -91,7 +95,7 @@ impl Read for ReaderAt<'_> {
     }
 }
 
-impl Shared {
+impl NodeContext {
     /// The genesis with its accounts, read anew: there may be millions.
     ///
     /// # Errors

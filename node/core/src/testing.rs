@@ -5,11 +5,11 @@ use crate::chain::epochs::Epochs;
 use crate::chain::members::Members;
 use crate::chain::snapshots::Snapshots;
 use crate::config::Config;
-use crate::context::Shared;
+use crate::context::NodeContext;
 use crate::mempool::submit::{StateAndWork, Submitter, Waiting};
 use crate::mempool::waiters::Waiters;
 use crate::process::clock;
-use crate::process::status::Board;
+use crate::process::status::StatusBoard;
 use std::path::Path;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
@@ -140,7 +140,7 @@ pub fn config(directory: &Path) -> Config {
 
 /// A node with real stores and no consensus: the test seals, executes and attests what was submitted.
 pub struct TestNode {
-    pub shared: Arc<Shared>,
+    pub shared: Arc<NodeContext>,
     pub waiting: mpsc::Receiver<Waiting>,
     pub executed: watch::Sender<u64>,
     pub stop: watch::Sender<bool>,
@@ -162,7 +162,7 @@ impl TestNode {
         let (network, _) = Network::start(network).await.unwrap();
         let genesis_file = directory.path().join("genesis.json");
         std::fs::write(&genesis_file, genesis_file::to_text(&genesis)).unwrap();
-        let (board, (executed, seen)) = (Arc::new(Board::default()), watch::channel(0));
+        let (board, (executed, seen)) = (Arc::new(StatusBoard::default()), watch::channel(0));
         let members = Arc::new(Members::read(&store).unwrap());
         let first = syndic_consensus::election::genesis_terms(&genesis).unwrap();
         let epochs = Arc::new(Epochs::new(crate::chain::epochs::resume(&store, &first).unwrap()));
@@ -182,7 +182,7 @@ impl TestNode {
         };
         let (submitter, waiting) = Submitter::new(chain, view);
         let (stop, stopping) = watch::channel(false);
-        let shared = Arc::new(Shared {
+        let shared = Arc::new(NodeContext {
             protocol: PROTOCOL_NEWEST,
             ready: crate::config::ReadyBounds { behind: 20, late: 5 },
             known: Arc::default(),

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use syndic_api::access::Access;
 use syndic_node_core::chain::members::{self, Addresses, NamedKeys};
 use syndic_node_core::config::Config;
-use syndic_node_core::context::Shared;
+use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::run_error::{RunError, said};
 use tokio::signal::unix::Signal;
 use tokio::sync::watch;
@@ -16,7 +16,7 @@ const RELOADED: [&str; 7] =
 
 pub(super) struct Reloader {
     pub(super) started_with: Config,
-    pub(super) shared: Arc<Shared>,
+    pub(super) shared: Arc<NodeContext>,
     pub(super) access: Arc<Access>,
     pub(super) peers: watch::Sender<(Addresses, NamedKeys)>,
 }

@@ -19,21 +19,21 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender};
 use std::time::{Duration, Instant};
-use syndic_consensus::agreement::{Agreement, Config, Fetch, Input, Output, Promise, Recovered, Timer, To};
+use syndic_consensus::agreement::{Config, Fetch, Input, Output, Promise, Recovered, Simplex, Timer, To};
 use syndic_network::NetworkHandle;
 use syndic_node_core::chain::certificate_cache::KnownCertificates;
 use syndic_node_core::chain::epochs::{self, EpochInForce, Epochs};
 use syndic_node_core::chain::members::Members;
 use syndic_node_core::chain::voter::Voter;
-use syndic_node_core::context::Shared;
+use syndic_node_core::context::NodeContext;
 use syndic_node_core::context::protocol;
 use syndic_node_core::keys::next_vote_key::NextKey;
-use syndic_node_core::mempool::author_quota::Outstanding;
+use syndic_node_core::mempool::author_quota::AuthorQuota;
 use syndic_node_core::process::alarm::Alarm;
 use syndic_node_core::process::clock;
 use syndic_node_core::process::entropy;
-use syndic_node_core::process::status::{AgreementReport, Board, add};
-use syndic_node_core::process::supervisor::Stopper;
+use syndic_node_core::process::status::{AgreementReport, StatusBoard, add};
+use syndic_node_core::process::supervisor::Supervisor;
 use syndic_storage::{ChainStore, DurableHead, JournalError, JournalRecord, Journaled, VoteJournal};
 use syndic_types::certificate::AttestationCertificate;
 use syndic_types::hash::Digest;
@@ -78,19 +78,19 @@ pub struct Wiring {
     /// Blocks that are not final yet, for peers that missed a proposal.
     pub open: OpenBlocks,
     /// The end.
-    pub stopper: Stopper,
+    pub stopper: Supervisor,
     /// Raised where a quorum found another result than this node.
     pub alarm: Alarm,
 }
 
 /// The host.
 pub struct Host {
-    core: Agreement,
+    core: Simplex,
     /// None for an observer.
     journal: Option<VoteJournal>,
     store: Arc<ChainStore>,
     network: NetworkHandle,
-    outstanding: Arc<Outstanding>,
+    outstanding: Arc<AuthorQuota>,
     epochs: Arc<Epochs>,
     members: Arc<Members>,
     voter: Voter,
@@ -99,8 +99,8 @@ pub struct Host {
     executor: Sender<ForChain>,
     fetcher: mpsc::Sender<Wanted>,
     open: OpenBlocks,
-    board: Arc<Board>,
-    stopper: Stopper,
+    board: Arc<StatusBoard>,
+    stopper: Supervisor,
     alarm: Alarm,
     /// When each timer fires.
     timers: BTreeMap<Timer, Timestamp>,
@@ -174,7 +174,7 @@ struct Later {
 impl Host {
     /// Starts the core of the epoch in force from what the disk holds; gives what is to be done first.
     pub fn start(
-        shared: &Shared,
+        shared: &NodeContext,
         Wiring { next_key, executor, fetcher, open, stopper, alarm }: Wiring,
         (mut voter, journal): (Voter, Option<VoteJournal>),
         recovered: Recovered,
@@ -557,12 +557,12 @@ impl Host {
     }
 }
 
-fn start_core(config: Config, recovered: Recovered, open: &OpenBlocks) -> (Agreement, Vec<Output>) {
+fn start_core(config: Config, recovered: Recovered, open: &OpenBlocks) -> (Simplex, Vec<Output>) {
     // Others may lack a block that only those have who voted for it before they stopped.
     if let Ok(mut open) = open.lock() {
         open.extend(recovered.blocks.iter().map(|block| (block.digest(), block.clone())));
     }
-    Agreement::new(config, recovered, clock::now())
+    Simplex::new(config, recovered, clock::now())
 }
 
 /// What a quorum found where this node found something else.

@@ -4,7 +4,10 @@ mod panic_report;
 mod speculative;
 
 pub use panic_report::RuleFailed;
-pub use speculative::Ahead;
+pub use speculative::Speculation;
+/// The name up to release 0.2.0.
+#[doc(hidden)]
+pub use speculative::Speculation as Ahead;
 
 use super::consensus::Event;
 use crate::steps::fetch::Wanted;
@@ -17,14 +20,14 @@ use syndic_consensus::turns::Turns;
 use syndic_ledger::{Effects, Unreadable};
 use syndic_node_core::chain::disaster_recovery::{LostQuorumError, Recoveries};
 use syndic_node_core::chain::epochs::{self, EpochInForce, Epochs};
-use syndic_node_core::chain::expiry_index::Overdue;
+use syndic_node_core::chain::expiry_index::ExpiryIndex;
 use syndic_node_core::chain::members::Members;
 use syndic_node_core::chain::snapshots::Snapshots;
-use syndic_node_core::mempool::author_quota::Outstanding;
+use syndic_node_core::mempool::author_quota::AuthorQuota;
 use syndic_node_core::mempool::batch_cache::BatchCache;
 use syndic_node_core::mempool::pending::Pending;
 use syndic_node_core::mempool::waiters::Waiters;
-use syndic_node_core::process::status::{Board, add};
+use syndic_node_core::process::status::{StatusBoard, add};
 use syndic_storage::{BatchStore, ChainStore, Commit, StorageError};
 use syndic_types::batch::CheckedBatch;
 use syndic_types::block::Block;
@@ -102,7 +105,7 @@ pub struct Executor {
     /// For those who join.
     pub snapshots: Arc<Snapshots>,
     /// What is to be returned when its time is over.
-    pub overdue: Arc<Overdue>,
+    pub overdue: Arc<ExpiryIndex>,
     /// How the consortium went on where a quorum was lost.
     pub recoveries: Recoveries,
     /// What became of the turns of the epoch that is executed.
@@ -112,7 +115,7 @@ pub struct Executor {
     /// Batches in memory.
     pub cache: Arc<BatchCache>,
     /// The batches that are not executed yet.
-    pub outstanding: Arc<Outstanding>,
+    pub outstanding: Arc<AuthorQuota>,
     /// Where results are attested.
     pub agreement: SyncSender<Event>,
     /// Where missing batches are asked for.
@@ -122,11 +125,11 @@ pub struct Executor {
     /// What was taken in and is under way.
     pub pending: Arc<Pending>,
     /// What is likely to come next.
-    pub ahead: Ahead,
+    pub ahead: Speculation,
     /// The height of the last executed block.
     pub executed: watch::Sender<u64>,
     /// What is said of all this.
-    pub board: Arc<Board>,
+    pub board: Arc<StatusBoard>,
     /// Turns true when the node ends.
     pub stopping: watch::Receiver<bool>,
 }

@@ -15,7 +15,7 @@ use std::time::Duration;
 use syndic_consensus::agreement::{Fetch, Input, Proven};
 use syndic_consensus::received::{can_be_ordered, lead_up_to};
 use syndic_node_core::chain::disaster_recovery::{self, LostQuorumError, Recoveries};
-use syndic_node_core::context::Shared;
+use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::clock;
 use syndic_node_core::process::status::add;
 use syndic_types::batch::Batch;
@@ -63,7 +63,7 @@ pub enum Wanted {
 /// The fetcher. Cheap to clone.
 #[derive(Clone)]
 pub struct Fetcher {
-    shared: Arc<Shared>,
+    shared: Arc<NodeContext>,
     keep: mpsc::Sender<Keep>,
     agreement: SyncSender<Event>,
     recoveries: Arc<Recoveries>,
@@ -78,7 +78,7 @@ pub struct Fetcher {
 impl Fetcher {
     /// A fetcher.
     pub fn new(
-        shared: Arc<Shared>,
+        shared: Arc<NodeContext>,
         keep: mpsc::Sender<Keep>,
         agreement: SyncSender<Event>,
         recoveries: Recoveries,

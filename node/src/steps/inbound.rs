@@ -14,7 +14,7 @@ use std::sync::mpsc::SyncSender;
 use syndic_consensus::agreement::Input;
 use syndic_consensus::received::can_be_ordered;
 use syndic_network::{InboundBatch, InboundMessage, Verdict};
-use syndic_node_core::context::Shared;
+use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::clock;
 use syndic_node_core::process::status::{PeerReport, add};
 use syndic_types::batch::Batch;
@@ -40,7 +40,7 @@ pub const WAITING_TO_EXECUTE_MAX: u64 = 8_192;
 
 /// Verifies agreement messages until the network ends. Runs on a thread of its own: it verifies and may wait.
 pub fn messages(
-    shared: &Shared,
+    shared: &NodeContext,
     mut incoming: mpsc::Receiver<InboundMessage>,
     agreement: &SyncSender<Event>,
     fetcher: &mpsc::Sender<Wanted>,
@@ -155,7 +155,7 @@ pub fn messages(
     }
 }
 
-fn counted<T>(shared: &Shared, verdict: T) -> T {
+fn counted<T>(shared: &NodeContext, verdict: T) -> T {
     add(&shared.board.tallies.votes_verified, 1);
     verdict
 }
@@ -173,12 +173,12 @@ const fn moves_the_chain(message: &Message) -> bool {
 }
 
 /// Whether an attested result says nothing new.
-fn is_known(shared: &Shared, statement: &Attestation) -> bool {
+fn is_known(shared: &NodeContext, statement: &Attestation) -> bool {
     shared.known.is_height_over(statement.height) || shared.known.contains(statement)
 }
 
 /// Who is still in an epoch that is over here is sent the certificate that ended it, now and then.
-fn tell_end(shared: &Shared, told: &mut BTreeMap<PublicKey, Timestamp>, to: PublicKey, epoch: Epoch) {
+fn tell_end(shared: &NodeContext, told: &mut BTreeMap<PublicKey, Timestamp>, to: PublicKey, epoch: Epoch) {
     let now = clock::now();
     if told.get(&to).is_some_and(|at| !clock::is_over(*at, TELL_END_EVERY, now)) {
         return;
@@ -192,7 +192,7 @@ fn tell_end(shared: &Shared, told: &mut BTreeMap<PublicKey, Timestamp>, to: Publ
 }
 
 /// Verifies batches until the network ends.
-pub async fn batches(shared: Arc<Shared>, mut incoming: mpsc::Receiver<InboundBatch>, keep: mpsc::Sender<Keep>) {
+pub async fn batches(shared: Arc<NodeContext>, mut incoming: mpsc::Receiver<InboundBatch>, keep: mpsc::Sender<Keep>) {
     let permits = Arc::new(Semaphore::new(VERIFICATIONS_MAX));
     // One for each peer of the genesis; the network bounds how many batches of each are under way.
     let mut lanes: BTreeMap<PublicKey, Lane> = BTreeMap::new();
@@ -220,7 +220,7 @@ impl Default for Lane {
 }
 
 async fn judge(
-    shared: &Arc<Shared>,
+    shared: &Arc<NodeContext>,
     bytes: Vec<u8>,
     keep: &mpsc::Sender<Keep>,
     lane: &Lane,
@@ -259,7 +259,7 @@ async fn judge(
 }
 
 /// Decodes a batch and gives it if it has to be verified; it arrives from then on.
-fn look_at(shared: &Shared, bytes: &[u8]) -> Result<(Digest, Batch), Verdict> {
+fn look_at(shared: &NodeContext, bytes: &[u8]) -> Result<(Digest, Batch), Verdict> {
     let Ok(batch) = Batch::decode(bytes) else {
         add(&shared.board.tallies.batches_invalid, 1);
         return Err(Verdict::Reject);

@@ -5,11 +5,11 @@ use super::consensus::Event;
 use std::sync::Arc;
 use syndic_consensus::agreement::{BatchInfo, Input};
 use syndic_network::NetworkHandle;
-use syndic_node_core::mempool::author_quota::Outstanding;
+use syndic_node_core::mempool::author_quota::AuthorQuota;
 use syndic_node_core::mempool::batch_cache::BatchCache;
-use syndic_node_core::mempool::in_flight::Arriving;
+use syndic_node_core::mempool::in_flight::InFlight;
 use syndic_node_core::mempool::references::References;
-use syndic_node_core::process::status::{Board, add};
+use syndic_node_core::process::status::{StatusBoard, add};
 use syndic_storage::{BatchStore, StorageError};
 use syndic_types::batch::CheckedBatch;
 use syndic_types::codec::encode;
@@ -39,15 +39,15 @@ pub struct Keep {
 }
 
 /// Who keeps.
-pub struct Keeper {
+pub struct BatchWriter {
     /// The store.
     pub store: Arc<BatchStore>,
     /// Batches that are not stored yet.
-    pub arriving: Arc<Arriving>,
+    pub arriving: Arc<InFlight>,
     /// Batches in memory, for execution.
     pub cache: Arc<BatchCache>,
     /// The batches that are not executed yet.
-    pub outstanding: Arc<Outstanding>,
+    pub outstanding: Arc<AuthorQuota>,
     /// The references of recent transactions.
     pub references: Arc<References>,
     /// Where to say that a batch is held.
@@ -57,10 +57,14 @@ pub struct Keeper {
     /// For gossip.
     pub runtime: tokio::runtime::Handle,
     /// Counts.
-    pub board: Arc<Board>,
+    pub board: Arc<StatusBoard>,
 }
 
-impl Keeper {
+/// The name up to release 0.2.0.
+#[doc(hidden)]
+pub use BatchWriter as Keeper;
+
+impl BatchWriter {
     /// Keeps until nobody brings batches any more, or the node rests. Runs on a thread of its own: it waits for the disk.
     ///
     /// # Errors

@@ -12,7 +12,7 @@ use syndic_node_core::keys::node_key::NodeKeys;
 use syndic_node_core::mempool::pending::Pending;
 use syndic_node_core::mempool::submit::Waiting;
 use syndic_node_core::process::clock;
-use syndic_node_core::process::status::{Board, add};
+use syndic_node_core::process::status::{StatusBoard, add};
 use syndic_types::batch::{BATCH_TRANSACTIONS_MAX, BatchLabel, seal};
 use syndic_types::codec::TooMany;
 use syndic_types::genesis::ChainId;
@@ -52,7 +52,7 @@ pub struct Sealer {
     /// What was taken in: what is dropped can be handed in again.
     pub pending: Arc<Pending>,
     /// Counts.
-    pub board: Arc<Board>,
+    pub board: Arc<StatusBoard>,
 }
 
 impl Sealer {

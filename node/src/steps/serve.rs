@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 use syndic_network::InboundRequest;
-use syndic_node_core::context::Shared;
+use syndic_node_core::context::NodeContext;
 use syndic_storage::StorageError;
 use syndic_types::batch::Batch;
 use syndic_types::block::Block;
@@ -24,7 +24,7 @@ const PARTS_BYTES_MAX: usize = 1024 * 1024;
 pub type OpenBlocks = Arc<std::sync::Mutex<std::collections::BTreeMap<Digest, Block>>>;
 
 /// Answers until the network ends.
-pub async fn requests(shared: Arc<Shared>, open: OpenBlocks, mut incoming: mpsc::Receiver<InboundRequest>) {
+pub async fn requests(shared: Arc<NodeContext>, open: OpenBlocks, mut incoming: mpsc::Receiver<InboundRequest>) {
     let permits = Arc::new(Semaphore::new(ANSWERS_MAX));
     while let Some(InboundRequest { token, request, .. }) = incoming.recv().await {
         let Ok(permit) = permits.clone().acquire_owned().await else { return };
@@ -40,7 +40,7 @@ pub async fn requests(shared: Arc<Shared>, open: OpenBlocks, mut incoming: mpsc:
     }
 }
 
-fn answer(shared: &Shared, open: &OpenBlocks, request: Request) -> Result<Response, StorageError> {
+fn answer(shared: &NodeContext, open: &OpenBlocks, request: Request) -> Result<Response, StorageError> {
     match request {
         Request::FinalBlocks { after } => {
             let (blocks, finality) = shared.store.final_blocks_after(after, ANSWER_BLOCKS_MAX)?;

@@ -10,9 +10,9 @@ mod search;
 use search::{ReceiptSearch, StateSearch};
 use std::sync::Arc;
 use std::time::Duration;
-use syndic_node_core::context::Shared;
+use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::alarm::{OTHER_RESULT, roots_of};
-use syndic_node_core::process::supervisor::Stopper;
+use syndic_node_core::process::supervisor::Supervisor;
 use syndic_storage::StatePrefix;
 use syndic_types::certificate::AttestationCertificate;
 use syndic_types::hash::Digest;
@@ -38,7 +38,11 @@ const SHOWN_MAX: usize = 240;
 const SHOWN_BEFORE: usize = 80;
 
 /// Waits for the alarm, finds out what there is to report, and ends the node with it.
-pub(crate) async fn report(shared: Arc<Shared>, stopper: Stopper, mut heard: mpsc::Receiver<AttestationCertificate>) {
+pub(crate) async fn report(
+    shared: Arc<NodeContext>,
+    stopper: Supervisor,
+    mut heard: mpsc::Receiver<AttestationCertificate>,
+) {
     let Some(quorum) = heard.recv().await else { return };
     if let Err(error) = shared.store.save_attested(&quorum) {
         tracing::warn!(
@@ -53,7 +57,7 @@ pub(crate) async fn report(shared: Arc<Shared>, stopper: Stopper, mut heard: mps
 
 /// Finds out where the results part. Nobody writes to the chain meanwhile.
 struct Inquiry {
-    shared: Arc<Shared>,
+    shared: Arc<NodeContext>,
     /// Nobody is asked after this.
     until: Instant,
 }

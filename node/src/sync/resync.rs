@@ -15,10 +15,10 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 use syndic_node_core::config::Config;
-use syndic_node_core::context::Shared;
+use syndic_node_core::context::NodeContext;
 use syndic_node_core::context::sync_status::Standing;
 use syndic_node_core::process::clock;
-use syndic_node_core::process::supervisor::Stopper;
+use syndic_node_core::process::supervisor::Supervisor;
 use syndic_storage::{Head, StorageError};
 use syndic_types::codec;
 use syndic_types::epoch::EpochTerms;
@@ -62,7 +62,7 @@ pub(crate) fn begin(data: &Path) -> std::io::Result<Option<Height>> {
 }
 
 /// Watches how far behind the node is, until it ends. `first` are the terms of the genesis.
-pub(crate) async fn watch(shared: Arc<Shared>, stopper: Stopper, config: Config, first: EpochTerms) {
+pub(crate) async fn watch(shared: Arc<NodeContext>, stopper: Supervisor, config: Config, first: EpochTerms) {
     let mut stopping = shared.stopping.clone();
     let mut tick = tokio::time::interval(LOOK_EVERY);
     tick.set_missed_tick_behavior(MissedTickBehavior::Delay);
@@ -162,7 +162,7 @@ struct Sizes {
 
 impl Sizes {
     /// What is known by now, with what was before.
-    fn measured(known: Option<Self>, shared: &Shared) -> Result<Self, StorageError> {
+    fn measured(known: Option<Self>, shared: &NodeContext) -> Result<Self, StorageError> {
         let head = shared.store.head().height;
         if let Some(known) = known {
             return Ok(Self { since: known.since.with(shared, head, head.since(known.head))?, head, ..known });
@@ -190,7 +190,7 @@ struct Stretch {
 
 impl Stretch {
     /// With so many more up to a height, as far as they are here.
-    fn with(mut self, shared: &Shared, last: Height, blocks: u64) -> Result<Self, StorageError> {
+    fn with(mut self, shared: &NodeContext, last: Height, blocks: u64) -> Result<Self, StorageError> {
         for height in (0..blocks).map_while(|back| last.checked_sub(back)) {
             let Some(block) = shared.store.block(height)? else { break };
             self.blocks += 1;

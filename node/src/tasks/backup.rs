@@ -15,7 +15,7 @@ use std::os::unix::fs::OpenOptionsExt;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
-use syndic_node_core::context::Shared;
+use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::run_error::RunError;
 use syndic_node_core::process::run_error::said;
 use syndic_storage::{BatchStore, ChainStore, Head, StorageError};
@@ -81,7 +81,7 @@ pub(crate) fn make(data: &Path, id: ChainId, chain: &ChainStore, batches: &Batch
 }
 
 /// Makes copies for those who ask, until the node ends.
-pub(crate) async fn watch(shared: Arc<Shared>) {
+pub(crate) async fn watch(shared: Arc<NodeContext>) {
     // What a process left that was killed over it.
     let _ = remove(&unfinished(&shared.data));
     let _ = remove(&restoring(&shared.data));

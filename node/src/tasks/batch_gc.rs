@@ -2,16 +2,16 @@
 
 use std::sync::Arc;
 use std::time::Duration;
-use syndic_node_core::context::Shared;
+use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::clock;
-use syndic_node_core::process::supervisor::Stopper;
+use syndic_node_core::process::supervisor::Supervisor;
 use tokio::time::MissedTickBehavior;
 
 /// How often: there is something to remove once an hour.
 const LOOK_EVERY: Duration = Duration::from_secs(10 * 60);
 
 /// Removes them until the node ends.
-pub(crate) async fn remove(shared: Arc<Shared>, stopper: Stopper) {
+pub(crate) async fn remove(shared: Arc<NodeContext>, stopper: Supervisor) {
     let mut stopping = shared.stopping.clone();
     let mut tick = tokio::time::interval(LOOK_EVERY);
     tick.set_missed_tick_behavior(MissedTickBehavior::Delay);

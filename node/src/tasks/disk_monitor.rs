@@ -7,9 +7,9 @@ use std::io::Write;
 use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
-use syndic_node_core::context::Shared;
+use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::free_space::free_bytes;
-use syndic_node_core::process::supervisor::Stopper;
+use syndic_node_core::process::supervisor::Supervisor;
 use syndic_storage::StorageError;
 use tokio::time::{Instant, MissedTickBehavior};
 
@@ -26,7 +26,7 @@ const PROBE_BYTES: usize = 64 * 1024;
 const PROBE_NAME: &str = "disk-probe";
 
 /// Watches until the node ends.
-pub(crate) async fn watch(shared: Arc<Shared>, stopper: Stopper) {
+pub(crate) async fn watch(shared: Arc<NodeContext>, stopper: Supervisor) {
     let mut stopping = shared.stopping.clone();
     let mut tick = tokio::time::interval(LOOK_EVERY);
     tick.set_missed_tick_behavior(MissedTickBehavior::Delay);
@@ -72,7 +72,7 @@ pub(crate) fn check_room(data: &Path) -> Result<(), StorageError> {
     }
 }
 
-fn serves_again(shared: &Shared) -> bool {
+fn serves_again(shared: &NodeContext) -> bool {
     let logs = |usage: Result<syndic_storage::DiskUsage, StorageError>| usage.map_or(0, |usage| usage.log_bytes);
     let needed =
         ROOM_BYTES.saturating_add(logs(shared.store.disk_usage())).saturating_add(logs(shared.batches.disk_usage()));

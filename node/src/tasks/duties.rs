@@ -8,7 +8,7 @@ use std::sync::Arc;
 use std::time::Duration;
 use syndic_consensus::agreement::VotingState;
 use syndic_consensus::election;
-use syndic_node_core::context::Shared;
+use syndic_node_core::context::NodeContext;
 use syndic_node_core::context::sync_status::Standing;
 use syndic_node_core::keys::next_vote_key::NextKey;
 use syndic_node_core::process::clock;
@@ -30,7 +30,7 @@ const SAY_AGAIN: u64 = 5_000;
 const VALIDITY: u64 = 60_000;
 
 /// Does a validator's duties until the node ends.
-pub(crate) async fn run(shared: Arc<Shared>, own: SecretKey, next: Arc<NextKey>) {
+pub(crate) async fn run(shared: Arc<NodeContext>, own: SecretKey, next: Arc<NextKey>) {
     let mut tick = tokio::time::interval(LOOK_EVERY);
     tick.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
     let mut stopping = shared.stopping.clone();
@@ -75,7 +75,7 @@ pub(crate) async fn run(shared: Arc<Shared>, own: SecretKey, next: Arc<NextKey>)
     }
 }
 
-async fn due(shared: &Arc<Shared>, vote_key: &SecretKey, now: Timestamp) -> Vec<Instruction> {
+async fn due(shared: &Arc<NodeContext>, vote_key: &SecretKey, now: Timestamp) -> Vec<Instruction> {
     let mut due = accusations(shared);
     let (members, epoch) = (shared.members.present(), shared.epoch());
     let (number, parameters) = (epoch.terms.epoch(), epoch.terms.parameters);
@@ -117,7 +117,7 @@ fn next_reveal(vote_key: &SecretKey, registered: Option<RevealAnchor>, epoch: Ep
 }
 
 /// What others must answer for and have not yet, one at a time.
-fn accusations(shared: &Shared) -> Vec<Instruction> {
+fn accusations(shared: &NodeContext) -> Vec<Instruction> {
     let members = shared.members.present();
     let open = shared.board.evidence().into_iter().filter_map(|evidence| {
         let (_, epoch, _) = evidence.offence()?;
@@ -134,7 +134,7 @@ fn accusations(shared: &Shared) -> Vec<Instruction> {
     open.take(1).collect()
 }
 
-async fn say(shared: &Shared, vote_key: &SecretKey, instructions: Vec<Instruction>, now: Timestamp) {
+async fn say(shared: &NodeContext, vote_key: &SecretKey, instructions: Vec<Instruction>, now: Timestamp) {
     let keys = [vote_key.clone()];
     for instruction in instructions {
         let Ok(reference) = entropy::bytes() else { return };

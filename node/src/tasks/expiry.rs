@@ -3,8 +3,8 @@
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 use syndic_ledger::SkipReason;
-use syndic_node_core::chain::expiry_index::Overdue;
-use syndic_node_core::context::Shared;
+use syndic_node_core::chain::expiry_index::ExpiryIndex;
+use syndic_node_core::context::NodeContext;
 use syndic_node_core::mempool::submit::SubmitError;
 use syndic_node_core::process::{clock, entropy};
 use syndic_types::codec::{List, Version};
@@ -23,7 +23,7 @@ const SCAN_PAUSE: Duration = Duration::from_secs(5);
 const SCAN_PAUSE_FACTOR: u32 = 9;
 
 /// Fills the index from the state at the start, and again for as long as it has no room for every reservation.
-pub(crate) async fn refill(shared: Arc<Shared>) {
+pub(crate) async fn refill(shared: Arc<NodeContext>) {
     let (mut stopping, mut has_warned) = (shared.stopping.clone(), false);
     loop {
         let begun = Instant::now();
@@ -48,7 +48,7 @@ pub(crate) async fn refill(shared: Arc<Shared>) {
 }
 
 /// Returns what is over until the node ends. The node's own key signs, since every transaction has a signer.
-pub(crate) async fn run(shared: Arc<Shared>, overdue: Arc<Overdue>, node_key: SecretKey) {
+pub(crate) async fn run(shared: Arc<NodeContext>, overdue: Arc<ExpiryIndex>, node_key: SecretKey) {
     let mut tick = tokio::time::interval(LOOK_EVERY);
     tick.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
     let mut stopping = shared.stopping.clone();

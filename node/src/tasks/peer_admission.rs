@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 use syndic_network::Peer;
 use syndic_node_core::chain::members::{Addresses, NamedKeys, allowed, forget_known, noted_keys, present, replaced};
-use syndic_node_core::context::Shared;
+use syndic_node_core::context::NodeContext;
 use syndic_node_core::keys::node_key_rotation::OwnKey;
 use tokio::sync::watch;
 
@@ -13,7 +13,7 @@ const CHANGE_OVER_MAX: Duration = Duration::from_secs(10);
 
 /// Tells the network who may connect, and with which key this node does, whenever that changes, until the node ends.
 pub(crate) async fn admit(
-    shared: Arc<Shared>,
+    shared: Arc<NodeContext>,
     mut own: OwnKey,
     mut configured: watch::Receiver<(Addresses, NamedKeys)>,
 ) {

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 use std::time::Duration;
 use syndic_node_core::config::Config;
-use syndic_node_core::context::Shared;
-use syndic_node_core::process::supervisor::Stopper;
+use syndic_node_core::context::NodeContext;
+use syndic_node_core::process::supervisor::Supervisor;
 use syndic_types::genesis::Parameters;
 use tokio::time::MissedTickBehavior;
 
@@ -27,7 +27,7 @@ pub(crate) fn warning(config: &Config, parameters: &Parameters) -> Option<&'stat
 }
 
 /// Forgets until the node ends. `keep` is in seconds; zero keeps everything.
-pub(crate) async fn prune(shared: Arc<Shared>, stopper: Stopper, keep: u64) {
+pub(crate) async fn prune(shared: Arc<NodeContext>, stopper: Supervisor, keep: u64) {
     if keep == 0 {
         return;
     }

@@ -7,7 +7,7 @@ use crate::server::error::Failure;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use syndic_node_core::chain::members::MemberList;
-use syndic_node_core::context::Shared;
+use syndic_node_core::context::NodeContext;
 use syndic_storage::StateSnapshot;
 use syndic_types::genesis::Parameters;
 use syndic_types::governance::{Change, ProposalNumber};
@@ -25,7 +25,7 @@ fn before<T: Copy>(changes: &BTreeMap<When, T>, when: When, first: impl FnOnce()
 }
 
 pub(super) struct History<'a> {
-    shared: &'a Shared,
+    shared: &'a NodeContext,
     pub(super) members: Arc<MemberList>,
     pub(super) present: Parameters,
     parameters: BTreeMap<When, Parameters>,
@@ -35,7 +35,7 @@ pub(super) struct History<'a> {
 }
 
 impl<'a> History<'a> {
-    pub(super) fn read(shared: &'a Shared, snapshot: &StateSnapshot<'_>) -> Result<Self, Failure> {
+    pub(super) fn read(shared: &'a NodeContext, snapshot: &StateSnapshot<'_>) -> Result<Self, Failure> {
         let newest = super::newest_number(snapshot)?;
         let (members, present) = (shared.members.present(), parameters(shared));
         let (parameters, stakes, active) = Default::default();

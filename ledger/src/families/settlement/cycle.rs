@@ -4,7 +4,7 @@
 //! - all net positions move in one instruction. Net payers and net receivers are paired in the order of their codes.
 
 use super::{change_bilateral, check_form, refused};
-use crate::context::Moment;
+use crate::context::BlockContext;
 use crate::execution::expiry::is_over;
 use crate::execution::{Execution, Stop, listed};
 use crate::netting::{self, Participant};
@@ -64,8 +64,10 @@ pub fn settlement_preview(
     now: Timestamp,
     currency: AssetCode,
 ) -> Result<Option<(Clearing, Vec<Forecast>)>, Unreadable> {
-    let (mut overlay, moment) =
-        (Overlay::new(state), Moment { now, epoch: Epoch::ZERO, protocol: PROTOCOL_NEWEST, randomness: Digest::ZERO });
+    let (mut overlay, moment) = (
+        Overlay::new(state),
+        BlockContext { now, epoch: Epoch::ZERO, protocol: PROTOCOL_NEWEST, randomness: Digest::ZERO },
+    );
     let Some(clearing) = super::clearing(&mut overlay, currency)? else { return Ok(None) };
     let mut execution = Execution::new(&mut overlay, moment, TransactionId(Digest::ZERO), &[])?;
     let (seats, mut participants) = execution.net(currency, &clearing).map_err(|_| Unreadable)?;

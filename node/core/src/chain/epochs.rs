@@ -11,7 +11,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use syndic_consensus::agreement::Disagreement;
 use syndic_consensus::election::{self, Elector};
 use syndic_consensus::turns::Turns;
-use syndic_ledger::Moment;
+use syndic_ledger::BlockContext;
 use syndic_storage::{ChainStore, StatePrefix, StorageError};
 use syndic_types::block::Block;
 use syndic_types::epoch::EpochTerms;
@@ -44,8 +44,8 @@ impl EpochInForce {
 
 impl EpochInForce {
     /// A moment of the epoch, for the ledger.
-    pub const fn moment(&self, now: Timestamp) -> Moment {
-        Moment {
+    pub const fn moment(&self, now: Timestamp) -> BlockContext {
+        BlockContext {
             now,
             epoch: self.terms.validators.epoch,
             protocol: self.terms.parameters.protocol,

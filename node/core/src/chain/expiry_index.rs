@@ -200,9 +200,13 @@ impl Open {
 
 /// The open reservations.
 #[derive(Default)]
-pub struct Overdue {
+pub struct ExpiryIndex {
     open: Mutex<Open>,
 }
+
+/// The name up to release 0.2.0.
+#[doc(hidden)]
+pub use ExpiryIndex as Overdue;
 
 /// The state keys of some reservations, and the key after which more may follow.
 pub type Page = (Vec<Held>, Option<Held>);
@@ -230,7 +234,7 @@ fn scan(
     Ok(true)
 }
 
-impl Overdue {
+impl ExpiryIndex {
     /// An index that takes about so many bytes at most. It knows no earlier reservation before [`Self::refill`].
     pub fn within(bytes: usize) -> Self {
         Self::of((bytes / BYTES_EACH).max(KEPT_MIN))

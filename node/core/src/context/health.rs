@@ -3,11 +3,11 @@
 pub mod presence;
 mod warnings;
 
-use crate::context::Shared;
+use crate::context::NodeContext;
 use crate::context::sync_status::Standing;
 use crate::process::clock;
 use crate::process::status::Health;
-use crate::process::supervisor::Stopper;
+use crate::process::supervisor::Supervisor;
 use presence::{Neighbour, Presence};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -30,7 +30,7 @@ const LOGGED_EVERY: Duration = Duration::from_secs(10 * 60);
 
 impl Health {
     /// The newest judgement. The monitor itself may be among what is stalled.
-    pub fn of(shared: &Shared) -> Self {
+    pub fn of(shared: &NodeContext) -> Self {
         let Some((age, mut health)) = shared.board.health() else { return Self::default() };
         let silence = if shared.board.is_resting() { age } else { age.max(shared.board.agreement_silence()) };
         if silence >= STALLED {
@@ -51,7 +51,7 @@ fn stalled(silence: Duration) -> String {
 }
 
 /// Judges the node now, and from now on.
-pub fn start(shared: Arc<Shared>, stopper: &Stopper) {
+pub fn start(shared: Arc<NodeContext>, stopper: &Supervisor) {
     let mut monitor = Monitor { shared, quorum_lost_at: None, seen: BTreeMap::new() };
     monitor.look();
     stopper.task("health", async move {
@@ -63,7 +63,7 @@ pub fn start(shared: Arc<Shared>, stopper: &Stopper) {
 }
 
 struct Monitor {
-    shared: Arc<Shared>,
+    shared: Arc<NodeContext>,
     /// The final height at which this node last ceased to hear a quorum.
     quorum_lost_at: Option<Height>,
     /// Each present finding: since when it holds, and when it was last logged.

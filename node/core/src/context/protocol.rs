@@ -3,7 +3,7 @@
 //! - a program that does not know the next epoch's version ends when that epoch would begin, having executed and attested the
 //!   last block before it, and says so from the moment on at which governance wants the version, however far ahead that is.
 
-use crate::context::Shared;
+use crate::context::NodeContext;
 use std::sync::Arc;
 use std::time::Duration;
 use syndic_api_schema::number::Whole;
@@ -45,7 +45,7 @@ pub fn check(terms: &EpochTerms, known: u32) -> Result<(), TooOld> {
 }
 
 /// What is in force, what is wanted, and who is ready for it.
-pub fn report(shared: &Shared) -> ProtocolReport {
+pub fn report(shared: &NodeContext) -> ProtocolReport {
     let epoch = shared.epoch();
     let terms = &epoch.terms;
     let in_force = terms.parameters.protocol;
@@ -83,7 +83,7 @@ fn earliest(present: &EpochTerms, governed: &Parameters) -> (Epoch, Option<Times
 }
 
 /// Warns as long as governance wants a version that this program does not know.
-pub async fn watch(shared: Arc<Shared>) {
+pub async fn watch(shared: Arc<NodeContext>) {
     let mut tick = tokio::time::interval(LOOK_EVERY);
     let (mut stopping, mut looks) = (shared.stopping.clone(), 0u32);
     loop {

@@ -1,7 +1,7 @@
 //! Where the chain stands, by this node's own word and by that of its peers.
 
 use crate::config::BLOCKS_BEHIND_SYNCED;
-use crate::context::Shared;
+use crate::context::NodeContext;
 use syndic_consensus::progress::reached_by_a_third;
 use syndic_storage::Head;
 use syndic_types::numbers::{Height, Timestamp, Weight};
@@ -21,7 +21,7 @@ pub struct Standing {
 }
 
 impl Standing {
-    pub fn of(shared: &Shared, now: Timestamp) -> Self {
+    pub fn of(shared: &NodeContext, now: Timestamp) -> Self {
         let head = shared.store.head();
         let final_here = shared.board.agreement().map_or(Height::ZERO, |report| report.final_height);
         let final_height = final_here.max(head.height);
@@ -36,7 +36,7 @@ impl Standing {
 
 /// The height that validators of more than a third of the weight say they have reached: at least one of them is
 /// honest.
-fn reported_height(shared: &Shared, now: Timestamp) -> Height {
+fn reported_height(shared: &NodeContext, now: Timestamp) -> Height {
     let reports = shared.board.peers();
     let fresh = reports.iter().filter(|(_, report)| now.since(report.heard) < REPORT_AGE_MAX);
     let epoch = shared.epoch();

@@ -21,7 +21,11 @@ const TRANSACTION_BYTES: u64 = 256;
 
 /// The table.
 #[derive(Default)]
-pub struct Outstanding(Mutex<Table>);
+pub struct AuthorQuota(Mutex<Table>);
+
+/// The name up to release 0.2.0.
+#[doc(hidden)]
+pub use AuthorQuota as Outstanding;
 
 #[derive(Default)]
 struct Table {
@@ -56,7 +60,7 @@ impl Table {
     }
 }
 
-impl Outstanding {
+impl AuthorQuota {
     fn table(&self) -> MutexGuard<'_, Table> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
@@ -123,7 +127,7 @@ mod tests {
 
     #[test]
     fn an_institution_has_room_again_when_its_batches_are_executed_or_too_old() {
-        let outstanding = Outstanding::default();
+        let outstanding = AuthorQuota::default();
         let (author, other) = ("AB".parse().unwrap(), "CD".parse().unwrap());
         let now = Timestamp::new(BATCH_WINDOW_MILLISECONDS);
         let batches: Vec<CheckedBatch> = (0..8).map(|sequence| batch("AB", sequence, sequence + 1)).collect();

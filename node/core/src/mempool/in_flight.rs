@@ -6,9 +6,13 @@ use syndic_types::hash::Digest;
 
 /// The batches that arrive.
 #[derive(Default)]
-pub struct Arriving(Mutex<BTreeSet<Digest>>);
+pub struct InFlight(Mutex<BTreeSet<Digest>>);
 
-impl Arriving {
+/// The name up to release 0.2.0.
+#[doc(hidden)]
+pub use InFlight as Arriving;
+
+impl InFlight {
     /// Notes that a batch arrived; false if it was noted before. Whoever is told true ends it.
     pub fn begin(&self, digest: &Digest) -> bool {
         self.0.lock().is_ok_and(|mut batches| batches.insert(*digest))
@@ -34,7 +38,7 @@ mod tests {
 
     #[test]
     fn a_batch_arrives_once_until_it_ends() {
-        let (arriving, digest) = (Arriving::default(), hash(Context::Batch, b"one"));
+        let (arriving, digest) = (InFlight::default(), hash(Context::Batch, b"one"));
         assert!(arriving.begin(&digest) && arriving.contains(&digest));
         assert!(!arriving.begin(&digest));
         arriving.end(&digest);

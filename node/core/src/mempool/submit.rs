@@ -14,12 +14,12 @@ mod open_items;
 use crate::chain::epochs::Epochs;
 use crate::chain::members::Members;
 use crate::keys::node_key::NodeKeys;
-use crate::mempool::author_quota::Outstanding;
+use crate::mempool::author_quota::AuthorQuota;
 use crate::mempool::batch_cache::BatchCache;
 use crate::mempool::pending::Pending;
 use crate::mempool::references::References;
 use crate::process::clock;
-use crate::process::status::{Board, add};
+use crate::process::status::{StatusBoard, add};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::atomic::Ordering;
 use std::sync::{Arc, Mutex};
@@ -161,7 +161,7 @@ pub struct StateAndWork {
     /// Batches that are held and not executed.
     pub cache: Arc<BatchCache>,
     /// What the agreement and the peers say.
-    pub board: Arc<Board>,
+    pub board: Arc<StatusBoard>,
     /// This node's institution.
     pub own: InstitutionCode,
     /// Who takes part.
@@ -169,7 +169,7 @@ pub struct StateAndWork {
     /// Its keys, one of which signs its batches.
     pub node_keys: Arc<NodeKeys>,
     /// The batches that are not executed yet.
-    pub outstanding: Arc<Outstanding>,
+    pub outstanding: Arc<AuthorQuota>,
     /// Which epoch is in force.
     pub epochs: Arc<Epochs>,
 }

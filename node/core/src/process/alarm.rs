@@ -1,6 +1,6 @@
 //! The alarm for a result that differs from a quorum's: the node stops voting, and ends with a report.
 
-use crate::process::supervisor::Stopper;
+use crate::process::supervisor::Supervisor;
 use syndic_storage::{ChainStore, StorageError};
 use syndic_types::certificate::AttestationCertificate;
 use syndic_types::hash::Digest;
@@ -15,13 +15,13 @@ pub const OTHER_RESULT: &str = "this node computed a different result than the q
 
 /// Has the node rest until it ends with a report.
 pub struct Alarm {
-    stopper: Stopper,
+    stopper: Supervisor,
     raised: mpsc::Sender<AttestationCertificate>,
 }
 
 impl Alarm {
     /// An alarm, and what hears it.
-    pub fn new(stopper: Stopper) -> (Self, mpsc::Receiver<AttestationCertificate>) {
+    pub fn new(stopper: Supervisor) -> (Self, mpsc::Receiver<AttestationCertificate>) {
         let (raised, heard) = mpsc::channel(1);
         (Self { stopper, raised }, heard)
     }

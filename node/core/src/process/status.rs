@@ -128,7 +128,7 @@ tallies! {
 
 /// The board.
 #[derive(Default)]
-pub struct Board {
+pub struct StatusBoard {
     agreement: Mutex<Option<AgreementReport>>,
     reported: Mutex<Option<Instant>>,
     health: Mutex<Option<(Instant, Health)>>,
@@ -150,6 +150,10 @@ pub struct Board {
     pub latencies: super::latencies::Latencies,
 }
 
+/// The name up to release 0.2.0.
+#[doc(hidden)]
+pub use StatusBoard as Board;
+
 fn read<T: Clone>(place: &Mutex<T>) -> Option<T> {
     place.lock().ok().map(|value| value.clone())
 }
@@ -165,7 +169,7 @@ pub fn add(tally: &AtomicU64, more: u64) {
     tally.fetch_add(more, Ordering::Relaxed);
 }
 
-impl Board {
+impl StatusBoard {
     /// Counts a write of the vote journal.
     pub fn note_journal_write(&self, took: Duration) {
         add(&self.tallies.journal_writes, 1);
@@ -317,7 +321,7 @@ mod tests {
             let vote = |subject| Box::new(Vote { epoch, view: View::new(1), subject, validator, signature });
             Evidence::Votes { first: vote(Subject::Nullify), second: vote(Subject::Finalize(Digest::ZERO)) }
         };
-        let board = Board::default();
+        let board = StatusBoard::default();
         for epoch in 0..=200 {
             assert!(board.post_evidence(evidence(3, epoch)) && !board.post_evidence(evidence(3, epoch)));
         }
@@ -327,7 +331,7 @@ mod tests {
 
     #[test]
     fn who_is_no_peer_any_more_has_no_word() {
-        let board = Board::default();
+        let board = StatusBoard::default();
         let [stays, leaves] = [1, 2].map(|seed| SecretKey::from_seed(&[seed; 32]).public());
         let status =
             NodeStatus { epoch: Epoch::ZERO, view: View::ZERO, height: Height::new(u64::MAX), clock: Timestamp::ZERO };

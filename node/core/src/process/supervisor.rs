@@ -7,7 +7,7 @@
 //! - from resting the node goes on by starting again in the same process, as after a crash: what was half written is
 //!   recovered then, and nowhere else.
 
-use crate::process::status::Board;
+use crate::process::status::StatusBoard;
 use futures::FutureExt;
 use std::any::Any;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -19,15 +19,19 @@ use tokio::sync::watch;
 
 /// Ends the node, or has it rest. Cheap to clone.
 #[derive(Clone)]
-pub struct Stopper {
+pub struct Supervisor {
     stopping: Arc<watch::Sender<bool>>,
-    board: Arc<Board>,
+    board: Arc<StatusBoard>,
     starts_again: Arc<AtomicBool>,
 }
 
-impl Stopper {
+/// The name up to release 0.2.0.
+#[doc(hidden)]
+pub use Supervisor as Stopper;
+
+impl Supervisor {
     /// A stopper, and what turns true when the node ends.
-    pub fn new(board: Arc<Board>) -> (Self, watch::Receiver<bool>) {
+    pub fn new(board: Arc<StatusBoard>) -> (Self, watch::Receiver<bool>) {
         let (stopping, receiver) = watch::channel(false);
         (Self { stopping: Arc::new(stopping), board, starts_again: Arc::default() }, receiver)
     }
@@ -139,15 +143,15 @@ pub fn words_of(panic: &(dyn Any + Send)) -> String {
 mod tests {
     use super::*;
 
-    fn check(board: &Board, stopping: &watch::Receiver<bool>, step: &str) {
+    fn check(board: &StatusBoard, stopping: &watch::Receiver<bool>, step: &str) {
         let report = board.fault().map(|fault| fault.report).unwrap_or_default();
         assert!(*stopping.borrow() && report.contains(step) && report.contains("on purpose, 7"), "{report:?}");
     }
 
     #[test]
     fn a_step_that_panics_ends_the_node_and_is_named() {
-        let board = Arc::new(Board::default());
-        let (stopper, stopping) = Stopper::new(board.clone());
+        let board = Arc::new(StatusBoard::default());
+        let (stopper, stopping) = Supervisor::new(board.clone());
         stopper.thread("listen", |_| {}).unwrap().join().unwrap();
         assert!(board.fault().is_none() && !*stopping.borrow());
         stopper.thread("listen", |_| panic!("on purpose, {}", 3 + 4)).unwrap().join().unwrap();
@@ -156,8 +160,8 @@ mod tests {
 
     #[tokio::test]
     async fn a_waiting_step_that_panics_ends_the_node_and_is_named() {
-        let board = Arc::new(Board::default());
-        let (stopper, mut stopping) = Stopper::new(board.clone());
+        let board = Arc::new(StatusBoard::default());
+        let (stopper, mut stopping) = Supervisor::new(board.clone());
         stopper.task("seal", async { panic!("on purpose, 7") });
         stopping.changed().await.unwrap();
         check(&board, &stopping, "seal");

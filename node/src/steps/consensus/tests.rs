@@ -17,7 +17,7 @@ fn host(world: &TestNode, attested: Option<Verified<AttestationCertificate>>) ->
     let (shared, vote_key) = (&world.shared, vote_keys().remove(0));
     VoteJournal::create(&shared.data, &vote_key).unwrap();
     let (journal, _) = VoteJournal::open(&shared.data, shared.chain).unwrap();
-    let ((executor, given), (stopper, _)) = (std::sync::mpsc::channel(), Stopper::new(shared.board.clone()));
+    let ((executor, given), (stopper, _)) = (std::sync::mpsc::channel(), Supervisor::new(shared.board.clone()));
     let wiring = Wiring {
         next_key: Arc::new(NextKey::new(shared.data.clone(), shared.chain)),
         executor,

@@ -13,14 +13,14 @@ const TRANSACTIONS_MAX: usize = 1_000;
 
 /// What is likely to become final next.
 #[derive(Debug, Default)]
-pub struct Ahead {
+pub struct Speculation {
     /// The newest block that this node voted for, until it is executed.
     voted: Option<Box<Block>>,
     /// A block's effects on the state that its parent left.
     effects: Option<(Digest, Effects)>,
 }
 
-impl Ahead {
+impl Speculation {
     /// This node votes for a block.
     pub fn voted(&mut self, block: Box<Block>) {
         self.voted = Some(block);

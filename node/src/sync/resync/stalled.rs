@@ -9,7 +9,7 @@
 use std::time::{Duration, Instant};
 use syndic_network::NetworkHandle;
 use syndic_node_core::config::Config;
-use syndic_node_core::context::Shared;
+use syndic_node_core::context::NodeContext;
 use syndic_node_core::context::sync_status::Standing;
 use syndic_node_core::process::clock;
 use syndic_types::message::{Request, Response};
@@ -47,7 +47,7 @@ impl Standstill {
     /// Whether the node is to begin anew because there is no other way.
     pub(super) async fn look(
         &mut self,
-        shared: &Shared,
+        shared: &NodeContext,
         config: &Config,
         standing: &Standing,
         has_tried: bool,
@@ -110,7 +110,7 @@ fn advice(config: &Config, waited: Duration, has_tried: bool) -> (bool, String) 
 }
 
 /// The connected peers that say they are above a height.
-fn ahead(shared: &Shared, height: Height) -> Vec<PublicKey> {
+fn ahead(shared: &NodeContext, height: Height) -> Vec<PublicKey> {
     let (reports, now) = (shared.board.peers(), clock::now());
     let is_ahead = |key: &PublicKey| {
         reports.get(key).is_some_and(|report| now.since(report.heard) < REPORT_AGE_MAX && report.status.height > height)

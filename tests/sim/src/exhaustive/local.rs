@@ -5,7 +5,7 @@ use crate::simulation::disk::{Disk, FinalBlock, Record};
 use crate::simulation::members::{self, BEGIN, PARAMETERS};
 use std::collections::BTreeMap;
 use syndic_consensus::agreement::{
-    Agreement, BatchInfo, Config, Fetch, Input, Me, Output, Promise, Recovered, Sketch, Timer,
+    BatchInfo, Config, Fetch, Input, Me, Output, Promise, Recovered, Simplex, Sketch, Timer,
 };
 use syndic_types::block::Block;
 use syndic_types::codec::{List, Version};
@@ -48,7 +48,7 @@ pub enum Action {
 /// A state of a node.
 #[derive(Clone)]
 struct Local {
-    core: Agreement,
+    core: Simplex,
     disk: Disk,
     ballots: Ballots,
 }
@@ -189,7 +189,7 @@ impl Locals {
             start_nonce,
         };
         let recovered: Recovered = disk.recover();
-        let (core, outputs) = Agreement::new(config, recovered, NOW);
+        let (core, outputs) = Simplex::new(config, recovered, NOW);
         let mut local = Local { core, disk, ballots };
         self.obey(&mut local, outputs, book);
         let digests: Vec<Digest> = self.batches.iter().map(|batch| batch.digest).collect();

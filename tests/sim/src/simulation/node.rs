@@ -3,7 +3,7 @@
 use super::byzantine::{Kind, Overheard};
 use super::disk::Disk;
 use std::collections::{BTreeMap, BTreeSet};
-use syndic_consensus::agreement::{Agreement, BatchInfo, Fetch, Timer};
+use syndic_consensus::agreement::{BatchInfo, Fetch, Simplex, Timer};
 use syndic_types::evidence::Evidence;
 use syndic_types::hash::Digest;
 
@@ -12,7 +12,7 @@ pub struct Node {
     /// The validator that it is: its own number, or the one of which it is a copy.
     pub validator: usize,
     /// The core, while the process runs.
-    pub core: Option<Agreement>,
+    pub core: Option<Simplex>,
     /// The disk.
     pub disk: Disk,
     /// When each timer fires, with a number that an older setting does not have.

@@ -38,7 +38,7 @@ pub fn run_world(world: &mut World, plan: &Plan) -> Result<(), String> {
         let nodes = world.nodes.iter().enumerate().map(|(index, node)| {
             let core = node.core.as_ref();
             let view = core.map(|core| core.view().get());
-            let state = core.map(syndic_consensus::agreement::Agreement::voting_state);
+            let state = core.map(syndic_consensus::agreement::Simplex::voting_state);
             format!("  node {index}: height {} view {view:?} liar {:?} {state:?}", node.height(), node.liar)
         });
         format!("at {} ms: {what}\n{}", world.now, nodes.collect::<Vec<_>>().join("\n"))

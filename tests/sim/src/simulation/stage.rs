@@ -2,7 +2,7 @@
 
 use super::members::{self, BEGIN, PARAMETERS};
 use std::collections::BTreeMap;
-use syndic_consensus::agreement::{Agreement, BatchInfo, Config, Fetch, Input, Me, Output, Promise, Recovered, Timer};
+use syndic_consensus::agreement::{BatchInfo, Config, Fetch, Input, Me, Output, Promise, Recovered, Simplex, Timer};
 use syndic_consensus::leader_schedule::LeaderSchedule;
 use syndic_types::block::{Block, Proposal};
 use syndic_types::certificate::{AttestationCertificate, Certificate};
@@ -18,7 +18,7 @@ pub struct Stage {
     /// The set.
     pub set: ValidatorSet,
     /// The core.
-    pub core: Agreement,
+    pub core: Simplex,
     /// The clock.
     pub now: Timestamp,
     /// All that it has promised since it started.
@@ -58,7 +58,7 @@ impl Stage {
             start_nonce: [1; 16],
         };
         let now = BEGIN.saturating_add(1_000);
-        let (core, outputs) = Agreement::new(config, recovered, now);
+        let (core, outputs) = Simplex::new(config, recovered, now);
         let mut stage =
             Self { set, core, now, promised: Vec::new(), fetched: Vec::new(), timers: BTreeMap::new(), own, counter };
         stage.note(&outputs);

@@ -25,7 +25,7 @@ use crashes::Image;
 pub use epochs::{epoch_of_promise, first_terms};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
-use syndic_consensus::agreement::{Agreement, BatchInfo, Fetch, Input, Output, Timer};
+use syndic_consensus::agreement::{BatchInfo, Fetch, Input, Output, Simplex, Timer};
 use syndic_types::block::Block;
 use syndic_types::hash::Digest;
 use syndic_types::numbers::{Epoch, Timestamp};
@@ -346,7 +346,7 @@ impl World {
         let height = recovered.last_final.height.get();
         let attested =
             recovered.attested.as_ref().map_or(config.after, |certificate| certificate.attestation.height).get();
-        let (core, outputs) = Agreement::new(config, recovered, now);
+        let (core, outputs) = Simplex::new(config, recovered, now);
         host.core = Some(core);
         if let Some(at) = self.standing(node).filter(|_| self.nodes[node].liar.is_none()) {
             self.checkers.booted(at, &self.nodes[node].disk);

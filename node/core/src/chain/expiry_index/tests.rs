@@ -11,7 +11,7 @@ fn auction(number: u8) -> Held {
 #[test]
 fn what_was_refused_together_is_tried_in_fewer_and_then_alone() {
     let own: InstitutionCode = "AB".parse().unwrap();
-    let overdue = Overdue::default();
+    let overdue = ExpiryIndex::default();
     (0..100).for_each(|number| overdue.lock().set(auction(number), Some((Timestamp::new(1_000), own))));
     let sizes = |now: u64| overdue.due(own, Timestamp::new(now)).iter().map(Vec::len).collect::<Vec<_>>();
     let nothing: [usize; 0] = [];
@@ -39,7 +39,7 @@ fn what_was_refused_together_is_tried_in_fewer_and_then_alone() {
 #[test]
 fn nothing_goes_together_with_sealed_bids() {
     let own: InstitutionCode = "AB".parse().unwrap();
-    let overdue = Overdue::default();
+    let overdue = ExpiryIndex::default();
     let sealed = auction;
     for number in 1..=4 {
         let (until, owner) = (Timestamp::new(1_000), AccountId { institution: own, number: 1.into() });
@@ -55,7 +55,7 @@ fn nothing_goes_together_with_sealed_bids() {
 #[test]
 fn others_wait_for_the_node_of_who_set_it_aside() {
     let (own, other): (InstitutionCode, InstitutionCode) = ("AB".parse().unwrap(), "CD".parse().unwrap());
-    let overdue = Overdue::default();
+    let overdue = ExpiryIndex::default();
     overdue.lock().set(auction(1), Some((Timestamp::new(1_000), own)));
     overdue.lock().set(auction(2), Some((Timestamp::new(2_000), other)));
     let due = |now: u64| overdue.due(own, Timestamp::new(now)).concat();
@@ -68,7 +68,7 @@ fn others_wait_for_the_node_of_who_set_it_aside() {
 #[test]
 fn a_change_of_what_is_watched_is_tried_at_once_and_later_and_keeps_the_deadline() {
     let (own, other): (InstitutionCode, InstitutionCode) = ("AB".parse().unwrap(), "CD".parse().unwrap());
-    let (overdue, owner) = (Overdue::default(), AccountId { institution: own, number: 1.into() });
+    let (overdue, owner) = (ExpiryIndex::default(), AccountId { institution: own, number: 1.into() });
     let open =
         Reservation::at(Timestamp::new(900_000), owner, String::new(), Instruction::AccountClose { account: owner });
     overdue.lock().put(auction(1), Some(Reservation { watches: vec![StateKey::Roster], ..open }));
@@ -85,7 +85,7 @@ fn a_change_of_what_is_watched_is_tried_at_once_and_later_and_keeps_the_deadline
 
 #[test]
 fn an_institution_with_too_many_reservations_displaces_only_its_own_latest() {
-    let overdue = Overdue::of(6);
+    let overdue = ExpiryIndex::of(6);
     let put = |number: u8, institution: &str, until| {
         let owner = AccountId { institution: institution.parse().unwrap(), number: 1.into() };
         let release = Instruction::AccountClose { account: owner };
@@ -125,10 +125,10 @@ async fn reservations_that_do_not_fit_are_listed_from_the_state_and_taken_in_as_
         };
         run(Instruction::GiftCreate(Box::new(gift)), now.saturating_add(number.into()));
     }
-    let (small, whole) = (Overdue::of(2), Overdue::read(store).unwrap());
+    let (small, whole) = (ExpiryIndex::of(2), ExpiryIndex::read(store).unwrap());
     small.refill(store, || false).unwrap();
     assert!(whole.is_complete() && !small.is_complete());
-    let pages = |overdue: &Overdue| {
+    let pages = |overdue: &ExpiryIndex| {
         let first = overdue.of_account(store, account(1), None, 3).unwrap();
         (overdue.of_account(store, account(1), first.1, 3).unwrap(), first)
     };

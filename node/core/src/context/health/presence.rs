@@ -1,6 +1,6 @@
 //! Who can really exchange votes: each node publishes whether it votes and which validators it is connected with.
 
-use crate::context::Shared;
+use crate::context::NodeContext;
 use std::collections::BTreeMap;
 use syndic_types::codec::{self, List};
 use syndic_types::institution::{INSTITUTIONS_MAX, InstitutionCode};
@@ -51,7 +51,7 @@ impl Neighbour {
 }
 
 /// The connected peers.
-pub fn neighbours(shared: &Shared, now: Timestamp) -> BTreeMap<InstitutionCode, Neighbour> {
+pub fn neighbours(shared: &NodeContext, now: Timestamp) -> BTreeMap<InstitutionCode, Neighbour> {
     let reports = shared.board.peers();
     let connected = shared.peers().into_iter().filter(|(_, peer)| peer.connected);
     let neighbours = connected.filter_map(|(key, peer)| {

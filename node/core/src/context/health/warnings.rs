@@ -1,7 +1,7 @@
 //! What stops nothing now, but will: missing links, a wrong clock, a copied node key, reveal chains near their end.
 
 use super::presence::Neighbour;
-use crate::context::Shared;
+use crate::context::NodeContext;
 use crate::process::clock;
 use std::collections::BTreeMap;
 use syndic_consensus::turns::Turns;
@@ -14,7 +14,7 @@ const LINKS_LEFT_MIN: u64 = 10_000;
 /// Warnings by a key that stays the same while their figures change.
 pub(super) type Warnings = BTreeMap<String, String>;
 
-pub(super) fn of_clock(shared: &Shared, now: Timestamp, warnings: &mut Warnings) {
+pub(super) fn of_clock(shared: &NodeContext, now: Timestamp, warnings: &mut Warnings) {
     let ahead = shared.board.clock_offset(now);
     let words =
         |offset: i64| format!("{} s {}", offset.unsigned_abs() / 1000, if offset < 0 { "behind" } else { "ahead" });
@@ -40,7 +40,7 @@ pub(super) fn of_clock(shared: &Shared, now: Timestamp, warnings: &mut Warnings)
     }
 }
 
-pub(super) fn of_peers(shared: &Shared, peers: &BTreeMap<InstitutionCode, Neighbour>, warnings: &mut Warnings) {
+pub(super) fn of_peers(shared: &NodeContext, peers: &BTreeMap<InstitutionCode, Neighbour>, warnings: &mut Warnings) {
     let (epoch, own) = (shared.epoch(), shared.institution);
     let validators = peers.iter().filter(|(code, _)| epoch.set.index_of(**code).is_some());
     let voting = validators
@@ -89,7 +89,7 @@ pub(super) fn of_peers(shared: &Shared, peers: &BTreeMap<InstitutionCode, Neighb
 }
 
 /// Gives the fewest turns that any validator has links for. Only a single endless epoch can use them up.
-pub(super) fn of_reveals(shared: &Shared, warnings: &mut Warnings) -> Option<u64> {
+pub(super) fn of_reveals(shared: &NodeContext, warnings: &mut Warnings) -> Option<u64> {
     let epoch = shared.epoch();
     let before_first_block = || (shared.store.head().height == epoch.terms.after).then(|| Turns::new(&epoch.set));
     let left = shared.board.turns(epoch.terms.epoch()).or_else(before_first_block)?.links_left(&epoch.set);

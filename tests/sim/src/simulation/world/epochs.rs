@@ -8,7 +8,7 @@ use crate::simulation::ledger::State;
 use crate::simulation::members;
 use crate::simulation::totals::Fault;
 use std::sync::Arc;
-use syndic_consensus::agreement::{Agreement, Config, Input, Me, Promise};
+use syndic_consensus::agreement::{Config, Input, Me, Promise, Simplex};
 use syndic_consensus::election;
 use syndic_consensus::turns::Turns;
 use syndic_types::codec::{List, Version};
@@ -153,7 +153,7 @@ impl World {
         }
         let mut recovered = core.end();
         host.disk.recall(epoch, &mut recovered);
-        let (core, outputs) = Agreement::new(self.config(node, epoch), recovered, now);
+        let (core, outputs) = Simplex::new(self.config(node, epoch), recovered, now);
         let host = &mut self.nodes[node];
         host.timers.clear();
         host.fetching.clear();
@@ -162,7 +162,7 @@ impl World {
         self.catch_up(node);
     }
 
-    fn core_of_another_epoch(&mut self, node: usize, epoch: usize) -> Option<&mut Agreement> {
+    fn core_of_another_epoch(&mut self, node: usize, epoch: usize) -> Option<&mut Simplex> {
         let host = &mut self.nodes[node];
         if host.epoch == epoch { None } else { host.core.as_mut() }
     }
