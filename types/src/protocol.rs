@@ -98,11 +98,14 @@ const V3: ProtocolConfig = ProtocolConfig {
     ..V2
 };
 
-const NEWEST: ProtocolConfig = V3;
+/// Not released: every new or corrected rule belongs here.
+const V4: ProtocolConfig = ProtocolConfig { version: 4, ..V3 };
+
+const NEWEST: ProtocolConfig = V4;
 
 impl ProtocolConfig {
     /// Every known version, in ascending order.
-    pub const ALL: &'static [Self] = &[V1, V2, V3];
+    pub const ALL: &'static [Self] = &[V1, V2, V3, V4];
 
     /// The rules of a version; the newest for one that is unknown, before which a node stops.
     pub fn for_version(version: u32) -> &'static Self {
