@@ -14,7 +14,7 @@ syndic_root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 export CARGO_TARGET_DIR="${CARGO_TARGET_DIR:-${XDG_CACHE_HOME:-$HOME/.cache}/syndic/target}"
 
 syndic_rust_minimum=1.89
-unset syndic_apt_obstacle syndic_apt_updated
+unset syndic_apt_obstacle syndic_apt_updated syndic_built_into
 
 syndic_say() { printf '%s\n' "$*" >&2; }
 
@@ -351,20 +351,50 @@ syndic_relay_progress() {
   done
 }
 
-# Builds the two programs and puts their directory into SYNDIC_BIN. If SYNDIC_BIN is set, the programs there are used.
+# syndic_build_arguments [PROGRAM...]: prints cargo's arguments for syndic_build, one a line.
+syndic_build_arguments() {
+  [ $# -gt 0 ] || set -- syndic syndic-node
+  # Cargo compiles a crate again for each set of features. --workspace selects those of scripts/bench and scripts/soak;
+  # --examples adds those of the dev-dependencies, which gives the set of scripts/test.
+  printf '%s\n' build --locked --workspace
+  if [ "${SYNDIC_PROFILE:-dev}" = release ]; then echo --release; else echo --examples; fi
+  printf -- '--bin\n%s\n' "$@"
+}
+
+# syndic_build [PROGRAM...]: builds the programs (default: syndic and syndic-node) and puts their directory into
+# SYNDIC_BIN. It uses Cargo's dev profile, as scripts/test does; SYNDIC_PROFILE=release selects the optimised build.
+# If the caller has set SYNDIC_BIN, it only checks that the programs are there.
 syndic_build() {
-  if [ -n "${SYNDIC_BIN:-}" ]; then
-    [ -x "$SYNDIC_BIN/syndic" ] && [ -x "$SYNDIC_BIN/syndic-node" ] && return 0
-    syndic_say "error: SYNDIC_BIN is $SYNDIC_BIN, but syndic and syndic-node are not there"
-    return 1
+  local program directory arguments
+  [ $# -gt 0 ] || set -- syndic syndic-node
+  if [ -n "${SYNDIC_BIN:-}" ] && [ "$SYNDIC_BIN" != "${syndic_built_into:-}" ]; then
+    for program in "$@"; do
+      [ ! -x "$SYNDIC_BIN/$program" ] || continue
+      syndic_say "error: SYNDIC_BIN is $SYNDIC_BIN, but $program is not there"
+      return 1
+    done
+    return 0
   fi
+  directory=$(syndic_program_directory) || return 1
   syndic_prepare || return 1
-  SYNDIC_BIN="$CARGO_TARGET_DIR/release"
-  if [ ! -x "$SYNDIC_BIN/syndic-node" ]; then
-    syndic_say "building (about 8 minutes on 2 cores the first time, into $CARGO_TARGET_DIR)"
-  fi
-  # With the features of the whole workspace, so that scripts/bench and scripts/soak compile nothing again.
-  syndic_cargo build --release --locked --workspace --bin syndic --bin syndic-node >&2
+  [[ " $* " != *' syndic-bridge '* ]] || syndic_install_bridge_tools || return 1
+  SYNDIC_BIN=$directory syndic_built_into=$directory
+  for program in "$@"; do
+    [ ! -x "$SYNDIC_BIN/$program" ] || continue
+    syndic_say "building into $CARGO_TARGET_DIR (the first build takes longest; later ones reuse it)"
+    break
+  done
+  mapfile -t arguments < <(syndic_build_arguments "$@")
+  syndic_cargo "${arguments[@]}" >&2
+}
+
+# Prints the directory into which syndic_build builds.
+syndic_program_directory() {
+  case "${SYNDIC_PROFILE:-dev}" in
+    dev) printf '%s\n' "$CARGO_TARGET_DIR/debug" ;;
+    release) printf '%s\n' "$CARGO_TARGET_DIR/release" ;;
+    *) syndic_say "error: SYNDIC_PROFILE is dev or release, not $SYNDIC_PROFILE"; return 1 ;;
+  esac
 }
 
 if [ "${BASH_SOURCE[0]}" = "$0" ]; then

@@ -15,7 +15,7 @@ syndic_cargo_tool() {
     if micromamba create -y -q -p "$prefix" -c conda-forge "$name>=$version" >&2; then return 0; fi
     rm -rf "$prefix"
   fi
-  syndic_say "compiling $name $version into $prefix, once (about 10 minutes on 2 cores)"
+  syndic_say "compiling $name $version into $prefix, once"
   (unset CARGO_TARGET_DIR && cargo install --locked --root "$prefix" "$name@$version" >&2)
 }
 
