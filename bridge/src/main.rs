@@ -13,7 +13,7 @@ mod nodes;
 mod sinks;
 
 use base64::Engine;
-use clap::{Parser, Subcommand};
+use clap::{CommandFactory, Parser, Subcommand};
 use config::Config;
 use cursor::{CursorFiles, Position, Start};
 use error::{Context, Error};
@@ -63,6 +63,14 @@ enum Command {
     Secret,
     /// Print the SQL that creates the tables of the PostgreSQL mirror
     Schema,
+    /// Print a shell completion script
+    Completions {
+        /// The shell
+        shell: clap_complete::Shell,
+    },
+    /// Write the manual pages into a directory
+    #[command(hide = true)]
+    Manual { directory: PathBuf },
 }
 
 #[tokio::main]
@@ -77,6 +85,13 @@ async fn main() -> ExitCode {
         Command::Replay { config, sink, after } => replay(&config, &sink, &after).await,
         Command::Secret => new_secret().and_then(|secret| print(&secret)),
         Command::Schema => print(postgres::SCHEMA.trim_end()),
+        Command::Completions { shell } => {
+            let mut script = Vec::new();
+            clap_complete::generate(shell, &mut Arguments::command(), "syndic-bridge", &mut script);
+            std::io::stdout().write_all(&script).context("cannot write to standard output")
+        }
+        Command::Manual { directory } => clap_mangen::generate_to(Arguments::command(), &directory)
+            .map_err(|error| Error::new(format!("{}: {error}", directory.display()))),
     };
     result.map_or_else(
         |error| {
