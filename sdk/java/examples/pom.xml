@@ -4,7 +4,7 @@
   <!-- This project has no parent, so that you can copy it. -->
   <groupId>org.syndic</groupId>
   <artifactId>syndic-examples</artifactId>
-  <version>0.1.0</version>
+  <version>0.3.0-dev</version>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
@@ -15,13 +15,13 @@
     <dependency>
       <groupId>org.syndic</groupId>
       <artifactId>syndic-sdk</artifactId>
-      <version>0.1.0</version>
+      <version>0.3.0-dev</version>
     </dependency>
     <!-- Only SeataCheckout needs these two. -->
     <dependency>
       <groupId>org.syndic</groupId>
       <artifactId>syndic-seata</artifactId>
-      <version>0.1.0</version>
+      <version>0.3.0-dev</version>
     </dependency>
     <dependency>
       <groupId>org.apache.seata</groupId>
