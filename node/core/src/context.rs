@@ -1,4 +1,4 @@
-//! What every part of a running node may look at. Only the executor changes the chain; all else reads.
+//! The state shared by all parts of a running node. Only the executor changes the chain; the other parts read it.
 
 pub mod health;
 pub mod protocol;
@@ -32,53 +32,53 @@ use syndic_types::signature::PublicKey;
 use syndic_types::verified::Verified;
 use tokio::sync::watch;
 
-/// The parts of a running node.
+/// Handles to the stores, the network, the mempool and the status of a running node.
 pub struct NodeContext {
     /// The institution that runs the node.
     pub institution: InstitutionCode,
     /// The chain id.
     pub chain: ChainId,
-    /// What the founders agreed on, without the accounts.
+    /// The genesis, without its accounts.
     pub genesis: Genesis,
-    /// All of it.
+    /// The complete genesis file, including the accounts.
     pub genesis_file: Arc<File>,
-    /// Who validates.
+    /// The validator set and parameters of each epoch.
     pub epochs: Arc<Epochs>,
-    /// Who takes part.
+    /// The member institutions, with their status and node keys.
     pub members: Arc<Members>,
-    /// The key of the vote journal; none for one that only follows.
+    /// The public vote key from the vote journal; `None` on an observer.
     pub vote_key: Option<PublicKey>,
-    /// The newest version of the protocol that this node knows.
+    /// The newest protocol version that this node supports.
     pub protocol: u32,
-    /// When it is ready.
+    /// The thresholds of the readiness check.
     pub ready: ReadyBounds,
     /// The data directory.
     pub data: PathBuf,
-    /// Chain and state.
+    /// The blocks, receipts and ledger state.
     pub store: Arc<ChainStore>,
-    /// For those who join.
+    /// The snapshots served to peers for state sync.
     pub snapshots: Arc<Snapshots>,
-    /// Batches.
+    /// The batches on disk.
     pub batches: Arc<BatchStore>,
-    /// Batches of others that are not stored yet.
+    /// The batches that are being verified or stored.
     pub arriving: Arc<InFlight>,
     /// Certificates that need not be verified again.
     pub known: Arc<KnownCertificates>,
-    /// The other nodes.
+    /// The connections to peers.
     pub network: NetworkHandle,
-    /// The way in for transactions.
+    /// The entry point of the mempool.
     pub submitter: Submitter,
-    /// Who waits for outcomes.
+    /// The requests that are waiting for a transaction's outcome.
     pub waiters: Arc<Waiters>,
     /// The open reservations.
     pub reservations: Arc<ExpiryIndex>,
-    /// The batches that are not executed yet.
+    /// The per-institution quota of unexecuted batches.
     pub outstanding: Arc<AuthorQuota>,
-    /// What the node's threads say of themselves, for status and metrics.
+    /// The status and metrics that the node's threads publish.
     pub board: Arc<StatusBoard>,
-    /// The height of the last executed block; it changes after the block is stored.
+    /// The height of the last executed block, updated after the block is stored.
     pub executed: watch::Receiver<u64>,
-    /// Turns true when the node shuts down: long answers end.
+    /// Becomes true at shutdown, which ends long-running responses.
     pub stopping: watch::Receiver<bool>,
 }
 
@@ -86,7 +86,7 @@ pub struct NodeContext {
 #[doc(hidden)]
 pub use NodeContext as Shared;
 
-/// Reads a file that others read too, each at a place of its own.
+/// Reads a shared file with positional reads, so that concurrent readers do not share a cursor.
 struct ReaderAt<'a>(&'a File, u64);
 
 impl Read for ReaderAt<'_> {
@@ -96,10 +96,10 @@ impl Read for ReaderAt<'_> {
 }
 
 impl NodeContext {
-    /// The genesis with its accounts, read anew: there may be millions.
+    /// Reads the genesis with its accounts from disk. It is not cached, because there may be millions of accounts.
     ///
     /// # Errors
-    /// The file can't be read, or is no longer that of this chain.
+    /// The file cannot be read, or no longer matches this chain's id.
     pub fn whole_genesis(&self) -> Result<Genesis, String> {
         match genesis_file::read(ReaderAt(&self.genesis_file, 0)) {
             Ok(genesis) if genesis.chain() == self.chain => Ok(genesis),
@@ -108,28 +108,30 @@ impl NodeContext {
         }
     }
 
-    /// The institution whose node has this key in the epoch in force, or may connect with it: then it gets or had another one.
+    /// The institution that a node key belongs to: by the current epoch's terms, or else by the network's list of
+    /// allowed peers, which also has a node's previous or next key during a key rotation.
     pub fn institution_of(&self, node_key: &PublicKey) -> Option<InstitutionCode> {
         let author = self.epoch().terms.author_of(node_key);
         author.or_else(|| self.network.name_of(node_key)?.parse().ok())
     }
 
-    /// The key by which a node is known now. For a while it may be connected with the one that it had before.
+    /// The current key of the node that uses `node_key`. After a key rotation, a node may stay connected with its
+    /// previous key for a while.
     pub fn present_key_of(&self, node_key: PublicKey) -> PublicKey {
         let present = self.institution_of(&node_key).and_then(|code| self.members.node_key_of(&code));
         present.unwrap_or(node_key)
     }
 
-    /// The other nodes, by the keys by which they are known now.
+    /// The peers, by their current node keys.
     pub fn peers(&self) -> BTreeMap<PublicKey, PeerState> {
         let mut peers = self.network.peers();
-        // Of the two keys of a node that with which it is connected counts.
+        // Connected entries sort last, so that they win if a node appears under both its old and its new key.
         peers.sort_by_key(|peer| peer.connected);
         peers.into_iter().map(|peer| (self.present_key_of(peer.key), peer)).collect()
     }
 
-    /// Checks a batch by the authors of the epoch that it names; nothing if this node does not know that epoch yet. One that accuses
-    /// its author is kept.
+    /// Verifies a batch against the node keys and protocol version of the epoch that it names. Returns `None` if this
+    /// node does not know that epoch yet. An invalid batch that proves its author faulty is saved as evidence.
     pub fn verify(&self, batch: Batch) -> Option<Result<Verified<CheckedBatch>, Box<InvalidBatch>>> {
         let epoch = self.epochs.of(&self.store, batch.content.epoch).ok()?;
         let verified =
@@ -157,7 +159,7 @@ impl NodeContext {
         }
     }
 
-    /// The epoch in force.
+    /// The current epoch.
     pub fn epoch(&self) -> Arc<EpochInForce> {
         self.epochs.present()
     }

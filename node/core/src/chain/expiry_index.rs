@@ -1,11 +1,14 @@
-//! The index of open reservations (`syndic_ledger::reservation`), by when this node submits their release.
+//! The index of open reservations (`syndic_ledger::reservation`), ordered by when this node submits their release.
 //!
-//! - the node of the giver's institution does it at once, the others after a while, should that one be away;
-//! - what is open is known from a scan of the state, and from each block's changes since. Memory holds a bounded number; while
-//!   some are left out, the scan is repeated;
-//! - many are returned by one transaction. Where the ledger refused that, a few go together, and then each alone: one that has
-//!   to wait, because something is frozen, holds up no other. An auction with sealed bids is alone from the beginning;
-//! - an agreement or contract is also tried whenever an entry changes that it watches. The dry run says whether it is due.
+//! - The node of the owner's institution submits a release as soon as the reservation expires. The other nodes do so
+//!   later, in case that node is down.
+//! - The index is built by a scan of the state and updated from each block's changes. Its size is bounded, and the scan
+//!   is repeated while some reservations do not fit.
+//! - One transaction releases many reservations. If the ledger refuses it, they are retried in small groups and then
+//!   one by one, so that a blocked release (of frozen funds, for example) delays no other. A sealed-bid auction always
+//!   gets its own transaction.
+//! - The release of an agreement or contract is also tried whenever a state entry that it watches changes. The dry run
+//!   decides whether it is due.
 
 mod window;
 
@@ -23,67 +26,68 @@ use syndic_types::state::{STATE_ENTRY_BYTES_MAX, StateKey, StateValue};
 use syndic_types::transaction::INSTRUCTIONS_MAX;
 use window::{Window, group_of};
 
-/// So many milliseconds later the nodes of other institutions do it.
+/// How much later than the owner's node the other nodes submit a release, in milliseconds.
 const OTHERS_AFTER: u64 = 30_000;
-/// What was sent and is not executed by then is sent again, in milliseconds.
+/// A release that was submitted but not executed is retried after this many milliseconds.
 const SEND_AGAIN: u64 = 10_000;
-/// Transactions that are sent at a time for what was never sent.
+/// The most transactions per poll for first attempts, applied separately to grouped, single and woken releases.
 const NEW_AT_ONCE: usize = 48;
-/// The same for what was sent before.
+/// The most transactions per poll for retries.
 const AGAIN_AT_ONCE: usize = 16;
-/// How many of those that were sent once, with others, go together.
+/// How many releases share a transaction on their first retry.
 const SECOND_TIME: usize = 8;
-/// About what one reservation takes of the memory.
+/// The approximate memory use of one indexed reservation, in bytes.
 const BYTES_EACH: usize = 2048;
-/// So many are kept however little memory is given.
+/// The index's minimum capacity in reservations, however small the memory budget.
 const KEPT_MIN: usize = 1024;
-/// Entries that are read for one page of an account's reservations, where the index lacks some.
+/// The most state entries scanned for one page of an account's reservations while the index is incomplete.
 const SCANNED_MAX: usize = 100_000;
 
 /// An open reservation, by its state key.
 type Held = StateKey;
 
-/// When something ends, and the institution of who set it aside.
+/// A reservation's expiry time and its owner's institution.
 type End = (Timestamp, InstitutionCode);
 
-/// What was never sent, by its end.
+/// Reservations whose release has not been submitted yet, by expiry time.
 type New = BTreeSet<(Timestamp, Held, InstitutionCode)>;
 
-/// What is open, in the order in which it is looked at: a look costs what is due then, however much has to wait.
+/// The open reservations, sorted by due time so that a poll visits only those that are due.
 #[derive(Default)]
 struct Open {
-    /// What goes with others.
+    /// Not submitted yet, and can share a transaction.
     new: New,
-    /// What goes alone.
+    /// Not submitted yet, and need a transaction each.
     new_alone: New,
-    /// What was sent, by when it is sent again.
+    /// Already submitted, by retry time.
     again: BTreeSet<(Timestamp, Held)>,
-    /// The instructions that release each, and whether they need a transaction of their own.
+    /// Each reservation's release instructions, and whether they need a transaction of their own.
     releases: BTreeMap<Held, (Vec<Instruction>, bool)>,
-    /// Where each stands.
+    /// Each reservation's expiry and submission state, which locate it in the three queues above.
     places: BTreeMap<Held, (End, Option<Sent>)>,
-    /// What each watches, and the other way round.
+    /// The state keys that each reservation watches. `watchers` is the reverse index.
     watches: BTreeMap<Held, Vec<StateKey>>,
     watchers: BTreeMap<StateKey, BTreeSet<Held>>,
-    /// What is to be tried: whether that is news, and since when the later try has been waiting.
+    /// Reservations to try because a watched entry changed: whether the change is still untried, and when the
+    /// `OTHERS_AFTER` delay of the fallback attempt began.
     woken: BTreeMap<Held, (bool, Option<Timestamp>)>,
-    /// The accounts that are party to each, and the other way round.
+    /// The accounts that are party to each reservation.
     parties: BTreeMap<Held, Vec<AccountId>>,
-    /// By encoded key, which is the order of a scan.
+    /// The reverse of `parties`. Keys are encoded, so that they sort in the same order as a state scan.
     of_accounts: BTreeMap<AccountId, BTreeSet<Vec<u8>>>,
     window: Window,
-    /// Whether every open reservation is here.
+    /// Whether every open reservation is in the index.
     is_complete: bool,
-    /// Whether one was left out since the last scan began.
+    /// Whether a reservation was left out for lack of room since the last scan began.
     has_left_out: bool,
 }
 
-/// What was sent.
+/// The retry state of a submitted release.
 #[derive(Debug, Clone, Copy)]
 struct Sent {
-    /// When it is sent again.
+    /// When to retry.
     again: Timestamp,
-    /// Whether that happened already.
+    /// Whether it has been retried before.
     repeatedly: bool,
 }
 
@@ -121,7 +125,7 @@ impl Open {
             if !watches.is_empty() {
                 watches.iter().for_each(|key| _ = self.watchers.entry(*key).or_default().insert(held));
                 self.watches.insert(held, watches);
-                // What it watches may have changed before a restart, or in the same block.
+                // Try it now: a watched entry may have changed before a restart, or in the same block.
                 self.woken.entry(held).or_default().0 = true;
             }
             self.releases.insert(held, (std::iter::once(release).chain(followed_by).collect(), is_alone));
@@ -161,12 +165,12 @@ impl Open {
         self.again.insert((again, held));
     }
 
-    /// What was woken and is this node's turn now.
+    /// Takes the woken reservations that this node should try now.
     fn due_woken(&mut self, own: InstitutionCode, now: Timestamp) -> Vec<Held> {
         let mut due = Vec::new();
         self.woken.retain(|held, (is_news, since)| {
             let Some(((_, by), _)) = self.places.get(held) else { return false };
-            // Every node tries it later too, since a block may have had no room for it.
+            // Every node also tries once after the delay, because a full block may have skipped the first attempt.
             let is_late = since.get_or_insert(now).saturating_add(OTHERS_AFTER) <= now;
             let is_due = due.len() < NEW_AT_ONCE && (is_late || *by == own && *is_news);
             due.extend(is_due.then_some(*held));
@@ -176,7 +180,7 @@ impl Open {
         due
     }
 
-    /// What is sent again now, in groups: together if it was sent once, else alone.
+    /// The releases to retry now, one group per transaction: small groups on the first retry, singly after that.
     fn due_again(&self, now: Timestamp) -> Vec<Vec<Held>> {
         let mut groups: Vec<Vec<Held>> = Vec::new();
         let mut few: Vec<Held> = Vec::new();
@@ -198,7 +202,7 @@ impl Open {
     }
 }
 
-/// The open reservations.
+/// The open reservations, indexed by expiry time and by account.
 #[derive(Default)]
 pub struct ExpiryIndex {
     open: Mutex<Open>,
@@ -208,10 +212,11 @@ pub struct ExpiryIndex {
 #[doc(hidden)]
 pub use ExpiryIndex as Overdue;
 
-/// The state keys of some reservations, and the key after which more may follow.
+/// A page of reservations' state keys, and the cursor for the next page if there may be one.
 pub type Page = (Vec<Held>, Option<Held>);
 
-/// The entries that may be reservations, in the order of their encoded keys.
+/// Visits the state entries that may be reservations, in encoded key order, until `goes_on` returns false. Returns
+/// whether the scan reached the end.
 fn scan(
     store: &ChainStore,
     after: Option<&Held>,
@@ -235,7 +240,7 @@ fn scan(
 }
 
 impl ExpiryIndex {
-    /// An index that takes about so many bytes at most. It knows no earlier reservation before [`Self::refill`].
+    /// An empty index that uses at most about `bytes` of memory. [`Self::refill`] loads the existing reservations.
     pub fn within(bytes: usize) -> Self {
         Self::of((bytes / BYTES_EACH).max(KEPT_MIN))
     }
@@ -244,7 +249,7 @@ impl ExpiryIndex {
         Self { open: Mutex::new(Open { window: Window::of(capacity), ..Open::default() }) }
     }
 
-    /// Reads all of the state's reservations.
+    /// Builds an index of all reservations in the state.
     ///
     /// # Errors
     /// The disk fails.
@@ -253,12 +258,12 @@ impl ExpiryIndex {
         found.refill(store, || false).map(|()| found)
     }
 
-    /// Whether it has every open reservation. If not, [`Self::refill`] is due.
+    /// Whether the index holds every open reservation. If not, call [`Self::refill`].
     pub fn is_complete(&self) -> bool {
         self.lock().is_complete
     }
 
-    /// Takes from the state what it has a place for, while blocks go on.
+    /// Scans the state and adds the reservations that fit. Block execution continues meanwhile.
     ///
     /// # Errors
     /// The disk fails.
@@ -267,7 +272,7 @@ impl ExpiryIndex {
         let is_whole = scan(store, None, |key, found| {
             let mut open = self.lock();
             match found.filter(|_| !open.places.contains_key(&key)) {
-                // Read again under the lock: the scan is of an older block, and a later change must come after this.
+                // Read again under the lock: the scan's snapshot may be stale and must not undo a later update.
                 Some(found) if open.window.has_place(group_of(&found), found.until) => {
                     open.put(key, store.state(&key)?.and_then(|value| reservation(&key, &value)));
                 }
@@ -285,7 +290,7 @@ impl ExpiryIndex {
         self.open.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// The changes of a block.
+    /// Applies an executed block's state changes, and wakes the reservations that watch a changed entry.
     pub fn executed(&self, changes: &BTreeMap<StateKey, Option<StateValue>>) {
         let prefixes = reservation_prefixes();
         for (key, value) in changes.iter().filter(|(key, _)| prefixes.contains(&key.kind())) {
@@ -297,8 +302,8 @@ impl ExpiryIndex {
         }
     }
 
-    /// Up to `limit` reservations that an account is party to, after a key. While the index lacks some they are searched in the
-    /// state, and a page that is not the last can be short.
+    /// Up to `limit` reservations that `account` is party to, starting after the key `after`. While the index is
+    /// incomplete, this scans the state instead, and a page can be short without being the last.
     ///
     /// # Errors
     /// The disk fails.
@@ -327,13 +332,13 @@ impl ExpiryIndex {
         Ok((keys, last.filter(|_| !is_whole)))
     }
 
-    /// The instructions that release some, as far as they are still open.
+    /// The release instructions of those reservations in `some` that are still open.
     pub fn releases(&self, some: &[Held]) -> Vec<Instruction> {
         let open = self.lock();
         some.iter().filter_map(|held| open.releases.get(held)).flat_map(|(release, _)| release.clone()).collect()
     }
 
-    /// What this node should return now, in transactions. Notes that they are sent.
+    /// The reservations that this node should release now, one group per transaction. Marks them as submitted.
     pub fn due(&self, own: InstitutionCode, now: Timestamp) -> Vec<Vec<Held>> {
         let mut open = self.lock();
         let is_ours = |(until, _, by): &&(Timestamp, Held, InstitutionCode)| {
@@ -354,13 +359,15 @@ impl ExpiryIndex {
         due
     }
 
-    /// The ledger has not judged these: those that watch something are tried again.
+    /// Schedules another attempt for those of `some` that watch state entries, after a submission that failed before
+    /// the dry run gave a result.
     pub fn wake(&self, some: &[Held]) {
         let Open { watches, woken, .. } = &mut *self.lock();
         some.iter().filter(|held| watches.contains_key(held)).for_each(|held| woken.entry(*held).or_default().0 = true);
     }
 
-    /// The ledger has not judged these, since the node took no transactions: they go together again.
+    /// Marks these releases as never submitted, so that they are grouped again. For a submission that failed because
+    /// the node was not accepting transactions, rather than because the ledger refused it.
     pub fn were_not_sent(&self, some: &[Held]) {
         let mut open = self.lock();
         for held in some {

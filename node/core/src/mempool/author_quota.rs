@@ -1,8 +1,9 @@
-//! Outstanding: the batches of each institution that this node holds and that no block has executed yet.
+//! The per-institution quota on batches that this node holds and has not executed yet.
 //!
-//! - what an institution may have outstanding is bounded, so that its flood fills neither disks nor blocks for long: a
-//!   further batch is not taken until earlier ones are executed or can't be ordered any more, and its author keeps it;
-//! - what a final block lists, or an honest validator holds, is fetched whatever it comes to; a proposal alone is not enough.
+//! - The quota keeps a flood from one institution from filling disks or blocks for long. A batch over the quota is
+//!   ignored until earlier ones are executed or can no longer be ordered; its author keeps it and offers it again.
+//! - A batch that a finalized block lists, or that an honest validator holds, is fetched regardless of the quota. A
+//!   proposal alone does not bypass it.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -11,15 +12,16 @@ use syndic_types::hash::Digest;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::{Epoch, Timestamp};
 
-/// The bytes that one institution may have outstanding, as blocks count them: seconds of full load, two of the largest blocks.
+/// The quota of one institution, in bytes as blocks count them: a few seconds of full load, or two maximum-size blocks.
 const BYTES_MAX: u64 = 8 * 1024 * 1024;
-/// From here on this node takes no more transactions for its own batches, so that others take those it has sealed.
+/// At this many bytes the node stops accepting transactions. It is below `BYTES_MAX`, so that peers still accept the
+/// batches that the node has already sealed.
 const OWN_BYTES_MAX: u64 = 7 * 1024 * 1024;
 
-/// A transaction of common size.
+/// The assumed size of a transaction that is not sealed yet, in bytes.
 const TRANSACTION_BYTES: u64 = 256;
 
-/// The table.
+/// Tracks the bytes of unexecuted batches per author.
 #[derive(Default)]
 pub struct AuthorQuota(Mutex<Table>);
 
@@ -65,18 +67,18 @@ impl AuthorQuota {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Whether a batch of an institution may be taken.
+    /// Whether `author` is below its quota, so that another of its batches may be accepted.
     pub fn has_room(&self, author: &InstitutionCode, now: Timestamp) -> bool {
         self.table().bytes_of(author, now) < BYTES_MAX
     }
 
-    /// Whether this node may take transactions for batches of its own, when so many wait to be sealed.
+    /// Whether this node may accept more transactions, given that `waiting` of them are already queued for sealing.
     pub fn has_own_room(&self, own: &InstitutionCode, now: Timestamp, waiting: u64) -> bool {
         let waiting = waiting.saturating_mul(TRANSACTION_BYTES);
         self.table().bytes_of(own, now).saturating_add(waiting) < OWN_BYTES_MAX
     }
 
-    /// A batch is kept.
+    /// Charges a batch to its author's quota. Charging the same batch again has no effect.
     pub fn keep(&self, batch: &CheckedBatch) {
         let mut table = self.table();
         let BatchContent { author, created, epoch, .. } = batch.batch.content;
@@ -88,7 +90,8 @@ impl AuthorQuota {
         }
     }
 
-    /// An epoch begins: a batch can be ordered in its own and the next.
+    /// Releases the batches that can no longer be ordered once `epoch` begins. A batch can be ordered only in its own
+    /// epoch and the next.
     pub fn begin(&self, epoch: Epoch) {
         let mut table = self.table();
         let over = table.batches.iter().filter(|(_, entry)| entry.epoch.saturating_add(1) < epoch);
@@ -96,7 +99,7 @@ impl AuthorQuota {
         over.iter().for_each(|digest| table.remove(digest));
     }
 
-    /// Batches were executed.
+    /// Releases executed batches from their authors' quotas.
     pub fn executed<'a>(&self, digests: impl Iterator<Item = &'a Digest>) {
         let mut table = self.table();
         digests.for_each(|digest| table.remove(digest));
@@ -134,7 +137,7 @@ mod tests {
         batches.iter().take(7).for_each(|batch| outstanding.keep(batch));
         assert!(outstanding.has_room(&author, now) && !outstanding.has_own_room(&author, now, 0));
         assert!(outstanding.has_own_room(&other, now, 1000) && !outstanding.has_own_room(&other, now, 50_000));
-        // The same one again adds nothing.
+        // The same batch is not counted twice.
         outstanding.keep(&batches[0]);
         assert!(outstanding.has_room(&author, now));
         outstanding.keep(&batches[7]);

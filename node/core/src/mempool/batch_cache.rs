@@ -1,4 +1,4 @@
-//! Batches in memory between the moment they are held and the moment they are executed.
+//! An in-memory cache of batches, from when they are stored until they are executed.
 
 use std::collections::{HashMap, VecDeque};
 use std::sync::{Arc, Mutex};
@@ -6,13 +6,13 @@ use syndic_types::batch::CheckedBatch;
 use syndic_types::hash::Digest;
 use syndic_types::numbers::Timestamp;
 
-/// What the cache may hold; older batches are read from the store again.
+/// The cache's capacity in bytes. Evicted batches are read from the batch store again.
 const CACHE_BYTES_MAX: u64 = 64 * 1024 * 1024;
 
-/// Places of batches that went which are left standing.
+/// How many stale digests `order` may hold, beyond one per cached batch, before it is compacted.
 const PLACES_SPARE: usize = 1024;
 
-/// The cache.
+/// A size-bounded batch cache with first-in, first-out eviction.
 #[derive(Default)]
 pub struct BatchCache(Mutex<Content>);
 
@@ -20,12 +20,12 @@ pub struct BatchCache(Mutex<Content>);
 struct Content {
     batches: HashMap<Digest, Arc<CheckedBatch>>,
     order: VecDeque<Digest>,
-    /// What they count for: short instructions are far longer once they are decoded.
+    /// The sum of `counted_bytes`, not of encoded sizes: short instructions are far larger once decoded.
     bytes: u64,
 }
 
 impl BatchCache {
-    /// Puts a batch in; the oldest ones go if there is no room.
+    /// Inserts a batch, evicting the oldest ones if the cache is full.
     pub fn insert(&self, batch: Arc<CheckedBatch>) {
         let Ok(mut content) = self.0.lock() else { return };
         let (digest, bytes) = (batch.digest, batch.counted_bytes());
@@ -33,7 +33,7 @@ impl BatchCache {
             content.bytes += bytes;
             content.order.push_back(digest);
         }
-        // Places of batches that were taken out go as they come to the front.
+        // Evict while over capacity, and drop the digests of removed batches as they reach the front.
         while content.bytes > CACHE_BYTES_MAX
             || content.order.front().is_some_and(|first| !content.batches.contains_key(first))
         {
@@ -44,7 +44,8 @@ impl BatchCache {
         }
     }
 
-    /// Whether there is one made at or after a time: it may be executed soon. An older one stays only if it came twice.
+    /// Whether a cached batch was created at or after `since`, and so may be executed soon. Older batches are no sign
+    /// of work: a batch that arrives a second time can stay cached after its execution.
     pub fn has_one_since(&self, since: Timestamp) -> bool {
         let is_recent = |batch: &Arc<CheckedBatch>| batch.batch.content.created >= since;
         self.0.lock().is_ok_and(|content| content.batches.values().any(is_recent))
@@ -55,13 +56,13 @@ impl BatchCache {
         self.0.lock().ok()?.batches.get(digest).cloned()
     }
 
-    /// Takes a batch out; its place in the order goes when it comes up.
+    /// Removes a batch. Its entry in the eviction order is dropped lazily.
     pub fn remove(&self, digest: &Digest) {
         if let Ok(mut content) = self.0.lock()
             && let Some(gone) = content.batches.remove(digest)
         {
             content.bytes -= gone.counted_bytes();
-            // One that stays keeps the places of all that came after it and went.
+            // A batch that lingers at the front would otherwise let stale digests pile up behind it.
             if content.order.len() > 2 * content.batches.len() + PLACES_SPARE {
                 let Content { batches, order, .. } = &mut *content;
                 order.retain(|digest| batches.contains_key(digest));

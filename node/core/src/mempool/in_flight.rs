@@ -1,10 +1,10 @@
-//! Batches that are being verified or stored, so that none is verified twice, and none is asked for while it is here already.
+//! The batches that are being verified or stored, tracked so that none is verified twice or fetched needlessly.
 
 use std::collections::BTreeSet;
 use std::sync::Mutex;
 use syndic_types::hash::Digest;
 
-/// The batches that arrive.
+/// The digests of the batches that have arrived but are not stored yet.
 #[derive(Default)]
 pub struct InFlight(Mutex<BTreeSet<Digest>>);
 
@@ -13,17 +13,17 @@ pub struct InFlight(Mutex<BTreeSet<Digest>>);
 pub use InFlight as Arriving;
 
 impl InFlight {
-    /// Notes that a batch arrived; false if it was noted before. Whoever is told true ends it.
+    /// Marks a batch as in flight; returns false if it already was. A true result must be paired with `end`.
     pub fn begin(&self, digest: &Digest) -> bool {
         self.0.lock().is_ok_and(|mut batches| batches.insert(*digest))
     }
 
-    /// Whether a batch is on its way from here to the store.
+    /// Whether a batch is being verified or stored.
     pub fn contains(&self, digest: &Digest) -> bool {
         self.0.lock().is_ok_and(|batches| batches.contains(digest))
     }
 
-    /// The batch is stored, or was found to be invalid.
+    /// Clears the mark, after the batch was stored or discarded.
     pub fn end(&self, digest: &Digest) {
         if let Ok(mut batches) = self.0.lock() {
             batches.remove(digest);

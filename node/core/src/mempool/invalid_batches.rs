@@ -1,8 +1,9 @@
-//! Invalid batches that their authors signed: each proves by itself that its author's node is at fault. They are kept as files, for
-//! people to show each other.
+//! Invalid batches with a valid author signature, saved as files that operators can exchange. Each one is
+//! self-contained proof that its author's node is faulty.
 //!
-//! - of each author the first one is kept until somebody deletes it, so that they take 64 MiB at most;
-//! - the ledger does not take them: all refuse such a batch, so it harms nobody, and it may be larger than a transaction.
+//! - Only the first one per author is kept, until an operator deletes it, which bounds the files at 64 MiB.
+//! - They are not submitted to the ledger as evidence: every node rejects such a batch, so it does no harm, and it may
+//!   be larger than a transaction.
 
 use std::fs;
 use std::io;
@@ -10,11 +11,12 @@ use std::path::{Path, PathBuf};
 use syndic_types::batch::InvalidBatch;
 use syndic_types::codec::encode;
 
-/// Their place in the data directory.
+/// The subdirectory of the data directory that holds the files.
 const DIRECTORY: &str = "invalid-batches";
 const EXTENSION: &str = "batch";
 
-/// Keeps a batch that accuses its author, if there is none of that author's yet; gives its file then.
+/// Saves a batch that proves its author faulty, unless one by that author is saved already. Returns the path if it
+/// wrote a file.
 ///
 /// # Errors
 /// The disk fails.
@@ -25,14 +27,14 @@ pub fn keep(data: &Path, invalid: &InvalidBatch) -> io::Result<Option<PathBuf>> 
         return Ok(None);
     }
     fs::create_dir_all(&directory)?;
-    // Of two at a time each has its own, until it is whole.
+    // Write to a temporary name unique to the batch and then rename, so that concurrent writers do not collide.
     let part = directory.join(content.digest().short());
     fs::write(&part, encode(&invalid.batch))?;
     fs::rename(&part, &path)?;
     Ok(Some(path))
 }
 
-/// Whose batches are kept, in ascending order.
+/// The authors that have a saved batch, in ascending order.
 pub fn authors(data: &Path) -> Vec<String> {
     let Ok(entries) = fs::read_dir(data.join(DIRECTORY)) else { return Vec::new() };
     let paths = entries.flatten().map(|entry| entry.path());
@@ -54,7 +56,7 @@ mod tests {
 
     const CHAIN: ChainId = ChainId(Digest::ZERO);
 
-    /// An empty batch of an author's, which is always invalid, by the key that the author has or another one.
+    /// An empty batch, which is always invalid, signed with the author's key or with a different one.
     fn invalid(author: &str, sequence: u64, is_its_own: bool) -> InvalidBatch {
         let [own, other] = [1, 2].map(|seed| SecretKey::from_seed(&[seed; 32]));
         let content = BatchContent {

@@ -1,4 +1,4 @@
-//! The transactions that this node took in and has not executed yet: the same one again is accepted without being queued
+//! The transactions that this node has accepted but not executed yet. Resubmitting one succeeds without queueing it
 //! again.
 
 use std::collections::HashMap;
@@ -6,10 +6,10 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use syndic_types::numbers::{Epoch, Timestamp};
 use syndic_types::transaction::TransactionId;
 
-/// The ids that are remembered; beyond that repeats are queued again, which the ledger tells apart.
+/// The most ids tracked. Beyond that, resubmissions are queued again and the ledger skips them as duplicates.
 const PENDING_MAX: usize = 200_000;
 
-/// What is under way, until when it is valid, and the epoch in which it was taken.
+/// The pending transaction ids, each with its `valid_until` and the epoch in which it was accepted.
 #[derive(Default)]
 pub struct Pending(Mutex<HashMap<TransactionId, (Timestamp, Epoch)>>);
 
@@ -18,14 +18,14 @@ impl Pending {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Whether a transaction is under way in this epoch. Its batch can be ordered in its epoch and the next; then the
-    /// transaction has to go into another one.
+    /// Whether a transaction is still pending in `epoch`. Its batch can be ordered only in the epoch of acceptance and
+    /// the next; after that, a resubmission must go into a new batch.
     pub fn contains(&self, id: &TransactionId, epoch: Epoch) -> bool {
         let oldest = epoch.saturating_sub(1);
         self.lock().get(id).is_some_and(|(_, taken)| *taken >= oldest)
     }
 
-    /// Remembers one that was queued.
+    /// Records a queued transaction. If the table is full, expired entries are dropped first.
     pub fn add(&self, id: TransactionId, valid_until: Timestamp, epoch: Epoch, now: Timestamp) {
         let mut pending = self.lock();
         if pending.len() >= PENDING_MAX {
@@ -36,7 +36,8 @@ impl Pending {
         }
     }
 
-    /// Forgets what was executed, which the ledger knows from now on, or what no batch will have.
+    /// Forgets transactions that a block has processed, after which the ledger detects duplicates, or that were dropped
+    /// before sealing.
     pub fn forget<'a>(&self, ids: impl Iterator<Item = &'a TransactionId>) {
         let mut pending = self.lock();
         ids.for_each(|id| {

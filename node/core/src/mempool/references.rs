@@ -1,9 +1,9 @@
 //! The references of recent transactions, so that a reference reused with other content can be refused.
 //!
-//! - a reference belongs to a set of signers: nobody can occupy another's;
-//! - this is a guard of each node, not a ledger rule. It knows what this node accepted, received in batches, or
-//!   executed in the hour before it started, up to [`REMEMBERED_MIN`] transactions at least;
-//! - a reference is free again once its transaction was refused or has expired.
+//! - A reference is scoped to a set of signers, so no client can occupy another's.
+//! - This is a node-local check, not a ledger rule. It covers the transactions that this node accepted, received in
+//!   batches, or executed in the hour before it started, and remembers at least the last [`REMEMBERED_MIN`].
+//! - A reference is free again once its transaction was refused or has expired.
 
 use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -13,12 +13,12 @@ use syndic_types::numbers::{Height, Timestamp};
 use syndic_types::receipt::Outcome;
 use syndic_types::transaction::{Transaction, TransactionId, VALIDITY_MILLISECONDS_MAX};
 
-/// The size of each of two generations; together they take about 35 MB when full.
+/// The entries in each of the two generations; together they take about 35 MB when full.
 const REMEMBERED_MIN: usize = 200_000;
 
 type Key = [u8; 16];
 
-/// The transaction that has a reference.
+/// The transaction that holds a reference.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Holder {
     pub id: TransactionId,
@@ -31,7 +31,7 @@ pub struct Holder {
 #[derive(Default)]
 pub struct References(Mutex<[HashMap<Key, Holder>; 2]>);
 
-/// None for the all-zero reference, which clients without references send.
+/// The lookup key: a hash of reference and signers. `None` for the all-zero reference, which means "no reference".
 fn key_of(content: &Transaction) -> Option<Key> {
     if content.reference == [0; 16] {
         return None;
@@ -53,9 +53,9 @@ impl Holder {
         Self { id, valid_until: content.valid_until, is_applied: false }
     }
 
-    /// Whether it was applied or still may be.
+    /// Whether the transaction was applied or still can be.
     fn is_standing(&mut self, store: &ChainStore) -> Result<bool, StorageError> {
-        // The head is read first: what executes between the two reads must not look expired.
+        // Read the head first, so that a transaction executed between the two reads does not look expired.
         let now = store.head().timestamp;
         if !self.is_applied {
             let Some(at) = store.transaction_location(&self.id)? else { return Ok(now < self.valid_until) };
@@ -71,7 +71,7 @@ impl References {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// The transaction that has the reference of these signers, unless it was refused or has expired.
+    /// The transaction that holds `content`'s reference for the same signers, unless it was refused or has expired.
     pub fn holder(&self, content: &Transaction, store: &ChainStore) -> Result<Option<Holder>, StorageError> {
         let Some(key) = key_of(content) else { return Ok(None) };
         let mut known = self.lock();
@@ -79,7 +79,7 @@ impl References {
         Ok(holder.is_standing(store)?.then_some(*holder))
     }
 
-    /// Gives a transaction its reference; or returns the other transaction that has it.
+    /// Claims the reference for transaction `id`. If another transaction holds it, returns that one's id instead.
     pub fn claim(
         &self,
         id: TransactionId,
@@ -98,7 +98,8 @@ impl References {
         Ok(None)
     }
 
-    /// Notes the transactions of a peer's batch. The latest use of a reference counts, unless one is known to be applied.
+    /// Records the references in a peer's batch. The latest use of a reference wins, unless an earlier one is known to
+    /// be applied.
     pub fn note<'a>(&self, transactions: impl Iterator<Item = (TransactionId, &'a Transaction)>) {
         let keyed = transactions.filter_map(|(id, content)| Some((key_of(content)?, Holder::of(id, content))));
         let keyed: Vec<(Key, Holder)> = keyed.collect();

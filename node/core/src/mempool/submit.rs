@@ -1,12 +1,15 @@
-//! The way in: transactions from clients, verified in bulk, dry-run against the state, and queued for sealing.
+//! Mempool admission: client transactions are verified in bulk, dry-run against the state, and queued for sealing.
 //!
-//! - what is refused here was never queued, and the answer says why;
-//! - a refusal that later blocks may lift is given only where this node has executed what it knows to be final or under
-//!   way, or has tried for a moment: what another node reported final is no longer refused here;
-//! - a node that crashed refuses nothing by a state that may be older than what it told before;
-//! - a revealed bid is passed on only once no block can take another sealed one;
-//! - an id that is waiting or executed is accepted again without being queued again: repeating is safe;
-//! - where the institution's share of ids is used up, the client hears it: blocks pass over such a transaction without a word.
+//! - A rejected transaction was not queued, and the error says why.
+//! - A transient refusal, such as insufficient funds, is returned only after this node has executed the blocks that it
+//!   knows to be finalized or in progress, or has retried for `JUDGED_FOR`. A client can thus spend funds that another
+//!   node has just reported as final.
+//! - After a crash, the state may be older than results that the node has already reported. Until it catches up,
+//!   transient refusals are returned as `Crashed`.
+//! - An auction reveal is accepted only once no future block can include another sealed bid.
+//! - Resubmission is idempotent: a transaction that is pending or executed is not queued again.
+//! - If the institution has used up its quota of transaction ids, the client gets an error here, because a block would
+//!   skip the transaction without a receipt.
 #![expect(clippy::result_large_err, reason = "the fields of `SubmitError` are public, so its refusal cannot be boxed")]
 
 mod open_items;
@@ -42,19 +45,20 @@ use syndic_types::verified::Verified;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc, watch};
 use tokio::time::Instant;
 
-/// Ten seconds of full load; a further transaction is refused with "try later".
+/// The mempool's capacity in transactions: ten seconds of full load. Beyond it, clients are told to retry later.
 pub const QUEUE_MAX: usize = 50_000;
 
-/// How long a refusal that later blocks may lift is judged again, block by block.
+/// How long a transaction with a transient refusal is rechecked as new blocks are executed.
 const JUDGED_FOR: Duration = Duration::from_millis(500);
-/// A held batch that is older than this, in milliseconds, is no sign of work: it would have been executed.
+/// A cached batch older than this many milliseconds is not work in progress: it would have been executed by now.
 const WORK_MILLISECONDS: u64 = 5_000;
-/// Between two judgements of the same transactions: blocks may come faster.
+/// The minimum interval between rechecks of the same transactions, since blocks may arrive faster.
 const JUDGE_AGAIN: Duration = Duration::from_millis(20);
-/// Transactions that are judged again at a time, a tenth of a processor's work at most; a further one is refused at once.
+/// The most transactions being rechecked at once, which costs at most a tenth of a CPU core. Further ones are refused
+/// without a recheck.
 const JUDGED_AGAIN_MAX: usize = 256;
 
-/// A transaction on its way to a batch.
+/// An accepted transaction that is waiting to be sealed into a batch.
 pub struct Waiting {
     /// The transaction.
     pub transaction: Verified<IdentifiedTransaction>,
@@ -62,71 +66,71 @@ pub struct Waiting {
     pub bytes: usize,
 }
 
-/// Why a transaction was not taken in. Nothing was queued.
+/// Why a transaction was not accepted. Nothing was queued.
 #[derive(Debug, thiserror::Error)]
 pub enum SubmitError {
     /// It is malformed or badly signed.
     #[error("{0}")]
     Malformed(#[from] TransactionError),
-    /// The ledger would refuse it now. Not final.
+    /// The dry run refused it. This is not final: the result may differ in a later state.
     #[error("instruction {}: {message}", refusal.instruction)]
     DryRun {
-        /// Why, as a receipt would say.
+        /// The refusal, as a receipt would record it.
         refusal: Refusal,
-        /// Why, in words.
+        /// A human-readable explanation.
         message: String,
-        /// The refused instruction, if it is a transfer for an order that was paid before.
+        /// The refused instruction, if it is a transfer whose order key was already paid.
         repeated: Option<Box<Transfer>>,
     },
-    /// The same signers used its reference for another transaction, which was applied or still may be.
+    /// The same signers used its reference for another transaction, which was applied or still can be.
     #[error("transaction {0} has the same signers and reference, but different content")]
     ReferenceReused(TransactionId),
-    /// It can't be executed at this time.
+    /// A block would skip it now.
     #[error("{0}")]
     Skipped(SkipReason),
-    /// The ledger would refuse it in the state that this node knows, which is not the newest.
+    /// The dry run refused it, but this node's state lags behind the finalized chain.
     #[error("this node is {behind} blocks behind, so its check may be out of date: {message}")]
     Behind {
-        /// By how many blocks.
+        /// The lag, in blocks.
         behind: u64,
-        /// What the old state says.
+        /// The refusal according to the stale state.
         message: String,
     },
-    /// The ledger would refuse it in a state that may be older than what was final before the node crashed.
+    /// The dry run refused it, but the state may lack blocks that were finalized before the node crashed.
     #[error(
         "this node is still re-executing finalized blocks after a crash, so its check may be out of date: {message}"
     )]
     Crashed {
-        /// What the state says that the crash left.
+        /// The refusal according to the state recovered after the crash.
         message: String,
     },
-    /// The disk refuses to serve, or the node is about to end.
+    /// The node is in read-only mode, because its disk is failing or it is about to exit.
     #[error("this node is in read-only mode and accepts no transactions; its status gives the reason")]
     Resting,
-    /// The queue is full.
+    /// The mempool is full.
     #[error("the mempool is full: {QUEUE_MAX} transactions are waiting")]
     QueueFull,
-    /// Too much of what this node took in is not final yet.
+    /// Backpressure: this node's unexecuted batches have filled its quota.
     #[error("node overloaded: its quota of unfinalized batches is full; retry shortly")]
     Backlog,
-    /// The institution is suspended or removed: nobody takes its batches any more.
+    /// The institution is suspended or removed, so peers reject its batches.
     #[error(
         "this node accepts no transactions: its institution is suspended or removed, so its peers reject its batches"
     )]
     Inactive,
-    /// The institution makes no batches in this epoch, or with a key that is not here.
+    /// The institution cannot create batches in this epoch, or this node lacks the epoch's node key.
     #[error(
         "this node accepts no transactions in this epoch: either its institution was admitted or reinstated during the \
          epoch and can create batches only from the next one, or the node key for this epoch is not in its key file"
     )]
     NoAuthor,
-    /// The state can't be read.
+    /// The state cannot be read.
     #[error("the node cannot read its state")]
     Unreadable,
 }
 
 impl SubmitError {
-    /// Whether later blocks may lift it.
+    /// Whether a later block may make the transaction acceptable.
     fn is_transient(&self) -> bool {
         match self {
             Self::DryRun { refusal, .. } => refusal.reason.is_transient(),
@@ -151,31 +155,32 @@ impl From<Unreadable> for SubmitError {
     }
 }
 
-/// What a transaction is judged by: the state, and what is known to change it soon.
+/// The inputs of the admission check: the current state, and the work in progress that may soon change it.
 #[derive(Clone)]
 pub struct StateAndWork {
-    /// The state.
+    /// The chain and its state.
     pub store: Arc<ChainStore>,
     /// The height of the last executed block.
     pub executed: watch::Receiver<u64>,
-    /// Batches that are held and not executed.
+    /// The batches that are stored but not executed yet.
     pub cache: Arc<BatchCache>,
-    /// What the agreement and the peers say.
+    /// The progress reported by consensus and by peers.
     pub board: Arc<StatusBoard>,
     /// This node's institution.
     pub own: InstitutionCode,
-    /// Who takes part.
+    /// The member institutions and their status.
     pub members: Arc<Members>,
-    /// Its keys, one of which signs its batches.
+    /// This node's keys, one of which signs its batches.
     pub node_keys: Arc<NodeKeys>,
-    /// The batches that are not executed yet.
+    /// The per-institution quota of unexecuted batches.
     pub outstanding: Arc<AuthorQuota>,
-    /// Which epoch is in force.
+    /// The source of the current epoch.
     pub epochs: Arc<Epochs>,
 }
 
 impl StateAndWork {
-    /// The newest height that is final by this node's word, or by that of more than a third of the weight.
+    /// The highest finalized height, as known to this node's consensus or reported by more than a third of the voting
+    /// weight, which includes an honest validator.
     fn newest_final(&self) -> Height {
         let own = self.board.agreement().map_or(Height::ZERO, |report| report.final_height);
         let epoch = self.epochs.present();
@@ -185,12 +190,12 @@ impl StateAndWork {
         reached_by_a_third(told.collect(), epoch.set.total()).max(own)
     }
 
-    /// How many blocks are final and not executed here, by what anybody says.
+    /// How many blocks up to `newest_final` this node has not executed yet.
     fn behind(&self) -> u64 {
         self.newest_final().since(self.store.head().height)
     }
 
-    /// Whether anything is under way that may change the state soon.
+    /// Whether blocks or recent batches are in progress, so that the state may change soon.
     fn has_work(&self) -> bool {
         self.behind() > 0
             || self.board.waiting_to_execute.load(Ordering::Relaxed) > 0
@@ -198,7 +203,7 @@ impl StateAndWork {
     }
 }
 
-/// The way in. Cheap to clone.
+/// The entry point of the mempool. Cheap to clone.
 #[derive(Clone)]
 pub struct Submitter {
     chain: ChainId,
@@ -207,36 +212,36 @@ pub struct Submitter {
     pending: Arc<Pending>,
     references: Arc<References>,
     judged_again: Arc<Semaphore>,
-    /// When a process began after a crash, until the chain has gone on since then.
+    /// When this process started after a crash. Cleared once the chain has caught up with that time.
     resumed: Arc<Mutex<Option<Timestamp>>>,
-    /// Whether the share of ids was used up after the block of a height.
+    /// The cached result of `is_share_used_up`, with the height at which it was computed.
     share: Arc<Mutex<Option<(Height, bool)>>>,
 }
 
 type Verdict = Result<TransactionId, SubmitError>;
 
-/// What was taken in, and its place in the queue.
+/// An accepted transaction and its reserved slot in the queue.
 type Taken<'q> = (mpsc::Permit<'q, Waiting>, Waiting);
 
-/// Queues what came together at once, so that it is sealed together: a batch that begins with the first of hundreds would be sealed
-/// before the others are judged.
+/// Enqueues a request's transactions all at once, so that they are sealed together. Otherwise the sealer would close a
+/// batch on the first few while hundreds more are still being checked.
 fn queue(taken: Vec<Taken<'_>>) {
     for (place, waiting) in taken {
         place.send(waiting);
     }
 }
 
-/// Transactions that were refused for a reason that may pass.
+/// Transactions with a transient refusal, to be rechecked.
 #[derive(Default)]
 struct Refused {
-    /// With their places among those handed in.
+    /// Each with its index in the request.
     transactions: Vec<(usize, Verified<IdentifiedTransaction>)>,
-    /// The blocks up to this one were executed when the first of them was judged.
+    /// The executed height before the first of them was checked.
     after: Height,
 }
 
 impl Submitter {
-    /// A way in, and the queue it fills.
+    /// Creates a submitter and the receiving end of its queue.
     pub fn new(chain: ChainId, view: StateAndWork) -> (Self, mpsc::Receiver<Waiting>) {
         let (queue, waiting) = mpsc::channel(QUEUE_MAX);
         let judged_again = Arc::new(Semaphore::new(JUDGED_AGAIN_MAX));
@@ -244,8 +249,8 @@ impl Submitter {
         (Self { chain, view, queue, pending, references, judged_again, resumed, share }, waiting)
     }
 
-    /// The last process did not close the chain: blocks at its end may be missing, and come back as their votes are
-    /// found in the journals.
+    /// Notes that the previous process did not shut down cleanly. The last blocks may be missing from the chain store
+    /// until they are recovered from the validators' vote journals.
     pub fn expect_lost_blocks(&self) {
         if let Ok(mut resumed) = self.resumed.lock() {
             *resumed = Some(clock::now());
@@ -255,7 +260,7 @@ impl Submitter {
     fn may_lack_blocks(&self) -> bool {
         let Ok(mut resumed) = self.resumed.lock() else { return false };
         let Some(begun) = *resumed else { return false };
-        // What was lost was made before, also where it comes back epoch by epoch.
+        // Every lost block predates the restart, so this test also holds while they are recovered one epoch at a time.
         let has_gone_on = self.view.store.head().timestamp >= begun && self.view.behind() == 0;
         if has_gone_on {
             *resumed = None;
@@ -263,9 +268,10 @@ impl Submitter {
         !has_gone_on
     }
 
-    /// Takes transactions in, each for itself; the results are in their order. The place is one of those whose transactions are
-    /// verified, and free again once these are, also where the asker is gone before: one that is judged again keeps no other request
-    /// waiting.
+    /// Checks and queues each transaction independently, and returns the results in input order.
+    ///
+    /// `place` is the caller's permit for concurrent verifications. It is held until the first check ends, even if the
+    /// client disconnects, and is released before any recheck, so that rechecks do not delay other requests.
     pub async fn submit_all(
         &self,
         decoded: Vec<Result<SignedTransaction, DecodeError>>,
@@ -276,7 +282,7 @@ impl Submitter {
             return (0..count).map(|_| Err(SubmitError::Resting)).collect();
         }
         let (this, target) = (self.clone(), self.view.newest_final());
-        // Verification is work for a processor, not for the threads that wait on sockets.
+        // Verification is CPU-bound, so it must not run on the async runtime's threads.
         let work = tokio::task::spawn_blocking(move || {
             let judged = this.take_all(decoded);
             drop(place);
@@ -306,7 +312,7 @@ impl Submitter {
         let judge = |(place, malformed)| match malformed {
             Some(error) => Err(SubmitError::Malformed(TransactionError::Decode(error))),
             None => {
-                // There is a verdict for each that decoded.
+                // `verify_all` returns one result for each transaction that decoded.
                 let transaction = verified.next().ok_or(SubmitError::Unreadable)??;
                 self.take(&transaction, &mut taken).inspect_err(|error| {
                     if error.is_transient() {
@@ -320,17 +326,18 @@ impl Submitter {
         (verdicts, Refused { transactions: refused, after })
     }
 
-    /// Judges again what was refused, after each block that is executed, as long as there is work under way. The target was final
-    /// when they came.
+    /// Rechecks transient refusals after each executed block, while work is in progress and for at most `JUDGED_FOR`.
+    /// `target` is the finalized height when the request arrived: if execution has not reached it, the remaining
+    /// refusals become `Behind`.
     async fn judge_again(&self, verdicts: &mut [Verdict], refused: Refused, target: Height) {
         let Refused { transactions: mut refused, mut after } = refused;
-        // In this order: a block is stored before its work is over.
+        // The order matters: a block is stored before it stops counting as work, so one of the two tests sees it.
         let may_change = |after: Height| self.view.has_work() || self.view.store.head().height > after;
         if refused.is_empty() || !may_change(after) {
             return;
         }
         let many = u32::try_from(refused.len()).unwrap_or(u32::MAX);
-        // Too many are not judged again, and hear all the same if this node is behind.
+        // Without a permit there is no recheck, but the client is still told if this node is behind.
         let permit = self.judged_again.try_acquire_many(many).ok();
         let deadline = Instant::now() + JUDGED_FOR;
         let mut executed = self.view.executed.clone();
@@ -372,16 +379,16 @@ impl Submitter {
         }
     }
 
-    /// Takes a transaction in, if it may come, with its place in the queue.
+    /// Runs the admission checks on one transaction. If it passes, reserves a queue slot and adds it to `taken`.
     fn take<'q>(&'q self, transaction: &Verified<IdentifiedTransaction>, taken: &mut Vec<Taken<'q>>) -> Verdict {
         let (id, content) = (transaction.id, &transaction.signed.content);
-        // From the deciding block on, whatever the epoch says. What is on its way may not arrive either: who repeats it is sent to
-        // another node too.
+        // Suspension applies from the block that decides it, not from the next epoch. This precedes the pending check:
+        // a pending transaction may never be ordered now, so a client that resubmits it must also try another node.
         if self.view.members.is_out(&self.view.own) {
             return Err(SubmitError::Inactive);
         }
         let epoch = self.view.epochs.present();
-        // Nodes of earlier versions would penalise whoever passes on a batch with a later instruction.
+        // Nodes of earlier releases would penalise a peer that relays a batch with an instruction of a later protocol.
         content.check_protocol(epoch.terms.parameters.protocol)?;
         if self.pending.contains(&id, epoch.terms.epoch()) {
             return Ok(id);
@@ -390,7 +397,7 @@ impl Submitter {
         if author.and_then(|key| self.view.node_keys.secret_of(key)).is_none() {
             return Err(SubmitError::NoAuthor);
         }
-        // Blocks carry times a little ahead of or behind this clock; the ledger has the last word.
+        // Block timestamps differ slightly from the local clock, so this time is an estimate; execution decides.
         let store = &self.view.store;
         let last = store.head().timestamp;
         let now = clock::now().max(last);
@@ -398,7 +405,8 @@ impl Submitter {
         if !self.view.outstanding.has_own_room(&self.view.own, now, waiting) {
             return Err(SubmitError::Backlog);
         }
-        // Whoever leads next reads a revealed bid on its way, and could date its block back to bid a little more.
+        // Check a reveal at the earliest time that the next block can have. Otherwise the next leader could read the
+        // bid in transit and backdate its block to outbid it.
         let reveals = |instruction: &Instruction| matches!(instruction, Instruction::AuctionReveal { .. });
         let is_reveal = transaction.signed.content.instructions.iter().any(reveals);
         let judged_at = if is_reveal { epoch.earliest_next(last, now) } else { now };
@@ -426,9 +434,10 @@ impl Submitter {
                 }
             }
         };
-        // A rule that panics at one transaction takes with it none of those that are taken in and not queued yet.
+        // Contain a panic in a ledger rule, which would otherwise drop the accepted transactions still in `taken`.
         let judged = catch_unwind(AssertUnwindSafe(|| store.with_state(judge))).unwrap_or(Err(SubmitError::Unreadable));
-        // "Expired" tells the client to pay again, and "insufficient funds" may be the first payment's doing.
+        // A reused reference takes precedence over other errors, except a repeated order key: "expired" would invite
+        // the client to pay again, and "insufficient funds" may be caused by the first payment.
         if judged.as_ref().is_err_and(|error| !matches!(error, SubmitError::DryRun { repeated: Some(_), .. }))
             && let Ok(Some(holder)) = self.references.holder(content, store)
             && holder.id != id
@@ -442,16 +451,17 @@ impl Submitter {
         if let Some(first) = self.references.claim(id, content, store).map_err(|_| SubmitError::Unreadable)? {
             return Err(SubmitError::ReferenceReused(first));
         }
-        // Counted before it can be sealed, so that the count never falls below zero; remembered before it can be
-        // dropped, and forgotten.
+        // Both updates precede the enqueue: the sealer decrements the counter, which must not underflow, and may drop
+        // the transaction and remove it from `pending`.
         add(&self.view.board.waiting_to_seal, 1);
         self.pending.add(id, content.valid_until, epoch.terms.epoch(), now);
         taken.push((place, waiting));
         Ok(id)
     }
 
-    /// Whether the institution has used up its share of ids and of what an hour may add to the state. Counted once a block, for it
-    /// takes as long as many payments: the next block may pass over a few.
+    /// Whether the institution has used up its quota of transaction ids or, before protocol 3, of hourly state growth.
+    /// The result is cached per block because it costs as much as many payments, so the next block may still skip a few
+    /// accepted transactions.
     fn is_share_used_up(&self, state: &StateView<'_>, now: Timestamp, protocol: u32) -> Result<bool, Unreadable> {
         let height = state.head().height;
         let counted = self.share.lock().ok().and_then(|share| *share);
@@ -465,7 +475,7 @@ impl Submitter {
         Ok(is_used_up)
     }
 
-    /// What was taken in, for who executes it or drops it.
+    /// The pending set, from which the executor and the sealer remove transactions.
     pub fn pending(&self) -> Arc<Pending> {
         self.pending.clone()
     }
@@ -475,7 +485,7 @@ impl Submitter {
         self.references.clone()
     }
 
-    /// How many transactions are judged again now, and how many may be.
+    /// How many transactions are being rechecked now, and the limit.
     pub fn judged_again(&self) -> (usize, usize) {
         (JUDGED_AGAIN_MAX.saturating_sub(self.judged_again.available_permits()), JUDGED_AGAIN_MAX)
     }

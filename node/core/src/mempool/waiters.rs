@@ -1,26 +1,27 @@
-//! Who waits for the outcome of a transaction.
+//! Notifies requests that are waiting for a transaction's outcome.
 
 use std::collections::{BTreeMap, HashMap};
 use std::sync::{Arc, Mutex};
 use syndic_types::transaction::TransactionId;
 use tokio::sync::oneshot;
 
-/// Enough for a thousand clients with a hundred payments in flight each; a further one is told to ask again.
+/// Enough for 1,000 clients with 100 payments in flight each. Further requests are told to retry.
 const WAITERS_MAX: usize = 100_000;
 
-/// The waiting, by transaction. Who no longer waits is not in it.
+/// The registered waiters, by transaction id. A waiter is removed when it is woken or dropped.
 #[derive(Default)]
 pub struct Waiters(Mutex<Table>);
 
 #[derive(Default)]
 struct Table {
-    /// By their numbers: all may wait for the same transaction, and the executor waits while one of them leaves.
+    /// Keyed by waiter number for fast removal: all waiters may share one transaction, and a removal holds the lock
+    /// that the executor needs.
     by_transaction: HashMap<TransactionId, BTreeMap<u64, oneshot::Sender<()>>>,
     count: usize,
     next: u64,
 }
 
-/// One who waits, until it is dropped.
+/// One registration. Dropping it unregisters.
 pub struct Waiter {
     waiters: Arc<Waiters>,
     transaction: TransactionId,
@@ -31,7 +32,7 @@ pub struct Waiter {
 impl Waiter {
     /// Waits until the transaction has been executed and stored.
     pub async fn executed(&mut self) {
-        // An error means that nobody will wake us; then the caller looks by itself.
+        // An error means that the sender was dropped; the caller then looks up the outcome itself.
         let _ = (&mut self.woken).await;
     }
 }
@@ -49,8 +50,8 @@ impl Drop for Waiter {
 }
 
 impl Waiters {
-    /// Registers for the moment when a transaction has been executed and stored. Register first, look second:
-    /// then nothing is missed. `None` if too many wait.
+    /// Registers to be woken when a transaction has been executed and stored. Register before looking up the outcome,
+    /// so that no wake-up is lost. Returns `None` if there are too many waiters.
     pub fn register(self: &Arc<Self>, transaction: TransactionId) -> Option<Waiter> {
         let mut table = self.0.lock().ok()?;
         if table.count >= WAITERS_MAX {
@@ -64,26 +65,26 @@ impl Waiters {
         Some(Waiter { waiters: Arc::clone(self), transaction, number, woken })
     }
 
-    /// Wakes those who wait for these transactions.
+    /// Wakes the waiters of these transactions.
     pub fn wake<'a>(&self, transactions: impl Iterator<Item = &'a TransactionId>) {
         if let Ok(mut table) = self.0.lock() {
             for transaction in transactions {
                 let woken = table.by_transaction.remove(transaction).unwrap_or_default();
                 table.count -= woken.len();
                 for sender in woken.into_values() {
-                    // Who no longer waits does not miss it.
+                    // The send fails only if the waiter is already gone.
                     let _ = sender.send(());
                 }
             }
         }
     }
 
-    /// How many wait.
+    /// The number of waiters.
     pub fn len(&self) -> usize {
         self.0.lock().map_or(0, |table| table.count)
     }
 
-    /// Whether nobody waits.
+    /// Whether there are no waiters.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }

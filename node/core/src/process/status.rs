@@ -1,4 +1,5 @@
-//! What the node's threads say of themselves, for status and metrics: written by one, read by many, never waited for.
+//! The status and metrics that the node's threads publish. Readers get the latest published value, and never wait for
+//! the publishing thread to respond.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Mutex;
@@ -12,70 +13,71 @@ use syndic_types::numbers::{Epoch, Height, Timestamp, View};
 use syndic_types::signature::PublicKey;
 use syndic_types::validator_set::ValidatorIndex;
 
-/// What the monitor found.
+/// The findings of the health monitor.
 #[derive(Debug, Clone, Default)]
 pub struct Health {
-    /// Why the node does not follow a living chain. It is then neither synced, nor ready, nor voting.
+    /// Why the node is not following a live chain. If set, it does not count as synced, ready or voting.
     pub problem: Option<String>,
     /// Whether its threads have been stalled for so long that it should be restarted.
     pub is_dead: bool,
-    /// Whether it is so far behind the others that its votes come too late.
+    /// Whether it is so far behind its peers that its votes arrive too late.
     pub is_far_behind: bool,
     pub warnings: Vec<String>,
-    /// The fewest turns that any validator's reveal chain has links for.
+    /// The fewest links, and thus leader slots, left in any validator's reveal chain.
     pub reveal_links_left: Option<u64>,
 }
 
-/// Evidence that is kept, to accuse with.
+/// The most pieces of equivocation evidence kept in memory.
 const EVIDENCE_MAX: usize = 64;
 
-/// What the agreement thread last said.
+/// The latest status of the consensus thread.
 #[derive(Debug, Clone)]
 pub struct AgreementReport {
-    /// The epoch in force.
+    /// The current epoch.
     pub epoch: Epoch,
-    /// The present view.
+    /// The current view.
     pub view: View,
-    /// Its leader.
+    /// The current view's leader.
     pub leader: ValidatorIndex,
-    /// The last final height.
+    /// The highest finalized height.
     pub final_height: Height,
     /// Whether the node votes, and if not, why.
     pub voting: VotingState,
-    /// The last views.
+    /// The most recent views.
     pub recent: Vec<RecentView>,
     /// The newest view in which this node voted.
     pub last_vote: Option<View>,
-    /// Who found what where no result can get a quorum any more, and what to do.
+    /// Set if validators' execution results differ so much that none can reach a quorum: which validators found which
+    /// result, and what the operator should do.
     pub disagreement: Option<String>,
 }
 
-/// What a peer last said of itself.
+/// The latest status that a peer sent.
 #[derive(Debug, Clone, Copy)]
 pub struct PeerReport {
-    /// Its words.
+    /// The status as sent.
     pub status: NodeStatus,
-    /// When they came, by this node's clock.
+    /// When it arrived, by this node's clock.
     pub heard: Timestamp,
 }
 
-/// Why the node stops or rests.
+/// Why the node is exiting or in read-only mode.
 #[derive(Debug, Clone)]
 pub struct Fault {
-    /// What happened, and what to do.
+    /// What happened, and what the operator should do.
     pub report: String,
-    /// Whether the node only rests until the disk serves again.
+    /// Whether the fault is temporary: the node is in read-only mode until the disk is usable again.
     pub is_passing: bool,
 }
 
 macro_rules! tallies {
     ($($(#[doc = $doc:literal])+ $name:ident,)*) => {
-        /// Counts since the start, all growing.
+        /// Counters that increase monotonically from the start of the process.
         #[derive(Debug, Default)]
         pub struct Tallies { $($(#[doc = $doc])+ pub $name: AtomicU64,)* }
 
         impl Tallies {
-            /// Name, meaning and value of each, for metrics.
+            /// The name, help text and value of each counter, for the metrics endpoint.
             pub fn each(&self) -> Vec<(&'static str, &'static str, u64)> {
                 vec![$((stringify!($name), concat!($($doc),+), self.$name.load(Ordering::Relaxed)),)*]
             }
@@ -126,7 +128,7 @@ tallies! {
     connections_dropped,
 }
 
-/// The board.
+/// The latest status, health, faults and counters of a node, shared between its threads.
 #[derive(Default)]
 pub struct StatusBoard {
     agreement: Mutex<Option<AgreementReport>>,
@@ -140,13 +142,13 @@ pub struct StatusBoard {
     is_resting: AtomicBool,
     /// The newest attested height.
     pub attested: AtomicU64,
-    /// Transactions that wait to be sealed.
+    /// The number of accepted transactions waiting to be sealed.
     pub waiting_to_seal: AtomicU64,
-    /// Final blocks that wait to be executed.
+    /// The number of finalized blocks waiting to be executed.
     pub waiting_to_execute: AtomicU64,
-    /// Counts.
+    /// The counters.
     pub tallies: Tallies,
-    /// How long the steps take.
+    /// The latency histograms of the pipeline's steps.
     pub latencies: super::latencies::Latencies,
 }
 
@@ -164,26 +166,26 @@ fn write<T>(place: &Mutex<T>, change: impl FnOnce(&mut T)) {
     }
 }
 
-/// Adds to a count.
+/// Adds to a counter.
 pub fn add(tally: &AtomicU64, more: u64) {
     tally.fetch_add(more, Ordering::Relaxed);
 }
 
 impl StatusBoard {
-    /// Counts a write of the vote journal.
+    /// Records a write to the vote journal and its duration.
     pub fn note_journal_write(&self, took: Duration) {
         add(&self.tallies.journal_writes, 1);
         add(&self.tallies.journal_microseconds, took.as_micros() as u64);
         self.latencies.journal.observe(took.as_secs_f64());
     }
 
-    /// Posts what the agreement thread says.
+    /// Publishes the consensus thread's status.
     pub fn post_agreement(&self, report: AgreementReport) {
         write(&self.agreement, |place| *place = Some(report));
         write(&self.reported, |place| *place = Some(Instant::now()));
     }
 
-    /// How long the agreement thread has not reported; it does so ten times a second.
+    /// The time since the consensus thread last reported. It normally reports ten times a second.
     pub fn agreement_silence(&self) -> Duration {
         read(&self.reported).flatten().map_or(Duration::ZERO, |at| at.elapsed())
     }
@@ -192,45 +194,47 @@ impl StatusBoard {
         write(&self.health, |place| *place = Some((Instant::now(), health)));
     }
 
-    /// What the health monitor last found, and how long ago.
+    /// The age and content of the health monitor's latest findings.
     pub fn health(&self) -> Option<(Duration, Health)> {
         read(&self.health).flatten().map(|(at, health)| (at.elapsed(), health))
     }
 
-    /// What the agreement thread last said; none before it started.
+    /// The consensus thread's latest status; `None` before its first report.
     pub fn agreement(&self) -> Option<AgreementReport> {
         read(&self.agreement).flatten()
     }
 
-    /// Posts what the turns of an epoch came to, up to the last executed block: the same by which validators are jailed.
+    /// Publishes an epoch's leader slot statistics up to the last executed block. Jailing uses the same figures.
     pub fn post_turns(&self, epoch: Epoch, turns: Turns) {
         write(&self.turns, |place| *place = Some((epoch, turns)));
     }
 
-    /// What the turns of an epoch came to; none before a block of it was executed since the start.
+    /// An epoch's leader slot statistics; `None` until this process has executed a block of that epoch.
     pub fn turns(&self, epoch: Epoch) -> Option<Turns> {
         read(&self.turns).flatten().filter(|(of, _)| *of == epoch).map(|(_, turns)| turns)
     }
 
-    /// Posts what a peer says of itself. Peers are members' nodes, so they are bounded.
+    /// Records a peer's status. Only members' nodes are peers, which bounds the map.
     pub fn post_peer(&self, key: PublicKey, report: PeerReport) {
         write(&self.peers, |peers| {
             peers.insert(key, report);
         });
     }
 
-    /// Forgets what all others said: nobody who is no peer any more counts among those who say how far the chain is.
+    /// Drops the reports of nodes that are not in `present`, so that a former peer no longer counts towards the
+    /// estimate of the chain's height.
     pub fn keep_peers(&self, present: &BTreeSet<PublicKey>) {
         write(&self.peers, |peers| peers.retain(|key, _| present.contains(key)));
     }
 
-    /// What the peers last said.
+    /// The latest status of each peer.
     pub fn peers(&self) -> BTreeMap<PublicKey, PeerReport> {
         read(&self.peers).unwrap_or_default()
     }
 
-    /// Posts evidence; tells whether it is kept: one of each validator and epoch, so that nobody's lies leave no room for those
-    /// of others, and that of the oldest epoch makes room. All of it is counted.
+    /// Counts equivocation evidence and returns whether it was kept. One piece is kept per validator and epoch, so that
+    /// one validator cannot crowd out evidence against others. When the list is full, the oldest epoch's evidence is
+    /// evicted.
     pub fn post_evidence(&self, evidence: Evidence) -> bool {
         add(&self.tallies.evidence_seen, 1);
         let mut is_kept = false;
@@ -251,7 +255,8 @@ impl StatusBoard {
         read(&self.evidence).unwrap_or_default()
     }
 
-    /// Posts why the node stops or rests; the first reason stays, but one to stop takes the place of one to rest.
+    /// Records why the node is exiting or, if `is_passing`, entering read-only mode. The first fault is kept, except
+    /// that a fatal one replaces a temporary one.
     pub fn post_fault(&self, report: String, is_passing: bool) {
         write(&self.fault, |place| {
             if place.as_ref().is_none_or(|fault| fault.is_passing && !is_passing) {
@@ -261,34 +266,34 @@ impl StatusBoard {
         self.is_resting.fetch_or(is_passing, Ordering::Release);
     }
 
-    /// Posts why the node ends, in place of what was posted before; until then it rests.
+    /// Records why the node is about to exit, replacing any earlier fault, and enters read-only mode until then.
     pub fn post_end(&self, report: String) {
         write(&self.fault, |place| *place = Some(Fault { report, is_passing: false }));
         self.is_resting.store(true, Ordering::Release);
     }
 
-    /// Whether the node rests: it votes for nothing, takes nothing in and writes nothing.
+    /// Whether the node is in read-only mode: it does not vote, accept transactions or write to disk.
     pub fn is_resting(&self) -> bool {
         self.is_resting.load(Ordering::Acquire)
     }
 
-    /// Why the node stops or rests, if it does.
+    /// Why the node is exiting or in read-only mode, if it is.
     pub fn fault(&self) -> Option<Fault> {
         read(&self.fault).flatten()
     }
 
-    /// Posts what the node lacks to catch up, and what to do; nothing if it lacks nothing.
+    /// Publishes why the node cannot catch up and what the operator should do; `None` clears it.
     pub fn post_lack(&self, lack: Option<String>) {
         write(&self.lack, |place| *place = lack);
     }
 
-    /// What the node lacks to catch up, or all validators to go on, and what to do.
+    /// Why this node cannot catch up, or else why the validators cannot make progress, with advice for the operator.
     pub fn lack(&self) -> Option<String> {
         read(&self.lack).flatten().or_else(|| self.agreement()?.disagreement)
     }
 
-    /// How far this node's clock is ahead of the median of its peers', in milliseconds, by what they said in the
-    /// last half minute.
+    /// How far this node's clock is ahead of the median of its peers' clocks, in milliseconds, from their reports of
+    /// the last 30 seconds.
     pub fn clock_offset(&self, now: Timestamp) -> Option<i64> {
         let peers = self.peers();
         let fresh = peers.values().filter(|report| now.since(report.heard) < 30_000);
@@ -298,7 +303,7 @@ impl StatusBoard {
     }
 }
 
-/// How far a peer's clock was ahead of ours when its words came, in milliseconds.
+/// How far a peer's clock was ahead of this node's when its report arrived, in milliseconds.
 pub fn offset_of(report: &PeerReport) -> i64 {
     let (theirs, ours) = (report.status.clock.get(), report.heard.get());
     let ahead = i64::try_from(theirs.saturating_sub(ours)).unwrap_or(i64::MAX);

@@ -1,11 +1,12 @@
-//! How the node ends or rests: ends on request or because something happened after which it must not go on; rests
-//! while the disk refuses to serve, or while it finds out what to say before it ends.
+//! Shutdown and read-only mode. The node shuts down on request or after a fatal fault. It enters read-only mode while
+//! the disk is failing or full, and while it diagnoses a fatal fault before exiting.
 //!
-//! - a node that rests votes for nothing, takes nothing in and writes nothing; it answers what it can read;
-//! - what a disk refuses says nothing about a block, a batch or a peer, so nobody is judged by it;
-//! - a step of the pipeline that panics ends the node: the others would go on, and vote for blocks that nobody executes here;
-//! - from resting the node goes on by starting again in the same process, as after a crash: what was half written is
-//!   recovered then, and nowhere else.
+//! - In read-only mode the node serves reads, but does not vote, accept transactions or write to disk.
+//! - A disk error says nothing about the validity of a block or batch, so no peer is penalised for it.
+//! - A panic in a pipeline step shuts the node down. Otherwise the other steps would continue, and vote for blocks that
+//!   this node never executes.
+//! - The node leaves read-only mode by restarting within the same process, as if after a crash. Partial writes are thus
+//!   repaired by startup recovery and nowhere else.
 
 use crate::process::status::StatusBoard;
 use futures::FutureExt;
@@ -17,7 +18,7 @@ use std::thread::{self, JoinHandle};
 use syndic_storage::{JournalError, StorageError};
 use tokio::sync::watch;
 
-/// Ends the node, or has it rest. Cheap to clone.
+/// Runs the pipeline's steps, and shuts the node down or puts it in read-only mode. Cheap to clone.
 #[derive(Clone)]
 pub struct Supervisor {
     stopping: Arc<watch::Sender<bool>>,
@@ -30,45 +31,45 @@ pub struct Supervisor {
 pub use Supervisor as Stopper;
 
 impl Supervisor {
-    /// A stopper, and what turns true when the node ends.
+    /// Creates a supervisor and a receiver that becomes true at shutdown.
     pub fn new(board: Arc<StatusBoard>) -> (Self, watch::Receiver<bool>) {
         let (stopping, receiver) = watch::channel(false);
         (Self { stopping: Arc::new(stopping), board, starts_again: Arc::default() }, receiver)
     }
 
-    /// Ends the node in order.
+    /// Starts a graceful shutdown.
     pub fn stop(&self) {
         self.stopping.send_replace(true);
     }
 
-    /// Ends the node because of a fault, which becomes the last line it prints.
+    /// Shuts the node down because of a fault. The report becomes the last line that the node prints.
     pub fn fail(&self, report: impl std::fmt::Display) {
         tracing::error!("{report}");
         self.board.post_fault(report.to_string(), false);
         self.stop();
     }
 
-    /// Has the node rest until it ends, because of a fault of which more will be found out: what is said last becomes the last
-    /// that it prints.
+    /// Enters read-only mode until shutdown, while a fatal fault is being diagnosed. A later call replaces the report,
+    /// and the last one is printed on exit.
     pub fn rest_to_end(&self, report: String) {
         tracing::error!("{report}");
         self.board.post_end(report);
     }
 
-    /// Has the node rest because of its disk.
+    /// Enters read-only mode because of a disk error.
     pub fn rest(&self, error: &StorageError) {
         let report = format!(
             "{error}; the node is in read-only mode: it serves reads, but does not vote or accept transactions, and \
              resumes automatically once the disk is usable"
         );
-        // Several threads meet the same disk; one line is enough.
+        // Several threads hit the same disk error; log it once.
         if !self.board.is_resting() {
             tracing::error!("{report}");
         }
         self.board.post_fault(report, true);
     }
 
-    /// Rests or ends, as the error demands.
+    /// Handles a storage error: read-only mode for a disk error, shutdown for any other.
     pub fn meet(&self, error: &StorageError) {
         match error {
             StorageError::Disk { .. } => self.rest(error),
@@ -81,7 +82,7 @@ impl Supervisor {
         }
     }
 
-    /// The same for the vote journal.
+    /// Handles a vote journal error: like `meet` for a storage error, shutdown for any other.
     pub fn meet_journal(&self, error: &JournalError) {
         match error {
             JournalError::Storage(error) => self.meet(error),
@@ -89,10 +90,10 @@ impl Supervisor {
         }
     }
 
-    /// Runs a step of the pipeline on a thread of its own, and ends the node if it panics.
+    /// Runs a pipeline step on its own thread, and shuts the node down if it panics.
     ///
     /// # Errors
-    /// The system gives no thread.
+    /// The operating system cannot create the thread.
     pub fn thread(
         &self,
         name: &'static str,
@@ -106,7 +107,7 @@ impl Supervisor {
         })
     }
 
-    /// Runs a step of the pipeline that waits on queues and sockets, and ends the node if it panics.
+    /// Runs a pipeline step as an async task, and shuts the node down if it panics.
     pub fn task(&self, name: &'static str, step: impl Future<Output = ()> + Send + 'static) {
         let stopper = self.clone();
         tokio::spawn(async move {
@@ -121,19 +122,19 @@ impl Supervisor {
         self.fail(format!("internal error in node task `{name}`: {words}; restart the node and report this bug"));
     }
 
-    /// Ends the node in order, to start again in the same process.
+    /// Starts a graceful shutdown, after which the node restarts within the same process.
     pub fn start_again(&self) {
         self.starts_again.store(true, Ordering::Relaxed);
         self.stop();
     }
 
-    /// Whether the node ends only to start again.
+    /// Whether the shutdown is for such a restart.
     pub fn starts_again(&self) -> bool {
         self.starts_again.load(Ordering::Relaxed)
     }
 }
 
-/// What a panic said.
+/// The message of a panic payload.
 pub fn words_of(panic: &(dyn Any + Send)) -> String {
     let text = panic.downcast_ref::<&str>().map(|text| (*text).to_owned());
     text.or_else(|| panic.downcast_ref::<String>().cloned()).unwrap_or_else(|| "no panic message".to_owned())

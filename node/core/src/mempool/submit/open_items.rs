@@ -1,4 +1,4 @@
-//! What keeps an account from being closed. The ledger only counts it; the node can list it.
+//! Lists the balances and reservations that keep an account from being closed. The ledger only counts them.
 
 use super::SubmitError;
 use syndic_api_schema::lookup::Lookup;
@@ -14,15 +14,15 @@ use syndic_types::transaction::Transaction;
 
 /// The most items in a message.
 const LISTED_MAX: usize = 20;
-/// The most entries of one kind that are read for it.
+/// The most state entries scanned per kind of reservation.
 const READ_MAX: usize = 100_000;
 
-/// Adds the list to the refusal of an `AccountClose` that its institution signed.
+/// Appends the open items to the refusal message of an `AccountClose` that the account's institution signed.
 pub(super) fn with_open_items(mut error: SubmitError, transaction: &Transaction, store: &ChainStore) -> SubmitError {
     if let SubmitError::DryRun { refusal, message, .. } = &mut error
         && let Some(Instruction::AccountClose { account }) =
             transaction.instructions.get(usize::from(refusal.instruction))
-        // Only these come after the signers were checked.
+        // Only these refusals come after the signer check, so an unauthorised caller never sees the list.
         && matches!(refusal.reason, RefusalReason::AccountNotEmpty { .. } | RefusalReason::Hold(_))
         && let Ok(mut items) = open_items(store, *account)
         && !items.is_empty()
