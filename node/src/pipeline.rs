@@ -1,12 +1,12 @@
-//! The way of a transaction through a node, one function a step, in the order of the way. A later step never calls
-//! an earlier one: what it makes goes into the next one's queue.
+//! A transaction's path through a node: one function starts each step, in the order of the path. Steps do not call each
+//! other; each sends its output to the next step's queue.
 //!
 //! ```text
 //! bytes -submit-> waiting -seal-> batch -keep-> held -agree-> final block -execute-> stored, told
 //!                                   ^ gossip (batches of others)       listen, greet, fetch, serve: from and to peers
 //! ```
 //!
-//! The stopper runs them: a step that panics ends the node.
+//! The `Supervisor` runs the steps, and shuts the node down if one panics.
 
 use crate::steps::consensus::{Event, Host};
 use crate::steps::execute::{ExecuteError, Executor, ForChain};
@@ -27,12 +27,12 @@ use syndic_node_core::process::supervisor::Supervisor;
 use syndic_types::genesis::ChainId;
 use tokio::sync::mpsc;
 
-/// Submit: bytes of clients are decoded, verified in bulk, dry-run and queued.
+/// Submit: clients' transactions are verified in bulk, dry-run and queued in the mempool.
 pub fn submit(chain: ChainId, view: StateAndWork) -> (Submitter, mpsc::Receiver<Waiting>) {
     Submitter::new(chain, view)
 }
 
-/// Seal: what waits becomes a batch of this node's.
+/// Seal: queued transactions are collected into a batch, which this node signs.
 pub fn seal(sealer: Sealer, waiting: mpsc::Receiver<Waiting>, stopper: &Supervisor) {
     let own = stopper.clone();
     stopper.task("seal", async move {
@@ -42,7 +42,7 @@ pub fn seal(sealer: Sealer, waiting: mpsc::Receiver<Waiting>, stopper: &Supervis
     });
 }
 
-/// Gossip: batches of others are verified in bulk and go to the keeper.
+/// Gossip: peers' batches are verified in bulk and passed to the `BatchWriter`.
 pub fn gossip(
     shared: Arc<NodeContext>,
     batches: mpsc::Receiver<InboundBatch>,
@@ -52,7 +52,7 @@ pub fn gossip(
     stopper.task("gossip", inbound::batches(shared, batches, keep));
 }
 
-/// Keep: own batches are gossiped, all become durable, and the agreement learns that they are held.
+/// Keep: this node's batches are gossiped, all batches are made durable, and consensus is told that they are available.
 pub fn keep(
     keeper: BatchWriter,
     batches: mpsc::Receiver<Keep>,
@@ -65,7 +65,7 @@ pub fn keep(
     })
 }
 
-/// Listen: what validators say is verified and goes to the agreement.
+/// Listen: peers' consensus messages are verified and passed to the consensus thread.
 pub fn listen(
     shared: Arc<NodeContext>,
     messages: mpsc::Receiver<InboundMessage>,
@@ -76,12 +76,13 @@ pub fn listen(
     stopper.thread("listen", move |_| inbound::messages(&shared, messages, &agreement, &fetcher))
 }
 
-/// Greet: a peer that connects is told again what it has missed of the agreement.
+/// Greet: when a peer connects, consensus resends the messages that the peer may have missed.
 pub fn greet(changes: mpsc::Receiver<PeerChange>, agreement: SyncSender<Event>, stopper: &Supervisor) {
     stopper.task("greet", resend::peers(changes, agreement));
 }
 
-/// Agree: the core orders batches; its promises are journaled before they leave, and final blocks go on.
+/// Agree: the `Simplex` core orders batches into blocks. The messages that it signs are written to the vote journal
+/// before they are sent, and finalized blocks go to the executor.
 pub fn agree(
     host: Host,
     first: Vec<Output>,
@@ -91,7 +92,7 @@ pub fn agree(
     stopper.thread("agree", move |_| host.run(first, &events))
 }
 
-/// Execute: final blocks change the state, are stored with all their effects at once, and are told about.
+/// Execute: each finalized block is executed and stored atomically with its effects, and waiting clients are woken.
 pub fn execute(
     executor: Executor,
     blocks: Receiver<ForChain>,
@@ -106,12 +107,12 @@ pub fn execute(
     })
 }
 
-/// Fetch: what gossip and streams did not bring is asked for.
+/// Fetch: batches and blocks that gossip and the consensus streams did not deliver are requested from peers.
 pub fn fetch(fetcher: Fetcher, wanted: mpsc::Receiver<Wanted>, stopper: &Supervisor) {
     stopper.task("fetch", fetcher.run(wanted));
 }
 
-/// Serve: peers that lack something get it.
+/// Serve: peers' requests for blocks, batches, snapshots and proofs are answered.
 pub fn serve(
     shared: Arc<NodeContext>,
     open: OpenBlocks,

@@ -1,4 +1,4 @@
-//! The steps of the pipeline, one a file; `pipeline` has them in order.
+//! The steps of the pipeline, one per file. `pipeline` lists them in order.
 
 pub mod consensus;
 pub mod execute;

@@ -1,14 +1,13 @@
-//! The host of the agreement core: the one thread that feeds it and obeys it, in order.
+//! The consensus thread: feeds inputs to the `Simplex` core and carries out its outputs, in order.
 //!
-//! - what the core promises is in the vote journal before any message of the same round of steps leaves; several
-//!   steps share one write;
-//! - what nobody waits for (attestations, finalizations for those who lack them, certificates to be kept) shares the write
-//!   and the packets of the next vote, or goes by itself a moment later;
-//! - only this thread has the vote key, inside the journal;
-//! - while the node rests nothing is promised, told or asked for: what comes is dropped, and comes again by itself when
-//!   the node goes on;
-//! - once a quorum is known to have found another result than this node nothing more leaves, not even what was promised in the
-//!   same round.
+//! - The vote journal is write-ahead: a signed message (`Promise`) is fsynced before it is sent. Several steps of the
+//!   core share one write, and if they signed a vote or proposal, all their messages wait for it.
+//! - Output that is off the critical path (attestations, finalizations for lagging peers, certificates to store) is
+//!   deferred. It shares the write and the packets of the next vote, or is flushed after `WAIT_MAX`.
+//! - Only this thread has the vote key, inside the journal.
+//! - In read-only mode nothing is signed, sent or fetched. Input is dropped; peers resend it after the node resumes.
+//! - Once a quorum is known to have attested a different execution result, nothing more is sent, not even messages
+//!   signed in the same group of steps.
 
 pub mod restart;
 
@@ -43,50 +42,50 @@ use syndic_types::validator_set::ValidatorIndex;
 use syndic_types::vote::Subject;
 use tokio::sync::mpsc;
 
-/// What waits for the agreement thread at most; beyond that whoever brings it waits.
+/// The capacity of the consensus thread's queue, in events. Senders block when it is full.
 pub const EVENTS_MAX: usize = 8192;
-/// Inputs that share one journal write.
+/// The most events that share one journal write.
 const GROUP_MAX: usize = 128;
-/// What can wait for the next vote waits no longer.
+/// The longest that deferred output waits for the next vote.
 const WAIT_MAX: Duration = Duration::from_millis(20);
-/// How often the thread reports to the board at least.
+/// How often the thread publishes its status to the `StatusBoard`.
 const REPORT_EVERY: Duration = Duration::from_millis(100);
 
-/// What the agreement thread is told.
+/// An input of the consensus thread.
 pub enum Event {
     /// An input of the core.
     Input(Box<Input>),
-    /// The last block of the epoch was executed; this is the next one.
+    /// The epoch's last block was executed, and elected this next epoch.
     Elected(Box<EpochInForce>),
-    /// The chain has the block from which the operators let the consortium go on; this is the epoch that follows.
+    /// The chain has reached the last block before a disaster recovery; this is the epoch that follows.
     Recovered(Box<EpochInForce>),
-    /// The chain is durable up to here: the journal can forget what lies below.
+    /// The chain is fsynced up to this head, so the journal can be pruned below it.
     Durable(DurableHead),
-    /// The node ends.
+    /// The node is shutting down.
     Stop,
 }
 
-/// What a host is connected with, besides what all steps share.
+/// The host's connections to other steps, in addition to the `NodeContext`.
 pub struct Wiring {
-    /// The vote key that is to replace the present one.
+    /// The vote key that will replace the current one.
     pub next_key: Arc<NextKey>,
-    /// The executor. Agreement runs ahead of a quorum's execution by K blocks with content, and of this node's by about
-    /// [`super::inbound::WAITING_TO_EXECUTE_MAX`] at most, which bounds this queue. The fetcher waits for it.
+    /// The executor's queue. Consensus leads a quorum's execution by at most `execution_lag_max` non-empty blocks, and
+    /// this node's by about [`super::inbound::WAITING_TO_EXECUTE_MAX`], which bounds it. The fetcher also waits for it.
     pub executor: Sender<ForChain>,
-    /// The fetcher. If it is busy, the core names what it lacks again.
+    /// The fetcher's queue. A request is dropped if it is full; the core repeats it later.
     pub fetcher: mpsc::Sender<Wanted>,
-    /// Blocks that are not final yet, for peers that missed a proposal.
+    /// Blocks that are not finalized yet, served to peers that missed a proposal.
     pub open: OpenBlocks,
-    /// The end.
+    /// Shuts the node down or puts it in read-only mode.
     pub stopper: Supervisor,
-    /// Raised where a quorum found another result than this node.
+    /// Raised if a quorum attests an execution result that differs from this node's.
     pub alarm: Alarm,
 }
 
-/// The host.
+/// Owns the `Simplex` core and performs its I/O.
 pub struct Host {
     core: Simplex,
-    /// None for an observer.
+    /// `None` on an observer.
     journal: Option<VoteJournal>,
     store: Arc<ChainStore>,
     network: NetworkHandle,
@@ -102,18 +101,17 @@ pub struct Host {
     board: Arc<StatusBoard>,
     stopper: Supervisor,
     alarm: Alarm,
-    /// When each timer fires.
     timers: BTreeMap<Timer, Timestamp>,
     /// The newest view in which this node voted.
     last_vote: Option<View>,
     later: Later,
-    /// The newest version of the protocol that this node knows.
+    /// The newest protocol version that this node supports.
     protocol: u32,
     /// Certificates that need not be verified when peers send them.
     known: Arc<KnownCertificates>,
 }
 
-/// What leaves after the journal write.
+/// An output that may have to wait for the journal write.
 enum Departure {
     Promise,
     Message(To, Box<Message>),
@@ -130,28 +128,28 @@ impl Departure {
         }
     }
 
-    /// Whether it needs the journal first, or only helps who lacks the votes that it is made of.
+    /// Whether to defer this output: it depends on the journal write, or only helps peers that missed the votes.
     fn can_wait(&self) -> bool {
         match self {
             Self::Promise => true,
-            // An attestation that is sent again may be one that still waits to be written.
+            // A resent attestation may be one that is not in the journal yet.
             Self::Message(To::All, message) => {
                 matches!(&**message, Message::Attestation(_))
                     || matches!(&**message, Message::Certificate(certificate) if matches!(certificate.subject, Subject::Finalize(_)))
             }
-            // This node's own attestation may have completed it.
+            // The certificate may contain this node's attestation, which may not be in the journal yet.
             Self::Other(output) => matches!(**output, Output::NewAttested(_)),
             Self::Message(To::One(_), _) | Self::Fetch(_) => false,
         }
     }
 }
 
-/// The next epoch is in force when this node knows whom its state elects, and that a quorum found the same.
+/// The next epoch. It starts once the terms that this node `elected` match the digest that a quorum `named`.
 #[derive(Default)]
 struct Coming {
     elected: Option<EpochInForce>,
     named: Option<Digest>,
-    /// The epoch certificate; a recovery has none.
+    /// The certificate that ends the epoch; `None` after a disaster recovery.
     end: Option<AttestationCertificate>,
 }
 
@@ -163,7 +161,7 @@ impl Coming {
     }
 }
 
-/// What waits for the next vote.
+/// Deferred journal records and outputs, flushed with the next vote or at `due`.
 #[derive(Default)]
 struct Later {
     records: Vec<JournalRecord>,
@@ -172,7 +170,7 @@ struct Later {
 }
 
 impl Host {
-    /// Starts the core of the epoch in force from what the disk holds; gives what is to be done first.
+    /// Starts the current epoch's core from the state recovered from disk. Also returns the core's first outputs.
     pub fn start(
         shared: &NodeContext,
         Wiring { next_key, executor, fetcher, open, stopper, alarm }: Wiring,
@@ -180,7 +178,7 @@ impl Host {
         recovered: Recovered,
     ) -> (Self, Vec<Output>) {
         let mut coming = Coming::default();
-        // The epoch certificate may have come before the last block.
+        // The epoch certificate may have arrived before the epoch's last block.
         recovered.attested.iter().for_each(|attested| coming.hear(attested));
         let (core, first) = start_core(voter.config(&shared.epoch()), recovered, &open);
         let host = Self {
@@ -209,7 +207,7 @@ impl Host {
         (host, first)
     }
 
-    /// Runs until the node ends. `first` are the core's outputs at its start.
+    /// Runs until shutdown. `first` holds the outputs returned by `start`.
     pub fn run(mut self, first: Vec<Output>, events: &Receiver<Event>) {
         let mut outputs = first;
         let mut reported = Instant::now();
@@ -252,7 +250,7 @@ impl Host {
         }
     }
 
-    /// Takes an event and those that came with it. `false` at the end.
+    /// Handles `first` and the events already queued behind it, up to `GROUP_MAX`. Returns `false` at shutdown.
     fn take_group(&mut self, first: Event, events: &Receiver<Event>, outputs: &mut Vec<Output>) -> bool {
         let mut next = Some(first);
         let mut taken = 0;
@@ -261,7 +259,7 @@ impl Host {
                 Event::Input(input) => outputs.extend(self.core.step(clock::now(), *input)),
                 Event::Durable(head) => self.prune(&head),
                 Event::Elected(next) => self.coming.elected = Some(*next),
-                // The operators' word stands in place of the quorum's.
+                // In a disaster recovery, the operators' signatures replace the quorum's certificate.
                 Event::Recovered(next) => {
                     self.coming = Coming { named: Some(next.terms.digest()), elected: Some(*next), end: None };
                 }
@@ -273,8 +271,8 @@ impl Host {
         true
     }
 
-    /// Lets the core of the next epoch take over once this one is over. Its journal may hold promises of that epoch: the
-    /// chain can lose its end in a power failure, and be executed again.
+    /// Switches to the next epoch's core if this epoch is over. The journal may already hold signed messages of that
+    /// epoch, because a power failure can lose the chain's last blocks, which are then executed again.
     fn enter_next(&mut self) -> Result<Vec<Output>, JournalError> {
         let Coming { elected: Some(next), named, .. } = &self.coming else { return Ok(Vec::new()) };
         if *named != Some(next.terms.digest()) {
@@ -282,7 +280,7 @@ impl Host {
         }
         let Coming { elected: Some(next), end, .. } = std::mem::take(&mut self.coming) else { return Ok(Vec::new()) };
         if let Err(error) = protocol::check(&next.terms, self.protocol) {
-            // What is over is served until the process ends.
+            // The API and peers can still read the finished epochs until the process exits.
             self.stopper.fail(error);
             return Ok(Vec::new());
         }
@@ -401,8 +399,8 @@ impl Host {
         Ok(())
     }
 
-    /// Whether it is the epoch certificate, for which the next epoch waits; or the last block, final by a closing one's
-    /// finalization. That must be on the disk first: who has executed the last block votes no more, and others may need the proof.
+    /// Whether this is the epoch certificate, which the next epoch waits for, or the last block, finalized through a
+    /// closing block. That finalization must be journaled first: voting stops after execution, and peers may need it.
     fn ends_epoch(&self, output: &Output) -> bool {
         match output {
             Output::NewAttested(last) => last.attestation.next_terms.is_some(),
@@ -411,13 +409,13 @@ impl Host {
         }
     }
 
-    /// Writes and sends what waited.
+    /// Writes the deferred records to the journal, then sends the deferred outputs.
     fn hurry(&mut self) -> Result<(), JournalError> {
         let Later { records, departures, due: _ } = std::mem::take(&mut self.later);
         let mut journaled = self.write(records)?.into_iter();
         for departure in departures {
             match departure {
-                // Only what the journal gives back can leave, in the order in which it was promised.
+                // Send only the signed messages that the journal returned, in the order in which they were signed.
                 Departure::Promise => {
                     if let Some(Some(promise)) = journaled.next() {
                         self.network.send_all(&promise.message());
@@ -429,7 +427,7 @@ impl Host {
         Ok(())
     }
 
-    /// The node ends. What the disk does not take any more was promised to nobody.
+    /// Flushes at shutdown. A failed write is harmless, because its messages were never sent.
     fn end(mut self) {
         let _ = self.hurry();
     }
@@ -442,7 +440,7 @@ impl Host {
         }
     }
 
-    /// Writes records; gives back each promise among them in its order, or nothing for one that is not to be made.
+    /// Appends to the journal. Returns one entry per signed message, in order: `None` if it must not be sent.
     fn write(&mut self, records: Vec<JournalRecord>) -> Result<Vec<Option<Journaled>>, JournalError> {
         let Some(journal) = &mut self.journal else { return Ok(Vec::new()) };
         if records.is_empty() {
@@ -451,7 +449,7 @@ impl Host {
         let begun = Instant::now();
         let journaled = match journal.append(records.clone()) {
             Ok(journaled) => journaled.into_iter().map(Some).collect(),
-            // The chain was moved away and executes again what was attested long ago: nobody waits for that.
+            // After the chain directory was moved aside, re-execution attests old heights again. No peer needs those.
             Err(JournalError::TooOld { .. }) => append_singly(journal, records)?,
             Err(error) => return Err(error),
         };
@@ -467,7 +465,7 @@ impl Host {
             }
             Departure::Message(To::One(index), message) => self.send_to(index, &message),
             Departure::Fetch(fetch) => {
-                // A busy fetcher is asked again by the core's own resend.
+                // If the fetcher's queue is full, the core's resend timer repeats the request.
                 let _ = self.fetcher.try_send(Wanted::Fetch(fetch));
             }
             Departure::Other(output) => self.tell(*output),
@@ -477,7 +475,7 @@ impl Host {
     fn send_to(&self, index: ValidatorIndex, message: &Message) {
         let epoch = self.epochs.present();
         let Some(code) = epoch.set.get(index).map(|validator| validator.institution) else { return };
-        // A node that gets another key may be connected with either until the epoch is over.
+        // During a key rotation, a node may be connected with either key until the epoch ends.
         let keys = [self.members.node_key_of(&code), epoch.terms.node_key_of(&code)];
         for key in keys.into_iter().flatten() {
             if self.network.send(&key, message) {
@@ -495,14 +493,14 @@ impl Host {
                     open.retain(|_, kept| kept.height >= block.height);
                 }
                 let finalization = finalization.map(syndic_types::verified::Verified::into_inner);
-                // The executor ends only when the node does.
+                // The send fails only at shutdown.
                 let _ = self.executor.send(ForChain::Block(Box::new(FinalBlock { block, finalization })));
             }
             Output::NewAttested(certificate) => {
                 self.known.add(&certificate.attestation);
                 self.known.attested(certificate.attestation.height);
                 self.coming.hear(&certificate);
-                // The ledger's disk never keeps a vote waiting. The executor ends only when the node does.
+                // The executor stores it, so that the ledger's disk never delays a vote. Fails only at shutdown.
                 let _ = self.executor.send(ForChain::Attested(Box::new(certificate.into_inner())));
             }
             Output::Evidence(evidence) => {
@@ -516,7 +514,7 @@ impl Host {
             Output::KeepBlock(block) => {
                 let _ = self.executor.send(ForChain::Voted(Box::new(block)));
             }
-            // Looked at before anything of its round is obeyed.
+            // `run` handles `Diverged` before any other output of the same group.
             Output::Diverged { .. }
             | Output::Promise(_)
             | Output::KeepCertificate(_)
@@ -529,7 +527,7 @@ impl Host {
     }
 
     fn prune(&mut self, head: &DurableHead) {
-        // What waits may be older than what the journal knows after this.
+        // Flush first: after pruning, the journal could reject the deferred records as too old.
         let pruned = self.hurry().and_then(|()| self.journal.as_mut().map_or(Ok(()), |journal| journal.prune(head)));
         if let Err(error) = pruned {
             self.stopper.meet_journal(&error);
@@ -558,14 +556,14 @@ impl Host {
 }
 
 fn start_core(config: Config, recovered: Recovered, open: &OpenBlocks) -> (Simplex, Vec<Output>) {
-    // Others may lack a block that only those have who voted for it before they stopped.
+    // Serve the recovered blocks: the validators that voted for one before stopping may hold the only copies.
     if let Ok(mut open) = open.lock() {
         open.extend(recovered.blocks.iter().map(|block| (block.digest(), block.clone())));
     }
     Simplex::new(config, recovered, clock::now())
 }
 
-/// What a quorum found where this node found something else.
+/// The quorum's attestation certificate, if the outputs report that it differs from this node's result.
 fn other_result(outputs: &[Output]) -> Option<AttestationCertificate> {
     outputs.iter().find_map(|output| match output {
         Output::Diverged { quorum, .. } => Some((**quorum).clone()),
@@ -573,7 +571,7 @@ fn other_result(outputs: &[Output]) -> Option<AttestationCertificate> {
     })
 }
 
-/// Drops what comes until the node ends, so that nobody who brings it waits.
+/// Read-only mode: discards events until shutdown, so that senders do not block.
 fn rest(events: &Receiver<Event>) {
     while !matches!(events.recv(), Ok(Event::Stop) | Err(_)) {}
 }

@@ -1,4 +1,5 @@
-//! Execution: final blocks in order, each executed, stored with all its effects in one write, and told about.
+//! Execution: runs finalized blocks in order, stores each with all its effects in one atomic write, and then notifies
+//! consensus and waiting clients.
 
 mod panic_report;
 mod speculative;
@@ -38,28 +39,28 @@ use syndic_types::receipt::Outcome;
 use syndic_types::state::StateKey;
 use tokio::sync::{mpsc, watch};
 
-/// After so many blocks the chain is made durable against power cuts, and the journal forgets what lies below.
+/// The chain store is fsynced every this many blocks, after which the vote journal is pruned up to that point.
 const SYNC_EVERY_BLOCKS: u64 = 256;
-/// How often a batch that a final block lists is looked for until it is there.
+/// How often to poll for a missing batch that a finalized block lists.
 const LOOK_AGAIN: Duration = Duration::from_millis(2);
-/// How often it is asked for again.
+/// How often to ask the fetcher for that batch again.
 const ASK_AGAIN: Duration = Duration::from_millis(500);
 
-/// A block that is final.
+/// A finalized block.
 pub struct FinalBlock {
     /// The block.
     pub block: Block,
-    /// Its own finalization, where it has one.
+    /// Its finalization certificate; `None` if none is known, as when it was finalized through a descendant.
     pub finalization: Option<Certificate>,
 }
 
-/// What the chain store is to take in, in the order in which it came.
+/// An input of the executor. Inputs are handled in order of arrival.
 pub enum ForChain {
     /// A block to execute.
     Block(Box<FinalBlock>),
-    /// A block that is likely to become final: this node votes for it, or knows a certificate of it.
+    /// A candidate for speculative execution: this node voted for the block, or knows a certificate for it.
     Voted(Box<Block>),
-    /// A result that a quorum attested.
+    /// An execution result that a quorum attested, to be stored.
     Attested(Box<AttestationCertificate>),
 }
 
@@ -69,18 +70,18 @@ pub enum ExecuteError {
     /// The disk fails. The block is executed again after the restart.
     #[error(transparent)]
     Storage(#[from] StorageError),
-    /// The recovery from here does not hold.
+    /// The disaster recovery that continues from this block is invalid.
     #[error(transparent)]
     Recovery(LostQuorumError),
-    /// The state can't be read.
+    /// The state cannot be read.
     #[error("block {height} was not executed: {reason}")]
     Unreadable {
-        /// Its height.
+        /// The block's height.
         height: u64,
-        /// Why.
+        /// The cause.
         reason: Unreadable,
     },
-    /// The program can't execute the block.
+    /// A ledger rule panicked.
     #[error(transparent)]
     RuleFailed(#[from] RuleFailed),
 }
@@ -94,51 +95,51 @@ impl From<LostQuorumError> for ExecuteError {
     }
 }
 
-/// The executor.
+/// Executes and stores finalized blocks. It is the only step that changes the ledger state.
 pub struct Executor {
-    /// Chain and state.
+    /// The blocks, receipts and ledger state.
     pub store: Arc<ChainStore>,
-    /// Who validates in which epoch.
+    /// The validator set and parameters of each epoch.
     pub epochs: Arc<Epochs>,
-    /// Who takes part.
+    /// The member institutions, refreshed when a block changes one.
     pub members: Arc<Members>,
-    /// For those who join.
+    /// The snapshots for state sync, notified at the end of each epoch.
     pub snapshots: Arc<Snapshots>,
-    /// What is to be returned when its time is over.
+    /// The open reservations, updated from each block's changes.
     pub overdue: Arc<ExpiryIndex>,
-    /// How the consortium went on where a quorum was lost.
+    /// The disaster recoveries that this node knows.
     pub recoveries: Recoveries,
-    /// What became of the turns of the epoch that is executed.
+    /// The leader slot statistics of the epoch being executed.
     pub turns: Option<(Epoch, Turns)>,
     /// Batches on disk.
     pub batches: Arc<BatchStore>,
     /// Batches in memory.
     pub cache: Arc<BatchCache>,
-    /// The batches that are not executed yet.
+    /// The per-institution quota of unexecuted batches.
     pub outstanding: Arc<AuthorQuota>,
-    /// Where results are attested.
+    /// The consensus thread's queue, which receives execution results to attest.
     pub agreement: SyncSender<Event>,
-    /// Where missing batches are asked for.
+    /// The fetcher's queue, for missing batches.
     pub fetcher: mpsc::Sender<Wanted>,
-    /// Who waits for outcomes.
+    /// The requests that are waiting for a transaction's outcome.
     pub waiters: Arc<Waiters>,
-    /// What was taken in and is under way.
+    /// The transactions that this node accepted and has not executed yet.
     pub pending: Arc<Pending>,
-    /// What is likely to come next.
+    /// The state of speculative execution.
     pub ahead: Speculation,
     /// The height of the last executed block.
     pub executed: watch::Sender<u64>,
-    /// What is said of all this.
+    /// Status and metrics.
     pub board: Arc<StatusBoard>,
-    /// Turns true when the node ends.
+    /// Becomes true at shutdown.
     pub stopping: watch::Receiver<bool>,
 }
 
 impl Executor {
-    /// Executes until the agreement thread ends. Runs on a thread of its own.
+    /// Executes blocks until the consensus thread exits. Runs on its own thread.
     ///
     /// # Errors
-    /// The disk fails, the state can't be read, or a rule of the ledger fails.
+    /// The disk fails, the state cannot be read, a disaster recovery is invalid, or a ledger rule panics.
     pub fn run(mut self, incoming: &Receiver<ForChain>) -> Result<(), ExecuteError> {
         self.tell_unattested()?;
         while let Some(next) = self.next(incoming) {
@@ -154,7 +155,7 @@ impl Executor {
                     continue;
                 }
             };
-            // What is final and not executed is found in the journal at the next start.
+            // Finalized blocks that are left unexecuted are recovered from the vote journal at the next start.
             if *self.stopping.borrow() {
                 return Ok(());
             }
@@ -192,7 +193,7 @@ impl Executor {
         Ok(())
     }
 
-    /// What comes next; where nothing waits, the time until then is used. `None` at the end.
+    /// The next input, or `None` at shutdown. If the queue is empty, executes speculatively before blocking.
     fn next(&mut self, incoming: &Receiver<ForChain>) -> Option<ForChain> {
         match incoming.try_recv() {
             Ok(next) => Some(next),
@@ -217,7 +218,7 @@ impl Executor {
         Ok(effects)
     }
 
-    /// Notes whose turn the last executed block was; after the last one of an epoch, who validates in the next.
+    /// Updates the leader slot statistics with an executed block. After an epoch's last block, elects the next epoch.
     fn elect_after(&mut self, block: &Block) -> Result<Option<EpochInForce>, StorageError> {
         let epoch = self.epochs.of(&self.store, block.epoch)?;
         let turns = match &mut self.turns {
@@ -234,7 +235,7 @@ impl Executor {
         Ok(Some(EpochInForce::of(epochs::elect(&self.store, &epoch.terms, block, turns)?)?))
     }
 
-    /// The state could not be read: because of the disk, if it failed.
+    /// The error for a failed state read: the underlying storage error, if there was one.
     fn unreadable(&self, block: &Block, reason: Unreadable) -> ExecuteError {
         match self.store.take_read_failure() {
             Some(error) => ExecuteError::Storage(error),
@@ -242,8 +243,9 @@ impl Executor {
         }
     }
 
-    /// What was executed before this start and may not have been attested: agreement ends before execution does, and
-    /// after a crash the chain may be further than the journal. Nobody would attest these heights otherwise.
+    /// Reports the results of stored blocks above the newest attested height to consensus, or they would never be
+    /// attested. They exist because consensus stops before execution does, and because a crash can leave the chain
+    /// store ahead of the journal.
     fn tell_unattested(&mut self) -> Result<(), StorageError> {
         let attested = self.store.newest_attested()?.map_or(Height::ZERO, |newest| newest.attestation.height);
         let head = self.store.head().height;
@@ -282,15 +284,16 @@ impl Executor {
         let next_terms = epochs::digest_of(&next);
         let (height, block) = (block.height, block.digest());
         let executed = Input::Executed { height, block, state_root, receipts_root, next_terms };
-        // The agreement thread ends only when the node does. It compares the result with that of a quorum first: with the next
-        // epoch another core may take over.
+        // A send fails only at shutdown. The result goes first, so that the current core compares it with the quorum's
+        // before `Elected` lets the next epoch's core take over.
         let _ = self.agreement.send(Event::Input(Box::new(executed)));
         if let Some(next) = next {
             let _ = self.agreement.send(Event::Elected(Box::new(next)));
         }
     }
 
-    /// The batches of a block, which a node that catches up may have to fetch first. `None` at the end.
+    /// Waits for all batches of a block, fetching any that are missing, as when catching up. Returns `None` at shutdown
+    /// or in read-only mode.
     fn gather(&self, block: &Block) -> Result<Option<Vec<Arc<CheckedBatch>>>, StorageError> {
         let mut asked: Option<Instant> = None;
         loop {

@@ -1,5 +1,5 @@
-//! Fetching what this node lacks: batches, blocks, and the final blocks of an absence. One peer is asked after the
-//! other; who could not help is asked last for a while, and nothing is believed that does not verify.
+//! Fetches missing data from peers: batches, single blocks, and the finalized blocks needed to catch up. Peers are
+//! asked in turn, a peer that fails is asked last for a while, and every response is verified.
 
 mod peer_score;
 
@@ -29,54 +29,55 @@ use syndic_types::signature::PublicKey;
 use tokio::sync::{Semaphore, mpsc};
 use tokio::time::Instant;
 
-/// What waits for the fetcher at most.
+/// The capacity of the fetcher's queue, in requests.
 pub const WANTED_MAX: usize = 1024;
-/// How long gossip is given to bring a batch that a peer announced.
+/// How long to wait for gossip to deliver an announced batch before fetching it.
 const GOSSIP_PATIENCE: Duration = Duration::from_millis(1000);
-/// How long a batch that is being verified is waited for before it is asked for all the same.
+/// How long to wait for a batch that is being verified before fetching it anyway.
 const VERIFY_PATIENCE: Duration = Duration::from_secs(5);
-/// How often it is looked whether it is there.
+/// How often to poll whether that verification has finished.
 const LOOK_AT_ARRIVING: Duration = Duration::from_millis(10);
-/// Final blocks that may wait for execution while more are fetched.
+/// Backpressure: catch-up pauses while more finalized blocks than this are waiting to be executed.
 const EXECUTE_AHEAD_MAX: u64 = 1024;
-/// How long the next epoch may take to begin here, once its first blocks are there to be had.
+/// How long to wait for this node to enter the next epoch after a peer has returned that epoch's first blocks.
 const EPOCH_PATIENCE: Duration = Duration::from_secs(2);
-/// While others give final blocks, a peer that was waited for in vain is left out so many times as long: else it would cost that
-/// wait again for every few epochs that were missed.
+/// During catch-up, a peer that failed is skipped for this multiple of the time spent waiting for it. Otherwise it
+/// would cost that wait again for every few epochs fetched from the others.
 const LEFT_OUT_TIMES: u32 = 8;
-/// How often it is looked whether the peers are ahead.
+/// How often to check whether peers are ahead.
 const LOOK_EVERY: Duration = Duration::from_millis(500);
 
-/// What is wanted.
+/// A request to the fetcher.
 pub enum Wanted {
-    /// By the core or the executor.
+    /// The consensus core or the executor needs data.
     Fetch(Fetch),
     /// A peer announced batches.
     Announced {
-        /// Who.
+        /// The peer's node key.
         from: PublicKey,
-        /// Which.
+        /// The digests of the batches.
         batches: Vec<Digest>,
     },
 }
 
-/// The fetcher. Cheap to clone.
+/// Fetches missing batches and blocks from peers. Cheap to clone.
 #[derive(Clone)]
 pub struct Fetcher {
     shared: Arc<NodeContext>,
     keep: mpsc::Sender<Keep>,
     agreement: SyncSender<Event>,
     recoveries: Arc<Recoveries>,
-    /// That too few have signed a recovery is said once.
+    /// Logs only once that a disaster recovery has too few signatures.
     unvouched: Arc<Once>,
     asked: Asked,
     catching_up: Arc<Semaphore>,
-    /// Set in a clone that fetches batches on a leader's word alone: they are checked like gossiped ones.
+    /// Set in a clone that fetches batches known only from a leader's proposal. They get the same age, membership and
+    /// quota checks as gossiped batches.
     is_unvouched: bool,
 }
 
 impl Fetcher {
-    /// A fetcher.
+    /// Creates a fetcher that sends batches to `keep` and blocks to `agreement`.
     pub fn new(
         shared: Arc<NodeContext>,
         keep: mpsc::Sender<Keep>,
@@ -96,7 +97,7 @@ impl Fetcher {
         }
     }
 
-    /// Fetches until nobody wants anything any more.
+    /// Handles requests until all senders are dropped.
     pub async fn run(self, mut wanted: mpsc::Receiver<Wanted>) {
         let mut look = tokio::time::interval(LOOK_EVERY);
         let mut final_before = Height::ZERO;
@@ -108,7 +109,7 @@ impl Fetcher {
                 },
                 _ = look.tick() => {
                     let now_final = self.final_height();
-                    // Peers that are ahead while nothing moves here: this node missed something.
+                    // Peers are ahead and this node made no progress since the last tick, so it has missed something.
                     if now_final == final_before && self.is_behind() {
                         self.begin(Wanted::Fetch(Fetch::FinalBlocks));
                     }
@@ -129,7 +130,7 @@ impl Fetcher {
     }
 
     fn begin(&self, wanted: Wanted) {
-        // A node that rests can keep nothing; that is not its peers' fault.
+        // In read-only mode nothing can be stored, and peers must not be penalised for that.
         if self.shared.board.is_resting() {
             return;
         }
@@ -157,7 +158,7 @@ impl Fetcher {
             Wanted::Fetch(Fetch::Batches(digests)) => this.begin_batches(digests),
             Wanted::Fetch(Fetch::Proposed(digests)) => Self { is_unvouched: true, ..this }.begin_batches(digests),
             Wanted::Announced { from, batches } => {
-                // What this node has no room for is fetched when a block lists it.
+                // If the peer's institution is over its quota, its batches are fetched only when a block lists them.
                 if !self.has_room_for(&from) {
                     return;
                 }
@@ -177,7 +178,8 @@ impl Fetcher {
         });
     }
 
-    /// The core lacks what is on the disk: it was too old or too new for this node's clock when it started.
+    /// Tells the core about batches that are already on disk. It can lack those whose timestamps were too old or too
+    /// new for this node's clock at startup.
     async fn tell_held(&self, digests: Vec<Digest>) {
         for digest in digests {
             if let Ok(Some(info)) = self.shared.batches.info(&digest) {
@@ -195,12 +197,12 @@ impl Fetcher {
         self.shared.batches.contains(digest).unwrap_or(true)
     }
 
-    /// The connected peers, those that could not help lately last.
+    /// The connected peers, with those that failed recently at the end.
     fn helpers(&self) -> Vec<PublicKey> {
         let now = clock::now();
         let mut keys: Vec<PublicKey> =
             self.shared.network.peers().into_iter().filter(|peer| peer.connected).map(|peer| peer.key).collect();
-        // Different nodes begin with different peers, so that nobody is asked by all.
+        // Each node starts with a different peer, to spread the load.
         let turn =
             usize::from(self.shared.institution.as_str().bytes().fold(0u8, u8::wrapping_add)) % keys.len().max(1);
         keys.rotate_left(turn);
@@ -212,7 +214,7 @@ impl Fetcher {
         self.asked.failed(key, clock::now());
     }
 
-    /// Asks a peer. One that does not answer in the time it is given is asked last for a while.
+    /// Sends a request to a peer. A peer that fails or times out is asked last for a while.
     async fn ask(&self, cause: Cause, key: &PublicKey, request: Request) -> Option<Response> {
         let _job = self.asked.job(cause, *key).await?;
         let answer = self.shared.network.request(key, request);
@@ -223,7 +225,7 @@ impl Fetcher {
         answer.ok()?.ok()
     }
 
-    /// Gets batches; each peer is waited for alone for some time at most.
+    /// Fetches batches. `alone` is how long to wait for one peer before also asking the next.
     async fn batches(&self, digests: Vec<Digest>, cause: Cause, alone: Duration) {
         let mine: Vec<Digest> = digests.into_iter().filter(|digest| self.asked.claim(cause, digest)).collect();
         if let Cause::Announced(_) = cause {
@@ -231,7 +233,7 @@ impl Fetcher {
         }
         let is_here = |digest: &Digest| self.is_held(digest) || self.shared.arriving.contains(digest);
         self.ask_for(&mine, cause, alone, is_here).await;
-        // What is being verified will be held soon, unless it is found to be invalid.
+        // A batch that is being verified will be stored soon unless it is invalid, so wait before fetching it.
         let arriving = |digest: &&Digest| self.shared.arriving.contains(digest);
         let verified_here: Vec<Digest> = mine.iter().filter(arriving).copied().collect();
         let deadline = Instant::now() + VERIFY_PATIENCE;
@@ -242,13 +244,13 @@ impl Fetcher {
         self.asked.release(cause, &mine);
     }
 
-    /// Asks one peer after the other for the batches that are not here.
+    /// Asks peers in turn for the batches for which `is_here` is false.
     async fn ask_for(&self, digests: &[Digest], cause: Cause, alone: Duration, is_here: impl Fn(&Digest) -> bool) {
         for chunk in digests.chunks(ASKED_BATCHES_MAX) {
             if chunk.iter().all(&is_here) {
                 continue;
             }
-            // Only who announced a batch has said that it is there to be had.
+            // For an announcement, only the announcing peer has claimed to hold the batches.
             let helpers = match cause {
                 Cause::Wanted => self.helpers(),
                 Cause::Announced(from) => vec![from],
@@ -263,7 +265,8 @@ impl Fetcher {
                 let this = self.clone();
                 let ask = move |key: PublicKey| async move { this.ask(cause, &key, Request::Batches(missing)).await };
                 if let Some((key, answer)) = helpers.answer(ask).await {
-                    // All in one go: on a busy machine each change of threads takes longer than a small batch does.
+                    // One blocking task for the whole response: on a busy machine, a thread switch costs more than
+                    // verifying a small batch.
                     let (this, asked) = (self.clone(), chunk.to_vec());
                     let _ = tokio::task::spawn_blocking(move || this.take_batches(cause, &key, answer, &asked)).await;
                 }
@@ -271,10 +274,10 @@ impl Fetcher {
         }
     }
 
-    /// Takes what a peer answered who was asked for some of these. Blocks its thread.
+    /// Verifies a peer's response to a request for batches among `asked`, and queues them for storage. Blocks.
     fn take_batches(&self, cause: Cause, key: &PublicKey, answer: Response, asked: &[Digest]) {
         let Response::Batches(batches) = answer else { return self.shun(*key) };
-        // Who announced them must have them; another one need not.
+        // A peer that announced the batches must have them; any other peer need not.
         if batches.is_empty() && cause != Cause::Wanted {
             return self.shun(*key);
         }
@@ -299,7 +302,7 @@ impl Fetcher {
 
     fn take_batch(&self, digest: Digest, batch: Batch) -> bool {
         if self.is_held(&digest) || !self.shared.arriving.begin(&digest) {
-            // Gossip brought it meanwhile, or another peer.
+            // Gossip or another peer delivered it meanwhile.
             return true;
         }
         let Ok(Some(Ok(batch))) = catch_unwind(AssertUnwindSafe(|| self.shared.verify(batch))) else {
@@ -307,9 +310,9 @@ impl Fetcher {
             return false;
         };
         add(&self.shared.board.tallies.batches_fetched, 1);
-        // Counted now: the keeper's queue holds many times a quota.
+        // Charge the quota now, because the `BatchWriter`'s queue can hold many times the quota.
         self.shared.outstanding.keep(&batch);
-        // A node that rests keeps nothing, whatever a peer gives it.
+        // The send fails in read-only mode, which is not the peer's fault.
         let _ = self.keep.blocking_send(Keep { batch, origin: Origin::Peer });
         true
     }
@@ -324,7 +327,7 @@ impl Fetcher {
                     self.asked.helped(&key);
                     return Some(block);
                 }
-                // It need not have it.
+                // An honest peer may not have the block.
                 Some((_, Response::Block(None))) | None => {}
                 Some((key, _)) => self.shun(key),
             }
@@ -334,11 +337,11 @@ impl Fetcher {
 
     async fn tell(&self, input: Input) {
         let agreement = self.agreement.clone();
-        // The agreement thread may let us wait, which must not be on an asynchronous thread.
+        // The send blocks while the consensus queue is full, so it must not run on the async runtime's threads.
         let _ = tokio::task::spawn_blocking(move || agreement.send(Event::Input(Box::new(input))).is_ok()).await;
     }
 
-    /// Asks for final blocks until nobody has more.
+    /// Catches up: requests finalized blocks until no peer has more.
     async fn final_blocks(&self) {
         let mut left_out: BTreeMap<PublicKey, Instant> = BTreeMap::new();
         loop {
@@ -350,7 +353,7 @@ impl Fetcher {
                 }
                 match self.ask_final_blocks(&key).await {
                     Some(0) => {}
-                    // The next one is asked next: one that answers slowly, and with little, would hold everything up.
+                    // Rotate even after a success: a peer with slow, short responses would stall catch-up.
                     Some(_) => {
                         self.asked.helped(&key);
                         moved = true;
@@ -367,14 +370,15 @@ impl Fetcher {
         }
     }
 
-    /// Gets the last blocks before a recovery, which nobody could prove, from its block downwards: each names the one below.
+    /// Fetches the last blocks before a disaster recovery, which have no finalization certificate. They are
+    /// authenticated by following parent hashes down from the block that the recovery names.
     async fn vouched_blocks(&self) -> Option<()> {
         let own = self.final_height();
         let recovery = self.recoveries.first_above(own)?;
         let lacking =
             usize::try_from(recovery.content.height.since(own)).ok().filter(|count| *count <= ANSWER_BLOCKS_MAX)?;
         let warn = |error: &LostQuorumError| {
-            // A disk that fails is reported by the steps that write to it.
+            // Disk errors are reported by the steps that write to the disk.
             let LostQuorumError::Recovery(error) = error else { return };
             self.unvouched.call_once(|| {
                 tracing::warn!(
@@ -398,7 +402,7 @@ impl Fetcher {
         self.shared.epoch().terms.epoch()
     }
 
-    /// Waits a while until an epoch is in force here.
+    /// Waits up to `EPOCH_PATIENCE` for this node to enter `epoch`, and returns whether it did.
     async fn epoch_comes(&self, epoch: Epoch) -> bool {
         let deadline = Instant::now() + EPOCH_PATIENCE;
         while self.present_epoch() < epoch && Instant::now() < deadline {
@@ -414,25 +418,26 @@ impl Fetcher {
         }
     }
 
-    /// How many final blocks a peer had for us; `None` if it lied or did not answer.
+    /// Fetches finalized blocks from one peer and returns their number; `None` if the response was invalid or missing.
     async fn ask_final_blocks(&self, key: &PublicKey) -> Option<usize> {
         let mut after = self.final_height();
         let (mut blocks, mut finality) = self.ask_for_blocks(key, after).await?;
         let is_of_next = |blocks: &[Block]| blocks.first().is_some_and(|first| first.epoch > self.present_epoch());
         if is_of_next(&blocks) && !self.epoch_comes(blocks.first()?.epoch).await {
-            // The epoch is over elsewhere, and this node has the last block: it lacks the certificate that says so.
+            // This node has the epoch's last block but lacks the certificate that ends the epoch. Request that block
+            // again to get it.
             after = after.saturating_sub(1);
             (blocks, finality) = self.ask_for_blocks(key, after).await?;
         }
         let Some((last, finality)) = blocks.last().map(|block| block.height).zip(finality) else {
             return Some(0);
         };
-        // No honest peer gives what was not asked for. Blocks from further on would be waited for in vain.
+        // An honest peer returns the blocks that follow `after`. With a gap, the wait below would time out.
         if last <= after || blocks.first()?.height.since(after) > 1 {
             return None;
         }
         if is_of_next(&blocks) {
-            // It was asked for what follows a block of this epoch, and no honest peer leaves out the rest of it.
+            // The request starts within this epoch, and an honest peer does not skip the rest of an epoch.
             return None;
         }
         let epoch = self.shared.epoch();
@@ -440,7 +445,7 @@ impl Fetcher {
             Proven::check(finality.clone(), &epoch.set).map(|proven| (proven, finality))
         });
         let (proven, finality) = checked.await.ok()?.ok()?;
-        // Nothing is fetched for blocks that nobody proved.
+        // Check that the certificate proves these blocks before fetching their batches.
         if !lead_up_to(&blocks, &finality) {
             return None;
         }
@@ -449,7 +454,7 @@ impl Fetcher {
         self.tell(Input::FinalBlocks { blocks, finality: proven }).await;
         let deadline = Instant::now() + Duration::from_secs(5);
         while self.final_height() < last {
-            // Then nothing becomes final here any more.
+            // No more blocks will be finalized on this node.
             if self.shared.board.is_resting() || *self.shared.stopping.borrow() {
                 return Some(0);
             }
@@ -466,13 +471,13 @@ impl Fetcher {
         Some(count)
     }
 
-    /// The executor will want the batches soon: they are fetched together instead of block by block.
+    /// Fetches the batches of all these blocks together, rather than block by block as the executor needs them.
     fn prefetch(&self, blocks: &[Block]) {
         let listed: Vec<Digest> = blocks.iter().flat_map(|block| block.batches.iter().copied()).collect();
         let missing: Vec<Digest> = listed.into_iter().filter(|digest| !self.is_held(digest)).collect();
         if !missing.is_empty() {
             let this = self.clone();
-            // No vote waits for so much, and several answers at once would fill a slow link.
+            // Ask one peer at a time: no vote waits for this, and parallel responses would saturate a slow link.
             tokio::spawn(async move { this.batches(missing, Cause::Wanted, Duration::MAX).await });
         }
     }

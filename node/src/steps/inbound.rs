@@ -1,5 +1,5 @@
-//! Listening: what peers send is verified here and goes on to the core, the keeper or the board. Nothing that is
-//! not verified gets further.
+//! Verifies the messages and batches that peers send, and passes them to the consensus thread, the `BatchWriter` or the
+//! `StatusBoard`. Nothing unverified gets past this step.
 
 mod replays;
 
@@ -26,19 +26,20 @@ use syndic_types::signature::PublicKey;
 use syndic_types::vote::Attestation;
 use tokio::sync::{Semaphore, mpsc};
 
-/// Bulk verifications at once: as many as there are processors to spare. Of one peer's batches one at a time, so that
-/// others wait for at most one of them.
+/// The most concurrent batch verifications, sized to the CPU cores that can be spared. Each peer gets one at a time, so
+/// that other peers wait for at most one of its batches.
 const VERIFICATIONS_MAX: usize = 2;
-/// A peer in an epoch that is over hears so at most once in so many milliseconds.
+/// The minimum interval between sending one peer the certificate that ended its epoch, in milliseconds.
 const TELL_END_EVERY: u64 = 100;
-/// A vote so many views behind the final one may just be late.
+/// A vote up to this many views behind the finalized view may merely be late, and is not rate-limited as a replay.
 const LATE_VIEWS: u64 = 16;
 
-/// While so many final blocks wait for this node's executor it takes nothing that makes more of them final; later it catches up
-/// like a node that was away. Far more than a node that catches up lets wait.
+/// Backpressure: while this many finalized blocks are waiting to be executed, messages that could finalize more are
+/// dropped, and the node catches up later as if it had been offline. Far above the backlog that catch-up allows.
 pub const WAITING_TO_EXECUTE_MAX: u64 = 8_192;
 
-/// Verifies agreement messages until the network ends. Runs on a thread of its own: it verifies and may wait.
+/// Verifies consensus messages until the network shuts down. Runs on its own thread, because it is CPU-bound and blocks
+/// while the consensus queue is full.
 pub fn messages(
     shared: &NodeContext,
     mut incoming: mpsc::Receiver<InboundMessage>,
@@ -55,7 +56,7 @@ pub fn messages(
                 tell_end(shared, &mut told, from, other);
                 continue;
             }
-            // It is ahead; what this node lacks is fetched when nothing moves here.
+            // The peer is in a later epoch. The fetcher catches up once it sees that this node has stalled.
             Some(other) if other > set.epoch() => continue,
             Some(_) | None => {}
         }
@@ -70,7 +71,7 @@ pub fn messages(
                 if shared.known.is_view_over(proposal.block.epoch, proposal.block.view) {
                     continue;
                 }
-                // Whoever passes a proposal on can attach any certificate, and each costs a quorum of signatures.
+                // Drop a known certificate: any relayer can attach one, and verifying it costs a quorum of signatures.
                 proposal.attested = proposal.attested.filter(|attested| !is_known(shared, &attested.attestation));
                 let attested = proposal.attested.as_ref().map(|attested| attested.attestation);
                 let verified = proposal.verify(set).inspect(|_| {
@@ -117,14 +118,14 @@ pub fn messages(
             Message::Announce { batches, .. } => {
                 let Some(institution) = shared.institution_of(&from) else { continue };
                 let batches = batches.into_vec();
-                // If the fetcher is busy, the batch comes by gossip, by the next announcement, or when a block lists it.
+                // If the queue is full, the batch arrives by gossip, or is fetched when next announced or listed.
                 let _ = fetcher.try_send(Wanted::Announced { from, batches: batches.clone() });
-                // A member that is no validator has no other way to repeat a batch; its word counts for no quorum.
+                // A non-validator announces batches too, as its only way to resend them, but counts towards no quorum.
                 let Some(validator) = set.index_of(institution) else { continue };
                 Ok(Input::Announced { epoch: set.epoch(), from: validator, batches })
             }
             Message::Status(status) => {
-                // Who has no seat in its epoch may say nothing else, and be needed in the next.
+                // A non-validator may send nothing but its status, yet be needed as a validator in the next epoch.
                 if status.epoch < set.epoch() {
                     tell_end(shared, &mut told, from, status.epoch);
                 }
@@ -160,7 +161,7 @@ fn counted<T>(shared: &NodeContext, verdict: T) -> T {
     verdict
 }
 
-/// Whether a message can bring the executor a block or a certificate.
+/// Whether a message can add a block or a certificate to the executor's queue.
 const fn moves_the_chain(message: &Message) -> bool {
     match message {
         Message::Proposal(_)
@@ -172,12 +173,12 @@ const fn moves_the_chain(message: &Message) -> bool {
     }
 }
 
-/// Whether an attested result says nothing new.
+/// Whether an attestation is already certified here, or too old to matter.
 fn is_known(shared: &NodeContext, statement: &Attestation) -> bool {
     shared.known.is_height_over(statement.height) || shared.known.contains(statement)
 }
 
-/// Who is still in an epoch that is over here is sent the certificate that ended it, now and then.
+/// Sends a peer that is still in a finished epoch the certificate that ended it, rate-limited per peer.
 fn tell_end(shared: &NodeContext, told: &mut BTreeMap<PublicKey, Timestamp>, to: PublicKey, epoch: Epoch) {
     let now = clock::now();
     if told.get(&to).is_some_and(|at| !clock::is_over(*at, TELL_END_EVERY, now)) {
@@ -191,10 +192,10 @@ fn tell_end(shared: &NodeContext, told: &mut BTreeMap<PublicKey, Timestamp>, to:
     }
 }
 
-/// Verifies batches until the network ends.
+/// Verifies gossiped batches until the network shuts down.
 pub async fn batches(shared: Arc<NodeContext>, mut incoming: mpsc::Receiver<InboundBatch>, keep: mpsc::Sender<Keep>) {
     let permits = Arc::new(Semaphore::new(VERIFICATIONS_MAX));
-    // One for each peer of the genesis; the network bounds how many batches of each are under way.
+    // One lane per peer. The network bounds how many batches from each peer are in progress.
     let mut lanes: BTreeMap<PublicKey, Lane> = BTreeMap::new();
     while let Some(InboundBatch { token, from, bytes }) = incoming.recv().await {
         let lane = lanes.entry(from).or_default().clone();
@@ -206,7 +207,7 @@ pub async fn batches(shared: Arc<NodeContext>, mut incoming: mpsc::Receiver<Inbo
     }
 }
 
-/// Of one peer's batches one is decoded and one is verified at a time.
+/// Per-peer limits: one batch being decoded and one being verified at a time.
 #[derive(Clone)]
 struct Lane {
     looking: Arc<Semaphore>,
@@ -240,12 +241,12 @@ async fn judge(
     let Ok(_permit) = permits.acquire().await else { return Verdict::Ignore };
     let verifying = shared.clone();
     let Ok(Some(verified)) = tokio::task::spawn_blocking(move || verifying.verify(batch)).await else {
-        // Of an epoch that this node does not know yet: it is fetched when somebody announces it.
+        // This node does not know the batch's epoch yet. The batch is fetched when a peer announces it.
         shared.arriving.end(&digest);
         return Verdict::Ignore;
     };
     match verified {
-        // While the node rests nobody keeps it, and what is not kept is not passed on.
+        // The send fails in read-only mode. A batch that is not stored is not relayed either.
         Ok(batch) => match keep.send(Keep { batch, origin: Origin::Peer }).await {
             Ok(()) => Verdict::Accept,
             Err(_) => Verdict::Ignore,
@@ -258,7 +259,7 @@ async fn judge(
     }
 }
 
-/// Decodes a batch and gives it if it has to be verified; it arrives from then on.
+/// Decodes a batch and runs the cheap checks. If it needs verifying, marks it as in flight and returns it.
 fn look_at(shared: &NodeContext, bytes: &[u8]) -> Result<(Digest, Batch), Verdict> {
     let Ok(batch) = Batch::decode(bytes) else {
         add(&shared.board.tallies.batches_invalid, 1);
@@ -268,7 +269,7 @@ fn look_at(shared: &NodeContext, bytes: &[u8]) -> Result<(Digest, Batch), Verdic
     if !can_be_ordered(&batch.content, now, shared.epoch().terms.epoch()) {
         return Err(Verdict::Ignore);
     }
-    // What blocks list of it is fetched all the same.
+    // The author is not an active member. Its batches are still fetched if a block lists them.
     if !shared.members.takes_part(&batch.content.author) {
         return Err(Verdict::Ignore);
     }
@@ -276,9 +277,9 @@ fn look_at(shared: &NodeContext, bytes: &[u8]) -> Result<(Digest, Batch), Verdic
     if !shared.arriving.begin(&digest) {
         return Err(Verdict::Ignore);
     }
-    // A disk that can't be read says nothing about the batch.
+    // A read error says nothing about the batch, so ignore the batch instead of rejecting it.
     let is_held = shared.batches.contains(&digest).unwrap_or(true);
-    // If its author has no room here, it offers the batch again.
+    // An author that is over its quota here offers the batch again later.
     let has_room = is_held || shared.outstanding.has_room(&batch.content.author, now);
     if is_held || !has_room {
         shared.arriving.end(&digest);

@@ -1,5 +1,5 @@
-//! Keeping: batches become durable, several in one write, before anybody is told that they are held. Own ones are given to the
-//! others before that, who verify and store them meanwhile.
+//! Makes batches durable, several per write, before consensus is told that they are available. This node's own batches
+//! are gossiped before the write, so that peers verify and store them in parallel.
 
 use super::consensus::Event;
 use std::sync::Arc;
@@ -16,9 +16,9 @@ use syndic_types::codec::encode;
 use syndic_types::verified::Verified;
 use tokio::sync::mpsc;
 
-/// Batches that wait to be stored; beyond that whoever brings them waits.
+/// The capacity of the `BatchWriter`'s queue, in batches. Senders wait when it is full.
 pub const KEEP_QUEUE_MAX: usize = 256;
-/// Batches stored in one write.
+/// The most batches in one write.
 const GROUP_MAX: usize = 64;
 
 /// Where a batch came from.
@@ -30,7 +30,7 @@ pub enum Origin {
     Peer,
 }
 
-/// A batch to keep.
+/// A verified batch to store.
 pub struct Keep {
     /// The batch.
     pub batch: Verified<CheckedBatch>,
@@ -38,25 +38,25 @@ pub struct Keep {
     pub origin: Origin,
 }
 
-/// Who keeps.
+/// Writes batches to the batch store and reports them to consensus.
 pub struct BatchWriter {
-    /// The store.
+    /// The batches on disk.
     pub store: Arc<BatchStore>,
-    /// Batches that are not stored yet.
+    /// The batches that are being verified or stored.
     pub arriving: Arc<InFlight>,
     /// Batches in memory, for execution.
     pub cache: Arc<BatchCache>,
-    /// The batches that are not executed yet.
+    /// The per-institution quota of unexecuted batches.
     pub outstanding: Arc<AuthorQuota>,
     /// The references of recent transactions.
     pub references: Arc<References>,
-    /// Where to say that a batch is held.
+    /// The consensus thread's queue, which is told of each stored batch.
     pub agreement: std::sync::mpsc::SyncSender<Event>,
-    /// Where own batches are gossiped.
+    /// The network, for gossiping this node's batches.
     pub network: NetworkHandle,
-    /// For gossip.
+    /// The runtime on which gossip is published.
     pub runtime: tokio::runtime::Handle,
-    /// Counts.
+    /// Status and metrics.
     pub board: Arc<StatusBoard>,
 }
 
@@ -65,7 +65,8 @@ pub struct BatchWriter {
 pub use BatchWriter as Keeper;
 
 impl BatchWriter {
-    /// Keeps until nobody brings batches any more, or the node rests. Runs on a thread of its own: it waits for the disk.
+    /// Stores batches until all senders are dropped or the node enters read-only mode. Runs on its own thread, because
+    /// it blocks on the disk.
     ///
     /// # Errors
     /// The disk fails.
@@ -74,7 +75,8 @@ impl BatchWriter {
         while incoming.blocking_recv_many(&mut group, GROUP_MAX) > 0 && !self.board.is_resting() {
             group.iter().filter(|keep| keep.origin == Origin::Own).for_each(|keep| self.gossip(&keep.batch));
             let batches: Vec<&Verified<CheckedBatch>> = group.iter().map(|keep| &keep.batch).collect();
-            // What is stored may be executed at once: counted after that, it would count until nobody can order it any more.
+            // Charge the quota before the write. A stored batch can be executed at once, and a charge made after its
+            // execution would stay until the batch expires.
             batches.iter().for_each(|batch| self.outstanding.keep(batch));
             self.store.put_all(&batches)?;
             for Keep { batch, origin } in group.drain(..) {
@@ -85,10 +87,10 @@ impl BatchWriter {
     }
 
     fn gossip(&self, batch: &CheckedBatch) {
-        // Whoever is faster announces it before it is stored here: it is not to be asked for.
+        // A faster peer may announce the batch before it is stored here, so keep the fetcher from requesting it.
         self.arriving.begin(&batch.digest);
         let (network, bytes) = (self.network.clone(), encode(&batch.batch));
-        // Whoever gossip does not reach fetches the batch when it is announced.
+        // A peer that gossip does not reach fetches the batch when it is announced.
         self.runtime.spawn(async move {
             let _ = network.publish_batch(bytes).await;
         });
@@ -109,7 +111,7 @@ impl BatchWriter {
         self.arriving.end(&batch.digest);
         add(&self.board.tallies.batches_received, u64::from(origin == Origin::Peer));
         self.cache.insert(Arc::new(batch.into_inner()));
-        // The agreement thread ends only when the node does.
+        // The send fails only at shutdown.
         let _ = self.agreement.send(Event::Input(Box::new(Input::BatchHeld(info))));
     }
 }

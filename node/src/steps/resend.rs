@@ -1,5 +1,5 @@
-//! Greeting: when a peer connects the core sends again what matters, at once. Nothing that was said meanwhile has reached that peer,
-//! and the core's own timer has backed off to seconds.
+//! Makes the consensus core resend its current messages as soon as a peer connects (a "greeting"). The peer missed
+//! everything sent while it was disconnected, and the core's own resend timer may have backed off to seconds.
 
 use super::consensus::Event;
 use std::collections::BTreeMap;
@@ -11,20 +11,21 @@ use syndic_types::signature::PublicKey;
 use tokio::sync::mpsc;
 use tokio::time::Instant;
 
-/// Between two greetings, however many peers connect: the core's own shortest pause.
+/// The interval between resends, however many peers connect. It equals the core's shortest resend interval.
 const PAUSE: Duration = Duration::from_millis(250);
-/// So many follow a connection. The first may go out on one that is closed at once because both sides dialled, and a start is
-/// recorded only a second after the one before.
+/// The number of resends after a connection. The first may go out on a connection that is closed at once because both
+/// sides dialled, and a peer records a validator's start announcements at most once a second.
 const GREETINGS: u32 = 5;
-/// A peer causes them once in this time: all peers get them, and one that comes and goes must cost no more than the core's timer.
+/// Each peer triggers resends at most once in this period. They go to all peers, so a flapping peer must not cost more
+/// than the core's own timer does.
 const PEER_PAUSE: Duration = Duration::from_secs(20);
 
-/// The peers that were greeted lately, and when.
+/// The peers that triggered resends recently, and when.
 #[derive(Debug, Default)]
 struct Greeted(BTreeMap<PublicKey, Instant>);
 
 impl Greeted {
-    /// Takes a change, and tells whether it calls for greetings.
+    /// Records a connection change, and returns whether it should trigger resends.
     fn take(&mut self, change: PeerChange, now: Instant) -> bool {
         let PeerChange::Up(peer) = change else { return false };
         self.0.retain(|_, at| now.duration_since(*at) < PEER_PAUSE);
@@ -34,7 +35,7 @@ impl Greeted {
     }
 }
 
-/// Greets until the network ends.
+/// Triggers resends for new connections until the network shuts down.
 pub async fn peers(mut changes: mpsc::Receiver<PeerChange>, agreement: SyncSender<Event>) {
     let (mut greeted, mut left, mut next) = (Greeted::default(), 0, Instant::now());
     loop {
@@ -45,7 +46,7 @@ pub async fn peers(mut changes: mpsc::Receiver<PeerChange>, agreement: SyncSende
                 None => return,
             },
             () = tokio::time::sleep_until(next), if left > 0 => {
-                // If the core is too busy for it, its timer does the same.
+                // If the consensus queue is full, the core's own timer resends later.
                 let _ = agreement.try_send(Event::Input(Box::new(Input::Timer(Timer::Resend))));
                 (left, next) = (left - 1, Instant::now() + PAUSE);
             }

@@ -1,6 +1,9 @@
-//! Sealing: what waits becomes a batch when enough of it waits, or all that was taken in. After a batch the next one waits the
-//! longer the more was in it, so that under load batches are few and full: a signature among hundreds costs half of one among a
-//! few, and every batch has a price of its own at every node. Who pays alone never waits.
+//! Seals mempool transactions into signed batches.
+//!
+//! A batch is sealed when it is full, or when it holds every accepted transaction. The pause before the next one grows
+//! with the size of the last, so that batches are few and full under load: verifying a signature among hundreds costs
+//! half as much as among a few, and each batch has a fixed cost on every node. A lone payment on an idle node does not
+//! wait.
 
 use super::persist::{Keep, Origin};
 use std::sync::Arc;
@@ -20,48 +23,48 @@ use syndic_types::institution::InstitutionCode;
 use tokio::sync::mpsc;
 use tokio::time::Instant;
 
-/// A batch is sealed when its transactions reach this size: well below what gossip slows down at, and enough for
-/// bulk verification to pay.
+/// A batch is sealed at this many bytes of transactions: well below the size at which gossip slows down, and enough for
+/// bulk verification to pay off.
 const SEAL_BYTES: usize = 96 * 1024;
 /// A batch is sealed when it has this many transactions.
 const SEAL_TRANSACTIONS: usize = 400;
-/// Where more was taken in than has come, a batch is sealed this long after its first transaction came.
+/// How long after its first transaction a batch waits for others that are accepted but not in the queue yet.
 const SEAL_AFTER: Duration = Duration::from_millis(1);
-/// After a batch the next one that is not full waits this long for each transaction that was in it: with more than 250 a
-/// second at this node batches grow, with fewer they stay small.
+/// The pause after a batch, per transaction in it; a full batch does not wait. Batches therefore grow when this node
+/// receives more than 250 transactions a second, and stay small otherwise.
 const PAUSE_PER_TRANSACTION: Duration = Duration::from_millis(4);
-/// It waits no longer than about the time that a block takes under load.
+/// The cap on that pause: about the block time under load.
 const PAUSE_MAX: Duration = Duration::from_millis(40);
 
 const _: () = assert!(SEAL_TRANSACTIONS <= BATCH_TRANSACTIONS_MAX);
 
-/// Who seals.
+/// Collects transactions from the mempool into batches, and signs them.
 pub struct Sealer {
-    /// The chain.
+    /// The chain id.
     pub chain: ChainId,
-    /// Which epoch is in force.
+    /// The source of the current epoch.
     pub epochs: Arc<Epochs>,
-    /// The institution.
+    /// This node's institution.
     pub author: InstitutionCode,
-    /// Whether it takes part.
+    /// The member institutions, to check that the author is still active.
     pub members: Arc<Members>,
-    /// Its node keys: the terms of each epoch say which one signs.
+    /// This node's keys. Each epoch's terms say which one signs.
     pub node_keys: Arc<NodeKeys>,
-    /// Where sealed batches go.
+    /// The `BatchWriter`'s queue.
     pub keep: mpsc::Sender<Keep>,
-    /// What was taken in: what is dropped can be handed in again.
+    /// The pending set. Dropped transactions are removed from it, so that they can be resubmitted.
     pub pending: Arc<Pending>,
-    /// Counts.
+    /// Status and metrics.
     pub board: Arc<StatusBoard>,
 }
 
 impl Sealer {
-    /// Seals until nobody can submit any more.
+    /// Seals batches until every `Submitter` is dropped or the `BatchWriter` stops.
     ///
     /// # Errors
-    /// Never with the bounds above; a batch of too many transactions would be our own bug.
+    /// A batch has too many transactions. The limits above rule this out, so it would be a bug.
     pub async fn run(self, mut waiting: mpsc::Receiver<Waiting>) -> Result<(), TooMany> {
-        // The clock of the first start is above every sequence of an earlier one: batches never repeat.
+        // The clock, in milliseconds, is above every sequence number of an earlier run, so batches never repeat.
         let mut sequence = clock::now().get();
         let mut carried = None;
         let mut next_at = Instant::now();
@@ -82,7 +85,8 @@ impl Sealer {
             let epoch = self.epochs.present();
             let signs = epoch.terms.node_key_of(&self.author).filter(|_| self.members.takes_part(&self.author));
             let Some(node_key) = signs.and_then(|key| self.node_keys.secret_of(key)) else {
-                // The epoch began after they came, or the members decided. Nobody would take a batch of theirs.
+                // After these transactions were accepted, a new epoch began or the institution was suspended or
+                // removed. Peers would reject the batch.
                 tracing::warn!(
                     transactions = count,
                     "dropped transactions from the mempool because peers do not accept this institution's batches now: \
@@ -108,7 +112,8 @@ impl Sealer {
     }
 }
 
-/// Collects a batch's worth, at least until a moment; a transaction that no longer fits is carried over.
+/// Collects transactions until the batch is full, or until `earliest` has passed and no more are expected. `taken_in`
+/// counts the accepted transactions. Also returns a transaction that did not fit, for the next batch.
 async fn collect(
     first: Waiting,
     waiting: &mut mpsc::Receiver<Waiting>,
@@ -120,11 +125,11 @@ async fn collect(
     let mut collected = vec![first];
     while bytes < SEAL_BYTES && collected.len() < SEAL_TRANSACTIONS {
         let is_all = taken_in.load(Ordering::Relaxed) <= collected.len() as u64;
-        // Nothing else is on its way, and the shortest timer takes two milliseconds.
+        // No more transactions are expected, so skip the timer: even the shortest one takes 2 ms.
         if is_all && Instant::now() >= earliest {
             break;
         }
-        // What waits is taken even if the time is over.
+        // `timeout_at` still returns an already queued transaction after the deadline.
         let until = if is_all { earliest } else { latest };
         let Ok(Some(next)) = tokio::time::timeout_at(until, waiting.recv()).await else { break };
         if bytes + next.bytes > SEAL_BYTES {
@@ -176,7 +181,7 @@ mod tests {
     async fn the_sealer_of_a_suspended_institution_drops_what_waits() {
         let mut node = TestNode::of(five_banks()).await;
         node.suspend().await;
-        // This arrives just before the node takes notice of the block.
+        // This transaction arrives just before the node notices the suspension.
         let late = node.pay(10, None);
         node.submit_directly(late.clone()).await;
         node.shared.members.refresh(&node.shared.store).unwrap();

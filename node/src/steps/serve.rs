@@ -1,4 +1,4 @@
-//! Answering peers that lack something, from what is on disk.
+//! Answers peers' requests for blocks, batches, snapshots and proofs from local storage.
 
 use std::sync::Arc;
 use syndic_network::InboundRequest;
@@ -13,17 +13,17 @@ use syndic_types::proof::Statement;
 use syndic_types::snapshot::PART_BYTES_MAX;
 use tokio::sync::{Semaphore, mpsc};
 
-/// Answers made at once: reading must not take the disk away from the votes.
+/// The most requests served at once, so that their reads do not starve the vote journal's writes.
 const ANSWERS_MAX: usize = 4;
-/// What an answer of batches holds at most, in bytes; what does not fit is asked for again.
+/// The most bytes of batches in one response. The peer requests the remainder again.
 const BATCHES_BYTES_MAX: usize = ANSWER_BYTES_MAX - 1024 * 1024;
-/// What several parts of a snapshot may have together, in bytes: who is cut off meanwhile loses no more than that.
+/// The most bytes in a response with several snapshot parts, which bounds the loss if the connection drops.
 const PARTS_BYTES_MAX: usize = 1024 * 1024;
 
-/// Blocks that are not final yet, for peers that missed a proposal.
+/// Blocks that are not finalized yet, served to peers that missed a proposal.
 pub type OpenBlocks = Arc<std::sync::Mutex<std::collections::BTreeMap<Digest, Block>>>;
 
-/// Answers until the network ends.
+/// Serves requests until the network shuts down.
 pub async fn requests(shared: Arc<NodeContext>, open: OpenBlocks, mut incoming: mpsc::Receiver<InboundRequest>) {
     let permits = Arc::new(Semaphore::new(ANSWERS_MAX));
     while let Some(InboundRequest { token, request, .. }) = incoming.recv().await {
@@ -32,7 +32,7 @@ pub async fn requests(shared: Arc<NodeContext>, open: OpenBlocks, mut incoming: 
         tokio::task::spawn_blocking(move || {
             let _permit = permit;
             match answer(&shared, &open, request) {
-                // The asker turns to another peer if it gets no answer.
+                // If the response is lost, the requester tries another peer.
                 Ok(response) => drop(shared.network.respond(token, &response)),
                 Err(error) => tracing::warn!("failed to answer a peer's request: {error}"),
             }

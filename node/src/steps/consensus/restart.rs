@@ -1,4 +1,4 @@
-//! What a node finds on its disk when it starts, checked and handed to the agreement core.
+//! Startup recovery: reads and verifies the consensus state on disk, for the `Simplex` core to resume from.
 
 use syndic_consensus::agreement::{BatchInfo, Recovered};
 use syndic_node_core::process::clock;
@@ -10,13 +10,13 @@ use syndic_types::hash::Digest;
 use syndic_types::numbers::Height;
 use syndic_types::validator_set::ValidatorSet;
 
-/// What the core is told of a batch that is on the disk.
+/// Converts a stored batch's metadata to the form that the core takes.
 pub fn known_batch(digest: Digest, info: &syndic_storage::BatchInfo) -> BatchInfo {
     let syndic_storage::BatchInfo { author, created, epoch, bytes } = *info;
     BatchInfo { digest, author, created, epoch, bytes }
 }
 
-/// Why what was found can't be used.
+/// Why the state on disk cannot be used.
 #[derive(Debug, thiserror::Error)]
 pub enum RecoverError {
     /// The disk fails.
@@ -31,7 +31,7 @@ pub enum RecoverError {
          and restart the node to fetch it again"
     )]
     Attested,
-    /// The chain lacks its own head.
+    /// The chain's head block is missing.
     #[error(
         "the chain's last block {0} is missing, so the chain is damaged; move the chain directory aside and restart \
          the node to fetch it again"
@@ -39,10 +39,10 @@ pub enum RecoverError {
     NoHead(Height),
 }
 
-/// Reads everything; an observer has no journal.
+/// Reads the core's starting state from the chain store, the batch store and the journal. An observer has no journal.
 ///
 /// # Errors
-/// The disk fails, or what is on it can't be right.
+/// The disk fails, or the stored data is damaged.
 pub fn recover(
     genesis: &Genesis,
     set: &ValidatorSet,
@@ -61,7 +61,7 @@ pub fn recover(
     recovered.last_final_digest = last_final_digest;
     recovered.ordered = store.ordered_batches()?;
     let newest = store.newest_attested()?;
-    // Of an epoch that just begins nothing is attested yet.
+    // At the start of an epoch, the newest certificate still belongs to the previous one.
     let newest = newest.filter(|certificate| certificate.attestation.epoch == set.epoch());
     recovered.attested =
         newest.map(|certificate| certificate.verify(set)).transpose().map_err(|_| RecoverError::Attested)?;
@@ -74,7 +74,7 @@ pub fn recover(
     Ok(recovered)
 }
 
-/// Adds what the journal has of an epoch.
+/// Adds the journal's records of one epoch to `recovered`.
 pub fn recall(recovered: &mut Recovered, journal: RecoveredPromises) {
     let RecoveredPromises { promises, certificates, blocks, starts, forgotten_below, stopped } = journal;
     recovered.promises = promises;

@@ -1,4 +1,4 @@
-//! What the host owes the core where an epoch ends and processes do too, over a real journal and a real chain store.
+//! Tests of the host across epoch changes and restarts, with a real vote journal and a real chain store.
 
 use super::*;
 use syndic_consensus::agreement::Recovered;
@@ -12,7 +12,7 @@ use syndic_types::signature::SecretKey;
 use syndic_types::verified::Verified;
 use syndic_types::vote::{Attestation, AttestationVote, Vote};
 
-/// The host of the first validator, started with an attestation certificate or none, and what its executor is given.
+/// The first validator's host, started with an optional attestation certificate, and its executor's queue.
 fn host(world: &TestNode, attested: Option<Verified<AttestationCertificate>>) -> (Host, Receiver<ForChain>) {
     let (shared, vote_key) = (&world.shared, vote_keys().remove(0));
     VoteJournal::create(&shared.data, &vote_key).unwrap();
@@ -58,7 +58,8 @@ fn enter(host: &mut Host, next: EpochInForce) {
     assert_eq!(host.epochs.present().terms.epoch(), Epoch::new(1));
 }
 
-/// Who has executed the last block votes no more, also after a restart: it may be the only one that can show others why.
+/// A validator stops voting after executing the last block, even across a restart, and may hold the only proof that the
+/// block is final.
 #[tokio::test]
 async fn the_finalization_of_a_closing_block_is_durable_before_the_last_block_is_executed() {
     let world = TestNode::new().await;
@@ -74,7 +75,7 @@ async fn the_finalization_of_a_closing_block_is_durable_before_the_last_block_is
     assert_eq!(host.journal.unwrap().recall(&epoch.set).unwrap().certificates, [finalization]);
 }
 
-/// A power failure took the end of the epoch before from its chain.
+/// Models a power failure that lost the end of the previous epoch from the chain store.
 #[tokio::test]
 async fn who_enters_an_epoch_again_gives_others_the_blocks_that_it_voted_for() {
     let world = TestNode::new().await;
@@ -88,7 +89,7 @@ async fn who_enters_an_epoch_again_gives_others_the_blocks_that_it_voted_for() {
     assert_eq!(host.open.lock().unwrap().get(&block.digest()), Some(&block));
 }
 
-/// It attests nothing that has a certificate, and nobody else may have this one.
+/// The node does not attest a height that already has a certificate, and it may hold the only copy of this one.
 #[tokio::test]
 async fn who_starts_with_the_epoch_certificate_goes_on_once_it_has_executed_the_last_block() {
     let world = TestNode::new().await;
@@ -96,7 +97,7 @@ async fn who_starts_with_the_epoch_certificate_goes_on_once_it_has_executed_the_
     enter(&mut host(&world, Some(end)).0, next);
 }
 
-/// Else it could start in the epoch before again, and be needed there.
+/// Otherwise the node could restart in the previous epoch, where its old vote key may be needed.
 #[tokio::test]
 async fn the_chain_has_the_epoch_certificate_before_the_old_vote_key_is_erased() {
     let (world, vote_key) = (TestNode::new().await, SecretKey::from_seed(&[77; 32]));

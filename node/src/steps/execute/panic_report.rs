@@ -1,5 +1,5 @@
-//! A rule of the ledger that panics: a fault in the program, which whoever runs it meets at the same transaction of the same block,
-//! after each start again. It is named, so that people see what that transaction has which no other had.
+//! Reports a panic in a ledger rule. Execution is deterministic, so every node of the same release panics at the same
+//! transaction, again after each restart. The report names that transaction, so that operators can find the trigger.
 
 use std::cell::Cell;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -12,7 +12,7 @@ use syndic_types::numbers::{Height, Timestamp};
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::transaction::TransactionId;
 
-/// Where a rule failed.
+/// The block and transaction at which a ledger rule panicked.
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
 #[error(
     "cannot execute block {height} ({block}): a ledger rule panicked {}: {words}. This is a bug; nothing from the \
@@ -25,9 +25,9 @@ pub struct RuleFailed {
     pub height: Height,
     /// Its digest.
     pub block: Digest,
-    /// The transaction that was begun last, if one was.
+    /// The last transaction that was started, if any.
     pub transaction: Option<TransactionId>,
-    /// What the panic said.
+    /// The panic message.
     pub words: String,
 }
 
@@ -35,7 +35,7 @@ fn place(transaction: Option<TransactionId>) -> String {
     transaction.map_or_else(|| "before the block's first transaction".to_owned(), |id| format!("at transaction {id}"))
 }
 
-/// The state, which also knows the transaction that was begun last: the ledger asks of each whether it was executed before.
+/// A state wrapper that tracks the current transaction, through the `is_executed` call that the ledger makes for each.
 struct Followed<'a, S> {
     state: &'a S,
     begun: Cell<Option<TransactionId>>,
@@ -60,7 +60,7 @@ impl<S: StateRead> StateRead for Followed<'_, S> {
     }
 }
 
-/// Executes a block as the ledger does.
+/// Calls `syndic_ledger::execute` and converts a panic into an error.
 ///
 /// # Errors
 /// A rule of the ledger panicked.
@@ -96,7 +96,7 @@ mod tests {
     const NOW: Timestamp = Timestamp::new(1_764_000_000_000);
     const CHAIN: ChainId = ChainId(Digest::ZERO);
 
-    /// What is at height 0; the rule about one account is faulty.
+    /// A state at height 0 that panics when one particular account is read.
     struct Faulty(AccountId);
 
     impl StateRead for Faulty {

@@ -1,5 +1,5 @@
-//! Execution ahead of finality: while the others vote on the block that this node voted for, its effects are worked out. If it
-//! becomes final they are there; if another one does, they are dropped.
+//! Speculative execution: computes the effects of the block that this node voted for while the other validators are
+//! still voting. The effects are used if that block is finalized, and discarded if another one is.
 
 use super::Executor;
 use std::sync::Arc;
@@ -8,36 +8,37 @@ use syndic_types::batch::CheckedBatch;
 use syndic_types::block::Block;
 use syndic_types::hash::Digest;
 
-/// A block of more transactions is not executed ahead: that can't be interrupted, and another block may become final meanwhile.
+/// Blocks with more transactions are not executed speculatively: execution cannot be interrupted, and another block may
+/// be finalized meanwhile.
 const TRANSACTIONS_MAX: usize = 1_000;
 
-/// What is likely to become final next.
+/// The block that is likely to be finalized next, and its effects once computed.
 #[derive(Debug, Default)]
 pub struct Speculation {
     /// The newest block that this node voted for, until it is executed.
     voted: Option<Box<Block>>,
-    /// A block's effects on the state that its parent left.
+    /// A block's digest and its effects on the state after its parent.
     effects: Option<(Digest, Effects)>,
 }
 
 impl Speculation {
-    /// This node votes for a block.
+    /// Makes `block` the candidate for speculative execution.
     pub fn voted(&mut self, block: Box<Block>) {
         self.voted = Some(block);
     }
 
-    /// The effects of a block that is final now, if they are known; what else was known is over.
+    /// Takes the effects of a finalized block, if they were computed. Effects of any other block are discarded.
     pub fn take(&mut self, block: &Digest) -> Option<Effects> {
         self.effects.take().filter(|(of, _)| of == block).map(|(_, effects)| effects)
     }
 }
 
 impl Executor {
-    /// Executes the block that this node voted for, if it follows the last one, is small and lies in memory. Nothing is stored. What
-    /// fails here fails again once the block is final, and is told then.
+    /// Executes the candidate if it extends the head, is small, and has all its batches in the cache. Nothing is
+    /// stored. An error is ignored here: it recurs, and is reported, when the block is finalized.
     pub(super) fn execute_ahead(&mut self) {
         let head = self.store.head();
-        // A closing block has the height of its epoch's last one, and is never executed.
+        // The height test excludes closing blocks, which repeat their epoch's last height and are never executed.
         let follows = |block: &mut Box<Block>| block.parent == head.block && Some(block.height) == head.height.next();
         let Some(block) = self.ahead.voted.take_if(follows) else { return };
         let batches: Option<Vec<_>> = block.batches.iter().map(|digest| self.cache.get(digest)).collect();

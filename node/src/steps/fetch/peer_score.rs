@@ -1,10 +1,10 @@
-//! Whom to ask for what this node lacks.
+//! Peer selection, timeouts and concurrency limits for the fetcher.
 //!
-//! - who could not help is asked last for a while, which grows with each time, and is waited for a short time only,
-//!   which grows too: so a peer that never answers costs little, and one with a slow link is heard in the end;
-//! - where a vote may wait for the answer nobody is waited for alone for longer than a moment: the next one is asked too;
-//! - of the requests under way at once, one peer has a share, and what peers announced has another, also of each peer's: so
-//!   nobody's silence or lies hold up what a block needs.
+//! - A peer that fails is asked last for a period that grows with each failure. Its timeout starts short and also
+//!   grows, so that a silent peer costs little and a peer on a slow link eventually succeeds.
+//! - Requests that a vote may depend on are hedged: after a short wait, the next peer is asked as well.
+//! - Concurrent requests are limited per peer and in total, with separate limits for announced batches. A silent or
+//!   lying peer therefore cannot delay the data that a block needs.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::{Arc, Mutex};
@@ -16,38 +16,38 @@ use syndic_types::signature::PublicKey;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::task::JoinSet;
 
-/// Requests under way at once to one peer for what is wanted.
+/// The most concurrent requests to one peer for data that consensus or execution needs.
 const WANTED_JOBS_PER_PEER_MAX: usize = 6;
-/// Requests under way at once to one peer for what it announced: with those above as many as a peer answers at once.
+/// The most concurrent requests to one peer for batches that it announced. The two per-peer limits add up to the number
+/// of requests that a peer serves at once.
 const ANNOUNCED_JOBS_PER_PEER_MAX: usize = 2;
-/// Requests under way at once for what is wanted.
+/// The most concurrent requests, over all peers, for data that consensus or execution needs.
 const WANTED_JOBS_MAX: usize = 32;
-/// Requests under way at once for what was announced.
+/// The most concurrent requests, over all peers, for announced batches.
 const ANNOUNCED_JOBS_MAX: usize = 8;
-/// How long a peer that failed never is waited for; doubles with each failure in a row. The network's own limit is 15 s.
+/// The timeout for a peer without failures. It doubles with each consecutive failure; the network's own limit is 15 s.
 const PATIENCE_FIRST: Duration = Duration::from_secs(2);
-/// How long a peer is waited for alone where a vote may wait for the answer: a part of a leader's timeout.
+/// The hedging delay for a request that a vote may depend on: a fraction of the leader timeout.
 pub(crate) const ALONE_MAX: Duration = Duration::from_millis(200);
-/// How long a peer that could not help is asked last, in milliseconds; four times as long with each failure in a row.
+/// How long a peer is asked last after one failure, in milliseconds. It quadruples with each consecutive failure.
 const SHUNNED_FIRST: u64 = 5_000;
-/// The longest that it is asked last, in milliseconds.
+/// The cap on that period, in milliseconds.
 const SHUNNED_MAX: u64 = 600_000;
-/// Batches asked for at once because one peer announced them; another waits for the next announcement, or a block.
+/// The most batches being fetched because one peer announced them. Others wait for the next announcement or a block.
 const ANNOUNCED_PER_PEER_MAX: usize = 512;
-/// Batches and blocks asked for at once because agreement or execution wants them.
+/// The most batches and blocks being fetched because consensus or execution needs them.
 const WANTED_AT_ONCE_MAX: usize = 4096;
 
-/// Why something is asked for.
+/// The reason for a request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Cause {
-    /// Agreement or execution wants it.
+    /// Consensus or execution needs the data.
     Wanted,
-    /// This peer announced it.
+    /// This peer announced the batch.
     Announced(PublicKey),
 }
 
-/// What is known of the peers as helpers, and what they are asked for. Peers are members' nodes, so this is
-/// bounded.
+/// Each peer's failure history, and the requests in progress. Only members' nodes are peers, which bounds the tables.
 #[derive(Clone)]
 pub(crate) struct Asked {
     table: Arc<Mutex<Table>>,
@@ -88,7 +88,8 @@ impl Asked {
         self.with(|table| table.failures.get(peer).is_some_and(|failures| failures.shunned_until > now))
     }
 
-    /// A peer did not answer in time, or lied. What else it was asked at the same time counts once with it.
+    /// Records that a peer timed out or sent an invalid response. Failures while it is already asked last are ignored,
+    /// so that concurrent requests count as one failure.
     pub(crate) fn failed(&self, peer: PublicKey, now: Timestamp) {
         self.with(|table| {
             let before = table.failures.get(&peer);
@@ -102,19 +103,19 @@ impl Asked {
         });
     }
 
-    /// A peer helped.
+    /// Clears a peer's failure history after a useful response.
     pub(crate) fn helped(&self, peer: &PublicKey) {
         self.with(|table| table.failures.remove(peer));
     }
 
-    /// How long to wait for a peer.
+    /// The timeout for a request to `peer`.
     pub(crate) fn patience(&self, peer: &PublicKey) -> Duration {
         let in_a_row = self.with(|table| table.failures.get(peer).map_or(0, |failures| failures.in_a_row));
         PATIENCE_FIRST.saturating_mul(2u32.saturating_pow(in_a_row))
     }
 
-    /// Leave to ask a peer for a cause; waits while it, or the cause, has its share of questions. Who waits for the cause holds a
-    /// place at the peer, which is none of those that another cause needs.
+    /// Waits for the two permits that a request needs: the peer's and the global one. Both are specific to `cause`, so
+    /// holding the first while waiting for the second never blocks a request with another cause.
     pub(crate) async fn job(&self, cause: Cause, peer: PublicKey) -> Option<[OwnedSemaphorePermit; 2]> {
         let (of_cause, places) = match cause {
             Cause::Wanted => (&self.wanted, WANTED_JOBS_PER_PEER_MAX),
@@ -128,12 +129,12 @@ impl Asked {
         Some([of_peer, Arc::clone(of_cause).acquire_owned().await.ok()?])
     }
 
-    /// Peers to be asked for the same thing, each of which is waited for alone for some time at most.
+    /// Starts a hedged request to `peers`, which waits up to `alone` for each before also asking the next.
     pub(crate) fn in_turn<A>(&self, peers: Vec<PublicKey>, alone: Duration) -> InTurn<A> {
         InTurn { asked: self.clone(), left: peers.into(), alone, answers: JoinSet::new() }
     }
 
-    /// Begins to ask for something, unless that is asked for already for this cause, or too much is.
+    /// Marks `digest` as being fetched for `cause`. Returns false if it already is, or if the cause is at its limit.
     pub(crate) fn claim(&self, cause: Cause, digest: &Digest) -> bool {
         let limit = match cause {
             Cause::Wanted => WANTED_AT_ONCE_MAX,
@@ -145,7 +146,7 @@ impl Asked {
         })
     }
 
-    /// No longer asks for these.
+    /// Releases the claims on these digests.
     pub(crate) fn release(&self, cause: Cause, digests: &[Digest]) {
         self.with(|table| {
             let under_way = table.under_way.entry(cause).or_default();
@@ -156,7 +157,7 @@ impl Asked {
     }
 }
 
-/// Peers that are asked for the same thing, one after the other.
+/// A hedged request: peers are asked for the same data in turn, and earlier requests stay open.
 pub(crate) struct InTurn<A> {
     asked: Asked,
     left: VecDeque<PublicKey>,
@@ -165,13 +166,13 @@ pub(crate) struct InTurn<A> {
 }
 
 impl<A: Send + 'static> InTurn<A> {
-    /// Whether all were asked, and nobody is waited for any more.
+    /// Whether every peer has been asked and no request is still open.
     pub(crate) fn is_over(&self) -> bool {
         self.left.is_empty() && self.answers.is_empty()
     }
 
-    /// Asks the next one, if there is one left, and gives the first answer that comes from anybody. Nothing if who spoke first has
-    /// none, or if it is time to ask one more: then who was asked last is late, and is asked last for a while.
+    /// Asks the next peer, if any is left, and returns the first response from any open request. Returns `None` if that
+    /// request failed, or if the hedging delay passed, which counts as a failure of the peer just asked.
     pub(crate) async fn answer<F>(&mut self, ask: impl FnOnce(PublicKey) -> F) -> Option<(PublicKey, A)>
     where
         F: Future<Output = Option<A>> + Send + 'static,
@@ -213,7 +214,7 @@ mod tests {
         assert!(!asked.is_shunned(&peer(1), now) && asked.patience(&peer(1)) == PATIENCE_FIRST);
         for (row, seconds) in [5u64, 20, 80, 320, 600, 600].into_iter().enumerate() {
             asked.failed(peer(1), now);
-            // The other questions that it was asked at the same time.
+            // Concurrent requests to the same peer fail too.
             (0..7).for_each(|_| asked.failed(peer(1), now));
             assert!(asked.is_shunned(&peer(1), now.saturating_add(seconds * 1000 - 1)));
             now = now.saturating_add(seconds * 1000);
@@ -242,7 +243,8 @@ mod tests {
         assert!(asked.job(Cause::Wanted, peer(2)).now_or_never().is_some());
     }
 
-    /// A leader that shows its block to some only, and answers late who asks for it, would take the next leader's view from it.
+    /// Without hedging, a leader that sends its block to only some validators and answers requests slowly could make
+    /// the next leader miss its slot.
     #[tokio::test]
     async fn somebody_else_answers_within_a_leaders_timeout_where_the_first_does_not() {
         let asked = Asked::default();
@@ -265,7 +267,7 @@ mod tests {
         assert!(asked.is_shunned(&peer(1), clock::now()) && !asked.is_shunned(&peer(2), clock::now()));
     }
 
-    /// Liars that never answer hold all places for what was announced, and what the honest announced waits for one.
+    /// Silent peers hold all global permits for announced batches, and an honest peer's announcements wait for one.
     #[tokio::test]
     async fn announcements_that_wait_take_no_place_from_what_is_wanted_of_the_same_peer() {
         let asked = Asked::default();

@@ -1,7 +1,7 @@
-//! Votes and attestations that come again cost no signature check.
+//! Avoids repeated signature checks for replayed votes and attestations.
 //!
-//! The core needs repeats: it helps a validator that still votes on what is final. So a recent one is passed on from a
-//! cache, and of those that are long over each peer has only a few verified.
+//! Repeats cannot simply be dropped: the core uses them to notice and help a validator that is still voting on a
+//! finalized block. So recent ones are served from a cache, and verification of old ones is rate-limited per peer.
 
 use std::collections::{BTreeMap, HashMap};
 use std::time::{Duration, Instant};
@@ -9,9 +9,9 @@ use syndic_types::codec::{Encode, encode};
 use syndic_types::signature::PublicKey;
 use syndic_types::verified::Verified;
 
-/// The size of each of two generations: more than 64 validators sign in the views and heights that are not long over.
+/// The entries in each of the two cache generations: more than 64 validators can sign in the recent views and heights.
 const CACHED_MIN: usize = 8192;
-/// Between two checks of old messages of one peer.
+/// The minimum interval between verifications of old messages from one peer.
 const OLD_PAUSE: Duration = Duration::from_millis(100);
 
 pub(super) struct Replays<T> {
@@ -26,7 +26,7 @@ impl<T> Default for Replays<T> {
 }
 
 impl<T: Encode + Clone> Replays<T> {
-    /// The result of `verify`, which is called only where necessary; none if the message is dropped.
+    /// Returns the cached result, or else calls `verify`. Returns `None` if the rate limit drops the message.
     pub(super) fn verify<E>(
         &mut self,
         from: PublicKey,

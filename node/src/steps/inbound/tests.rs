@@ -1,4 +1,4 @@
-//! What of its peers' messages a node takes while its own execution is far behind.
+//! Tests which peer messages a node accepts while its execution is far behind.
 
 use super::*;
 use syndic_node_core::testing::{TestNode, vote_keys};
@@ -6,7 +6,7 @@ use syndic_types::numbers::View;
 use syndic_types::validator_set::ValidatorIndex;
 use syndic_types::vote::{Start, Subject, Vote};
 
-/// What reaches the core of a peer's vote and its start while so many blocks wait to be executed.
+/// Sends a peer's vote and start announcement while `waiting` blocks are unexecuted; returns the core's inputs.
 async fn taken(world: &TestNode, waiting: u64) -> Vec<Input> {
     let (shared, by) = (world.shared.clone(), ValidatorIndex(1));
     shared.board.waiting_to_execute.store(waiting, Ordering::Relaxed);
