@@ -1,8 +1,8 @@
-//! Execution of a block: bookkeeping of what is over, then its transactions in order.
+//! Block execution: garbage-collects expired entries, then runs the block's transactions in order.
 //!
-//! - a transaction is all or nothing, and leaves exactly one receipt, or is passed over and leaves no trace;
-//! - a refusal consumes the id: the same transaction never executes later;
-//! - the separate check of invariants runs over what each transaction touched before it counts.
+//! - A transaction is atomic and produces exactly one receipt, or is skipped and leaves no trace.
+//! - A refusal consumes the transaction id, so the same transaction can never execute later.
+//! - An independent invariant check runs over the entries that each transaction touched, before its changes are kept.
 
 mod garbage_collection;
 mod read_budget;
@@ -35,94 +35,94 @@ use syndic_types::state::{ChainState, DeepTreeState, StateKey, StateValue};
 use syndic_types::transaction::{IdentifiedTransaction, Transaction, TransactionId};
 use work_budget::Work;
 
-/// What so many transactions will read is read together.
+/// State is prefetched for this many transactions at a time.
 const READ_AHEAD: usize = 64;
 /// A payment reads two accounts and two holdings.
 const PAYMENT_KEYS: usize = 4;
-/// Room for what a block reads beside its payments.
+/// Overlay capacity reserved for the keys that a block reads besides those of its payments.
 const OTHER_KEYS: usize = 128;
 
-/// All that a block does.
+/// The complete result of executing a block.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Effects {
     /// One receipt per executed transaction, in order.
     pub receipts: Vec<Receipt>,
-    /// The root over the receipts.
+    /// The Merkle root of the receipts.
     pub receipts_root: Digest,
-    /// Where each executed transaction came from, parallel to the receipts.
+    /// The origin of each executed transaction, parallel to `receipts`.
     pub entries: Vec<Executed>,
-    /// The transactions that leave no receipt and consume nothing.
+    /// The skipped transactions, which have no receipt and do not consume their ids.
     pub skipped: Vec<Skipped>,
-    /// The value after the block of each key that was written; `None` is deleted.
+    /// The final value of each key that the block wrote; `None` for a deletion.
     pub changes: BTreeMap<StateKey, Option<StateValue>>,
     /// For each account the positions of the receipts that concern it, in ascending order.
     pub histories: BTreeMap<AccountId, Vec<u32>>,
-    /// The minutes (of `valid_until`) whose transaction ids are all expired: the host may forget them.
+    /// The `valid_until` minutes whose transactions have all expired, so that the host may delete their ids.
     pub expired_id_minutes: Vec<u64>,
 }
 
 /// An executed transaction: its id is consumed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Executed {
-    /// The place of its receipt in the block, from 0.
+    /// The index of its receipt in the block, from 0.
     pub position: u32,
-    /// The place of its batch in the block, from 0.
+    /// The index of its batch in the block, from 0.
     pub batch: u16,
-    /// Its place in the batch, from 0.
+    /// Its index in the batch, from 0.
     pub place: u16,
     /// Its id.
     pub id: TransactionId,
-    /// The end of its validity, up to which the id must be remembered.
+    /// Its expiry time, until which the id must be remembered for replay protection.
     pub valid_until: Timestamp,
 }
 
-/// A transaction that was passed over.
+/// A transaction that the block skipped.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Skipped {
-    /// The place of its batch in the block, from 0.
+    /// The index of its batch in the block, from 0.
     pub batch: u16,
-    /// Its place in the batch, from 0.
+    /// Its index in the batch, from 0.
     pub place: u16,
     /// Its id.
     pub id: TransactionId,
-    /// Why.
+    /// Why it was skipped.
     pub reason: SkipReason,
 }
 
-/// Why a transaction leaves no receipt and consumes nothing, in the order of precedence.
+/// Why a transaction is skipped, with no receipt and without consuming its id. In order of precedence.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum SkipReason {
     /// It is meant for another chain.
     #[error("the transaction is meant for another chain")]
     WrongChain,
-    /// The block's time is at or past its end of validity.
+    /// The block's timestamp is at or past its `valid_until`.
     #[error("the transaction has expired: sign a new one")]
     Expired,
-    /// Its end of validity lies more than an hour ahead.
+    /// Its `valid_until` is more than an hour ahead.
     #[error("the transaction's valid_until is more than an hour ahead: send it later, or sign one that expires sooner")]
     TooFarAhead,
     /// It was executed before; the first receipt stands.
     #[error("the transaction was already executed: see its receipt")]
     Duplicate,
-    /// The institution's share is used up: of ids that are not yet expired, and of what an hour may add to the state.
+    /// The batch's author is at its quota of unexpired transaction ids or, before protocol 3, of hourly state growth.
     #[error(
         "rate limit: the institution has too many transactions that are not yet expired, or has added too many state entries within an hour; retry in a minute"
     )]
     IdTableFull,
-    /// The institution's batches named as many long auctions, gifts and proposals as one block takes, or caused as much work in contracts and cycles. Only a block finds that.
+    /// The batch's author has used up its budget for this block: the read budget for large auctions, gifts and
+    /// proposals, or the work budget for contracts and cycles. Only block execution detects this, not a dry run.
     #[error("the block's read budget was used up: send the same transaction again")]
     BlockFull,
 }
 
-/// Executes a block that became final on the state that its parent left, by a version of the protocol, which the terms of the
-/// block's epoch name.
+/// Executes a finalized block on the state after its parent. `protocol` is the version in its epoch's terms.
 ///
 /// # Errors
 /// The state could not be read.
 ///
 /// # Panics
-/// If `batches` are not those that the block lists, in its order, or the block does not follow the state: the
-/// caller has mixed up what it executes.
+/// If `batches` are not the ones that the block lists, in that order, or if the block's height does not follow the
+/// state's. Either is a bug in the caller.
 pub fn execute(
     state: &impl StateRead,
     block: &Block,
@@ -191,8 +191,8 @@ pub fn execute(
     Ok(Effects { receipts, receipts_root, entries, skipped, changes, histories, expired_id_minutes })
 }
 
-/// What a transaction would do if it were executed alone, for admission. Nothing about it is final.
-/// Its signatures must have been checked; whether it would be passed over is [`skip_reason`]'s to say.
+/// The outcome that a transaction would have if it were executed alone, for mempool admission. The result is not final.
+/// The caller must have verified the signatures; [`skip_reason`] tells whether a block would skip it.
 ///
 /// # Errors
 /// The state could not be read.
@@ -207,8 +207,8 @@ pub fn dry_run(
     Ok(run_transaction(&mut overlay, &mut None, moment, transaction.id, content)?.outcome)
 }
 
-/// Why a transaction would be passed over if it were executed at `now`, if it would; a full table of ids is left
-/// to [`is_share_used_up`], which costs more and is worth asking once per block.
+/// Why a block at `now` would skip a transaction, if it would. The id quota is left to [`is_share_used_up`], which
+/// costs more and is best called once per block.
 ///
 /// # Errors
 /// The state could not be read.
@@ -225,9 +225,11 @@ pub fn skip_reason(
     Ok(state.is_executed(&transaction.id, content.valid_until)?.then_some(SkipReason::Duplicate))
 }
 
-/// Whether transactions of an author's batches would be passed over at `now`, because there are as many that are not yet
-/// expired, or, before protocol 3, because they added as much to the state within an hour, as `ids_per_institution_max` of the parameters allows.
-/// Of the latter it says so a little earlier, so that there is room for what the author's node took in before.
+/// Whether a block at `now` would skip the transactions in `author`'s batches because its quota is used up.
+///
+/// The quota is the parameter `ids_per_institution_max`. It limits unexpired transaction ids and, before protocol 3,
+/// the state entries added within an hour. The latter is reported slightly early, to leave room for transactions that
+/// the author's node has already accepted.
 ///
 /// # Errors
 /// The state could not be read.
@@ -236,7 +238,7 @@ pub fn is_share_used_up(state: &impl StateRead, now: Timestamp, author: Institut
     is_share_used_up_under(state, now, protocol, author)
 }
 
-/// [`is_share_used_up`] under the protocol that is in force, which can be older than the one that governance has approved.
+/// [`is_share_used_up`] under the active protocol version, which can be older than the one that governance approved.
 ///
 /// # Errors
 /// The state could not be read.
@@ -254,17 +256,17 @@ pub fn is_share_used_up_under(
     Ok(has_grown || replay_protection::ids_in_use(state, now, author)? >= parameters.ids_per_institution_max)
 }
 
-/// Whether a transaction is about nothing but the consortium and its validators. It is executed also where its author's share is used
-/// up, from a reserve.
+/// Whether a transaction has only governance instructions. Such a transaction can draw on a reserve, so that it
+/// executes even when its batch's author has used up its quota.
 pub fn governs(transaction: &Transaction) -> bool {
     transaction.instructions.iter().all(|instruction| families::profile(instruction).class == Class::Governance)
 }
 
-/// A block while its transactions run.
+/// The working state of a block during execution.
 struct BlockRun<'a, S> {
     overlay: Overlay<'a, S>,
     replay: Replay,
-    /// Always set: only a dry run leaves it to be read when it is needed.
+    /// Always `Some` here. Only a dry run passes `None`, to load it lazily.
     growth: Option<Growth>,
     long_entries: LongEntries,
     work: Work,
@@ -297,7 +299,7 @@ impl<S: StateRead> BlockRun<'_, S> {
         Ok(())
     }
 
-    /// Why an institution has no room for a transaction now, if it has none.
+    /// The reason to skip a transaction if its batch's author has used up a quota or a per-block budget.
     fn lack_of_room(&self, author: InstitutionCode, content: &Transaction) -> Option<SkipReason> {
         let governs = governs(content);
         let reserve = if governs { self.config.governance_reserve } else { 0 };
@@ -328,7 +330,7 @@ impl<S: StateRead> BlockRun<'_, S> {
         {
             growth.add(author, self.overlay.added());
         }
-        // A block of at most 256 batches of at most 2048 transactions.
+        // Cannot overflow: a block has at most 256 batches of at most 2,048 transactions.
         let position = u32::try_from(self.receipts.len()).unwrap_or(u32::MAX);
         for account in ran.concerned {
             self.histories.entry(account).or_default().push(position);
@@ -339,7 +341,7 @@ impl<S: StateRead> BlockRun<'_, S> {
     }
 }
 
-/// What a transaction will read if it begins with a transfer, as most do. No outcome depends on it.
+/// The keys to prefetch for a transaction that starts with a transfer, as most do. They never affect the outcome.
 fn keys_of_payment(content: &Transaction) -> Option<impl Iterator<Item = StateKey>> {
     let Instruction::Transfer(transfer) = content.instructions.first()? else { return None };
     let (from, to, asset) = (transfer.from, transfer.to, transfer.asset);

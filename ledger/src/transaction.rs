@@ -1,4 +1,4 @@
-//! One transaction: its signers, its instructions in order, then the invariants. All of it takes effect, or nothing.
+//! Executes one transaction atomically: checks its signers, runs its instructions in order, then checks the invariants.
 
 use crate::checks::TransactionChange;
 use crate::context::BlockContext;
@@ -21,20 +21,20 @@ use syndic_types::receipt::{
 };
 use syndic_types::transaction::{Transaction, TransactionId};
 
-/// What a receipt has beside its postings and events, at most.
+/// An upper bound on a receipt's size without its postings and events, in bytes.
 const RECEIPT_HEAD_BYTES: usize = 64;
 
-/// What became of a transaction, and whose history shows it.
+/// The result of running a transaction.
 pub(crate) struct Ran {
     pub(crate) outcome: Outcome,
     pub(crate) events: List<Event, EVENTS_MAX>,
-    /// In ascending order, each once.
+    /// The accounts whose history shows the transaction, sorted and without duplicates.
     pub(crate) concerned: Vec<AccountId>,
     /// See [`Execution::work`].
     pub(crate) work: u64,
 }
 
-/// What the instructions of a transaction did.
+/// The effects of a transaction whose instructions all succeeded.
 struct Applied {
     postings: List<Posting, POSTINGS_MAX>,
     events: List<Event, EVENTS_MAX>,
@@ -42,7 +42,7 @@ struct Applied {
 }
 
 impl Applied {
-    /// The account of the first posting, or else the first one that it concerns.
+    /// The first account with a posting, or else the first account that the transaction concerns.
     fn first_account(&self) -> Option<AccountId> {
         self.posted().chain(self.concerned.iter().copied()).next()
     }
@@ -69,7 +69,7 @@ pub fn actors(state: &impl StateRead, now: Timestamp, transaction: &Transaction)
     Ok(signers.named.unwrap_or_default())
 }
 
-/// Runs a transaction on the overlay. `growth` has what the block's earlier transactions used of the state quotas.
+/// Runs a transaction on the overlay. `growth` tracks the state quota used by the block's earlier transactions.
 pub(crate) fn run_transaction<S: StateRead>(
     overlay: &mut Overlay<'_, S>,
     growth: &mut Option<Growth>,
@@ -82,7 +82,7 @@ pub(crate) fn run_transaction<S: StateRead>(
     let mut signers = Signers::new(overlay, moment.now, content);
     for (place, instruction) in (0u8..).zip(instructions) {
         signers.place = place;
-        // No valid batch has such an instruction: this is for callers that execute without verifying one.
+        // No valid batch has an instruction of a later protocol. This guards callers that skip verification.
         match instruction.since() {
             needed if needed > moment.protocol.max(1) => signers.refuse(RefusalReason::NotActive(needed))?,
             _ => families::authorise(instruction, &mut signers)?,
@@ -147,7 +147,8 @@ fn run_instructions<S: StateRead>(
         *work = execution.work;
         match applied {
             Ok(()) => {}
-            // A payout chunk runs the lines after it, and leaves the place of the one that is at fault.
+            // Report `execution.instruction`, not `place`: a payout chunk runs the lines that follow it, and leaves
+            // that cursor on the line that failed.
             Err(Stop::Refused(reason)) => return Ok(Err(Refusal { instruction: execution.instruction, reason })),
             Err(Stop::Unreadable) => return Err(Unreadable),
         }
@@ -157,7 +158,7 @@ fn run_instructions<S: StateRead>(
     let (Ok(postings), Ok(events)) = (List::try_from(postings), List::try_from(events)) else {
         return refuse(RefusalReason::TooManyPostings);
     };
-    // Without events the postings alone always fit.
+    // Postings alone always fit in a receipt, so the size is checked only if there are events.
     if !events.is_empty() && codec::encoded_length(&(&postings, &events)) > RECEIPT_BYTES_MAX - RECEIPT_HEAD_BYTES {
         return refuse(RefusalReason::TooManyPostings);
     }

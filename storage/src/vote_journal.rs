@@ -1,9 +1,10 @@
-//! The vote journal: the vote key, and everything that was signed with it. The key is kept here and nowhere else.
+//! The vote journal: a write-ahead log of the consensus messages that a validator signs, and the only store of its vote
+//! key. A signed message is a `Promise`, and the records of one write are a group.
 //!
-//! - a record is on disk before [`VoteJournal::append`] returns, and only what it returns can be sent;
-//! - nothing that contradicts an earlier promise is ever written, so it never leaves;
-//! - groups are numbered without gaps; a last group that was never confirmed may be missing, any other loss is
-//!   damage, and a damaged journal is not opened.
+//! - A record is fsynced before [`VoteJournal::append`] returns, and only the messages that it returns can be sent.
+//! - A message that conflicts with an earlier one is never written, so the validator cannot equivocate.
+//! - Groups are numbered without gaps. A last group whose write was never confirmed may be missing. Any other loss is
+//!   corruption, and a corrupt journal is not opened.
 
 pub(crate) mod followed;
 pub(crate) mod mark;
@@ -39,7 +40,7 @@ use syndic_types::signature::SecretKey;
 use syndic_types::validator_set::ValidatorSet;
 use syndic_types::vote::Subject;
 
-/// This promise is on disk. Made only by [`VoteJournal::append`]; the sender takes nothing else.
+/// Proof that a signed message is on disk. Only [`VoteJournal::append`] creates one, and sending requires one.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Journaled(Promise);
 
@@ -51,13 +52,13 @@ impl Deref for Journaled {
     }
 }
 
-/// Why the journal does not do what it was asked.
+/// Why a journal operation failed.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum JournalError {
-    /// The disk, or what is on it. Nothing more can be appended: close the journal and open it again.
+    /// A disk error or corruption. Nothing more can be appended until the journal is closed and reopened.
     #[error(transparent)]
     Storage(#[from] StorageError),
-    /// There is no journal where there was one.
+    /// The data directory had a journal, which is now missing.
     #[error(
         "the vote journal of this data directory is missing: {}; {CURE}",
         path.display()
@@ -66,7 +67,7 @@ pub enum JournalError {
         /// Where it should be.
         path: PathBuf,
     },
-    /// No journal was ever made here.
+    /// No journal was ever created in this data directory.
     #[error(
         "this data directory has no vote journal: {}; if `data` is set to the right directory, the journal and its \
          vote key are lost; {CURE}",
@@ -76,18 +77,18 @@ pub enum JournalError {
         /// Where it would be.
         path: PathBuf,
     },
-    /// There is, or was, a journal already.
+    /// The data directory has or had a journal.
     #[error("this data directory has or had a vote journal: {}; refusing to create another vote key in \
              it", path.display())]
     Exists {
-        /// What says so.
+        /// The journal or mark file that was found.
         path: PathBuf,
     },
-    /// The record contradicts an earlier one; nothing of the group was written, the journal goes on.
+    /// The record conflicts with an earlier one. Nothing of the group was written, and the journal remains usable.
     #[error("refused to sign a message that conflicts with the vote journal: {0:?}")]
     Contradiction(Box<JournalRecord>),
-    /// The record is about something so old that the journal no longer knows what was signed then; nothing of
-    /// the group was written, the journal goes on.
+    /// The record is below the pruning floor, so it cannot be checked for conflicts. Nothing of the group was written,
+    /// and the journal remains usable.
     #[error(
         "refused to sign a message for epoch {epoch}, view {view}, height {height}: the vote journal is already pruned \
          past that point"
@@ -106,7 +107,7 @@ const CURE: &str = "the node cannot vote until it has a new vote key, and must n
                     of it. Run `syndic-node new-vote-key`, which also explains how to register the key. Until then, \
                     set `observe = true` in node.toml to follow the chain without voting";
 
-/// What the journal holds at the start, in the order in which it was written.
+/// The records found when the journal was opened, in the order in which they were written.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct JournalContent {
     path: PathBuf,
@@ -116,7 +117,7 @@ pub struct JournalContent {
 }
 
 impl JournalContent {
-    /// How often the journal was opened, this time included: the counter of this start.
+    /// The incarnation number: how many times the journal has been opened, including this time.
     pub const fn starts(&self) -> u64 {
         self.starts
     }
@@ -131,8 +132,11 @@ impl JournalContent {
         self.records.is_empty()
     }
 
-    /// The highest block that was final here in an epoch before one, and is above a block or of a later epoch than that: this key
-    /// attested its result, or a quorum finalized it.
+    /// The highest finalized height in the journal that a disaster recovery would discard, if any.
+    ///
+    /// The recovery keeps the chain up to `height` of `its_epoch` and starts the epoch `before`. A block is discarded
+    /// if its epoch is earlier than `before`, and it is above `height` or in a later epoch than `its_epoch`. It counts
+    /// as finalized if this key attested its result, or if the journal has the block and its finalization certificate.
     pub fn final_above(&self, (its_epoch, height): (Epoch, Height), before: Epoch) -> Option<Height> {
         let finalized: BTreeSet<Digest> = self.records.iter().filter_map(finalized_block).collect();
         let heights = self.records.iter().filter_map(|record| match record {
@@ -146,10 +150,10 @@ impl JournalContent {
             .max()
     }
 
-    /// What concerns the set's epoch, its signatures checked again.
+    /// Returns the records of `set`'s epoch, after verifying their signatures again.
     ///
     /// # Errors
-    /// A signature that was checked before it was written does not hold: damage.
+    /// A signature is invalid. It was valid when written, so the journal is corrupt.
     pub fn verify(self, set: &ValidatorSet) -> Result<RecoveredPromises, JournalError> {
         let mut recovered = RecoveredPromises::pruned(self.forgotten_below, set);
         for record in self.records {
@@ -173,7 +177,7 @@ fn damaged(path: &Path, cause: impl Into<String>) -> StorageError {
     StorageError::Damaged { path: path.to_owned(), cause: cause.into(), cure: CURE }
 }
 
-/// Errors of the instance carry the advice for the ledger; the journal's is another.
+/// Replaces the repair advice in a corruption error: the storage engine's default advice is for the chain store.
 fn with_cure(error: StorageError) -> StorageError {
     match error {
         StorageError::Damaged { path, cause, .. } => StorageError::Damaged { path, cause, cure: CURE },
@@ -181,7 +185,7 @@ fn with_cure(error: StorageError) -> StorageError {
     }
 }
 
-/// Below this nothing is promised any more, and the first group that is kept.
+/// The pruning floor: nothing is signed below this view or height. Groups before `first_group` are deleted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct Floor {
     place: (Epoch, View),
@@ -189,7 +193,7 @@ struct Floor {
     first_group: u64,
 }
 
-/// What of a group decides when it can go.
+/// The highest view, attested height and block height in a group, which decide when it can be pruned.
 #[derive(Debug, Default, Clone, Copy)]
 struct Reach {
     place: (Epoch, View),
@@ -216,11 +220,11 @@ fn new_path(data_directory: &Path) -> PathBuf {
 }
 
 impl VoteJournal {
-    /// Makes the journal of a new vote key, which is kept in it and nowhere else. It belongs to the chain with which
-    /// it is first opened: keys are made before a chain is founded.
+    /// Creates the journal for a new vote key, which is stored nowhere else. Keys are generated before the genesis
+    /// exists, so the journal is bound to a chain only when it is first opened.
     ///
     /// # Errors
-    /// There is one, or was one; the disk fails.
+    /// The data directory has or had a journal, or the disk fails.
     pub fn create(data_directory: &Path, vote_key: &SecretKey) -> Result<(), JournalError> {
         let path = data_directory.join(Instance::Journal.directory_name());
         for path in [mark_path(data_directory), path.clone()] {
@@ -230,7 +234,7 @@ impl VoteJournal {
         }
         let new = new_path(data_directory);
         if new.try_exists().map_err(|error| disk_error(&new, &error))? {
-            // Without a mark no journal was finished, so nothing was signed with this one's key.
+            // Without a mark file, the earlier creation never finished, so its key has signed nothing.
             std::fs::remove_dir_all(&new).map_err(|error| disk_error(&new, &error))?;
         }
         let (database, _) = Database::open(&new, Instance::Journal, &TABLES, UNBOUND)?;
@@ -250,10 +254,10 @@ impl VoteJournal {
         mark_path(data_directory).exists() || data_directory.join(Instance::Journal.directory_name()).exists()
     }
 
-    /// Opens the journal, counts the start, and reads it.
+    /// Opens the journal, reads its records, and durably increments the incarnation number.
     ///
     /// # Errors
-    /// It is missing, damaged, locked, or of another chain.
+    /// The journal is missing, corrupt or locked, or belongs to another chain.
     pub fn open(data_directory: &Path, chain: ChainId) -> Result<(Self, JournalContent), JournalError> {
         let path = data_directory.join(Instance::Journal.directory_name());
         let is_there = path.try_exists().map_err(|error| disk_error(&path, &error))?;
@@ -271,7 +275,7 @@ impl VoteJournal {
             }
             (Some(_), false) => return Err(JournalError::Missing { path }),
         };
-        // Looked at before it is opened: opening would make a new one.
+        // Check before opening, because opening would create an empty database.
         if database::is_new(&path).map_err(with_cure)? {
             return Err(damaged(&path, "the journal is empty, although one was created here").into());
         }
@@ -312,10 +316,10 @@ impl VoteJournal {
         Ok((journal, JournalContent { path, records, starts, forgotten_below }))
     }
 
-    /// What the journal holds of the epoch of a set, checked again: for who enters it while it runs.
+    /// Reads and verifies the records of `set`'s epoch, for a node that enters that epoch without restarting.
     ///
     /// # Errors
-    /// The disk fails, or what is on it is damaged.
+    /// The disk fails, or the journal is corrupt.
     pub fn recall(&self, set: &ValidatorSet) -> Result<RecoveredPromises, JournalError> {
         let mut recovered = RecoveredPromises::pruned(self.floor.place, set);
         for entry in self.database.scan::<JournalGroups>(&KeyRange::default(), Direction::Forward)? {
@@ -372,16 +376,15 @@ impl VoteJournal {
         &self.vote_key
     }
 
-    /// What was signed below this place, the journal may have dropped, for nobody needs it any more.
+    /// The epoch and view below which records may have been pruned, because they are no longer needed.
     pub const fn forgotten_below(&self) -> (Epoch, View) {
         self.floor.place
     }
 
-    /// Writes records, durably when it returns: one sync for all of them. Gives back the promises among them, in
-    /// their order.
+    /// Appends records as one group, with a single fsync. Returns the signed messages among them, in order.
     ///
     /// # Errors
-    /// One contradicts what is written, or the disk fails; then none of them counts as written.
+    /// A record conflicts with an earlier one or is too old, or the disk fails. No record then counts as written.
     pub fn append(&mut self, records: Vec<JournalRecord>) -> Result<Vec<Journaled>, JournalError> {
         if let Some(error) = &self.failed {
             return Err(error.clone().into());
@@ -449,8 +452,9 @@ impl VoteJournal {
         self.next_group = self.next_group.saturating_add(1);
     }
 
-    /// Drops what the durable chain has made superfluous: whole groups from the oldest on, as long as all in them
-    /// is below its last block and below the newest attested height. Starts and a stop are written again.
+    /// Deletes the oldest groups that the fsynced chain has made obsolete, stopping at the first one that reaches the
+    /// head's view or the newest attested height, or has a block above the head. Start announcements, their
+    /// acknowledgements and stop records that still matter are copied to a new group.
     ///
     /// # Errors
     /// The disk fails.
@@ -494,7 +498,7 @@ impl VoteJournal {
         self.write_group(&lasting, writes)
     }
 
-    /// Writes everything out before a clean shutdown.
+    /// Flushes everything to disk for a clean shutdown.
     ///
     /// # Errors
     /// The disk fails.
@@ -504,7 +508,7 @@ impl VoteJournal {
         Ok(())
     }
 
-    /// What the journal takes on the disk.
+    /// The journal's disk usage.
     ///
     /// # Errors
     /// The disk fails.
@@ -513,8 +517,8 @@ impl VoteJournal {
     }
 }
 
-/// The last of several starts of one validator, of several records of one starter, and of equal stops, each with its
-/// group.
+/// Drops superseded records, keeping the newest start announcement per validator, the newest acknowledgement per
+/// starting validator, and one of each stop record. Each stays paired with its group number.
 fn newest_lasting(records: Vec<(u64, StoredRecord)>) -> Vec<(u64, StoredRecord)> {
     let mut newest: Vec<(u64, StoredRecord)> = Vec::new();
     for (number, record) in records {
@@ -568,7 +572,7 @@ fn finish_move(data_directory: &Path, from: &Path, to: &Path) -> Result<(), Stor
     sync_directory(data_directory)
 }
 
-/// Refuses write-ahead logs with damage before their end. The last write may be torn: it was never confirmed.
+/// Fails if RocksDB's write-ahead log is corrupt before its end. A torn last write is fine: it was never confirmed.
 fn refuse_damaged_logs(path: &Path) -> Result<(), StorageError> {
     match check_logs(path)? {
         LogsEnd::Whole => {}

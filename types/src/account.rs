@@ -223,7 +223,8 @@ pub enum KeySetError {
 }
 
 impl KeySet {
-    /// What an entry stores that holds only while its owner has these keys.
+    /// The hash of this key set. An entry such as a restricted key stores the hash of its owner's key set, and is valid
+    /// only while the owner's keys still match it.
     pub fn digest(&self) -> crate::hash::Digest {
         crate::hash::hash_of(crate::hash::Context::KeySet, self)
     }

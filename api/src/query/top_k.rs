@@ -1,7 +1,7 @@
-//! The first of many, of which only some are ever in memory: whoever makes a million offers, auctions or requests must not fill
-//! that of a node which is asked for them.
+//! Selects the first k items of a sequence in bounded memory, so that an account that creates a million offers,
+//! auctions or requests cannot exhaust the memory of a node that lists them.
 
-/// Gathers things and keeps the first ones.
+/// Keeps the items with the smallest keys.
 pub(crate) struct TopK<T, K> {
     most: usize,
     key: fn(&T) -> K,
@@ -9,14 +9,14 @@ pub(crate) struct TopK<T, K> {
 }
 
 impl<T, K: Ord> TopK<T, K> {
-    /// So many at most, in the order of a key.
+    /// Keeps at most `most` items, in ascending order of `key`.
     pub(crate) fn new(most: usize, key: fn(&T) -> K) -> Self {
         Self { most, key, found: Vec::new() }
     }
 
     pub(crate) fn add(&mut self, one: T) {
         self.found.push(one);
-        // Twice as many, so that they are seldom put in order.
+        // Let the buffer grow to twice the limit, to amortise the sort.
         if self.found.len() >= 2 * self.most {
             self.cut();
         }
@@ -27,7 +27,7 @@ impl<T, K: Ord> TopK<T, K> {
         self.found.truncate(self.most);
     }
 
-    /// The first ones, in order.
+    /// The kept items, in ascending order.
     pub(crate) fn into_vec(mut self) -> Vec<T> {
         self.cut();
         self.found

@@ -1,4 +1,4 @@
-//! Handing transactions in, one or many; asking what became of them; preparing them for those without the codec.
+//! The routes that submit transactions, query their outcomes, and prepare them for clients without the wire codec.
 #![expect(clippy::result_large_err, reason = "the fields of `SubmitError` are public, so its refusal cannot be boxed")]
 
 use super::openapi::{EncodedTransaction, EncodedTransactions, Problems};
@@ -92,7 +92,8 @@ pub(crate) async fn submit_transaction(
         Some(Err(error)) => api.known_already(asked, caller.scope.refusal(error), wait_of(query.wait)).await,
         None => return Err(Failure::failed("the submission produced no result: send the same transaction again")),
     };
-    // A credential's scope has the payer. A visitor could be anybody who got hold of the signed transaction.
+    // Show the first payment only to a caller with a credential, whose scope covers the payer. An anonymous caller
+    // could be anyone who obtained the signed transaction.
     let answer = if caller.role.is_some() { api.with_first_payment(answer, &content).await } else { answer };
     let mut status = caller.scope.outcome(answer?);
     status.content = Some(api.content_of(&content));
@@ -101,15 +102,15 @@ pub(crate) async fn submit_transaction(
 }
 
 impl Api {
-    /// Remembers when a transaction expires. One of another chain must never be reported as expired: it may have been
-    /// executed there.
+    /// Remembers when a transaction expires. A transaction for another chain is left out: it may have been executed
+    /// there, so it must never be reported as expired.
     pub(crate) fn note_validity(&self, id: TransactionId, content: &Transaction) {
         if content.chain == self.shared.chain {
             self.validities.note(id, content.valid_until);
         }
     }
 
-    /// Refuses transactions of which one is not the caller's to submit.
+    /// Fails if any of the transactions is outside the caller's scope.
     pub(crate) fn check_scope<'a>(
         &self,
         caller: &Caller,
@@ -126,9 +127,10 @@ impl Api {
         })
     }
 
-    /// What is known of a transaction that was not taken. One that was executed before is no fault of who repeats it:
-    /// the first receipt answers, whatever else there was to say. One whose time is over may still be executed, in a
-    /// block of an earlier time, so it has expired only when that is certain.
+    /// The response for a transaction that the mempool rejected. If it was executed before, this is a harmless
+    /// resubmission, and the original receipt takes precedence over the error. A transaction past its `valid_until` can
+    /// still be executed in a block with an earlier timestamp, so it is reported as expired only once that is
+    /// impossible.
     async fn known_already(
         self: &Arc<Self>,
         asked: Asked,
@@ -156,7 +158,7 @@ fn undecodable(error: DecodeError) -> Failure {
     Failure::malformed(format!("cannot decode the transaction: {error}"))
 }
 
-/// Reads a transaction from JSON: whole, or content and signatures apart.
+/// Decodes a JSON submission: either a signed transaction, or its content and signatures separately.
 pub(crate) fn read_submission(request: &SubmitRequest) -> Result<SignedTransaction, Failure> {
     match (&request.transaction, &request.content, &request.signatures) {
         (Some(transaction), None, None) => {
@@ -169,7 +171,7 @@ pub(crate) fn read_submission(request: &SubmitRequest) -> Result<SignedTransacti
                 .map_err(|error| undecodable(error).with_field("content"))?;
             let signatures = read_signatures(&content, request)?;
             let signed = SignedTransaction { content, signatures };
-            // Content that fits may not with its signatures, and would make every batch invalid that it gets into.
+            // The content may fit alone but not with its signatures, and would then invalidate any batch that held it.
             let bytes = codec::encode(&signed).len();
             if bytes > TRANSACTION_BYTES_MAX {
                 return Err(
@@ -182,7 +184,7 @@ pub(crate) fn read_submission(request: &SubmitRequest) -> Result<SignedTransacti
     }
 }
 
-/// The signatures in the order of the content's keys.
+/// The signatures, in the order of the content's signers.
 fn read_signatures(content: &Transaction, request: &SubmitRequest) -> Result<List<Signature, SIGNERS_MAX>, Failure> {
     let fault = |detail: String| Failure::malformed(detail).with_field("signatures");
     let mut given: Vec<(PublicKey, Signature)> = Vec::new();
@@ -229,7 +231,8 @@ pub(crate) async fn submit_batch(
     let media_type = MediaType::of(&parts.headers)?;
     let body = read_body(&parts, body, BATCH_BODY_BYTES_MAX).await?;
     let place = Arc::clone(&api.batches).acquire_owned().await.ok();
-    // Decoding a thousand transactions is work for a processor. It goes on where the asker is gone, and keeps its place until then.
+    // Decoding up to 1,000 transactions is CPU-bound. The task continues if the client disconnects, so it owns the
+    // permit until it finishes.
     let (checker, scope) = (Arc::clone(&api), caller.scope.clone());
     let decode = tokio::task::spawn_blocking(move || {
         let decoded = read_batch(media_type, &body.bytes).and_then(|decoded| {
@@ -281,12 +284,13 @@ fn accepted(asked: Option<Asked>) -> BatchItem {
 }
 
 impl Api {
-    /// What became of one: as for a single transaction, what is known of it goes before why it was not taken.
+    /// The result for one transaction of a batch request. As for a single submission, a known outcome takes precedence
+    /// over the mempool's error.
     fn batch_item(&self, asked: Option<Asked>, result: Result<TransactionId, SubmitError>) -> BatchItem {
         let Err(error) = result else { return accepted(asked) };
         let known = match (&error, asked) {
             (SubmitError::Malformed(_), _) | (_, None) => None,
-            // What can't be read says nothing about the transaction.
+            // A failed lookup says nothing about the transaction, so the mempool's error stands.
             (_, Some(asked)) => self.find(asked).ok(),
         };
         let failure = match (known, asked) {
@@ -318,7 +322,7 @@ pub(crate) fn read_batch(media_type: MediaType, bytes: &[u8]) -> Result<Vec<Deco
     Ok(signed.into_iter().map(|signed| (signed.as_ref().ok().map(|signed| signed.content.id()), signed)).collect())
 }
 
-/// Takes lengths and transactions apart.
+/// Splits a binary body into its length-prefixed transactions.
 fn split_frames(mut bytes: &[u8]) -> Result<Vec<&[u8]>, Failure> {
     let mut frames = Vec::new();
     while let Some((length, rest)) = bytes.split_first_chunk::<4>() {
@@ -492,7 +496,7 @@ pub(crate) fn read_instructions(request: &PrepareRequest) -> Result<Vec<Instruct
     request.instructions.iter().enumerate().map(read).collect()
 }
 
-/// The keys in ascending order, each once.
+/// Parses the signers' keys, sorted and without duplicates.
 pub(crate) fn read_signers(texts: &[String]) -> Result<List<PublicKey, SIGNERS_MAX>, Failure> {
     let fault = |detail: String| Failure::malformed(detail).with_field("signers");
     let keys: Result<std::collections::BTreeSet<PublicKey>, Failure> =

@@ -1,11 +1,12 @@
-//! Connections: how many there may be, and how long one may hold a seat without using it.
+//! Limits the number of API connections, and how long one may stay idle. An admitted connection holds a `Seat`.
 //!
-//! - there are [`Bounds::connections`] seats; a connection that gets none is told so and closed;
-//! - when all are taken, the connection of which the node has waited longest for a request, or for the rest of one, loses
-//!   its seat: connections that do not ask can't keep out those that do;
-//! - at most [`DOORWAY_MAX`] wait for a seat or hear that there is none; a further one is closed without a word, so that
-//!   no flood of connections takes the files that the stores need;
-//! - a peer that does not read its answer loses its seat too.
+//! - There are [`Bounds::connections`] seats. A connection that gets none is closed, after a 503 response if the
+//!   listener does not use TLS.
+//! - When all seats are taken, the connection that has kept the node waiting longest for a request, or for the rest of
+//!   one, is evicted. Idle and slow connections therefore cannot lock out active ones.
+//! - At most [`DOORWAY_MAX`] connections wait for a seat or for their refusal. Further ones are closed without a
+//!   response, so that a connection flood cannot use up the file descriptors that the stores need.
+//! - A client that does not read its response is disconnected too.
 
 use super::eviction::{Place, Places};
 use axum::body::HttpBody;
@@ -28,24 +29,24 @@ use tokio::time::Sleep;
 use tokio_util::sync::{CancellationToken, WaitForCancellationFutureOwned};
 use tower::Service;
 
-/// What connections may take.
+/// The connection limit and timeouts.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Bounds {
-    /// Connections at a time.
+    /// The most concurrent connections.
     pub(crate) connections: usize,
-    /// How long the head of a request may take to arrive, counted from the moment the connection is free for it:
-    /// an idle connection ends by it too.
+    /// How long a request's headers may take to arrive, counted from when the connection is ready for a request. It is
+    /// therefore also the idle timeout.
     pub(crate) head_deadline: Duration,
-    /// How long the peer may take nothing of an answer.
+    /// How long a response write may make no progress.
     pub(crate) write_stall: Duration,
 }
 
-/// Connections of clients at a time.
+/// The most concurrent client connections.
 const CONNECTIONS_MAX: u64 = 1024;
 
 impl Bounds {
-    /// Those of a node. Clients keep a few connections each and ask again within seconds; a proxy in front must
-    /// close idle connections sooner than `head_deadline`.
+    /// The bounds that a node uses. Clients keep a few connections each and reuse them within seconds. A reverse proxy
+    /// must close idle connections sooner than `head_deadline`.
     pub(crate) const NODE: Self = Self {
         connections: CONNECTIONS_MAX as usize,
         head_deadline: Duration::from_secs(30),
@@ -53,32 +54,32 @@ impl Bounds {
     };
 }
 
-/// Connections without a seat at a time: as many as clients open at once when they come back after an outage.
+/// The most connections without a seat: about as many as clients open at once when they reconnect after an outage.
 const DOORWAY_MAX: u64 = 128;
-/// Connections that the listener takes before the first of them is looked at. One turn of its task takes 128 at most, and under load
-/// a second and a third come before the others' turns: 180 were seen.
+/// An allowance for sockets that the listener has accepted but whose tasks have not run yet. The listener accepts at
+/// most 128 per poll, and under load it can be polled two or three times first; 180 have been observed.
 const ACCEPTED_AT_ONCE_MAX: u64 = 384;
-/// Connections of clients that may be open at a time, with a seat and without.
+/// The most file descriptors that client connections use, with or without a seat.
 pub const HANDLES_MAX: u64 = CONNECTIONS_MAX + DOORWAY_MAX + ACCEPTED_AT_ONCE_MAX;
 
-/// How long a connection waits for the seat of one that was closed for it.
+/// How long a new connection waits for an evicted one to give up its seat.
 const SEAT_WAIT: Duration = Duration::from_secs(1);
 
-/// The seats. Cheap to clone.
+/// Admits connections up to the limit. Cheap to clone.
 #[derive(Clone)]
 pub(crate) struct ConnectionLimit {
     bounds: Bounds,
     free: Arc<Semaphore>,
     doorway: Arc<Semaphore>,
-    /// The connections that the node waits for.
+    /// The eviction candidates: connections on which the node is waiting for the client, oldest first.
     waited_for: Places,
-    /// Where it is counted who lost a seat or got none.
+    /// Counts evicted and refused connections.
     board: Arc<StatusBoard>,
     /// Whether a refusal can be written without a TLS handshake.
     is_plain: bool,
 }
 
-/// The other end of a request's connection, among its extensions.
+/// The client's IP address, stored in each request's extensions.
 #[derive(Clone, Copy)]
 pub(crate) struct PeerAddress(pub(crate) std::net::IpAddr);
 
@@ -89,7 +90,7 @@ impl ConnectionLimit {
         Self { bounds, free, doorway, waited_for: Places::default(), board, is_plain }
     }
 
-    /// A seat for a connection; one that gets none is told so, if there is room to wait for that.
+    /// Gets a seat for a connection, by eviction if necessary, or refuses the connection.
     async fn admit(&self, stream: &mut TcpStream) -> io::Result<OwnedSemaphorePermit> {
         if let Ok(permit) = Arc::clone(&self.free).try_acquire_owned() {
             return Ok(permit);
@@ -108,7 +109,7 @@ impl ConnectionLimit {
         Err(all_taken())
     }
 
-    /// The seat of whom the node has waited for longest.
+    /// Evicts the connection that has kept the node waiting longest, and takes its seat.
     async fn take(&self) -> Option<OwnedSemaphorePermit> {
         if !self.waited_for.oldest_goes() {
             return None;
@@ -130,7 +131,7 @@ impl ConnectionLimit {
     }
 }
 
-/// One connection's seat. A request has it among its extensions.
+/// One connection's slot under the limit. A request with a body carries it in its extensions.
 pub(crate) struct Seat {
     waited_for: Places,
     place: Mutex<Option<Place>>,
@@ -140,7 +141,7 @@ pub(crate) struct Seat {
 }
 
 impl Seat {
-    /// From now on the node waits for the peer.
+    /// Makes the connection an eviction candidate, because the node is now waiting for the client.
     fn is_waited_for(&self) {
         if let Ok(mut place) = self.place.lock()
             && !self.is_kept.load(Ordering::Relaxed)
@@ -149,13 +150,13 @@ impl Seat {
         }
     }
 
-    /// From now on the connection is not evicted.
+    /// Exempts the connection from eviction permanently.
     pub(crate) fn keep(&self) {
         self.is_kept.store(true, Ordering::Relaxed);
         self.has_asked();
     }
 
-    /// The whole request is there: from now on the peer waits for the node.
+    /// Suspends eviction, because the request is complete and the client is now waiting for the node.
     pub(crate) fn has_asked(&self) {
         if let Ok(mut place) = self.place.lock() {
             *place = None;
@@ -182,7 +183,7 @@ impl<S: Send + 'static> Accept<TcpStream, S> for ConnectionLimit {
     }
 }
 
-/// Says that there is no seat, without waiting long for somebody to hear it.
+/// Sends a 503 response, waiting at most `SEAT_WAIT` for the write.
 async fn refuse(stream: &mut TcpStream, connections: usize) {
     let mut problem =
         Problem::new(ProblemKind::TryLater, format!("connection limit reached: {connections} connections are open"));
@@ -197,11 +198,11 @@ async fn refuse(stream: &mut TcpStream, connections: usize) {
         stream.write_all(answer.as_bytes()).await?;
         stream.shutdown().await
     };
-    // Whoever does not hear it sees the connection end.
+    // If the write fails or times out, the client just sees the connection close.
     let _ = tokio::time::timeout(SEAT_WAIT, say).await;
 }
 
-/// A connection's bytes.
+/// An admitted TCP stream. Its I/O fails after eviction, or when a write stalls.
 pub(crate) struct Seated {
     stream: TcpStream,
     write_stall: Duration,
@@ -211,12 +212,12 @@ pub(crate) struct Seated {
 }
 
 impl Seated {
-    /// Whether the seat was taken away.
+    /// Whether the connection was evicted.
     fn has_lost_its_seat(&mut self, context: &mut Context<'_>) -> bool {
         self.closed.as_mut().poll(context).is_ready()
     }
 
-    /// Lets a write fail that has waited too long.
+    /// Fails a write that has been pending for `write_stall`.
     fn watch_stall(&mut self, context: &mut Context<'_>, written: Poll<io::Result<usize>>) -> Poll<io::Result<usize>> {
         if written.is_ready() {
             self.stall = None;
@@ -243,7 +244,7 @@ impl AsyncRead for Seated {
 
 impl AsyncWrite for Seated {
     fn poll_write(mut self: Pin<&mut Self>, context: &mut Context<'_>, bytes: &[u8]) -> Poll<io::Result<usize>> {
-        // Who reads an answer slowly is not read from meanwhile.
+        // Check here too: while a client reads a response slowly, `poll_read` is not called.
         if self.has_lost_its_seat(context) {
             return Poll::Ready(Err(io::ErrorKind::ConnectionAborted.into()));
         }
@@ -276,7 +277,7 @@ impl AsyncWrite for Seated {
     }
 }
 
-/// A service that notes when the node waits for its connection's peer, and when not.
+/// A service wrapper that tells the `Seat` whether the node is waiting for the client.
 #[derive(Clone)]
 pub(crate) struct Noted<S> {
     inner: S,
@@ -318,7 +319,7 @@ where
     }
 }
 
-/// Whether an answer goes on for as long as both sides like. There is a bound for these of their own.
+/// Whether a response is an event stream, which stays open indefinitely. Event streams have their own limit.
 pub(crate) fn is_endless(answer: &Response) -> bool {
     answer.headers().get(header::CONTENT_TYPE).is_some_and(|kind| kind.as_bytes().starts_with(b"text/event-stream"))
 }

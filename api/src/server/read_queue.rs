@@ -1,5 +1,5 @@
-//! Read queue: reads that cost a node much more than it costs to ask for them wait for each other, first come, first served, and so
-//! hold up no payment. Hundreds of event streams would otherwise all wake with each block.
+//! A paced first-in, first-out queue for reads that are cheap to request but expensive to serve, so that they do not
+//! delay payments. Without it, hundreds of event streams would all read at once after each block.
 
 use super::error::Failure;
 use std::sync::Arc;
@@ -8,10 +8,10 @@ use tokio::sync::{Mutex, Semaphore};
 use tokio::task::JoinSet;
 use tokio::time::Instant;
 
-/// From the beginning of one turn to that of the next, at least. Timers make it up to twice as long.
+/// The minimum interval between the starts of two reads. Timer granularity can double it.
 const PAUSE: Duration = Duration::from_millis(1);
 
-/// The turns of one kind of reads. Cheap to clone.
+/// The queue for one kind of read. Cheap to clone.
 #[derive(Clone)]
 pub(crate) struct ReadQueue {
     readers: Arc<Semaphore>,
@@ -19,17 +19,17 @@ pub(crate) struct ReadQueue {
 }
 
 impl ReadQueue {
-    /// So many read at a time.
+    /// A queue that runs at most `readers` reads concurrently.
     pub(crate) fn new(readers: usize) -> Self {
         Self { readers: Arc::new(Semaphore::new(readers)), last_begun: Arc::default() }
     }
 
-    /// Reads when it is its turn, where that blocks nobody who waits on sockets. Who gives up before has used no turn.
+    /// Waits for a turn, then runs `work` on a blocking thread. A caller that cancels while waiting uses no turn.
     pub(crate) async fn read<T: Send + 'static>(
         &self,
         work: impl FnOnce() -> Result<T, Failure> + Send + 'static,
     ) -> Result<T, Failure> {
-        // A task waits for the turn: an answer that its client does not take is not polled, and would keep all behind it waiting.
+        // Wait in a separate task: a response that its client does not read is not polled, and would block the queue.
         let (turns, mut task) = (self.clone(), JoinSet::new());
         task.spawn(async move {
             let permit = Arc::clone(&turns.readers).acquire_owned().await;
@@ -48,7 +48,7 @@ impl ReadQueue {
     }
 }
 
-/// Reads on a thread that may block. The permit is held until the read ends, also where the asker is gone.
+/// Runs `work` on a blocking thread. The permit is held until it finishes, even if the client disconnects.
 pub(crate) async fn read_holding<T: Send + 'static>(
     permit: impl Send + 'static,
     work: impl FnOnce() -> Result<T, Failure> + Send + 'static,

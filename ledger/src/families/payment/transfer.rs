@@ -1,8 +1,8 @@
 //! Transfer: one payment from one account to another.
 //!
-//! - an order key that is remembered is refused before all that may have changed since, so that whoever repeats a
-//!   payment learns that it was made, even if the payee has closed the account meanwhile;
-//! - what moves is at least 1 and at most what is free.
+//! - A repeated order key is refused before any condition that may have changed since the first payment. A client that
+//!   retries thus learns that the payment was made, even if the payee has closed the account meanwhile.
+//! - The amount is at least one minor unit and at most the payer's available balance.
 
 use crate::execution::expiry;
 use crate::execution::holding::Holding;
@@ -73,14 +73,14 @@ fn check_form(amount: TransferAmount) -> Result<(), RefusalReason> {
     }
 }
 
-/// How much a transfer takes from what is free.
+/// The amount that a transfer takes from the available balance.
 fn moved(amount: TransferAmount, source: Holding) -> Result<Amount, RefusalReason> {
     let free = source.state.available;
     let (moved, least) = match amount {
         TransferAmount::Exact(exact) => (exact, exact),
         TransferAmount::UpTo { min, max } => (max.min(free), min),
         TransferAmount::AllBut(keep) => {
-            // All but `keep` is worth moving from one unit more on; saturation only words the refusal.
+            // At least one minor unit must move. Saturation affects only the amount that the refusal reports.
             let least = keep.saturating_add(1);
             return free.minus(keep).filter(|moved| !moved.is_zero()).ok_or_else(|| source.short(least));
         }
