@@ -6,8 +6,10 @@ from dataclasses import replace
 from decimal import Decimal
 from pathlib import Path
 
-from network import Json, Network
-from story import Account, Story, concurrently, main, say, wait_until
+from demokit.accounts import Account
+from demokit.network import Network
+from demokit.steps import Json, concurrently, say, wait_until
+from demokit.story import Story, main
 
 HERE = Path(__file__).resolve().parent
 CONTRACTS = HERE.parents[1] / "sdk" / "contracts"
@@ -41,7 +43,7 @@ class Demo(Story):
         def has_block() -> bool:
             return all(int(node.run("status")["height"]) >= height for node in self.nodes.values())
 
-        wait_until(f"both nodes have block {height}", has_block)
+        wait_until(has_block, f"both nodes have block {height}")
 
     def sign(self, kind: str, file: Path, parties: list[Account]) -> str:
         """The first party signs the file and the others sign its id, each on the node of its own institution."""
@@ -57,7 +59,7 @@ class Demo(Story):
         def read() -> Json:
             return self.network.run(kind, "show", identifier)
 
-        wait_until(f"the nodes complete {kind} {identifier}", lambda: read()["status"] == "completed")
+        wait_until(lambda: read()["status"] == "completed", f"the nodes complete {kind} {identifier}")
         return read()
 
     def available(self, account: Account) -> Decimal:

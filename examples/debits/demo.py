@@ -1,20 +1,21 @@
 """Pays out a bank's loans, collects three monthly instalments by direct debit, and checks every outcome."""
 
 import argparse
-import json
 import sys
-import time
-from collections import Counter, defaultdict
+from collections import Counter
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 from pathlib import Path
 
+from demokit.accounts import CENT, account_id, to_minor_units
+from demokit.network import NOT_SENT, REFUSED, Network, midnight
+from demokit.steps import Json, StepError, say, wait_until
+from demokit.story import Story, main
 from files import read_results, write_csv, write_debits_csv, write_pain008
 from loans import (
     ASSET,
     BANK,
-    CENT,
     FEBRUARY,
     JANUARY,
     MARCH,
@@ -24,19 +25,16 @@ from loans import (
     START,
     Collection,
     Loan,
-    account_id,
     instalment,
     read_loans,
     second_instalment,
 )
-from network import NOT_SENT, REFUSED, Json, Network, StepError, midnight
 
 HERE = Path(__file__).parent
 LENDER = account_id(BANK, "99999999")
 SHOP = account_id("AB", "1")
 LANDLORD = account_id("AB", "2")
 RENT = Decimal("25000.00")
-PROBLEMS_SHOWN = 20
 
 # How each refusal appears in the results: its ISO 20022 reason code, and words of its message.
 REFUSALS = {
@@ -45,10 +43,6 @@ REFUSALS = {
     "mandate_revoked": ("MD01", "was revoked"),
     "short": ("AM04", "insufficient funds"),
 }
-
-
-def say(text: str) -> None:
-    print(text, file=sys.stderr, flush=True)
 
 
 def mandate_of(loan: Loan) -> Json:
@@ -63,30 +57,21 @@ def grant(loan: Loan) -> Json:
         "kind": "mandate-grant",
         **mandate_of(loan),
         "terms": {"asset": ASSET, "scheme": "core", "from": valid_from, "until": until},
-        "limits": {"each": str(int(loan.instalment / CENT)), "periodic": [{"period": "month", "count": 1}]},
+        "limits": {"each": str(to_minor_units(loan.instalment)), "periodic": [{"period": "month", "count": 1}]},
     }
 
 
-class Demo:
+class Demo(Story):
     def __init__(self, network: Network, loans: list[Loan]) -> None:
-        self.network, self.loans, self.files = network, loans, network.directory / "files"
+        super().__init__(network)
+        self.loans = loans
         # The first borrower to whom nothing else happens asks for the refunds.
         ordinary = [loan for loan in loans if all(instalment(loan, day).expected == PAID for day in MONTH_ENDS)]
         if not ordinary:
             raise StepError("no loan has status A or C and a number that ends in 2 to 9")
         self.refunded = ordinary[0]
-        # What the ledger answered, and what the balances must be according to the loans alone.
+        # What the ledger answered to the collections.
         self.outcomes: Counter[str] = Counter()
-        self.balances: defaultdict[str, Decimal] = defaultdict(Decimal)
-        self.problems: list[str] = []
-
-    def expect(self, what: str, found: object, expected: object) -> None:
-        if found != expected:
-            self.problems.append(f"{what}: expected {expected}, found {found}")
-
-    def expect_payment(self, payer: str, payee: str, amount: Decimal) -> None:
-        self.balances[payer] -= amount
-        self.balances[payee] += amount
 
     def pay(self, run: str, payments: list[tuple[str, str, Decimal]], signer: str) -> None:
         """Pays a file of payers, payees and amounts. The bank holds the keys of the accounts that this opens."""
@@ -98,17 +83,17 @@ class Demo:
         opening = ["--open-accounts", "--operator-key", f"{BANK}={self.network.key(BANK)}"]
         self.network.run("pay-file", file, *options, *opening)
         for payment in payments:
-            self.expect_payment(*payment)
+            self.expect_payment(*payment, ASSET)
 
     def lend(self) -> None:
-        run, key = self.network.run, self.network.key
         say(f"{START}: paying out {len(self.loans)} loans; each borrower grants the lender a mandate")
-        run("asset", "create", ASSET, "--issuer", BANK, "--name", "Czech koruna", "--key", key(BANK))
-        run("account", "open", LENDER, "--holder", self.network.public_key("lender"), "--key", key(BANK))
+        self.make_key("lender")
+        self.send(BANK, "asset", "create", ASSET, "--issuer", BANK, "--name", "Czech koruna")
+        self.send(BANK, "account", "open", LENDER, "--holder", self.network.public_key("lender"))
         for account in (SHOP, LANDLORD):
-            run("account", "open", account, "--holder", self.network.public_key("AB"), "--key", key("AB"))
-        self.balances[LENDER] = sum((loan.principal for loan in self.loans), len(MONTH_ENDS) * RENT)
-        run("asset", "mint", ASSET, self.balances[LENDER], "--to", LENDER, "--key", key(BANK))
+            self.send("AB", "account", "open", account, "--holder", self.network.public_key("AB"))
+        self.balances[LENDER, ASSET] = sum((loan.principal for loan in self.loans), len(MONTH_ENDS) * RENT)
+        self.send(BANK, "asset", "mint", ASSET, self.balances[LENDER, ASSET], "--to", LENDER)
         self.pay("loans", [(LENDER, loan.borrower, loan.principal) for loan in self.loans], "lender")
         self.network.execute("grant", [grant(loan) for loan in self.loans], BANK)
 
@@ -118,7 +103,7 @@ class Demo:
 
         say(f"{START}: the lender sets up a standing order for its rent of {RENT} {ASSET}, first due on {JANUARY}")
         terms = ["--from", LENDER, "--to", LANDLORD, "--first", JANUARY, "--count", len(MONTH_ENDS)]
-        run("standing-order", "create", "rent", RENT, ASSET, *terms, "--key", key("lender"))
+        self.send("lender", "standing-order", "create", "rent", RENT, ASSET, *terms)
 
     def rent_payments(self) -> list[Json]:
         found = self.network.run("payments", "--account", LANDLORD)["payments"]
@@ -127,12 +112,11 @@ class Demo:
     def advance_to(self, day: date) -> None:
         """Turns the clock to a month end, and waits for the standing order without sending any transaction."""
         self.network.turn_clock_to(day)
-        deadline = time.monotonic() + 120
-        while not any(payment["time"].startswith(str(day)) for payment in self.rent_payments()):
-            if time.monotonic() > deadline:
-                raise StepError(f"the standing order due on {day} was not paid within 120 s")
-            time.sleep(0.3)
-        self.expect_payment(LENDER, LANDLORD, RENT)
+        wait_until(
+            lambda: any(payment["time"].startswith(str(day)) for payment in self.rent_payments()),
+            f"the nodes pay the standing order due on {day}",
+        )
+        self.expect_payment(LENDER, LANDLORD, RENT, ASSET)
         say(f"{day}: the nodes have paid the rent")
 
     def collect(self, what: str, file: Path, run: str, collections: list[Collection]) -> None:
@@ -145,7 +129,7 @@ class Demo:
         self.expect(f"results of {file.name}", sorted(results), sorted(each.order for each in collections))
         for each in collections:
             if each.expected == PAID:
-                self.expect_payment(each.loan.borrower, LENDER, each.amount)
+                self.expect_payment(each.loan.borrower, LENDER, each.amount, ASSET)
             if result := results.get(each.order):
                 codes = (c for c, (iso, words) in REFUSALS.items() if iso == result.iso_code and words in result.detail)
                 outcome = next(codes, f"{result.outcome} {result.iso_code} {result.detail}".strip())
@@ -209,7 +193,7 @@ class Demo:
             refunds[name] = self.refund(day)
             self.expect(f"the refund {what}", refunds[name], expected)
             say(f"  {self.refunded.borrower} takes back the instalment of {day} {what}: {refunds[name]}")
-        self.expect_payment(LENDER, self.refunded.borrower, self.refunded.instalment)
+        self.expect_payment(LENDER, self.refunded.borrower, self.refunded.instalment, ASSET)
         return {"refunds": refunds}
 
     def compare(self, file_totals: list[Decimal]) -> Json:
@@ -217,7 +201,7 @@ class Demo:
         entries = self.network.run("journal", BANK, "--from", START, "--to", MARCH)["entries"]
         closing = {entry["account"]: Decimal(entry["balance"]) for entry in entries}
         for account in [LENDER, *(loan.borrower for loan in self.loans)]:
-            self.expect(f"the {ASSET} balance of {account}", closing.get(account), self.balances[account])
+            self.expect(f"the {ASSET} balance of {account}", closing.get(account), self.balances[account, ASSET])
 
         def total(kind: str, day: str = "") -> Decimal:
             own = (entry for entry in entries if entry["account"] == LENDER and entry["kind"] == kind)
@@ -247,13 +231,11 @@ class Demo:
         self.february()
         report |= self.march()
         report |= self.compare(file_totals)
-        audit = self.network.run("audit", tolerated=(REFUSED,))
-        self.expect(f"the audit is sound (findings: {audit['findings']})", audit["is_sound"], True)
         return report | {
             "collected": self.outcomes[PAID],
             "paid_before": self.outcomes[PAID_BEFORE],
             "refused": {code: self.outcomes[code] for code in REFUSALS},
-            "is_sound": audit["is_sound"],
+            "is_sound": self.audit(),
             "problems": self.problems,
         }
 
@@ -271,35 +253,13 @@ def summary(report: Json) -> str:
     return "\n".join(lines) + "\n"
 
 
-def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__)
-    for name in ("--dir", "--loans", "--clock-link"):
-        parser.add_argument(name, type=Path, required=True)
-    for name in ("--syndic", "--node"):
-        parser.add_argument(name, required=True)
-    parser.add_argument("--file-totals", type=Decimal, nargs=len(MONTH_ENDS), required=True)
-    parser.add_argument("--generated", action="store_true")
-    parser.add_argument("--json", action="store_true")
-    options = parser.parse_args()
-
-    started = time.monotonic()
-    network = Network(options.syndic, options.node, options.dir, options.clock_link)
-    try:
-        report = Demo(network, read_loans(options.loans)).run(options.file_totals)
-    except StepError as error:
-        say(f"error: {error}")
-        return 1
-    report |= {"generated": options.generated, "seconds": round(time.monotonic() - started, 1)}
-    print(summary(report), file=sys.stderr if options.json else sys.stdout, flush=True)
-    if options.json:
-        print(json.dumps(report, separators=(",", ":")))
-    problems = report["problems"]
-    for problem in problems[:PROBLEMS_SHOWN]:
-        say(f"error: {problem}")
-    if len(problems) > PROBLEMS_SHOWN:
-        say(f"error: {len(problems) - PROBLEMS_SHOWN} more problems; --json lists all of them")
-    return 1 if problems else 0
+def tell(network: Network, options: argparse.Namespace) -> Json:
+    return Demo(network, read_loans(options.loans)).run(options.file_totals) | {"generated": options.generated}
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--loans", type=Path, required=True)
+    parser.add_argument("--file-totals", type=Decimal, nargs=len(MONTH_ENDS), required=True)
+    parser.add_argument("--generated", action="store_true")
+    sys.exit(main(parser, tell, summary))

@@ -6,21 +6,16 @@ from datetime import date
 from decimal import Decimal
 from pathlib import Path
 
+from demokit.accounts import CENT, account_id
+
 ASSET = "CZK"
 BANK = "CB"
-CENT = Decimal("0.01")
 START = date(2024, 1, 2)
 JANUARY, FEBRUARY, MARCH = MONTH_ENDS = date(2024, 1, 31), date(2024, 2, 29), date(2024, 3, 31)
 
 # Expected outcomes: one of these two, or a refusal code.
 PAID = "paid"
 PAID_BEFORE = "paid before"
-
-
-def account_id(institution: str, number: str) -> str:
-    """Adds the check digits: ISO 7064 mod 97-10 over the number, the institution's code and 00."""
-    digits = "".join(str(int(character, 36)) for character in f"{number}{institution}00")
-    return f"{institution}{98 - int(digits) % 97:02}-{number}"
 
 
 @dataclass(frozen=True)

@@ -3,23 +3,17 @@
 import json
 import subprocess
 import time
-from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from datetime import date, datetime, timezone
 from pathlib import Path
-from typing import Any
 from urllib.error import HTTPError
 from urllib.request import ProxyHandler, Request, build_opener
 
-Json = dict[str, Any]
+from .steps import PATIENCE_SECONDS, Json, StepError, concurrently
 
 INSTRUCTIONS_MAX = 64
 # Exit statuses of `syndic`: refused in a block, and refused before sending.
 REFUSED, NOT_SENT = 1, 2
-
-
-class StepError(Exception):
-    """A step failed, and the demonstration cannot continue."""
 
 
 def midnight(day: date) -> int:
@@ -41,15 +35,19 @@ class Network:
     def public_key(self, name: str) -> str:
         return self.key(name).with_suffix(".public").read_text().strip()
 
-    def run(self, *arguments: object, tolerated: tuple[int, ...] = ()) -> Json:
-        """Runs `syndic --json` and returns its answer. A nonzero exit status is an error unless it is tolerated."""
+    def text(self, *arguments: object, tolerated: tuple[int, ...] = ()) -> str:
+        """Runs `syndic` and returns its standard output. A nonzero exit status is an error unless it is tolerated."""
         words = [str(argument) for argument in arguments]
-        command = [self.program, "--node", self.node, "--json", *words]
+        command = [self.program, "--node", self.node, *words]
         ended = subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
         if ended.returncode not in (0, *tolerated):
             output = f"{ended.stderr}{ended.stdout}".strip()
             raise StepError(f"syndic {' '.join(words)} exited with status {ended.returncode}:\n{output}")
-        answer: Json = json.loads(ended.stdout)
+        return ended.stdout.rstrip()
+
+    def run(self, *arguments: object, tolerated: tuple[int, ...] = ()) -> Json:
+        """Runs `syndic --json` and returns its answer."""
+        answer: Json = json.loads(self.text("--json", *arguments, tolerated=tolerated))
         return answer
 
     def execute(self, name: str, instructions: list[Json], signer: str) -> None:
@@ -61,10 +59,9 @@ class Network:
             unsigned = {"format": "syndic transaction 1", "content": content, "decimals": {}, "signatures": []}
             file.write_text(json.dumps(unsigned))
             self.run("sign", file, "--key", self.key(signer), "--yes")
-            self.run("submit", file, "--timeout", 120)
+            self.run("submit", file, "--timeout", PATIENCE_SECONDS)
 
-        with ThreadPoolExecutor(4) as pool:
-            list(pool.map(execute_from, range(0, len(instructions), INSTRUCTIONS_MAX)))
+        concurrently(execute_from, range(0, len(instructions), INSTRUCTIONS_MAX), threads=4)
 
     def _prepare(self, instructions: list[Json], signer: str) -> str:
         body = json.dumps({"signers": [self.public_key(signer)], "instructions": instructions}).encode()

@@ -1,66 +1,20 @@
-"""What the demonstrations `contracts` and `settlement` share: accounts, expected balances, waiting, and the report."""
+"""A demonstration that keeps its own books: expected outcomes and balances, the comparison, and the report."""
 
 import argparse
-import json
-import subprocess
 import sys
 import time
 from collections import defaultdict
-from collections.abc import Callable, Iterable
-from concurrent.futures import ThreadPoolExecutor
-from dataclasses import dataclass
+from collections.abc import Callable
 from datetime import date, timedelta
 from decimal import Decimal
 from pathlib import Path
 from textwrap import indent
-from typing import TypeVar
 
-from loans import account_id
-from network import NOT_SENT, REFUSED, Json, Network, StepError
+from .accounts import Account, from_minor_units, to_minor_units
+from .network import NOT_SENT, REFUSED, Network
+from .steps import PATIENCE_SECONDS, Json, StepError, concurrently, print_json, say
 
-Item = TypeVar("Item")
-Result = TypeVar("Result")
-
-PATIENCE_SECONDS = 120
-
-
-def say(text: str) -> None:
-    print(text, file=sys.stderr, flush=True)
-
-
-def concurrently(action: Callable[[Item], Result], items: Iterable[Item]) -> list[Result]:
-    with ThreadPoolExecutor(16) as pool:
-        return list(pool.map(action, items))
-
-
-def wait_until(what: str, has_happened: Callable[[], bool]) -> None:
-    deadline = time.monotonic() + PATIENCE_SECONDS
-    while not has_happened():
-        if time.monotonic() > deadline:
-            raise StepError(f"waited {PATIENCE_SECONDS} s in vain until {what}")
-        time.sleep(0.2)
-
-
-# Every asset of these demonstrations has two decimals.
-
-
-def to_minor_units(amount: Decimal) -> int:
-    return int(amount.scaleb(2))
-
-
-def from_minor_units(units: int | str) -> Decimal:
-    return Decimal(units).scaleb(-2)
-
-
-@dataclass(frozen=True)
-class Account:
-    institution: str
-    number: int
-    # The name of the holder's key file.
-    holder: str
-
-    def __str__(self) -> str:
-        return account_id(self.institution, str(self.number))
+PROBLEMS_SHOWN = 20
 
 
 class Story:
@@ -68,14 +22,14 @@ class Story:
         self.network, self.files = network, network.directory / "files"
         self.files.mkdir(exist_ok=True)
         # What each account must own of each asset, computed without the ledger.
-        self.balances: defaultdict[tuple[Account, str], Decimal] = defaultdict(Decimal)
+        self.balances: defaultdict[tuple[Account | str, str], Decimal] = defaultdict(Decimal)
         self.problems: list[str] = []
 
     def expect(self, what: str, found: object, expected: object) -> None:
         if found != expected:
             self.problems.append(f"{what}: expected {expected}, found {found}")
 
-    def expect_payment(self, payer: Account, payee: Account, amount: Decimal, asset: str) -> None:
+    def expect_payment(self, payer: Account | str, payee: Account | str, amount: Decimal, asset: str) -> None:
         self.balances[payer, asset] -= amount
         self.balances[payee, asset] += amount
 
@@ -93,22 +47,14 @@ class Story:
         say(f"  {what} is refused: {found}")
         return found
 
-    def text(self, *arguments: object) -> str:
-        """Runs `syndic` without `--json`, and returns its standard output."""
-        words = [str(argument) for argument in arguments]
-        command = [self.network.program, "--node", self.network.node, *words]
-        ended = subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
-        if ended.returncode != 0:
-            raise StepError(f"syndic {' '.join(words)} exited with status {ended.returncode}:\n{ended.stderr}")
-        return ended.stdout.rstrip()
-
     def show(self, *arguments: object) -> None:
-        say(indent(f"$ syndic {' '.join(map(str, arguments))}\n{self.text(*arguments)}", "    "))
+        say(indent(f"$ syndic {' '.join(map(str, arguments))}\n{self.network.text(*arguments)}", "    "))
 
     def make_key(self, name: str) -> None:
         key = self.network.key(name)
         if not key.exists():
-            key.with_suffix(".public").write_text(self.text("keys", "new", "--unprotected", "--out", key) + "\n")
+            public = self.network.text("keys", "new", "--unprotected", "--out", key)
+            key.with_suffix(".public").write_text(public + "\n")
 
     def open_accounts(self, accounts: list[Account]) -> None:
         def open_account(account: Account) -> None:
@@ -127,7 +73,7 @@ class Story:
         for account, amount in amounts.items():
             self.balances[account, asset] += amount
 
-    def balance(self, account: Account, asset: str) -> tuple[Decimal, Decimal]:
+    def balance(self, account: Account | str, asset: str) -> tuple[Decimal, Decimal]:
         """The available and the reserved amount, according to the ledger."""
         for found in self.network.run("balance", account, asset)["balances"]:
             return from_minor_units(found["available"]), from_minor_units(found["held"])
@@ -136,19 +82,28 @@ class Story:
     def skip_days(self, days: int) -> None:
         self.network.turn_clock_to(date.today() + timedelta(days))
 
+    def audit(self) -> bool:
+        audit = self.network.run("audit", tolerated=(REFUSED,))
+        self.expect(f"the audit is sound (findings: {audit['findings']})", audit["is_sound"], True)
+        return bool(audit["is_sound"])
+
     def conclude(self) -> Json:
         """Compares every balance with the expected one, requires that nothing is still reserved, and audits."""
         found = concurrently(lambda holding: self.balance(*holding), self.balances)
         for ((account, asset), expected), (available, reserved) in zip(self.balances.items(), found, strict=True):
             self.expect(f"{asset} available in {account}", available, expected)
             self.expect(f"{asset} reserved in {account}", reserved, 0)
-        audit = self.network.run("audit", tolerated=(REFUSED,))
-        self.expect(f"the audit is sound (findings: {audit['findings']})", audit["is_sound"], True)
-        say(f"\ncompared {len(found)} balances; audit: {'sound' if audit['is_sound'] else 'NOT SOUND'}")
-        return {"balances_compared": len(found), "is_sound": audit["is_sound"], "problems": self.problems}
+        is_sound = self.audit()
+        say(f"\ncompared {len(found)} balances; audit: {'sound' if is_sound else 'NOT SOUND'}")
+        return {"balances_compared": len(found), "is_sound": is_sound, "problems": self.problems}
 
 
-def main(parser: argparse.ArgumentParser, tell: Callable[[Network, argparse.Namespace], Json]) -> int:
+def main(
+    parser: argparse.ArgumentParser,
+    tell: Callable[[Network, argparse.Namespace], Json],
+    summary: Callable[[Json], str] | None = None,
+) -> int:
+    """Adds the options that every such demonstration takes, runs `tell`, and prints its report."""
     for name in ("--dir", "--clock-link"):
         parser.add_argument(name, type=Path, required=True)
     for name in ("--syndic", "--node"):
@@ -163,8 +118,13 @@ def main(parser: argparse.ArgumentParser, tell: Callable[[Network, argparse.Name
         say(f"error: {error}")
         return 1
     report["seconds"] = round(time.monotonic() - started, 1)
+    if summary:
+        print(summary(report), file=sys.stderr if options.json else sys.stdout, flush=True)
     if options.json:
-        print(json.dumps(report, separators=(",", ":"), default=str))
-    for problem in report["problems"]:
+        print_json(report)
+    problems = report["problems"]
+    for problem in problems[:PROBLEMS_SHOWN]:
         say(f"error: {problem}")
-    return 1 if report["problems"] else 0
+    if len(problems) > PROBLEMS_SHOWN:
+        say(f"error: {len(problems) - PROBLEMS_SHOWN} more problems; --json lists all of them")
+    return 1 if problems else 0

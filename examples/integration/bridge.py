@@ -7,7 +7,8 @@ from collections.abc import Iterable
 from contextlib import closing
 from http.client import HTTPConnection, HTTPException
 
-from common import PATIENCE_SECONDS, DemoError, Settings, environment, run, wait_until
+from common import PATIENCE_SECONDS, Settings, environment, run, wait_until
+from demokit.steps import StepError
 from receiver import TIMEOUT_SECONDS
 from services import TOPIC, Broker, Database
 
@@ -77,7 +78,7 @@ password_file = "{database.password_file.relative_to(settings.directory)}"
 
     def scrape(self) -> str:
         if self.process and self.process.poll() is not None:
-            raise DemoError(f"the bridge has exited:\n{self.log.read_text()[-2000:]}")
+            raise StepError(f"the bridge has exited:\n{self.log.read_text()[-2000:]}")
         with closing(HTTPConnection("127.0.0.1", self.metrics_port, timeout=PATIENCE_SECONDS)) as connection:
             connection.request("GET", "/metrics")
             return connection.getresponse().read().decode()

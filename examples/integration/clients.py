@@ -4,7 +4,8 @@ import json
 import re
 from pathlib import Path
 
-from common import CHECKOUT, Json, require, run, say
+from common import CHECKOUT, run
+from demokit.steps import Json, require, say
 from network import ALICE, BOB, TLS_NODE, Network
 
 LANGUAGES = ("go", "java", "python", "typescript")

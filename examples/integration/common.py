@@ -1,17 +1,16 @@
-"""What all parts of the demonstration use: its settings, commands, waiting and errors."""
+"""What all parts of the demonstration use: its settings, and running commands."""
 
 import os
 import subprocess
-import sys
-import time
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 from signal import SIGKILL
-from typing import Any
 
-Json = dict[str, Any]
+from demokit import steps
+from demokit.steps import StepError, require
 
 CHECKOUT = Path(__file__).resolve().parents[2]
 PATIENCE_SECONDS = 240
@@ -21,9 +20,8 @@ FOREIGN_VARIABLES = (
     *(f"SYNDIC_{name}" for name in ("NODE", "PROFILE", "TOKEN", "CA", "CLIENT_", "READ_AS", "KEY", "CONFIG")),
 )
 
-
-class DemoError(Exception):
-    """A step failed, or a result is wrong."""
+#: The pause is short, because an outage must begin while a portion of the orders is still being paid.
+wait_until = partial(steps.wait_until, seconds=PATIENCE_SECONDS, pause=0.05)
 
 
 @dataclass(frozen=True)
@@ -36,22 +34,6 @@ class Settings:
         """The APIs of the nodes begin 100 ports above the base, and the other services 110. Kafka takes two."""
         services = ("grpc", "grpc-tls", "metrics", "webhook", "postgres", "kafka")
         return self.base_port + 110 + services.index(service)
-
-
-def say(text: str) -> None:
-    print(text, file=sys.stderr, flush=True)
-
-
-def require(condition: bool, problem: str) -> None:
-    if not condition:
-        raise DemoError(problem)
-
-
-def wait_until(condition: Callable[[], bool], what: str) -> None:
-    deadline = time.monotonic() + PATIENCE_SECONDS
-    while not condition():
-        require(time.monotonic() < deadline, f"timed out waiting until {what}")
-        time.sleep(0.05)
 
 
 def environment(extra: Mapping[str, str] | None = None) -> dict[str, str]:
@@ -84,7 +66,7 @@ def finish(process: "subprocess.Popen[str]", status: int = 0) -> str:
     try:
         output, errors = process.communicate(timeout=2 * PATIENCE_SECONDS)
     except subprocess.TimeoutExpired as error:
-        raise DemoError(str(error)) from error
+        raise StepError(str(error)) from error
     problem = f"{process.args!r} exited with status {process.returncode}, not {status}:\n{errors}{output}"
     require(process.returncode == status, problem)
     return output.strip()

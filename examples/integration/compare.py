@@ -7,7 +7,8 @@ from dataclasses import dataclass
 from typing import NamedTuple, TypeVar
 
 from bridge import WEBHOOK_INSTITUTION, Bridge
-from common import CHECKOUT, Json, require, say
+from common import CHECKOUT
+from demokit.steps import Json, require, say
 from network import INSTITUTIONS, Network
 from orders import AWKWARD_TEXT, CURRENCY, Order, decimal
 from receiver import Receiver

@@ -1,7 +1,6 @@
 """`scripts/demo integration`: connects the SDKs, gRPC, Kafka, PostgreSQL and a webhook to a network."""
 
 import argparse
-import json
 import signal
 import sys
 from contextlib import ExitStack
@@ -12,7 +11,8 @@ import clients
 import compare
 import outages
 from bridge import Bridge
-from common import CHECKOUT, DemoError, Json, Settings, run, say
+from common import CHECKOUT, Settings, run
+from demokit.steps import Json, StepError, print_json, say
 from network import Network
 from orders import Payer, read_orders
 from receiver import Receiver
@@ -98,12 +98,12 @@ def main() -> int:
         signal.signal(number, lambda received, _: sys.exit(128 + received))
     try:
         report = demonstrate(options)
-    except (DemoError, OSError, HTTPException) as error:
+    except (StepError, OSError, HTTPException) as error:
         say(f"error: {error}")
         return 1
     say("PostgreSQL, the Kafka topic and the webhooks agree with the ledger.")
     if options.json:
-        print(json.dumps(report, separators=(",", ":")))
+        print_json(report)
     return 0
 
 

@@ -7,7 +7,8 @@ from http.client import HTTPConnection
 from pathlib import Path
 from urllib.parse import urlencode
 
-from common import PATIENCE_SECONDS, Json, Settings, require, run, wait_until
+from common import PATIENCE_SECONDS, Settings, run, wait_until
+from demokit.steps import Json, require
 
 #: The institutions of nodes 1 to 4. CB is the paying bank.
 VALIDATORS = ("AB", "CD", "CB", "EF")
@@ -16,11 +17,6 @@ INSTITUTIONS = (*VALIDATORS, "GH", "IJ", "KL", "MN", "OP", "QR", "ST", "UV", "WX
 ALICE, BOB = "AB11-1001", "CD23-2002"
 #: The node that serves gRPC with TLS, and the node that is killed.
 TLS_NODE, KILLED_NODE = 2, 3
-
-
-def account_id(institution: str, number: str) -> str:
-    digits = "".join(str(int(character, 36)) for character in f"{number}{institution}00")
-    return f"{institution}{98 - int(digits) % 97:02d}-{int(number)}"
 
 
 class Network:

@@ -10,8 +10,10 @@ from dataclasses import dataclass
 from decimal import Decimal
 from pathlib import Path
 
-from common import PATIENCE_SECONDS, finish, require, started
-from network import ALICE, BOB, INSTITUTIONS, Network, account_id
+from common import PATIENCE_SECONDS, finish, started
+from demokit.accounts import account_id
+from demokit.steps import require
+from network import ALICE, BOB, INSTITUTIONS, Network
 
 PAYER_BANK, CURRENCY = "CB", "CZK"
 TREASURY = account_id(PAYER_BANK, "9" * 20)

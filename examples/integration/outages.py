@@ -5,7 +5,8 @@ from dataclasses import dataclass
 from functools import partial
 
 from bridge import SINKS, Bridge
-from common import Json, require, say, wait_until
+from common import wait_until
+from demokit.steps import Json, require, say
 from network import KILLED_NODE, Network
 from orders import Payer
 from receiver import Fault, Receiver

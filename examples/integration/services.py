@@ -7,7 +7,8 @@ from typing import Any
 
 from confluent_kafka import OFFSET_BEGINNING, Consumer, KafkaError, TopicPartition
 
-from common import CHECKOUT, PATIENCE_SECONDS, DemoError, Settings, run
+from common import CHECKOUT, PATIENCE_SECONDS, Settings, run
+from demokit.steps import StepError
 
 TOPIC = "syndic.events"
 
@@ -69,13 +70,13 @@ class Broker(Service):
             while unfinished:
                 message = consumer.poll(PATIENCE_SECONDS)
                 if message is None:
-                    raise DemoError("timed out reading the Kafka topic")
+                    raise StepError("timed out reading the Kafka topic")
                 error, partition = message.error(), message.partition() or 0
                 if error is None:
                     yield Record(partition, (message.key() or b"").decode(), message.value() or b"")
                 elif error.code() == KafkaError._PARTITION_EOF:
                     unfinished.discard(partition)
                 else:
-                    raise DemoError(f"cannot read the Kafka topic: {error}")
+                    raise StepError(f"cannot read the Kafka topic: {error}")
         finally:
             consumer.close()

@@ -16,14 +16,11 @@ from xml.etree import ElementTree
 
 from pycamt.parser import Camt053Parser  # type: ignore[import-not-found]
 
+from demokit.steps import print_json, say
 from payroll import EMPLOYER, Salary, salaries
 
 # An entry of a statement: its end-to-end id and its amount, which is negative for a debit.
 Entry = tuple[str, Decimal]
-
-
-def say(text: str) -> None:
-    print(text, file=sys.stderr)
 
 
 def expect(subject: str, found: object, expected: object) -> None:
@@ -181,7 +178,7 @@ def main() -> None:
         "outside_reader": totals,
         **check_proofs(directory, by_id[options.proven]),
     }
-    print(json.dumps(summary, separators=(",", ":")))
+    print_json(summary)
 
 
 if __name__ == "__main__":

@@ -16,15 +16,11 @@ from pathlib import Path
 
 from sepaxml import SepaTransfer  # type: ignore[import-not-found]
 
+from demokit.accounts import account_id, check_digits, from_minor_units
+
 # More than the 63 lines that fit into one transaction of a payout.
 EMPLOYEES = 80
 BANK_CODES = {"AB": "99900001", "CD": "99900002", "EF": "99900003", "GH": "99900004"}
-
-
-def check_digits(text: str) -> str:
-    """ISO 7064 MOD 97-10, which both IBANs and Syndic's account ids use."""
-    digits = "".join(str(int(character, 36)) for character in text + "00")
-    return f"{98 - int(digits) % 97:02}"
 
 
 @dataclass(frozen=True)
@@ -34,7 +30,7 @@ class Account:
 
     @property
     def id(self) -> str:
-        return f"{self.bank}{check_digits(f'{self.number}{self.bank}')}-{self.number}"
+        return account_id(self.bank, self.number)
 
     @property
     def iban(self) -> str:
@@ -55,7 +51,7 @@ class Salary:
 
     @property
     def amount(self) -> Decimal:
-        return Decimal(self.cents).scaleb(-2)
+        return from_minor_units(self.cents)
 
 
 EMPLOYER = Account("AB", 1000)

@@ -6,10 +6,11 @@ from collections import Counter
 from decimal import ROUND_DOWN, Decimal
 from pathlib import Path
 
-from loans import CENT
-from network import Json, Network
+from demokit.accounts import CENT, Account, from_minor_units
+from demokit.network import Network
+from demokit.steps import Json, concurrently, say, wait_until
+from demokit.story import Story, main
 from obligations import BANKS, PAYING_BANK, Obligation, net_debits, payable_gross, read_orders, return_flows, write_csv
-from story import Account, Story, concurrently, from_minor_units, main, say, wait_until
 
 HERE = Path(__file__).parent
 ISSUERS = {"CZK": PAYING_BANK, "EUR": "AB", "USD": "EF"}
@@ -46,11 +47,13 @@ class Demo(Story):
         amounts = ",".join(f"{name}={amount}" for name, amount in liquidity.items())
         return self.network.run("settlement", "simulate", file, "--liquidity", amounts)
 
-    def published_example(self) -> Json:
-        found = self.simulate(HERE / "published-example.csv", {"A": 3, "B": 4, "C": 5, "D": 4, "E": 3})
+    def small_gridlock(self) -> Json:
+        """README.md derives the expected result."""
+        found = self.simulate(HERE / "gridlock.csv", {"A": 2, "B": 6, "C": 11, "D": 4, "E": 7})
         balances = [int(each["balance"]) for each in found["participants"]]
-        self.expect("the published example", (found["queued"], balances), ([3, 5, 9], [5, 3, 9, 0, 2]))
-        say(f"\nthe published example, offline: rows {found['queued']} stay queued, and the balances end at {balances}")
+        self.expect("the result for gridlock.csv", (found["queued"], balances), ([2, 7, 8], [17, 1, 1, 9, 2]))
+        say(f"\na small gridlock, offline: rows {found['queued']} stay queued, and the balances end at {balances}")
+        # Programs that read the report know the result by this name.
         return {"published_example": {"queued": found["queued"], "balances": balances}}
 
     def queue(self, obligations: list[Obligation]) -> None:
@@ -68,7 +71,7 @@ class Demo(Story):
     def close_cycle(self) -> Json:
         self.skip_days(1)
         wait_until(
-            "the nodes close the cycle", lambda: self.network.run("settlement", "positions", "CZK")["cycle"] != "1"
+            lambda: self.network.run("settlement", "positions", "CZK")["cycle"] != "1", "the nodes close the cycle"
         )
         say("  at midnight the nodes close the cycle")
         self.show("settlement", "report", "CZK", 1)
@@ -90,7 +93,7 @@ class Demo(Story):
 
     def prove(self, report: Json) -> bool:
         file = self.files / "cycle-1.proof.json"
-        file.write_text(self.text("proof", "receipt", report["transaction"]))
+        file.write_text(self.network.text("proof", "receipt", report["transaction"]))
         verdict = self.network.run("verify", file, "--genesis", self.network.directory / "genesis.json")
         events = [event["detail"] for event in verdict["proven"]["events"]]
         proved = [event["positions"] for event in events if event["kind"] == "settlement-closed"]
@@ -212,7 +215,7 @@ class Demo(Story):
             "agreement"
         ]
         self.send("customer", "agreement", "sign", sale, "--as", CUSTOMER_AT_CD, "--yes")
-        wait_until("the sale is settled", lambda: self.network.run("agreement", "show", sale)["status"] == "completed")
+        wait_until(lambda: self.network.run("agreement", "show", sale)["status"] == "completed", "the sale is settled")
         self.expect_payment(BOND_ISSUER, CUSTOMER_AT_CD, BONDS_SOLD, "BOND")
         self.expect_payment(CUSTOMER_AT_CD, BOND_ISSUER, BOND_PRICE, "CZK")
         say(f"  the customer buys {BONDS_SOLD} BOND for {BOND_PRICE} CZK, delivery versus payment")
@@ -224,7 +227,7 @@ class Demo(Story):
         terms = ["--from", BOND_ISSUER, "--per-unit", COUPON, "--record-date", "7d"]
         self.send(PAYING_BANK, "distribution", "announce", "BOND", "CZK", *terms)
         self.skip_days(8)
-        wait_until("the nodes pay the coupon", lambda: self.balance(BOND_ISSUER, "CZK")[1] == 0)
+        wait_until(lambda: self.balance(BOND_ISSUER, "CZK")[1] == 0, "the nodes pay the coupon")
         say(f"  8 days later the nodes have paid a coupon of {COUPON} CZK per unit:")
         total, due = Decimal(0), (sum(holdings.values()) * COUPON).quantize(CENT)
         for holder, units in holdings.items():
@@ -247,8 +250,8 @@ class Demo(Story):
         self.expect_payment(CUSTOMER_AT_CD, SUPPLIER, amount, "CZK")
         statement = ["statement", SUPPLIER, "--asset", "CZK"]
         keys = {bank: ["--sealing-key", self.network.key(f"{bank}-sealing")] for bank in ("AB", "CD", "EF")}
-        self.expect("the text is readable without a key", secret in self.text(*statement), False)
-        readers = [bank for bank, key in keys.items() if secret in self.text(*statement, *key)]
+        self.expect("the text is readable without a key", secret in self.network.text(*statement), False)
+        readers = [bank for bank, key in keys.items() if secret in self.network.text(*statement, *key)]
         self.expect("the readers of the sealed text", readers, ["CD", "EF"])
         self.show(*statement, *keys["EF"])
         say(f"  of the sealing keys of {', '.join(keys)}, those of {' and '.join(readers)} open it")
@@ -256,7 +259,7 @@ class Demo(Story):
 
     def run(self, orders: list[Obligation]) -> Json:
         self.prepare()
-        report = self.published_example() | self.clearing(orders) | self.cross_border()
+        report = self.small_gridlock() | self.clearing(orders) | self.cross_border()
         concurrently(self.publish_sealing_key, ["AB", "CD", "EF"])
         return report | self.bond() | self.sealed_payment() | self.conclude()
 

@@ -7,8 +7,8 @@ from decimal import Decimal
 from pathlib import Path
 from typing import NamedTuple
 
-from network import StepError
-from story import from_minor_units, to_minor_units
+from demokit.accounts import from_minor_units, to_minor_units
+from demokit.steps import StepError
 
 PAYING_BANK = "CB"
 OTHER_BANKS = ["AB", "CD", "EF", "GH", "IJ", "KL", "MN", "OP", "QR", "ST", "UV", "WX", "YZ"]
