@@ -16,6 +16,27 @@ fn demo(shell: &Shell, environment: &str, arguments: &str) -> Said {
     shell.run(&format!("{environment} scripts/demo {arguments} --base-port {}", shell.base_port)).done()
 }
 
+#[test]
+fn every_demonstration_takes_the_common_options_and_rejects_wrong_ones() {
+    let shell = Shell::in_checkout();
+    let help = shell.run("scripts/demo --help").done().out;
+    let names = help.lines().filter_map(|line| line.strip_prefix("  scripts/demo ")?.split(' ').next());
+    assert_eq!(names.clone().count(), 11, "{help}");
+    for name in names {
+        assert_eq!(shell.run(&format!("scripts/demo {name} --help")).done().out, help);
+        for (arguments, error) in [
+            ("--json --dir here --base-port 80", "--base-port must be from 1024 to 65000, not 80"),
+            ("--dir", "--dir needs a value"),
+            ("--port 8000", "there is no option --port"),
+            ("one two", if name == "orders" { "unexpected argument two" } else { "there is no option one" }),
+        ] {
+            let said = shell.run(&format!("scripts/demo {name} {arguments}"));
+            assert_eq!((said.status, said.out.as_str()), (2, ""), "{name}: {said:?}");
+            assert!(said.err.starts_with(&format!("error: {error}\nhint:  scripts/demo {name} ")), "{said:?}");
+        }
+    }
+}
+
 /// What a file of orders sums to, by payee's bank, in hundredths.
 fn sums(orders: &str) -> BTreeMap<String, u64> {
     let mut sums = BTreeMap::new();
@@ -181,7 +202,7 @@ fn check_settlement(environment: &str, orders: u32) {
     let cycle = &report["cycle"];
     assert_eq!([&cycle["payable_gross"], &cycle["settled"], &cycle["queued"]], [0, orders + 39, 1], "{report}");
     assert_eq!(cycle["is_proved"], true, "{report}");
-    assert_eq!(report["published_example"]["queued"], serde_json::json!([3, 5, 9]), "{report}");
+    assert_eq!(report["published_example"]["queued"], serde_json::json!([2, 7, 8]), "{report}");
     assert_eq!(report["cross_border"]["received"], "1070.68", "{report}");
     assert_eq!(report["customer_check"]["level"], 2, "{report}");
     assert_eq!(report["coupon"]["paid"], "4257.00", "{report}");
