@@ -23,7 +23,22 @@ syndic_need_nextest() { syndic_cargo_tool cargo-nextest 0.9.128; }
 
 # syndic_ignored_tests REASON: prints the names of the tests that are marked #[ignore = "REASON"], one a line.
 syndic_ignored_tests() {
-  grep -rhF --include='*.rs' -A 1 "#[ignore = \"$1\"]" -- */src */tests */*/src | sed -nE 's/^ *(async )?fn ([a-z0-9_]+)\(.*/\2/p'
+  # shellcheck disable=SC2016 # awk expands it.
+  find . \( -name target -o -name node_modules -o -name .git \) -prune -o -type f -name '*.rs' -print0 |
+    xargs -0 -r awk -v mark="#[ignore = \"$1\"]" '{ sub(/^ +/, "") }
+      $0 == mark { is_marked = 1 }
+      is_marked && /^(pub )?(async )?fn / { sub(/^(pub )?(async )?fn /, ""); sub(/\(.*/, ""); print; is_marked = 0 }'
+}
+
+# syndic_artifacts_are_among PART WHOLE: whether every crate of one build is also in another, with the same features,
+# profile and files. Both are files with the output of `cargo build --message-format json`. Prints those that are not.
+syndic_artifacts_are_among() {
+  awk '!/"reason":"compiler-artifact"/ { next }
+    { sub(/,"fresh":(true|false)/, "") }
+    FILENAME == ARGV[1] { whole[$0]; next }
+    { count++ }
+    !($0 in whole) { others++; gsub(/"manifest_path".*"profile"/, "\"profile\""); print "error: not shared: " $0 }
+    END { printf "%d of %d artifacts are shared\n", count - others, count; exit others > 0 || count == 0 }' "$2" "$1"
 }
 
 # syndic_filterset NAME...: prints the nextest expression that selects the tests with these names.
