@@ -20,7 +20,8 @@ fn anchors(page: &Path) -> Vec<String> {
 
 #[test]
 fn every_link_of_the_documentation_leads_to_a_file_and_a_heading() {
-    let top = ["README.md", "CHANGELOG.md", "CONTRIBUTING.md"].map(|name| root().join(name));
+    let top = ["README.md", "README.zh.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md"];
+    let top = top.map(|name| root().join(name));
     let (mut links, mut broken) = (0, Vec::new());
     for page in pages(&root().join("docs")).into_iter().chain(top) {
         let text = std::fs::read_to_string(&page).unwrap();

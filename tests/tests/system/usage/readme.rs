@@ -107,13 +107,38 @@ fn the_examples_of_the_guide_to_customer_checks_work() {
     assert!(follow("docs/integrate/customer-checks.md").contains("from Alice; to Bob; therapy"));
 }
 
+/// The lines of the blocks of a document that are marked `console` or `sh`, without the comments at their ends.
+fn shell_lines(document: &str) -> Vec<String> {
+    let text = std::fs::read_to_string(checkout().join(document)).unwrap();
+    let blocks = text.split("```").filter(|block| block.starts_with("console\n") || block.starts_with("sh\n"));
+    blocks.flat_map(str::lines).map(|line| line.split("  # ").next().unwrap().trim_end().to_owned()).collect()
+}
+
+/// The tests above run the English pages, so this one covers the commands of the translations.
+#[test]
+fn the_chinese_pages_have_the_commands_of_the_english_ones() {
+    let mut pairs = vec![("README.md".to_owned(), "README.zh.md".to_owned())];
+    for entry in std::fs::read_dir(checkout().join("docs/tutorials")).unwrap() {
+        let name = entry.unwrap().file_name().into_string().unwrap();
+        pairs.push((format!("docs/tutorials/{name}"), format!("docs/zh/{name}")));
+    }
+    for (english, chinese) in pairs {
+        assert!(checkout().join(&chinese).exists(), "{english} has no translation: write {chinese}");
+        let expected = shell_lines(&english);
+        assert!(expected.len() >= 5, "{english} has only {} lines of commands", expected.len());
+        assert_eq!(shell_lines(&chinese), expected, "{chinese} must have the commands of {english}");
+    }
+}
+
 #[test]
 fn the_files_that_the_readme_names_exist() {
-    let text = std::fs::read_to_string(checkout().join("README.md")).unwrap();
-    let named = text
-        .split('`')
-        .filter(|word| word.starts_with("docs/") || word.starts_with("examples/") || word.ends_with(".rs"));
-    for name in named {
-        assert!(checkout().join(name).exists(), "README.md names {name}, which is not there");
+    for readme in ["README.md", "README.zh.md"] {
+        let text = std::fs::read_to_string(checkout().join(readme)).unwrap();
+        let named = text
+            .split('`')
+            .filter(|word| word.starts_with("docs/") || word.starts_with("examples/") || word.ends_with(".rs"));
+        for name in named {
+            assert!(checkout().join(name).exists(), "{readme} names {name}, which is not there");
+        }
     }
 }
