@@ -12,7 +12,7 @@
     const script = document.createElement('script');
     script.src = `${path_to_root}mermaid.min.js`;
     script.onload = async () => {
-      mermaid.initialize({ startOnLoad: false, theme: 'neutral', flowchart: { curve: 'linear' } });
+      mermaid.initialize({ startOnLoad: false, theme: 'neutral' });
       for (const [index, block] of blocks.entries()) {
         const diagram = document.createElement('div');
         diagram.className = 'diagram';
