@@ -9,45 +9,34 @@ use crate::payment::Movement;
 use crate::refusal::Posting;
 use crate::text::AccountText;
 use crate::transaction::TransactionState;
-use serde::{Deserialize, Serialize};
-use utoipa::{IntoParams, ToSchema};
+use syndic_api_schema_derive::json;
 
 /// Filter and pagination for the account list.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
-#[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[json(query)]
+#[derive(Default)]
 pub struct AccountsQuery {
     /// Return only accounts of this institution.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub institution: Option<String>,
     /// Return only accounts after this one. Pass `next` from the previous page.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub after: Option<String>,
     /// Maximum number of accounts to return (default 100). Values are clamped to the range 1 to 1000.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub limit: Option<u32>,
     /// Return only accounts whose name contains this text, in any case. A page can then be empty even if more follow.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub label: Option<String>,
 }
 
 /// Accounts in ascending order.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct AccountPage {
     /// The accounts.
     pub accounts: Vec<Account>,
     /// Cursor for the next page: pass it as `after`. Absent on the last page.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub next: Option<String>,
 }
 
 /// The status of an account.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
+#[derive(Copy)]
 #[serde(rename_all = "kebab-case")]
 pub enum AccountStatus {
     /// The account is open and not frozen.
@@ -59,7 +48,7 @@ pub enum AccountStatus {
 }
 
 /// An account.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Account {
     /// The account id, such as `YZ17-87144583`.
     pub account: String,
@@ -70,12 +59,8 @@ pub struct Account {
     /// The account status.
     pub status: AccountStatus,
     /// The freeze grade, if the account is frozen.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub freeze_grade: Option<FreezeGrade>,
     /// The reason for the freeze.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub freeze_reason: Option<String>,
     /// When the account was opened, in milliseconds since 1970.
     pub opened: Whole,
@@ -88,7 +73,7 @@ pub struct Account {
 }
 
 /// The balances of an account.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Balances {
     /// The account.
     pub account: String,
@@ -97,13 +82,11 @@ pub struct Balances {
     /// One balance per asset, sorted by asset code.
     pub balances: Vec<Balance>,
     /// Cursor for the next page: pass it as `after`. Absent on the last page.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub next: Option<String>,
 }
 
 /// An account's balance of one asset.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Balance {
     /// The asset.
     pub asset: String,
@@ -114,31 +97,25 @@ pub struct Balance {
     /// The reserved balance, in minor units.
     pub held: Whole,
     /// The freeze grade, if the issuer has frozen the holding.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub frozen: Option<FreezeGrade>,
 }
 
 /// A page of an account's transaction history, newest first.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct HistoryPage {
     /// The account.
     pub account: String,
     /// The entries.
     pub entries: Vec<HistoryEntry>,
     /// Cursor for the next page: pass it as `before`. Absent on the last page.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub next: Option<String>,
     /// Set on the last page if the node has pruned its history or started from a snapshot. Transactions in blocks up to
     /// this height may be missing.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub missing_through: Option<Whole>,
 }
 
 /// A transaction that affected an account.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct HistoryEntry {
     /// The block height.
     pub height: Whole,
@@ -163,7 +140,7 @@ pub struct HistoryEntry {
 }
 
 /// Accounts whose status is wanted.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(deny_unknown_fields)]
 pub struct AccountsRequest {
     /// Up to 1000 accounts.
@@ -171,20 +148,19 @@ pub struct AccountsRequest {
 }
 
 /// An account that is frozen or closed.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct RestrictedAccount {
     /// The account.
     pub account: AccountText,
     /// Its status.
     pub status: AccountStatus,
     /// How far it is frozen.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub freeze_grade: Option<FreezeGrade>,
 }
 
 /// Those of some accounts that are not known to be active.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
+#[derive(Default)]
 pub struct AccountsAnswer {
     /// Those that do not exist.
     pub missing: Vec<AccountText>,

@@ -2,11 +2,11 @@
 
 use crate::number::Whole;
 use crate::offer::Leg;
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
+use syndic_api_schema_derive::json;
 
 /// The status of an auction.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
+#[derive(Copy)]
 #[serde(rename_all = "kebab-case")]
 pub enum AuctionStatus {
     /// The auction accepts bids.
@@ -20,7 +20,8 @@ pub enum AuctionStatus {
 }
 
 /// The auction format.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
+#[derive(Copy)]
 #[serde(rename_all = "kebab-case")]
 pub enum AuctionKind {
     /// Open ascending auction: the highest bid is public, and anyone can outbid it.
@@ -34,7 +35,7 @@ pub enum AuctionKind {
 }
 
 /// An auction.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Auction {
     /// The id: the id of the creating transaction, a colon, and the instruction index.
     pub auction: String,
@@ -51,46 +52,28 @@ pub struct Auction {
     /// The current bidding deadline (exclusive).
     pub until: Whole,
     /// The deadline for revealing sealed bids (exclusive).
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub reveal_until: Option<Whole>,
     /// The deposit reserved for each sealed bid, in minor units. It is forfeited to the seller if the bid is not
     /// revealed.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub deposit: Option<Whole>,
     /// The time of the next price drop in a Dutch auction.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub falls_at: Option<Whole>,
     /// The number of sealed bids.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub sealed: Option<u32>,
     /// The number of sealed bids that have been revealed.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub revealed: Option<u32>,
     /// The highest bidder's account; absent if no bid is known.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub best_by: Option<String>,
     /// The highest bid, in minor units.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub best: Option<Whole>,
     /// The price that the winner pays, in minor units. Set once the auction has ended.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub price: Option<Whole>,
     /// A note from the seller.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub note: Option<String>,
 }
 
 /// Auctions that accept bids or reveals, sorted by end time, earliest first.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct AuctionList {
     /// At most 1000 entries.
     pub auctions: Vec<Auction>,

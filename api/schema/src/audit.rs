@@ -1,22 +1,18 @@
 //! The whole state, added up by the node, and the whole history, read again.
 
 use crate::number::Whole;
-use serde::{Deserialize, Serialize};
-use utoipa::{IntoParams, ToSchema};
+use syndic_api_schema_derive::json;
 
 /// The scope of an audit.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
-#[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[json(query)]
+#[derive(Default)]
 pub struct AuditQuery {
     /// Also audit the history: every block, receipt and order.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub history: Option<bool>,
 }
 
 /// The result of auditing the whole state at one height.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Audit {
     /// The block height at which the state was read.
     pub height: Whole,
@@ -33,15 +29,14 @@ pub struct Audit {
     /// Totals per asset.
     pub assets: Vec<AssetAudit>,
     /// Totals of the audited history; absent unless `history` was requested.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub history: Option<HistoryTotals>,
     /// A description of each inconsistency; empty if there are none.
     pub findings: Vec<String>,
 }
 
 /// Totals of the audited history.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
+#[derive(Default)]
 pub struct HistoryTotals {
     /// The number of blocks, including the genesis block.
     pub blocks: Whole,
@@ -54,7 +49,7 @@ pub struct HistoryTotals {
 }
 
 /// The totals of one asset.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct AssetAudit {
     /// The asset.
     pub asset: String,
@@ -71,7 +66,7 @@ pub struct AssetAudit {
 }
 
 /// The total that an institution's accounts hold of one asset.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct InstitutionTotal {
     /// The institution.
     pub institution: String,

@@ -2,11 +2,10 @@
 
 use crate::number::Whole;
 use crate::transaction::TransactionState;
-use serde::{Deserialize, Serialize};
-use utoipa::{IntoParams, ToSchema};
+use syndic_api_schema_derive::json;
 
 /// A final block.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Block {
     /// The block height.
     pub height: Whole,
@@ -21,8 +20,6 @@ pub struct Block {
     /// The block time, in milliseconds since 1970.
     pub time: Whole,
     /// The institution that proposed the block; absent at height 0.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub leader: Option<String>,
     /// The digests of the block's batches.
     pub batches: Vec<String>,
@@ -41,46 +38,37 @@ pub struct Block {
 }
 
 /// Blocks, newest first.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct BlockPage {
     /// The blocks.
     pub blocks: Vec<Block>,
     /// Cursor for the next page: pass it as `before`. Absent on the last page.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub next: Option<String>,
 }
 
 /// Pagination for a block's transactions.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
-#[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[json(query)]
+#[derive(Default)]
 pub struct BlockQuery {
     /// Return transactions from this index onwards. Pass `next` from the previous page.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub from: Option<u32>,
     /// Maximum number of transactions to return (default 100). Values are clamped to the range 1 to 1000.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub limit: Option<u32>,
 }
 
 /// A block with its transactions.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct BlockDetail {
     /// The block.
     pub block: Block,
     /// The block's transactions, in order.
     pub transactions: Vec<BlockTransaction>,
     /// Cursor for the next page: pass it as `from`. Absent on the last page.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub next: Option<u32>,
 }
 
 /// A transaction of a block.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct BlockTransaction {
     /// The transaction's zero-based index in the block.
     pub position: u32,

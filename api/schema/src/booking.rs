@@ -8,7 +8,7 @@ use crate::mirror::Written;
 use crate::number::Whole;
 use crate::refusal::Direction;
 use crate::text::{AccountText, AssetText, DigestText, PaymentText};
-use serde::{Deserialize, Serialize};
+use syndic_api_schema_derive::json;
 use syndic_types::account::AccountId;
 use syndic_types::block::Block;
 use syndic_types::families::sealed;
@@ -16,7 +16,6 @@ use syndic_types::families::{mandate, payment_return, settlement};
 use syndic_types::instruction::{Instruction, PaymentId};
 use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::receipt::{Change, Outcome, Place, Posting, Receipt};
-use utoipa::{IntoParams, ToSchema};
 
 /// Lists and searches bookings ([`BookingsQuery`], [`BookingPage`]).
 pub const BOOKINGS: &str = "/v1/bookings";
@@ -28,7 +27,8 @@ pub const BOOKINGS_LIMIT_MAX: u32 = 10_000;
 pub const EVIDENCE_MAX: usize = 100;
 
 /// What made a booking.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
+#[derive(Copy)]
 #[serde(rename_all = "kebab-case")]
 pub enum BookingKind {
     /// A transfer, a split or the payment of a request.
@@ -62,7 +62,7 @@ pub enum BookingKind {
 }
 
 /// One debit or credit of an account.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(deny_unknown_fields)]
 pub struct Booking {
     /// The instruction that made it.
@@ -84,40 +84,22 @@ pub struct Booking {
     /// What made it.
     pub kind: BookingKind,
     /// The other account.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub counterparty: Option<AccountText>,
     /// The run of the order key.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub run: Option<String>,
     /// The order id.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub order: Option<String>,
     /// The end-to-end id, or the reference of a hold, payment request or standing order.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub end_to_end_id: Option<String>,
     /// The remittance information, or the reason for a return.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub remittance: Option<String>,
     /// The reference of the mandate.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub mandate: Option<String>,
     /// The payment that it gives back.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub returns: Option<PaymentText>,
     /// The ISO 20022 reason code of a return.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub reason_code: Option<String>,
     /// The names and remittance text, if they are sealed.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub sealed: Option<SealedNote>,
 }
 
@@ -275,85 +257,52 @@ impl Booking {
 
 /// Which bookings to list. Without `account` and `institution`, each payment is listed once: as its debit if the credential
 /// may see that, and otherwise as its credit.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
-#[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[json(query)]
+#[derive(Default)]
 pub struct BookingsQuery {
     /// Only those of this account.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub account: Option<AccountText>,
     /// Only those of this institution's accounts.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub institution: Option<String>,
     /// Only those of this transaction.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub transaction: Option<DigestText>,
     /// Only those with exactly this end-to-end id.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub end_to_end_id: Option<String>,
     /// Only those with exactly this order id.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub order: Option<String>,
     /// Only those of this run.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub run: Option<String>,
     /// Only those from or to this account.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub counterparty: Option<AccountText>,
     /// Only those in this asset.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub asset: Option<AssetText>,
     /// Only those of exactly this amount, in minor units.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub amount: Option<Whole>,
     /// Only those from this time on, in milliseconds since 1970.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub from: Option<Whole>,
     /// Only those before this time.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub until: Option<Whole>,
     /// Whether the newest come first.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub newest_first: Option<bool>,
     /// The `next` of the page before.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub after: Option<String>,
     /// About how many a page has, at most 10000; the default is 100. A page never ends within a transaction.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub limit: Option<u32>,
 }
 
 /// A page of bookings. It can be empty even if more pages follow.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct BookingPage {
     /// The bookings.
     pub bookings: Vec<Booking>,
     /// Pass it as `after` for the next page. Absent on the last page.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub next: Option<String>,
     /// Set if this node lacks history in the range: bookings in blocks up to this height are missing.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub missing_through: Option<Whole>,
 }
 
 /// The transactions and blocks to prove.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(deny_unknown_fields)]
 pub struct EvidenceRequest {
     /// Up to 100 transactions, oldest first.
@@ -362,13 +311,11 @@ pub struct EvidenceRequest {
     #[serde(default)]
     pub heights: Vec<Whole>,
     /// The epoch of the validator set that the verifier trusts. Defaults to the genesis epoch.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub since: Option<Whole>,
 }
 
 /// What proves the bookings of one transaction, hex-encoded.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(deny_unknown_fields)]
 pub struct TransactionEvidence {
     /// The proof of its receipt, from the validator set of the proof before it.
@@ -376,13 +323,11 @@ pub struct TransactionEvidence {
     /// Its block, which has the time.
     pub block: String,
     /// Its unsigned content, which has the references, if the node still has it.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub content: Option<String>,
 }
 
 /// Evidence, in request order.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Evidence {
     /// That of each transaction.
     pub transactions: Vec<TransactionEvidence>,

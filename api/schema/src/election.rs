@@ -1,35 +1,25 @@
 //! The next election, held on trial: who would validate if the epoch ended now, and whether enough of them are there.
 
 use crate::number::Whole;
-use serde::{Deserialize, Serialize};
-use utoipa::{IntoParams, ToSchema};
+use syndic_api_schema_derive::json;
 
 /// Optional changes to assume for the election dry run.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
-#[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[json(query)]
+#[derive(Default)]
 pub struct ElectionQuery {
     /// Assume that this institution withdraws its candidacy.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub withdraws: Option<String>,
     /// Assume that this institution registers a new vote key, and that its node has not yet reported ready with it.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub renews: Option<String>,
     /// Assume that this institution delegates its stake to the candidates in `to`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub delegates: Option<String>,
     /// With `delegates`: comma-separated candidate codes. If omitted, the institution delegates to no candidate.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub to: Option<String>,
 }
 
 /// A dry run of the next election, on the latest state with any assumed changes. A connected node counts as ready while
 /// it still has time to report ready.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct TrialElection {
     /// The epoch for which the validators would be elected.
     pub epoch: Whole,
@@ -45,15 +35,13 @@ pub struct TrialElection {
     /// stays in place.
     pub sitting_go_on: bool,
     /// The reason why the election would fail.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub failure: Option<String>,
     /// The candidates that would not be elected, sorted by institution code.
     pub left_out: Vec<LeftOut>,
 }
 
 /// A validator that would be elected.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Elected {
     /// The institution code.
     pub institution: String,
@@ -64,7 +52,7 @@ pub struct Elected {
 }
 
 /// A candidate that would not be elected.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct LeftOut {
     /// The institution code.
     pub institution: String,
@@ -75,7 +63,8 @@ pub struct LeftOut {
 }
 
 /// The reason why a candidate would not be elected.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
+#[derive(Copy)]
 #[serde(rename_all = "kebab-case")]
 pub enum LeftOutReason {
     /// The chain has a single epoch and holds no elections.

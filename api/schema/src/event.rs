@@ -10,35 +10,23 @@ use crate::number::Whole;
 use crate::payment::Movement;
 use crate::text::AccountText;
 use crate::transaction::TransactionState;
-use serde::{Deserialize, Serialize};
-use utoipa::{IntoParams, ToSchema};
+use syndic_api_schema_derive::json;
 
 /// Filters and the starting point of an event stream.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
-#[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[json(query)]
+#[derive(Default)]
 pub struct EventsQuery {
     /// Resume after this cursor. If omitted, the stream starts with the next block. A `Last-Event-ID` header takes
     /// precedence.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub after: Option<String>,
     /// Also send an event for each transaction (default false).
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub transactions: Option<bool>,
     /// Send transaction events only for this account. Implies `transactions`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub account: Option<String>,
     /// The chain id that the cursor belongs to. A node of another chain refuses the stream.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub chain: Option<String>,
     /// Give transaction events `kinds`, `accounts`, `bookings` and `refusal` instead of `meaning` and `payments`. Implies
     /// `transactions`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub details: Option<bool>,
 }
 
@@ -48,7 +36,8 @@ pub const CHAIN_HEADER: &str = "syndic-chain";
 pub const CURSOR_HEADER: &str = "syndic-cursor";
 
 /// The event type, which is also the SSE `event` name.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
+#[derive(Copy)]
 #[serde(rename_all = "kebab-case")]
 pub enum EventKind {
     /// A block was executed.
@@ -58,7 +47,7 @@ pub enum EventKind {
 }
 
 /// An event.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Event {
     /// `height:position`; also the SSE id.
     pub cursor: String,
@@ -69,28 +58,16 @@ pub struct Event {
     /// The time of the block, in milliseconds since 1970.
     pub time: Whole,
     /// Block events: the block digest.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub block: Option<String>,
     /// Block events: the institution that proposed the block.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub leader: Option<String>,
     /// Block events: the number of transactions executed.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub transactions: Option<u32>,
     /// Block events: the number of transactions applied.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub applied: Option<u32>,
     /// Transaction events: the transaction id.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub transaction: Option<String>,
     /// Transaction events: the outcome.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub state: Option<TransactionState>,
     /// Transaction events: a human-readable description of each instruction.
     #[serde(default)]
@@ -111,7 +88,5 @@ pub struct Event {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub bookings: Vec<Booking>,
     /// With `details`: the refusal code of a refused transaction.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub refusal: Option<String>,
 }

@@ -24,6 +24,7 @@ pub mod standing_order;
 use crate::field_error::FieldError;
 use crate::lookup::{Details, Lookup};
 use serde::{Deserialize, Serialize};
+use syndic_api_schema_derive::json;
 use syndic_types::families::refusal::Money;
 use syndic_types::instruction::{FamilyInstruction, Instruction};
 use syndic_types::receipt::{self, EventKind, RefusalReason};
@@ -58,7 +59,7 @@ pub(crate) trait FamilyJson: Sized + ToSchema {
 }
 
 /// Something that an instruction did and that postings do not show.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(deny_unknown_fields)]
 pub struct ReceiptEvent {
     /// The index of the instruction, from 0.

@@ -12,17 +12,16 @@ mod write;
 use crate::asset::AssetKind;
 use crate::keys::WeightedKey;
 use crate::number::Whole;
-use serde::{Deserialize, Serialize};
 use std::fmt;
 use stream::{EncodedAccounts, StreamedFile};
+use syndic_api_schema_derive::json;
 use syndic_types::genesis::{ChainId, Genesis, GenesisAccount, GenesisError};
-use utoipa::ToSchema;
 
 /// What stands in [`GenesisFile::format`].
 pub const GENESIS_FORMAT: &str = "syndic genesis 1";
 
 /// The genesis in JSON form.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(deny_unknown_fields)]
 pub struct GenesisFile {
     /// `syndic genesis 1`.
@@ -42,7 +41,8 @@ pub struct GenesisFile {
 }
 
 /// The election method.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
+#[derive(Copy)]
 #[serde(rename_all = "kebab-case")]
 pub enum ElectionEntry {
     /// The candidates with the most stake.
@@ -52,7 +52,7 @@ pub enum ElectionEntry {
 }
 
 /// The consortium's parameters. Durations are in milliseconds.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(deny_unknown_fields)]
 pub struct ParametersEntry {
     /// The election method.
@@ -105,7 +105,7 @@ pub struct ParametersEntry {
 }
 
 /// Keys with weights and a threshold.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(deny_unknown_fields)]
 pub struct KeysEntry {
     /// The total key weight required to authorize a transaction.
@@ -115,7 +115,7 @@ pub struct KeysEntry {
 }
 
 /// The keys that an institution registers to become a candidate.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(deny_unknown_fields)]
 pub struct CandidateEntry {
     /// The key with which the validator signs consensus messages.
@@ -125,13 +125,11 @@ pub struct CandidateEntry {
     /// The number of links in the reveal chain. Each block proposal uses one.
     pub reveal_links: u32,
     /// The epoch in which the reveal chain is registered; absent for a genesis member.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub reveal_epoch: Option<Whole>,
 }
 
 /// An institution, as listed in the genesis or in a proposal to admit it.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(deny_unknown_fields)]
 pub struct InstitutionEntry {
     /// The institution code.
@@ -141,12 +139,8 @@ pub struct InstitutionEntry {
     /// The institution's operator keys.
     pub operator: KeysEntry,
     /// The node key, if the institution runs a node.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub node_key: Option<String>,
     /// Set if the institution is a candidate in elections.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub candidate: Option<CandidateEntry>,
     /// The institution's stake.
     pub stake: Whole,
@@ -155,7 +149,7 @@ pub struct InstitutionEntry {
 }
 
 /// An asset.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(deny_unknown_fields)]
 pub struct AssetEntry {
     /// The asset code.
@@ -169,15 +163,13 @@ pub struct AssetEntry {
     /// The display name.
     pub name: String,
     /// The supply cap, in minor units.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub supply_max: Option<Whole>,
     /// Whether the issuer may freeze holdings of the asset.
     pub can_freeze: bool,
 }
 
 /// An account's initial balance of one asset.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(deny_unknown_fields)]
 pub struct HoldingEntry {
     /// The asset.
@@ -187,7 +179,7 @@ pub struct HoldingEntry {
 }
 
 /// An account.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(deny_unknown_fields)]
 pub struct AccountEntry {
     /// The account.

@@ -1,11 +1,11 @@
 //! Gifts.
 
 use crate::number::Whole;
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
+use syndic_api_schema_derive::json;
 
 /// The status of a gift.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
+#[derive(Copy)]
 #[serde(rename_all = "kebab-case")]
 pub enum GiftStatus {
     /// Anyone with the link can claim a share.
@@ -17,7 +17,7 @@ pub enum GiftStatus {
 }
 
 /// A share that was claimed.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct ClaimedShare {
     /// The account that received the share.
     pub by: String,
@@ -26,13 +26,11 @@ pub struct ClaimedShare {
     /// When the share was claimed.
     pub at: Whole,
     /// The name of that account.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub label: Option<String>,
 }
 
 /// A gift, as shown to anyone who has its link.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Gift {
     /// The public key that corresponds to the secret in the gift link.
     pub gift: String,
@@ -41,8 +39,6 @@ pub struct Gift {
     /// The sender's account.
     pub from: String,
     /// The label of the sender's account, if it has one.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub from_label: Option<String>,
     /// The asset code.
     pub asset: String,
@@ -59,8 +55,6 @@ pub struct Gift {
     /// Whether the share amounts are random.
     pub is_random: bool,
     /// A note from the sender.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub note: Option<String>,
     /// The deadline for claims (exclusive).
     pub until: Whole,

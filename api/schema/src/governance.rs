@@ -4,10 +4,9 @@ use crate::election::TrialElection;
 use crate::field_error::FieldError;
 use crate::genesis_file::{InstitutionEntry, KeysEntry, ParametersEntry};
 use crate::number::Whole;
-use serde::{Deserialize, Serialize};
+use syndic_api_schema_derive::json;
 use syndic_types::governance as types;
 use syndic_types::numbers::Weight;
-use utoipa::ToSchema;
 
 /// The type of a change, and the fields that each type uses.
 ///
@@ -17,7 +16,8 @@ use utoipa::ToSchema;
 /// - `set-node-key`: `institution`, `node_key` (omit it if the institution no longer runs a node).
 /// - `set-operator-keys`: `institution`, `operator`.
 /// - `set-parameters`: `parameters`.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
+#[derive(Copy)]
 #[serde(rename_all = "kebab-case")]
 pub enum ChangeKind {
     /// Admits a new institution.
@@ -41,43 +41,27 @@ pub enum ChangeKind {
 }
 
 /// One change in a proposal: its `kind`, and the fields that the kind uses.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(deny_unknown_fields)]
 pub struct Change {
     /// The type of change.
     pub kind: ChangeKind,
     /// The affected institution.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub institution: Option<String>,
     /// The new stake.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub stake: Option<Whole>,
     /// The new node key.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub node_key: Option<String>,
     /// The new operator keys.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub operator: Option<KeysEntry>,
     /// The institution to admit. Its `approvals` are ignored: a new candidate initially delegates to itself.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub admission: Option<InstitutionEntry>,
     /// All parameters, the unchanged ones included.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub parameters: Option<ParametersEntry>,
     /// For `set-parameters`, from protocol 3: the parameters that the proposer saw. Only those in which `parameters` differs
     /// from them change. If missing, the ledger takes the parameters at the time of the proposal.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub previous: Option<ParametersEntry>,
     /// For `reserve-asset-code`: the code.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub asset: Option<String>,
 }
 
@@ -192,7 +176,8 @@ impl TryFrom<&Change> for types::Change {
 }
 
 /// The status of a proposal.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
+#[derive(Copy)]
 #[serde(rename_all = "kebab-case")]
 pub enum ProposalStatus {
     /// The proposal is open for voting.
@@ -208,7 +193,7 @@ pub enum ProposalStatus {
 }
 
 /// The votes on a proposal, weighted by the stakes at one point in time.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Tally {
     /// The votes, with the stake of each.
     pub votes: Vec<Ballot>,
@@ -221,7 +206,7 @@ pub struct Tally {
 }
 
 /// An institution's latest vote on a proposal.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Ballot {
     /// The institution that voted.
     pub institution: String,
@@ -232,22 +217,18 @@ pub struct Ballot {
 }
 
 /// A description of one proposed change and of the value that it replaces.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Difference {
     /// A human-readable description of the change.
     pub meaning: String,
     /// The current value. Absent if there is none, or if the proposal is no longer open.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub now: Option<String>,
     /// How to undo the change after it takes effect. Present only while the proposal is open.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub undo: Option<String>,
 }
 
 /// A proposal to change the consortium.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Proposal {
     /// The proposal number, starting at 1.
     pub number: Whole,
@@ -260,14 +241,10 @@ pub struct Proposal {
     /// The voting deadline (exclusive).
     pub until: Whole,
     /// The proposer's reason, if one was given.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub reason: Option<String>,
     /// The current status.
     pub status: ProposalStatus,
     /// When the proposal was decided.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub decided: Option<Whole>,
     /// A human-readable description of each change.
     pub differences: Vec<Difference>,
@@ -282,13 +259,9 @@ pub struct Proposal {
     /// The stake required to pass. Like `stake_in_favour` and `stake_against`, it is based on the current stakes.
     pub stake_needed: Whole,
     /// For a closed proposal: the tally based on the stakes and parameters at the time it closed.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub final_tally: Option<Tally>,
     /// A dry run of the next election with the changes applied. Present only for an open proposal that can take effect,
     /// and omitted in lists.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub election: Option<TrialElection>,
     /// Risks and unmet prerequisites, for example that the next validator set would have no quorum. Present only for an
     /// open proposal, and omitted in lists.
@@ -296,18 +269,16 @@ pub struct Proposal {
 }
 
 /// Proposals, newest first.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct ProposalList {
     /// The proposals.
     pub proposals: Vec<Proposal>,
     /// Cursor for the next page: pass it as `before`. Absent on the last page.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub next: Option<String>,
 }
 
 /// A proposal to check in a dry run.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(deny_unknown_fields)]
 pub struct TrialRequest {
     /// The proposing institution.
@@ -317,13 +288,11 @@ pub struct TrialRequest {
 }
 
 /// The result of a proposal dry run against the current state.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct TrialAnswer {
     /// Whether the proposer's own stake is enough to pass the proposal, so that it would take effect immediately.
     pub is_decided_alone: bool,
     /// A dry run of the next election with the changes applied; absent if they cannot take effect.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub election: Option<TrialElection>,
     /// Risks and unmet prerequisites.
     pub warnings: Vec<String>,

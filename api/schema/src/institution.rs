@@ -2,11 +2,11 @@
 
 use crate::keys::WeightedKey;
 use crate::number::Whole;
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
+use syndic_api_schema_derive::json;
 
 /// The membership status of an institution.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
+#[derive(Copy)]
 #[serde(rename_all = "kebab-case")]
 pub enum InstitutionStatus {
     /// The institution is an active member.
@@ -18,7 +18,7 @@ pub enum InstitutionStatus {
 }
 
 /// An institution.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Institution {
     /// The institution code, such as `YZ`.
     pub code: String,
@@ -31,37 +31,25 @@ pub struct Institution {
     /// The institution's operator keys.
     pub operator_keys: Vec<WeightedKey>,
     /// The node key, if the institution runs a node.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub node_key: Option<String>,
     /// The vote key, if the institution is a candidate.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub vote_key: Option<String>,
     /// The institution's stake.
     pub stake: Whole,
     /// The candidates to which the institution delegates its stake.
     pub approvals: Vec<String>,
     /// The epoch in which the institution's node last reported ready to validate.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub ready_in: Option<Whole>,
     /// The latest protocol version that the institution's node supports.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub protocol: Option<u32>,
     /// The epoch in which the validator was jailed (excluded from elections) for missing leader slots.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub jailed_since: Option<Whole>,
     /// The transaction with the evidence of equivocation for which the validator is banned.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub barred_by: Option<String>,
 }
 
 /// All institutions, in ascending order of their codes.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct InstitutionList {
     /// The institutions.
     pub institutions: Vec<Institution>,

@@ -31,7 +31,7 @@ use crate::voucher::VoucherTerms;
 use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::value::RawValue;
-use utoipa::ToSchema;
+use syndic_api_schema_derive::json;
 
 /// Makes a list of kinds whose description has what is said of each: that of a variant alone would be lost in the
 /// description of the API.
@@ -44,7 +44,8 @@ macro_rules! kinds {
         $(#[doc = $doc])+
         #[doc = ""]
         $(#[doc = $line])+
-        #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+        #[json]
+        #[derive(Copy)]
         $(#[derive($derived)])?
         #[serde(rename_all = "kebab-case")]
         pub enum $kinds {
@@ -129,22 +130,17 @@ kinds! {
 }
 
 /// One part of a split payment. Set exactly one of `amount`, `basis_points` and `rest`.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
+#[derive(Default)]
 #[serde(deny_unknown_fields)]
 pub struct SplitPart {
     /// The payee's account.
     pub to: String,
     /// A fixed amount, in minor units.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub amount: Option<Whole>,
     /// A share of the total, in basis points.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub basis_points: Option<u16>,
     /// If true, this part receives the remainder after the other parts.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub rest: Option<bool>,
 }
 
@@ -152,7 +148,8 @@ macro_rules! fields {
     ($($(#[$doc:meta])* $name:ident: $type:ty,)*) => {
         /// An instruction: its `kind`, and the fields that `InstructionKind` lists for that kind. Any other field is
         /// rejected. Amounts are in minor units, and times are in milliseconds since 1970.
-        #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+        #[json]
+        #[derive(Default)]
         #[serde(remote = "Self", deny_unknown_fields)]
         pub struct InstructionFields {
             /// The whole instruction, if `kind` is [`InstructionKind::Added`].
@@ -162,8 +159,6 @@ macro_rules! fields {
             pub kind: InstructionKind,
             $(
                 $(#[$doc])*
-                #[serde(default, skip_serializing_if = "Option::is_none")]
-                #[schema(nullable = false)]
                 pub $name: Option<$type>,
             )*
         }

@@ -1,13 +1,12 @@
 //! Public keys with their weights.
 
 use crate::field_error::FieldError;
-use serde::{Deserialize, Serialize};
+use syndic_api_schema_derive::json;
 use syndic_types::account::{self, KeySet};
 use syndic_types::codec::List;
-use utoipa::ToSchema;
 
 /// A public key and its signing weight.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(deny_unknown_fields)]
 pub struct WeightedKey {
     /// The public key: `ed25519:` and 64 hexadecimal digits.

@@ -78,7 +78,7 @@ impl<T, J: Read<T>, const MAX: usize> Read<List<T, MAX>> for Vec<J> {
 macro_rules! mirror {
     (out $(#[$($attribute:tt)*])* struct $Name:ident = $Own:ident { $($(#[$($each:tt)*])* $field:ident: $Field:ty,)* }) => {
         $(#[$($attribute)*])*
-        #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize, utoipa::ToSchema)]
+        #[syndic_api_schema_derive::json]
         #[serde(deny_unknown_fields)]
         pub struct $Name {
             $($(#[$($each)*])* pub $field: $Field,)*
@@ -103,7 +103,7 @@ macro_rules! mirror {
         $($(#[$($about:tt)*])* $kind:literal $Kind:ident { $($(#[$($each:tt)*])* $field:ident: $Field:ty,)* })*
     }) => {
         $(#[$($attribute)*])*
-        #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize, utoipa::ToSchema)]
+        #[syndic_api_schema_derive::json]
         #[serde(tag = "kind", deny_unknown_fields)]
         pub enum $Name {
             // utoipa does not see a literal that a macro passes to serde's attribute.
@@ -135,7 +135,8 @@ macro_rules! mirror {
     };
     ($(#[$($attribute:tt)*])* names $Name:ident = $Own:ident { $($(#[$($about:tt)*])* $Kind:ident,)* }) => {
         $(#[$($attribute)*])*
-        #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize, utoipa::ToSchema)]
+        #[syndic_api_schema_derive::json]
+        #[derive(Copy)]
         #[serde(rename_all = "kebab-case")]
         pub enum $Name {
             $($(#[$($about)*])* $Kind,)*

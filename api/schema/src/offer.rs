@@ -1,12 +1,11 @@
 //! Offers: swaps and exchanges.
 
 use crate::number::Whole;
-use serde::{Deserialize, Serialize};
+use syndic_api_schema_derive::json;
 use syndic_types::instruction::PaymentId;
-use utoipa::ToSchema;
 
 /// An amount of an asset.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(deny_unknown_fields)]
 pub struct Leg {
     /// The asset code.
@@ -16,7 +15,8 @@ pub struct Leg {
 }
 
 /// The status of an offer.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
+#[derive(Copy)]
 #[serde(rename_all = "kebab-case")]
 pub enum OfferStatus {
     /// The offer can be taken.
@@ -28,7 +28,7 @@ pub enum OfferStatus {
 }
 
 /// An offer.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Offer {
     /// The id: the id of the creating transaction, a colon, and the instruction index.
     pub offer: String,
@@ -37,8 +37,6 @@ pub struct Offer {
     /// The account that made the offer.
     pub from: String,
     /// The only account that may take the offer. If absent, any account may.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub to: Option<String>,
     /// The total assets and amounts offered.
     pub give: Vec<Leg>,
@@ -51,17 +49,13 @@ pub struct Offer {
     /// The expiry time (exclusive).
     pub until: Whole,
     /// A note from the account that made the offer.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub note: Option<String>,
     /// The account that most recently took the offer or a part of it.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub taken_by: Option<String>,
 }
 
 /// The open offers, newest first.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct OfferList {
     /// At most 1000 entries.
     pub offers: Vec<Offer>,

@@ -2,6 +2,7 @@
 
 use crate::number::Whole;
 use serde::{Deserialize, Serialize};
+use syndic_api_schema_derive::json;
 use utoipa::{IntoParams, ToSchema};
 
 /// The most orders of one [`OrdersRequest`].
@@ -21,7 +22,7 @@ pub struct OrderQuery {
 }
 
 /// A lookup of up to 1000 idempotency keys.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(deny_unknown_fields)]
 pub struct OrdersRequest {
     /// The idempotency keys to look up.
@@ -29,7 +30,7 @@ pub struct OrdersRequest {
 }
 
 /// The result for each idempotency key, in request order.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct OrdersAnswer {
     /// The block height at which the state was read.
     pub height: Whole,
@@ -38,7 +39,7 @@ pub struct OrdersAnswer {
 }
 
 /// The payment status of an order.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct OrderState {
     /// The payer's account.
     pub payer: String,
@@ -49,25 +50,17 @@ pub struct OrderState {
     /// Whether the order was paid within the retention period of idempotency keys.
     pub is_paid: bool,
     /// The transaction that paid the order.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub transaction: Option<String>,
     /// The zero-based index of the transfer in that transaction.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub instruction: Option<u8>,
     /// The height of that transaction's block.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub height: Option<Whole>,
     /// When the ledger's record of the idempotency key expires, in milliseconds since 1970.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub remembered_until: Option<Whole>,
 }
 
 /// An order that the ledger paid.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct PaidOrder {
     /// The run label.
     pub run: String,
@@ -80,12 +73,8 @@ pub struct PaidOrder {
     /// The amount paid, in minor units.
     pub amount: Whole,
     /// The payer's own id for the payment.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub end_to_end_id: Option<String>,
     /// The remittance text for the payee.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub remittance: Option<String>,
     /// The transaction that paid the order.
     pub transaction: String,
@@ -96,16 +85,12 @@ pub struct PaidOrder {
 }
 
 /// A page of an account's paid orders whose idempotency keys are still retained, newest first.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct PaidOrderPage {
     /// The orders. A page can be empty even if more pages follow.
     pub orders: Vec<PaidOrder>,
     /// Cursor for the next page: pass it as `before`. Absent on the last page.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub next: Option<String>,
     /// Set if this node lacks history: orders in blocks up to this height may be missing.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub missing_through: Option<Whole>,
 }

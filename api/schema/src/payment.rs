@@ -4,56 +4,37 @@ use crate::instruction::details;
 use crate::lookup::Lookup;
 use crate::number::Whole;
 use crate::refusal::Direction;
-use serde::{Deserialize, Serialize};
+use syndic_api_schema_derive::json;
 use syndic_types::account::AccountId;
 use syndic_types::instruction::Instruction;
 use syndic_types::receipt::{Change, Place, Posting};
-use utoipa::ToSchema;
 
 /// One amount that moved from one account to another.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Movement {
     /// The index of the instruction, from 0.
     pub instruction: u8,
     /// The debited account; missing for a mint.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub from: Option<String>,
     /// The credited account; missing for a burn.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub to: Option<String>,
     /// The asset.
     pub asset: String,
     /// The amount, in minor units.
     pub amount: Whole,
     /// The decimals of the asset.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub decimals: Option<u8>,
     /// In the history or the events of one account: whether that account was credited or debited.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub direction: Option<Direction>,
     /// With `direction`: the other account.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub counterparty: Option<String>,
     /// The run of the order key.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub run: Option<String>,
     /// The order id.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub order: Option<String>,
     /// The end-to-end id of a transfer, the reference of a hold or a payment request, or the sale number of a voucher.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub end_to_end_id: Option<String>,
     /// The remittance information, the reason for a refund, or the note of a gift, offer or request.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub remittance: Option<String>,
 }
 

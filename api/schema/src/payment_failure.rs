@@ -2,23 +2,18 @@
 
 use crate::mirror::Written;
 use crate::text::DigestText;
-use serde::{Deserialize, Serialize};
+use syndic_api_schema_derive::json;
 use syndic_types::families::payment::Failure;
-use utoipa::ToSchema;
 
 /// Why a payment was not made.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(deny_unknown_fields)]
 pub struct PaymentFailure {
     /// `no_account`, `account_closed`, `account_frozen`, `short`, `order_repeated`, `order_pending` or `payment_not_allowed`.
     pub code: String,
     /// The account that is missing, closed or frozen.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub cause: Option<String>,
     /// The transaction that paid the order, or that opened the payout which may still pay it.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub payment_transaction: Option<DigestText>,
 }
 

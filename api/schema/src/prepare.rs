@@ -2,8 +2,7 @@
 
 use crate::instruction::InstructionFields;
 use crate::number::Whole;
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
+use syndic_api_schema_derive::json;
 
 /// The validity of a transaction whose request names none, in seconds.
 pub const VALID_FOR_SECONDS_DEFAULT: u32 = 300;
@@ -11,7 +10,7 @@ pub const VALID_FOR_SECONDS_DEFAULT: u32 = 300;
 pub const VALID_FOR_SECONDS_MAX: u32 = 3_600;
 
 /// A transaction to be built.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(deny_unknown_fields)]
 pub struct PrepareRequest {
     /// The instructions, 1 to 64.
@@ -19,23 +18,17 @@ pub struct PrepareRequest {
     /// The public keys that will sign, in any order: each `ed25519:` and 64 hexadecimal digits.
     pub signers: Vec<String>,
     /// The validity period, in seconds: 1 to 3600 (default 300).
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub valid_for_seconds: Option<u32>,
     /// The expiry time, in milliseconds since 1970, as an alternative to `valid_for_seconds`. Repeating a request with
     /// the `reference` and `valid_until` of an earlier response produces the same transaction on every node.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub valid_until: Option<Whole>,
     /// The client's reference, 32 hexadecimal digits; random if omitted. If the node has seen a transaction with the
     /// same signers and reference, it returns that transaction, or `reference_reused` if the instructions differ.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub reference: Option<String>,
 }
 
 /// An unsigned transaction, with the bytes to sign and a description.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct PrepareAnswer {
     /// The encoded unsigned content, in hexadecimal digits; send it back with the signatures.
     pub content: String,

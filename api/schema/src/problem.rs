@@ -1,13 +1,13 @@
 //! Problem details (RFC 9457), the one shape of every error.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
+use syndic_api_schema_derive::json;
 
 /// The media type of a [`Problem`].
 pub const PROBLEM_MEDIA_TYPE: &str = "application/problem+json";
 
 /// The error code. Clients should branch on this code, not on the message text.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, ToSchema)]
+#[json]
+#[derive(Copy, PartialOrd, Ord, Hash)]
 #[serde(rename_all = "kebab-case")]
 pub enum ProblemKind {
     /// The request or its transaction is malformed, or a signature is invalid. Nothing was queued.
@@ -35,7 +35,7 @@ pub enum ProblemKind {
 }
 
 /// An error response (RFC 9457 problem details).
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Problem {
     /// A URI that identifies the problem type: `urn:syndic:problem:` followed by the code.
     #[serde(rename = "type")]
@@ -49,20 +49,12 @@ pub struct Problem {
     /// The error code.
     pub code: ProblemKind,
     /// The resource concerned, such as a transaction id or a path.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub instance: Option<String>,
     /// A suggested remedy.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub hint: Option<String>,
     /// The request field that caused the error.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub field: Option<String>,
     /// For `refused-dry-run`: the refusal, as it would appear in a receipt.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub refusal: Option<crate::refusal::Refusal>,
 }
 

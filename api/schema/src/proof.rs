@@ -9,12 +9,11 @@ use crate::freeze::FreezeGrade;
 use crate::number::Whole;
 use crate::refusal::{Posting, Refusal};
 use crate::transaction::TransactionState;
-use serde::{Deserialize, Serialize};
+use syndic_api_schema_derive::json;
 use syndic_types::codec;
 use syndic_types::proof::{Proof, ProofError, StateProof, Statement};
 use syndic_types::receipt::{Outcome, Receipt};
 use syndic_types::state::StateKey;
-use utoipa::{IntoParams, ToSchema};
 
 /// What stands in [`ProofDocument::format`].
 pub const PROOF_FORMAT: &str = "syndic proof 1";
@@ -22,9 +21,7 @@ pub const PROOF_FORMAT: &str = "syndic proof 1";
 pub const PROOF_FORMAT_2: &str = "syndic proof 2";
 
 /// The balance to prove.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
-#[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[json(query)]
 pub struct BalanceProofQuery {
     /// The account.
     pub account: String,
@@ -32,36 +29,28 @@ pub struct BalanceProofQuery {
     pub asset: String,
     /// The epoch of the validator set that the verifier trusts, as given in its checkpoint. Defaults to the genesis
     /// epoch.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub since: Option<String>,
 }
 
 /// The receipt to prove.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
-#[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[json(query)]
 pub struct ReceiptProofQuery {
     /// The transaction id.
     pub transaction: String,
     /// The epoch of the validator set that the verifier trusts, as given in its checkpoint. Defaults to the genesis
     /// epoch.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub since: Option<String>,
 }
 
 /// The starting point of an epoch-change proof.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
-#[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[json(query)]
 pub struct StepsQuery {
     /// The epoch of the trusted validator set.
     pub since: String,
 }
 
 /// An epoch-change proof: signed steps from one validator set to later ones.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct StepList {
     /// The hex-encoded steps, in order. A response may be partial: repeat the request from the last epoch reached until
     /// the list is empty.
@@ -69,7 +58,8 @@ pub struct StepList {
 }
 
 /// The subject of a proof.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
+#[derive(Copy)]
 #[serde(rename_all = "kebab-case")]
 pub enum ProofSubject {
     /// An account's balance of one asset.
@@ -83,7 +73,7 @@ pub enum ProofSubject {
 }
 
 /// A Merkle proof with the attestations and epoch changes needed to verify it offline.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(deny_unknown_fields)]
 pub struct ProofDocument {
     /// `syndic proof 1`; `syndic proof 2` for a payout line, and for a receipt with events or a refusal of protocol 3.
@@ -105,55 +95,31 @@ pub struct ProofDocument {
     /// The indices of the attesting validators.
     pub attested_by: Vec<u16>,
     /// Balance proofs: the account.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub account: Option<String>,
     /// Balance proofs: the asset.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub asset: Option<String>,
     /// Balance proofs: the available balance, in minor units.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub available: Option<Whole>,
     /// Balance proofs: the reserved balance, in minor units.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub held: Option<Whole>,
     /// Balance proofs: the freeze grade, if the issuer has frozen the holding.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub frozen: Option<FreezeGrade>,
     /// Receipt proofs: the transaction id.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub transaction: Option<String>,
     /// Receipt proofs: the transaction's zero-based index in the block.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub position: Option<u32>,
     /// Receipt proofs: the outcome.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub state: Option<TransactionState>,
     /// Receipt proofs: the refusal, if the transaction was refused.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub refusal: Option<Refusal>,
     /// Receipt proofs: the postings.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub postings: Option<Vec<Posting>>,
     /// For a receipt: its events. Only in format 2.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub events: Vec<ReceiptEvent>,
     /// Payout line proofs: the line. Only in format 2.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub line: Option<Box<ProvenLine>>,
     /// State proofs: the hex-encoded key, followed by the hex-encoded value if the entry exists.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub entry: Option<Vec<String>>,
     /// The canonical bytes of the proof, hex-encoded. All other fields are derived from them.
     pub proof: String,

@@ -1,13 +1,10 @@
 //! Notarised documents.
 
 use crate::number::Whole;
-use serde::{Deserialize, Serialize};
-use utoipa::{IntoParams, ToSchema};
+use syndic_api_schema_derive::json;
 
 /// The author and document hash of a record.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
-#[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[json(query)]
 pub struct RecordQuery {
     /// The author: an account or an institution's code.
     pub author: String,
@@ -16,7 +13,7 @@ pub struct RecordQuery {
 }
 
 /// A notarised document.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Record {
     /// The author: an account or an institution's code.
     pub author: String,
@@ -29,8 +26,6 @@ pub struct Record {
     /// The topic; empty if there is none.
     pub topic: String,
     /// The hash of the document that this one replaces.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub supersedes: Option<String>,
     /// The number of documents that the hash covers; 1 for a single document.
     pub count: Whole,

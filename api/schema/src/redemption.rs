@@ -3,43 +3,30 @@
 use crate::number::Whole;
 use crate::text::{AccountText, AssetText, PublicKeyText};
 use crate::voucher::ShownStatus;
-use serde::{Deserialize, Serialize};
-use utoipa::{IntoParams, ToSchema};
+use syndic_api_schema_derive::json;
 
 /// Lists redemptions ([`RedemptionsQuery`], [`RedemptionPage`]).
 pub const REDEMPTIONS: &str = "/v1/redemptions";
 
 /// The redemptions to list.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
-#[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[json(query)]
 pub struct RedemptionsQuery {
     /// The merchant that accepted them, or the account that funds them.
     pub account: AccountText,
     /// Only those with this sale number.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub sale: Option<String>,
     /// Only those of this voucher.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub asset: Option<AssetText>,
     /// Only those from this time on, in milliseconds since 1970.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub from: Option<Whole>,
     /// The `next` of the previous page.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub before: Option<String>,
     /// The approximate size of a page, at most 1000. The default is 100.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub limit: Option<u32>,
 }
 
 /// The redemption of a voucher.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Redemption {
     /// The public key of the redemption code.
     pub code: PublicKeyText,
@@ -60,8 +47,6 @@ pub struct Redemption {
     /// The discount, in minor units.
     pub paid: Whole,
     /// The merchant's sale number.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub sale: Option<String>,
     /// The time of the redemption, in milliseconds since 1970.
     pub at: Whole,
@@ -70,12 +55,10 @@ pub struct Redemption {
 }
 
 /// A page of redemptions, newest first. It can be empty even if more pages follow.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct RedemptionPage {
     /// The redemptions.
     pub redemptions: Vec<Redemption>,
     /// Pass it as `before` for the next page. Absent on the last page.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub next: Option<String>,
 }

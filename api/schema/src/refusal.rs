@@ -3,7 +3,7 @@
 use crate::families;
 use crate::number::Whole;
 use crate::order::PaidOrder;
-use serde::{Deserialize, Serialize};
+use syndic_api_schema_derive::json;
 use syndic_types::receipt::{self, Change, Place, RefusalReason};
 use utoipa::ToSchema;
 use utoipa::openapi::schema::{ObjectBuilder, Type};
@@ -15,7 +15,7 @@ pub const ORDER_REPEATED: &str = "order_repeated";
 pub const REFERENCE_REUSED: &str = "reference_reused";
 
 /// Why the ledger refused a transaction.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Refusal {
     /// The stable code of the reason, such as `short`; see `docs/reference/refusal-codes.md`.
     #[schema(value_type = RefusalCode)]
@@ -26,22 +26,17 @@ pub struct Refusal {
     pub message: String,
     /// For the refusal of a repeat (`order_repeated`, `reference_reused`, `hold_exists`, `idempotency_key_repeated` and
     /// `idempotency_key_conflict`): the earlier transaction.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub payment_transaction: Option<String>,
     /// For `order_repeated` in response to a submission: the original payment, if the node still has that transaction.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub first_payment: Option<Box<PaidOrder>>,
     /// With `first_payment`: which of `payee`, `asset`, `amount`, `end_to_end_id` and `remittance` differ from the
     /// original payment. Empty if the order was repeated unchanged.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub differs: Option<Vec<String>>,
 }
 
 /// Credit or debit.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
+#[derive(Copy)]
 #[serde(rename_all = "kebab-case")]
 pub enum Direction {
     /// The balance increased.
@@ -51,13 +46,11 @@ pub enum Direction {
 }
 
 /// One debit or credit.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Posting {
     /// The zero-based index of the instruction that caused the posting.
     pub instruction: u8,
     /// The account; absent for the issuer's side of a mint or burn.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub account: Option<String>,
     /// The asset.
     pub asset: String,

@@ -1,11 +1,13 @@
 //! Payment requests.
 
 use crate::number::Whole;
-use serde::{Deserialize, Serialize};
-use utoipa::{IntoParams, ToSchema};
+use serde::Deserialize;
+use syndic_api_schema_derive::json;
+use utoipa::IntoParams;
 
 /// The status of a payment request.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
+#[derive(Copy)]
 #[serde(rename_all = "kebab-case")]
 pub enum RequestStatus {
     /// The request can be paid.
@@ -17,7 +19,7 @@ pub enum RequestStatus {
 }
 
 /// A payment request.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct PaymentRequest {
     /// The id: the id of the creating transaction, a colon, and the instruction index.
     pub request: String,
@@ -26,44 +28,28 @@ pub struct PaymentRequest {
     /// The payee's account.
     pub to: String,
     /// The label of that account, if it has one.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub to_label: Option<String>,
     /// The asset code.
     pub asset: String,
     /// The asset's number of decimal places.
     pub decimals: u8,
     /// The amount, in minor units; absent if the payer chooses it.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub amount: Option<Whole>,
     /// The only account that may pay the request. If absent, any account may.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub from: Option<String>,
     /// The maximum number of payments; absent if unlimited.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub times: Option<u32>,
     /// The number of payments so far.
     pub paid: u32,
     /// The account that made the latest payment.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub paid_by: Option<String>,
     /// The time of the latest payment.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub paid_at: Option<Whole>,
     /// The expiry time (exclusive).
     pub until: Whole,
     /// The invoice number.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub reference: Option<String>,
     /// A note from the payee.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub note: Option<String>,
 }
 
@@ -77,7 +63,7 @@ pub struct RequestsQuery {
 }
 
 /// The open payment requests from or to an account, newest first.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct RequestList {
     /// At most 1000 entries.
     pub requests: Vec<PaymentRequest>,

@@ -1,11 +1,10 @@
 //! The state of a node, and why it votes or does not.
 
 use crate::number::Whole;
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
+use syndic_api_schema_derive::json;
 
 /// The status of a node.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Status {
     /// The chain id.
     pub chain: String,
@@ -41,22 +40,16 @@ pub struct Status {
     pub is_synced: bool,
     /// The reason why the node is not making progress: it has no peers or no connected quorum, the chain is halted or
     /// ahead of the node's clock, or the node's threads are stalled.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub problem: Option<String>,
     /// Conditions that need an operator's attention but do not stop the node yet.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub warnings: Vec<String>,
     /// The data that the node needs to catch up, or that all validators need to continue, and how to supply it. Absent
     /// if no intervention is needed.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub lacks: Option<String>,
     /// Whether the node votes, and if not, why.
     pub voting: Voting,
     /// The offset of the node's clock from the median of its peers' clocks, in milliseconds. Positive means ahead.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub clock_offset_milliseconds: Option<i32>,
     /// Institutions whose nodes have signed invalid batches. One batch from each is kept as evidence under
     /// `invalid-batches` in the data directory.
@@ -71,8 +64,6 @@ pub struct Status {
     /// Disk usage of the data directory, by component.
     pub disk: Vec<DiskPart>,
     /// Free space on the disk of the data directory, in bytes.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub disk_free_bytes: Option<Whole>,
     /// The number of state entries. Each uses about 100 bytes of the node's memory.
     pub state_entries: Whole,
@@ -80,34 +71,24 @@ pub struct Status {
     /// state entries.
     pub state_entries_max: Whole,
     /// The URL of the node's public listener, which links and QR codes begin with.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub public_url: Option<String>,
     /// The caller's role and scope; absent for a visitor of the public listener.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub credential: Option<CallerCredential>,
 }
 
 /// The active protocol version and any pending upgrade.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct ProtocolReport {
     /// The active version.
     pub in_force: u32,
     /// The latest version that this node's binary supports.
     pub known: u32,
     /// A version that governance has approved and that is not active yet.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub wanted: Option<u32>,
     /// The earliest epoch in which the pending version can activate. Activation waits for the epoch set by governance
     /// and for enough validators to support the version.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub wanted_from: Option<Whole>,
     /// The earliest start time of that epoch, in milliseconds since 1970.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub wanted_time: Option<Whole>,
     /// The candidates whose nodes have not reported support for the pending version.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -115,7 +96,8 @@ pub struct ProtocolReport {
 }
 
 /// Whether a node votes.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
+#[derive(Copy)]
 #[serde(rename_all = "kebab-case")]
 pub enum VotingState {
     /// The node is voting.
@@ -127,19 +109,15 @@ pub enum VotingState {
 }
 
 /// The voting status of a node.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Voting {
     /// Whether the node is voting.
     pub state: VotingState,
     /// The reason for this state, and any action that the operator should take.
     pub reason: String,
     /// The vote key that the node holds.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub vote_key: Option<String>,
     /// The latest view in which the node voted.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub last_vote_view: Option<Whole>,
     /// The voting weight of the validators connected to this node, including this node itself.
     pub weight_heard: Whole,
@@ -148,7 +126,7 @@ pub struct Voting {
 }
 
 /// Another node of the consortium.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Peer {
     /// The institution code.
     pub institution: String,
@@ -157,33 +135,22 @@ pub struct Peer {
     /// Whether the peer is a validator in this epoch.
     pub is_validator: bool,
     /// Whether the peer reports that it is voting; absent if it is disconnected or has not reported.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub is_voting: Option<bool>,
     /// The validators to which the peer reports a connection; absent if it is disconnected or has not reported.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub linked_to: Option<Vec<String>>,
     /// The peer's address, if known.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub address: Option<String>,
     /// The latest height that the peer reported.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub height: Option<Whole>,
     /// The offset of the peer's clock from this node's clock, in milliseconds. Positive means ahead.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub clock_offset_milliseconds: Option<i32>,
     /// When the peer last reported its status, in milliseconds since 1970.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub last_heard: Option<Whole>,
 }
 
 /// The outcome of a consensus view.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
+#[derive(Copy)]
 #[serde(rename_all = "kebab-case")]
 pub enum ViewOutcome {
     /// The view is in progress.
@@ -197,7 +164,7 @@ pub enum ViewOutcome {
 }
 
 /// A recent consensus view.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct ViewReport {
     /// The view.
     pub view: Whole,
@@ -210,7 +177,7 @@ pub struct ViewReport {
 }
 
 /// A queue and its capacity.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Queue {
     /// The queue name.
     pub name: String,
@@ -221,7 +188,7 @@ pub struct Queue {
 }
 
 /// A component of the data directory.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct DiskPart {
     /// The component name.
     pub part: String,
@@ -230,7 +197,7 @@ pub struct DiskPart {
 }
 
 /// The rights of the caller.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct CallerCredential {
     /// `reader`, `auditor`, `submitter` or `operator`.
     pub role: String,

@@ -9,32 +9,26 @@ use crate::families::ReceiptEvent;
 use crate::instruction::InstructionFields;
 use crate::number::Whole;
 use crate::problem::Problem;
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
+use syndic_api_schema_derive::json;
 
 /// The most transactions of one [`BatchRequest`].
 pub const BATCH_SUBMIT_MAX: usize = 1_000;
 
 /// One transaction: either `transaction`, or `content` with `signatures`.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
+#[derive(Default)]
 #[serde(deny_unknown_fields)]
 pub struct SubmitRequest {
     /// The encoded signed transaction, in hexadecimal digits.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub transaction: Option<String>,
     /// The encoded unsigned content, in hexadecimal digits, as returned by `/v1/transactions/prepare`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub content: Option<String>,
     /// One signature for each signer listed in the content, in any order.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub signatures: Option<Vec<KeySignature>>,
 }
 
 /// A key's signature.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(deny_unknown_fields)]
 pub struct KeySignature {
     /// The public key: `ed25519:` and 64 hexadecimal digits.
@@ -44,7 +38,7 @@ pub struct KeySignature {
 }
 
 /// Up to 1000 transactions to submit.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(deny_unknown_fields)]
 pub struct BatchRequest {
     /// The encoded signed transactions, each in hexadecimal digits.
@@ -52,49 +46,44 @@ pub struct BatchRequest {
 }
 
 /// The result of a batch submission.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct BatchAnswer {
     /// One result per transaction, in request order.
     pub items: Vec<BatchItem>,
 }
 
 /// The submission result of one transaction in a batch.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct BatchItem {
     /// The transaction id; absent if the transaction could not be decoded.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub id: Option<String>,
     /// Whether the node accepted the transaction into its mempool. This does not mean that it was applied.
     pub is_accepted: bool,
     /// The reason why the transaction was not accepted.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub problem: Option<Problem>,
 }
 
 /// A query for the outcomes of up to 1000 transactions.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(deny_unknown_fields)]
 pub struct StatusesRequest {
     /// The transaction ids.
     pub ids: Vec<String>,
     /// How long to wait for all outcomes before returning those that are known, in milliseconds. Capped at 60000.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub wait: Option<u32>,
 }
 
 /// The outcomes, in request order. A response holds about 20,000 postings at most, and outcomes that do not fit are
 /// reported as `unknown`. Repeat the query with only the `unknown` ids.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct StatusesAnswer {
     /// The outcomes, without the transactions' content.
     pub transactions: Vec<TransactionStatus>,
 }
 
 /// The outcome of a transaction. Every state except `unknown` is final.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, ToSchema)]
+#[json]
+#[derive(Copy, PartialOrd, Ord, Hash)]
 #[serde(rename_all = "kebab-case")]
 pub enum TransactionState {
     /// The transaction was applied. Final.
@@ -108,7 +97,7 @@ pub enum TransactionState {
 }
 
 /// The status of a transaction.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct TransactionStatus {
     /// The transaction id.
     pub id: String,
@@ -117,31 +106,19 @@ pub struct TransactionStatus {
     /// Always true: resubmitting the same signed transaction is idempotent.
     pub is_safe_to_repeat: bool,
     /// The height of its block.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub height: Option<Whole>,
     /// The transaction's zero-based index in the block.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub position: Option<u32>,
     /// The digest of its block.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub block: Option<String>,
     /// The time of its block, in milliseconds since 1970.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub time: Option<Whole>,
     /// The reason for the refusal, if the transaction was refused.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub refusal: Option<Refusal>,
     /// The debits and credits, in order.
     #[serde(default)]
     pub postings: Vec<Posting>,
     /// The transaction's content, if this node still has it.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub content: Option<TransactionContent>,
     /// What its instructions did beyond postings, such as reserving a hold.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -149,7 +126,7 @@ pub struct TransactionStatus {
 }
 
 /// The content of a transaction.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct TransactionContent {
     /// The keys that signed.
     pub signers: Vec<String>,

@@ -1,14 +1,13 @@
 //! The validators of the present epoch.
 
 use crate::number::Whole;
-use serde::{Deserialize, Serialize};
+use syndic_api_schema_derive::json;
 use syndic_consensus::election::{self, ElectionError, Elector};
 use syndic_types::genesis::Genesis;
 use syndic_types::validator_set::ValidatorSet;
-use utoipa::ToSchema;
 
 /// The validators of an epoch.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct ValidatorList {
     /// The epoch.
     pub epoch: Whole,
@@ -80,7 +79,7 @@ impl ValidatorList {
 }
 
 /// A validator.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Validator {
     /// The validator's index in the set.
     pub index: u16,
@@ -94,29 +93,21 @@ pub struct Validator {
     pub stake_behind: Vec<StakeShare>,
     /// The validator's leader slots in this epoch, up to the last executed block. Absent until this node has executed a
     /// block since it started.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub views_led: Option<Whole>,
     /// The number of those slots that ended without a block.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub views_missed: Option<Whole>,
     /// The number of missed slots among the validator's last 16. A validator is jailed if it misses more than
     /// `jail_share` both of these and of all its slots in the epoch.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub recent_missed: Option<Whole>,
 }
 
 /// The stake that an institution delegates to a validator.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct StakeShare {
     /// The delegating institution.
     pub by: String,
     /// The part of its stake that goes to this validator.
     pub stake: Whole,
     /// Hundredths of a unit of stake beyond `stake`, rounded down: protocol 3 divides stake in fractions.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub hundredths: Option<u8>,
 }

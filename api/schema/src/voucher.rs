@@ -1,27 +1,22 @@
 //! Vouchers.
 
 use crate::number::Whole;
-use serde::{Deserialize, Serialize};
+use syndic_api_schema_derive::json;
 use syndic_types::codec::{List, Text};
 use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::voucher::{self, Worth};
-use utoipa::ToSchema;
 
 /// The terms of a voucher asset. They apply to all its vouchers and cannot be changed.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(deny_unknown_fields)]
 pub struct VoucherTerms {
     /// The asset in which merchants are paid.
     pub currency: String,
     /// The maximum value of one voucher, in minor units. Absent for a stored-balance voucher, from which each purchase
     /// deducts the amount needed.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub worth: Option<Whole>,
     /// The share of the purchase that the voucher covers, in basis points, up to `worth`. Absent for a fixed-value
     /// voucher.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub basis_points: Option<u16>,
     /// The minimum purchase amount, in minor units.
     pub spend_min: Whole,
@@ -36,20 +31,12 @@ pub struct VoucherTerms {
     /// How long a redemption can be reversed, in milliseconds.
     pub reversible: Whole,
     /// The transfer limit: how often a voucher may change hands. Absent if unlimited.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub passes: Option<u8>,
     /// The maximum number of redemptions per holder. Absent if unlimited.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub per_holder: Option<u32>,
     /// The voucher's group, if it has one. A sale accepts at most one voucher from each group.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub group: Option<String>,
     /// The maximum total that the fund pays out, in minor units.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub budget: Option<Whole>,
 }
 
@@ -110,7 +97,7 @@ impl TryFrom<&VoucherTerms> for voucher::VoucherTerms {
 }
 
 /// A voucher asset, with its terms and redemption totals.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Voucher {
     /// The asset whose units are the vouchers.
     pub asset: String,
@@ -134,29 +121,26 @@ pub struct Voucher {
 }
 
 /// A merchant that redeems a voucher.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Shop {
     /// The merchant's account.
     pub account: String,
     /// The account's name.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub label: Option<String>,
 }
 
 /// A page of voucher assets, sorted by code.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct VoucherList {
     /// The vouchers.
     pub vouchers: Vec<Voucher>,
     /// Cursor for the next page: pass it as `after`. Absent on the last page.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub next: Option<String>,
 }
 
 /// The status of a redemption code.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
+#[derive(Copy)]
 #[serde(rename_all = "kebab-case")]
 pub enum ShownStatus {
     /// A merchant can accept the code.
@@ -170,7 +154,7 @@ pub enum ShownStatus {
 }
 
 /// A voucher that its holder has presented with a redemption code.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct ShownVoucher {
     /// The public key of the redemption code.
     pub code: String,
@@ -187,20 +171,12 @@ pub struct ShownVoucher {
     /// The voucher's terms.
     pub terms: VoucherTerms,
     /// The merchant's account, if the voucher was redeemed.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub redeemed_by: Option<String>,
     /// The time of the redemption.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub redeemed_at: Option<Whole>,
     /// The amount paid to the merchant, in minor units of the currency.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub paid: Option<Whole>,
     /// The merchant's sale number.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub sale: Option<String>,
     /// The voucher's name.
     #[serde(default)]
@@ -209,8 +185,6 @@ pub struct ShownVoucher {
     #[serde(default)]
     pub decimals: u8,
     /// The purchase amount, in minor units of the currency.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub spend: Option<Whole>,
     /// The merchants that redeem it, with their names.
     #[serde(default)]

@@ -3,8 +3,7 @@
 use crate::instruction::InstructionFields;
 use crate::number::Whole;
 use crate::text::AccountText;
-use serde::{Deserialize, Serialize};
-use utoipa::{IntoParams, ToSchema};
+use syndic_api_schema_derive::json;
 
 /// Finds the accounts of a wallet's key ([`Wallet`]).
 pub const WALLET: &str = "/v1/wallets/{key}";
@@ -12,27 +11,23 @@ pub const WALLET: &str = "/v1/wallets/{key}";
 pub const RESERVATIONS: &str = "/v1/reservations";
 
 /// The accounts of a wallet's key.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Wallet {
     /// The accounts that gift claims opened for the key, and that it still controls.
     pub accounts: Vec<AccountText>,
 }
 
 /// The reservations to list.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
-#[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[json(query)]
 pub struct ReservationsQuery {
     /// The account that made them or is a party to them.
     pub account: AccountText,
     /// The `next` of the previous page.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub after: Option<String>,
 }
 
 /// An open gift, offer, auction, presented voucher, hold, agreement or the like.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Reservation {
     /// A description for people, such as `offer ID`.
     pub name: String,
@@ -43,12 +38,10 @@ pub struct Reservation {
 }
 
 /// A page of reservations.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct ReservationPage {
     /// Up to 1000 reservations. A page can be short or empty without being the last.
     pub reservations: Vec<Reservation>,
     /// Pass it as `after` for the next page. Absent on the last page.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub next: Option<String>,
 }

@@ -6,10 +6,9 @@ use crate::mirror::{Written, mirror, mirrored_family};
 use crate::number::Whole;
 use crate::payment_failure::PaymentFailure;
 use crate::text::{AccountText, DigestText, HexText, PublicKeyText, given};
-use serde::{Deserialize, Serialize};
+use syndic_api_schema_derive::json;
 use syndic_types::families::refusal::Money;
 use syndic_types::state::{StateKey, StateValue};
-use utoipa::ToSchema;
 mod terms;
 
 pub use terms::{AgreementClause, AgreementCondition, AgreementPayment, AgreementTerms, Wording};
@@ -164,12 +163,8 @@ mirror! { out
             /// What happened to the agreement.
             change: AgreementChange,
             /// The account.
-            #[serde(default, skip_serializing_if = "Option::is_none")]
-            #[schema(nullable = false)]
             account: Option<AccountText>,
             /// The number of the clause, from 1.
-            #[serde(default, skip_serializing_if = "Option::is_none")]
-            #[schema(nullable = false)]
             clause: Option<u8>,
         }
         /// A clause was decided, or is blocked.
@@ -183,8 +178,6 @@ mirror! { out
             /// What became of the clause.
             decision: ClauseOutcome,
             /// Why a payment was not made.
-            #[serde(default, skip_serializing_if = "Option::is_none")]
-            #[schema(nullable = false)]
             failure: Option<PaymentFailure>,
         }
     }
@@ -231,7 +224,7 @@ impl FamilyJson for InstructionJson {
 }
 
 /// Where a clause stands.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct ClauseProgress {
     /// What became of it.
     pub outcome: ClauseOutcome,
@@ -240,7 +233,7 @@ pub struct ClauseProgress {
 }
 
 /// An agreement.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Agreement {
     /// Its id, which is the hash of its terms.
     pub id: DigestText,
@@ -281,12 +274,10 @@ impl Agreement {
 }
 
 /// A page of agreements, in no particular order.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct AgreementPage {
     /// The agreements.
     pub agreements: Vec<Agreement>,
     /// Pass it as `after` for the next page. Absent on the last page.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub next: Option<DigestText>,
 }

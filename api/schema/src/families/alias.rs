@@ -5,11 +5,10 @@ use super::idempotency::ActorText;
 use crate::field_error::FieldError;
 use crate::lookup::{Details, Lookup};
 use crate::text::{Format, texts};
-use serde::{Deserialize, Serialize};
+use syndic_api_schema_derive::json;
 use syndic_types::families::alias::{ALIAS_BYTES_MAX, Action, Alias, Event, Instruction, Refusal};
 use syndic_types::families::refusal::Money;
 use syndic_types::transaction::TransactionId;
-use utoipa::{IntoParams, ToSchema};
 
 /// The aliases of an account or institution ([`AliasesQuery`], [`Aliases`]).
 pub const ALIASES: &str = "/v1/aliases";
@@ -24,7 +23,7 @@ texts! {
 }
 
 /// The instructions.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(tag = "kind", deny_unknown_fields)]
 pub enum InstructionJson {
     /// Registers an alias. The owner's institution signs. Needs protocol 3.
@@ -48,7 +47,7 @@ pub enum InstructionJson {
 }
 
 /// There are no events.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(tag = "kind")]
 pub enum EventJson {}
 
@@ -95,16 +94,14 @@ impl FamilyJson for InstructionJson {
 }
 
 /// Whose aliases to list.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
-#[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[json(query)]
 pub struct AliasesQuery {
     /// The account or institution.
     pub owner: String,
 }
 
 /// Some aliases.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(deny_unknown_fields)]
 pub struct Aliases {
     /// The aliases. A request can have 1000, in any spelling.
@@ -112,7 +109,7 @@ pub struct Aliases {
 }
 
 /// Whom some aliases name.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct AliasOwners {
     /// For each alias, in request order, the accounts or institutions that it names: at most one per institution.
     pub owners: Vec<Vec<String>>,

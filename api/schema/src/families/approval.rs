@@ -2,10 +2,9 @@
 
 use crate::mirror::mirror;
 use crate::text::{AccountText, DigestText, PublicKeyText};
-use serde::{Deserialize, Serialize};
+use syndic_api_schema_derive::json;
 use syndic_types::families::approval::{Signed, Status};
 use syndic_types::numbers::Timestamp;
-use utoipa::{IntoParams, ToSchema};
 
 mirror! { out
     /// One key has signed for a party.
@@ -18,7 +17,8 @@ mirror! { out
 }
 
 /// The stage of an agreement or a contract.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
+#[derive(Copy)]
 #[serde(rename_all = "kebab-case")]
 pub enum Stage {
     /// A signature is missing. Nothing is reserved.
@@ -56,20 +56,12 @@ pub(crate) fn joined<T: ToString>(items: impl IntoIterator<Item = T>, conjunctio
 }
 
 /// Which agreements or contracts to list. A credential sees only those that name one of its accounts.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
-#[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[json(query)]
 pub struct SignedTermsQuery {
     /// Only the one with this id.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub id: Option<DigestText>,
     /// Only those that name this account.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub account: Option<AccountText>,
     /// The `next` of the page before.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub after: Option<DigestText>,
 }

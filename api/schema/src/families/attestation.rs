@@ -5,10 +5,9 @@ use crate::lookup::{Details, Lookup};
 use crate::mirror::{mirror, mirrored_family};
 use crate::number::Whole;
 use crate::text::{InstitutionText, TopicText};
-use serde::{Deserialize, Serialize};
+use syndic_api_schema_derive::json;
 use syndic_types::families::attestation::{Event, Instruction, Refusal, State};
 use syndic_types::families::refusal::Money;
-use utoipa::IntoParams;
 
 /// Returns an attestation ([`AttestationQuery`], [`Attestation`]).
 pub const ATTESTATIONS: &str = "/v1/attestations";
@@ -60,9 +59,7 @@ impl FamilyJson for InstructionJson {
 }
 
 /// The name of an attestation.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
-#[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[json(query)]
 pub struct AttestationQuery {
     /// The institution.
     pub institution: InstitutionText,

@@ -5,10 +5,9 @@ use crate::lookup::{Details, Lookup};
 use crate::mirror::{mirror, mirrored_family};
 use crate::number::Whole;
 use crate::text::{AccountText, AssetText, PublicKeyText};
-use serde::{Deserialize, Serialize};
+use syndic_api_schema_derive::json;
 use syndic_types::families::campaign::{Event, Instruction, Refusal};
 use syndic_types::families::refusal::Money;
-use utoipa::{IntoParams, ToSchema};
 
 /// Returns what a merchant may do and has paused ([`CampaignsQuery`], [`Campaigns`]).
 pub const CAMPAIGNS: &str = "/v1/campaigns";
@@ -71,16 +70,14 @@ impl FamilyJson for InstructionJson {
 }
 
 /// The merchant to ask about.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
-#[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[json(query)]
 pub struct CampaignsQuery {
     /// The merchant's account.
     pub account: AccountText,
 }
 
 /// An institution's permission for one of a merchant's keys to create vouchers and points.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct CampaignGrant {
     /// The merchant's key.
     pub key: PublicKeyText,
@@ -91,11 +88,9 @@ pub struct CampaignGrant {
 }
 
 /// A merchant's permission to run campaigns, and its pauses.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Campaigns {
     /// The permission; absent if the merchant's institution has granted none.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub grant: Option<CampaignGrant>,
     /// The assets in which the merchant's gifts are paused; at most 1000.
     pub paused: Vec<AssetText>,

@@ -5,10 +5,9 @@ use crate::lookup::{Details, Lookup};
 use crate::mirror::{Written, mirror, mirrored_family};
 use crate::number::Whole;
 use crate::text::{AccountText, AssetText, DigestText, HexText, InstitutionText, PublicKeyText, given};
-use serde::{Deserialize, Serialize};
+use syndic_api_schema_derive::json;
 use syndic_types::families::refusal::Money;
 use syndic_types::state::{StateKey, StateValue};
-use utoipa::{IntoParams, ToSchema};
 mod terms;
 
 pub use terms::{ContractCap, ContractInput, ContractParameter, ContractTerms, sentences};
@@ -55,12 +54,8 @@ mirror! {
         /// At most 8 numbers for the method.
         arguments: Vec<Whole>,
         /// The account whose record the code reads and writes, if it is not the caller.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        #[schema(nullable = false)]
         subject: Option<AccountText>,
         /// What the caller reserves for the contract.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        #[schema(nullable = false)]
         deposit: Option<ContractDeposit>,
     }
 }
@@ -202,8 +197,6 @@ mirror! { out
             /// What happened to the contract.
             stage: ContractChange,
             /// The account.
-            #[serde(default, skip_serializing_if = "Option::is_none")]
-            #[schema(nullable = false)]
             account: Option<AccountText>,
         }
         /// A contract ran, for the caller `account` or by itself.
@@ -213,16 +206,12 @@ mirror! { out
             /// The accounts that are parties to it or are paid by it.
             accounts: Vec<AccountText>,
             /// The account.
-            #[serde(default, skip_serializing_if = "Option::is_none")]
-            #[schema(nullable = false)]
             account: Option<AccountText>,
             /// The fuel that the run used.
             fuel: u32,
             /// What the code reported.
             logs: Vec<ContractLog>,
             /// Why the run failed. It then changed nothing.
-            #[serde(default, skip_serializing_if = "Option::is_none")]
-            #[schema(nullable = false)]
             error: Option<String>,
         }
     }
@@ -279,7 +268,7 @@ impl FamilyJson for InstructionJson {
 }
 
 /// A deposit that a contract keeps.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct HeldDeposit {
     /// Its owner.
     pub account: AccountText,
@@ -290,7 +279,7 @@ pub struct HeldDeposit {
 }
 
 /// A contract.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Contract {
     /// Its id, which is the hash of its terms.
     pub id: DigestText,
@@ -309,12 +298,8 @@ pub struct Contract {
     /// About how many accounts it has stored a record.
     pub records: u32,
     /// When the code has asked to run, in milliseconds since 1970.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub timer: Option<Whole>,
     /// It does not run by itself before this time, after a failure or too many runs.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub retry: Option<Whole>,
     /// How many runs by itself have failed in a row.
     pub failures: u8,
@@ -348,27 +333,23 @@ impl Contract {
 }
 
 /// A page of contracts, in no particular order.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct ContractPage {
     /// The contracts.
     pub contracts: Vec<Contract>,
     /// Pass it as `after` for the next page. Absent on the last page.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub next: Option<DigestText>,
 }
 
 /// A module.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
-#[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[json(query)]
 pub struct ModuleQuery {
     /// Its hash.
     pub module: DigestText,
 }
 
 /// A module.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct ContractModule {
     /// The institution that uploaded it.
     pub uploaded_by: InstitutionText,
@@ -377,9 +358,7 @@ pub struct ContractModule {
 }
 
 /// A contract and an account.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
-#[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[json(query)]
 pub struct RecordQuery {
     /// The id of the contract.
     pub contract: DigestText,
@@ -388,7 +367,7 @@ pub struct RecordQuery {
 }
 
 /// What a contract stores about an account.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct ContractRecord {
     /// The bytes; empty if there are none.
     pub record: HexText,

@@ -6,11 +6,10 @@ use crate::mirror::{mirror, mirrored_family};
 use crate::number::Whole;
 use crate::payment_failure::PaymentFailure;
 use crate::text::{AccountText, AssetText, IdText, PeriodText, given};
-use serde::{Deserialize, Serialize};
+use syndic_api_schema_derive::json;
 use syndic_types::families::distribution::{Event, Instruction, Refusal, State, Terms};
 use syndic_types::families::refusal::Money;
 use syndic_types::time_text::utc;
-use utoipa::IntoParams;
 
 /// Returns the distribution of a security ([`DistributionQuery`], [`Distribution`]).
 pub const DISTRIBUTIONS: &str = "/v1/distributions";
@@ -33,8 +32,6 @@ mirror! {
         /// The number of dates.
         count: u16,
         /// What is also paid for each whole unit on the last date, when the units are burned.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        #[schema(nullable = false)]
         principal: Option<Whole>,
         /// The end-to-end id of the payments.
         reference: IdText,
@@ -177,9 +174,7 @@ impl FamilyJson for InstructionJson {
 }
 
 /// A security.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
-#[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[json(query)]
 pub struct DistributionQuery {
     /// The asset.
     pub asset: AssetText,

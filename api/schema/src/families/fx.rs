@@ -6,12 +6,11 @@ use crate::lookup::{Details, Lookup};
 use crate::mirror::{mirror, mirrored_family};
 use crate::number::Whole;
 use crate::text::{AccountText, AssetText, IdText, RemittanceText};
-use serde::{Deserialize, Serialize};
+use syndic_api_schema_derive::json;
 use syndic_types::families::fx::{Event, Hop, Instruction, Quote, Refusal};
 use syndic_types::families::refusal::Money;
 use syndic_types::numbers::Amount;
 use syndic_types::time_text::utc;
-use utoipa::{IntoParams, ToSchema};
 
 /// Lists quotes ([`QuotesQuery`], [`QuotePage`]).
 pub const QUOTES: &str = "/v1/quotes";
@@ -96,12 +95,8 @@ mirror! {
             /// Whether `receive` is exact, rather than `pay`.
             is_receive_exact: bool,
             /// The payer's reference.
-            #[serde(default, skip_serializing_if = "Option::is_none")]
-            #[schema(nullable = false)]
             end_to_end_id: Option<IdText>,
             /// A text for the payee.
-            #[serde(default, skip_serializing_if = "Option::is_none")]
-            #[schema(nullable = false)]
             remittance: Option<RemittanceText>,
         }
     }
@@ -119,8 +114,6 @@ mirror! { out
             /// The asset that is received.
             to_asset: AssetText,
             /// When it expires, in milliseconds since 1970.
-            #[serde(default, skip_serializing_if = "Option::is_none")]
-            #[schema(nullable = false)]
             expires: Option<Whole>,
         }
         /// A payment was made through quotes.
@@ -176,22 +169,16 @@ impl FamilyJson for InstructionJson {
 }
 
 /// Which quotes to list.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
-#[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[json(query)]
 pub struct QuotesQuery {
     /// Only those that take this asset.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub from_asset: Option<AssetText>,
     /// The `next` of the page before.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub after: Option<String>,
 }
 
 /// A quote that has not expired.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct ListedQuote {
     /// The provider's account.
     pub provider: AccountText,
@@ -204,12 +191,10 @@ pub struct ListedQuote {
 }
 
 /// A page of quotes.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct QuotePage {
     /// The quotes.
     pub quotes: Vec<ListedQuote>,
     /// Pass it as `after` for the next page. Absent on the last page.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub next: Option<String>,
 }

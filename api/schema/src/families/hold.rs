@@ -5,7 +5,7 @@ use crate::field_error::FieldError;
 use crate::lookup::{Details, Lookup};
 use crate::number::Whole;
 use crate::text::{AccountText, AssetText, Format, RemittanceText, texts};
-use serde::{Deserialize, Serialize};
+use syndic_api_schema_derive::json;
 use syndic_types::codec::Text;
 use syndic_types::families::hold::{
     self, Action, Change, Event, HOLD_REFERENCE_BYTES_MAX, HoldId, Instruction, Party, Refusal, State, Status, Terms,
@@ -15,7 +15,6 @@ use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::time_text::utc;
 use syndic_types::transaction::TransactionId;
-use utoipa::{IntoParams, ToSchema};
 
 /// Lists holds ([`HoldsQuery`], [`HoldPage`]).
 pub const HOLDS: &str = "/v1/holds";
@@ -28,7 +27,8 @@ texts! {
 }
 
 /// A party to a hold.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
+#[derive(Copy)]
 #[serde(rename_all = "kebab-case")]
 pub enum HoldParty {
     /// The payer.
@@ -38,7 +38,7 @@ pub enum HoldParty {
 }
 
 /// The instructions.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(tag = "kind", deny_unknown_fields)]
 pub enum InstructionJson {
     /// Reserves an amount for a payee (try). The payer signs. Needs protocol 3.
@@ -70,8 +70,6 @@ pub enum InstructionJson {
         #[serde(default)]
         payer_may_release: bool,
         /// What it is for.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        #[schema(nullable = false)]
         remittance: Option<RemittanceText>,
     },
     /// Raises the amount of a hold. The payer signs.
@@ -144,7 +142,8 @@ pub enum InstructionJson {
 }
 
 /// What an event of a hold says.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
+#[derive(Copy)]
 #[serde(rename_all = "kebab-case")]
 pub enum HoldChange {
     /// `amount` was reserved until `expires`.
@@ -162,7 +161,7 @@ pub enum HoldChange {
 }
 
 /// The events.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(tag = "kind", rename_all = "kebab-case", deny_unknown_fields)]
 pub enum EventJson {
     /// A hold changed.
@@ -176,20 +175,12 @@ pub enum EventJson {
         /// The reference that names the hold between these two.
         reference: HoldReference,
         /// The asset.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        #[schema(nullable = false)]
         asset: Option<AssetText>,
         /// The amount, in minor units.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        #[schema(nullable = false)]
         amount: Option<Whole>,
         /// The number of the capture.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        #[schema(nullable = false)]
         sequence: Option<u32>,
         /// When the hold expires, in milliseconds since 1970.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        #[schema(nullable = false)]
         expires: Option<Whole>,
     },
 }
@@ -341,9 +332,7 @@ fn remittance_of(terms: &Terms) -> Option<RemittanceText> {
 }
 
 /// Which hold.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
-#[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[json(query)]
 pub struct HoldQuery {
     /// The payer's account.
     pub payer: AccountText,
@@ -361,45 +350,33 @@ impl From<&HoldId> for HoldQuery {
 }
 
 /// Which holds.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
-#[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[json(query)]
+#[derive(Default)]
 pub struct HoldsQuery {
     /// Only holds of this payer.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub payer: Option<AccountText>,
     /// Only holds in favour of this payee.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub payee: Option<AccountText>,
     /// Whether to list closed holds and fences too; false if missing.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub closed: Option<bool>,
     /// The `next` of the previous page.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub after: Option<String>,
     /// The page size.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub limit: Option<u32>,
 }
 
 /// A page of holds.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct HoldPage {
     /// The holds, grouped by payer. A page can be empty although more follow.
     pub holds: Vec<Hold>,
     /// Pass it as `after` for the next page; missing on the last one.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub next: Option<String>,
 }
 
 /// The status of a hold.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
+#[derive(Copy)]
 #[serde(rename_all = "kebab-case")]
 pub enum HoldStatus {
     /// It reserves `remaining`. From `expires` on it can no longer be captured, and is released within seconds.
@@ -415,7 +392,7 @@ pub enum HoldStatus {
 }
 
 /// A hold, or the fence that a release left in its place.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Hold {
     /// The account whose funds are reserved.
     pub payer: AccountText,
@@ -442,28 +419,16 @@ pub struct Hold {
     /// Whether the payer can release it before it expires.
     pub payer_may_release: bool,
     /// The asset; missing for a fence.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub asset: Option<AssetText>,
     /// When it expires, in milliseconds since 1970; missing for a fence.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub expires: Option<Whole>,
     /// What it is for.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub remittance: Option<RemittanceText>,
     /// The transaction that reserved it.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub transaction: Option<String>,
     /// The transaction that made the last capture.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub last_capture_transaction: Option<String>,
     /// The amount of the last capture, in minor units.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub last_capture_amount: Option<Whole>,
 }
 

@@ -4,13 +4,12 @@ use super::FamilyJson;
 use crate::field_error::FieldError;
 use crate::lookup::{Details, Lookup};
 use crate::text::{Format, texts};
-use serde::{Deserialize, Serialize};
+use syndic_api_schema_derive::json;
 use syndic_types::codec::Text;
 use syndic_types::families::idempotency::{Event, IDEMPOTENCY_KEY_BYTES_MAX, Instruction, Refusal};
 use syndic_types::families::refusal::Money;
 use syndic_types::instruction::Actor;
 use syndic_types::transaction::TransactionId;
-use utoipa::ToSchema;
 
 /// The code of the refusal of a transaction whose instructions were applied before with the same key.
 pub const REPEATED: &str = "idempotency_key_repeated";
@@ -43,7 +42,7 @@ impl From<Actor> for ActorText {
 }
 
 /// The instructions.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(tag = "kind", deny_unknown_fields)]
 pub enum InstructionJson {
     /// Makes the transaction idempotent: the ledger applies at most one with this key and owner. Needs protocol 3.
@@ -58,7 +57,7 @@ pub enum InstructionJson {
 }
 
 /// There are no events.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(tag = "kind")]
 pub enum EventJson {}
 

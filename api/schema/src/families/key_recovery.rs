@@ -6,17 +6,16 @@ use crate::keys::{WeightedKey, key_set, keys_text, weighted_keys};
 use crate::lookup::{Details, Lookup};
 use crate::number::Whole;
 use crate::text::AccountText;
-use serde::{Deserialize, Serialize};
+use syndic_api_schema_derive::json;
 use syndic_types::families::key_recovery::{Action, Event, Instruction, Refusal, State};
 use syndic_types::families::refusal::Money;
 use syndic_types::transaction::TransactionId;
-use utoipa::ToSchema;
 
 /// The pending key recovery of an account ([`KeyRecovery`]).
 pub const KEY_RECOVERY: &str = "/v1/accounts/{account}/key-recovery";
 
 /// The instructions.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(tag = "kind", deny_unknown_fields)]
 pub enum InstructionJson {
     /// Announces new keys for an account whose keys are lost. The account's institution signs. Needs protocol 3.
@@ -59,7 +58,7 @@ pub enum InstructionJson {
 }
 
 /// There are no events.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(tag = "kind")]
 pub enum EventJson {}
 
@@ -121,7 +120,7 @@ impl FamilyJson for InstructionJson {
 }
 
 /// A pending key recovery.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct KeyRecovery {
     /// The new keys.
     pub keys: Vec<WeightedKey>,

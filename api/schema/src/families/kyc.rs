@@ -5,11 +5,10 @@ use crate::lookup::{Details, Lookup};
 use crate::mirror::{mirror, mirrored_family};
 use crate::number::Whole;
 use crate::text::{AccountText, DigestText};
-use serde::{Deserialize, Serialize};
+use syndic_api_schema_derive::json;
 use syndic_types::families::kyc::{Check, Event, Instruction, Refusal};
 use syndic_types::families::refusal::Money;
 use syndic_types::time_text::utc;
-use utoipa::{IntoParams, ToSchema};
 
 /// Returns an account's customer check and consents ([`KycQuery`], [`Kyc`]).
 pub const KYC: &str = "/v1/kyc";
@@ -90,8 +89,6 @@ mirror! { out
             /// When it expires, in milliseconds since 1970.
             expires: Whole,
             /// The account whose check it adopts.
-            #[serde(default, skip_serializing_if = "Option::is_none")]
-            #[schema(nullable = false)]
             relies_on: Option<AccountText>,
         }
         /// A customer check was revoked.
@@ -106,8 +103,6 @@ mirror! { out
             /// The other account.
             to: AccountText,
             /// When it expires, in milliseconds since 1970.
-            #[serde(default, skip_serializing_if = "Option::is_none")]
-            #[schema(nullable = false)]
             expires: Option<Whole>,
         }
     }
@@ -144,9 +139,7 @@ impl FamilyJson for InstructionJson {
 }
 
 /// Whose check to return.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
-#[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[json(query)]
 pub struct KycQuery {
     /// The account.
     pub account: AccountText,
@@ -164,14 +157,12 @@ mirror! { out
         /// The salted hash of the documents.
         documents: DigestText,
         /// The account whose check it adopts.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        #[schema(nullable = false)]
         relies_on: Option<AccountText>,
     }
 }
 
 /// A consent that has not expired.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct KycConsent {
     /// The holder's other account.
     pub to: AccountText,
@@ -180,15 +171,13 @@ pub struct KycConsent {
 }
 
 /// An account's customer check.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Kyc {
     /// The account.
     pub account: AccountText,
     /// The level that counts now; 0 if there is no check, or it or the one that it relies on has ended.
     pub level: u8,
     /// The check as it was recorded.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub check: Option<KycCheck>,
     /// The holder's consents.
     pub consents: Vec<KycConsent>,

@@ -16,7 +16,7 @@ use crate::field_error::FieldError;
 use crate::lookup::{Details, Lookup};
 use crate::number::Whole;
 use crate::text::{AccountText, AssetText, IdText, PaymentText, PeriodText, RemittanceText, RunText};
-use serde::{Deserialize, Serialize};
+use syndic_api_schema_derive::json;
 use syndic_types::families::mandate::{
     Action, Change, Collect, Event, Instruction, Limits, MandateId, Refusal, Scheme, State, Terms,
 };
@@ -26,10 +26,10 @@ use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::time_text::utc;
 use syndic_types::transaction::TransactionId;
-use utoipa::ToSchema;
 
 /// What an event of a mandate says.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
+#[derive(Copy)]
 #[serde(rename_all = "kebab-case")]
 pub enum MandateAction {
     /// It was granted.
@@ -55,7 +55,7 @@ pub enum MandateAction {
 }
 
 /// The events.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(tag = "kind", rename_all = "kebab-case", deny_unknown_fields)]
 pub enum EventJson {
     /// A mandate changed or was used.
@@ -69,24 +69,14 @@ pub enum EventJson {
         /// The reference of the hold, mandate or standing order.
         reference: String,
         /// The asset.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        #[schema(nullable = false)]
         asset: Option<AssetText>,
         /// The amount, in minor units.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        #[schema(nullable = false)]
         amount: Option<Whole>,
         /// When the collection is due, in milliseconds since 1970.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        #[schema(nullable = false)]
         due: Option<Whole>,
         /// The payment concerned.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        #[schema(nullable = false)]
         payment: Option<PaymentText>,
         /// The account that is paid.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        #[schema(nullable = false)]
         payee: Option<AccountText>,
     },
 }

@@ -5,13 +5,12 @@ use crate::field_error::FieldError;
 use crate::lookup::{Details, Lookup};
 use crate::number::Whole;
 use crate::text::{AccountText, AssetText, Format, IdText, PaymentText, ReasonText, given, texts};
-use serde::{Deserialize, Serialize};
+use syndic_api_schema_derive::json;
 use syndic_types::codec::Text;
 use syndic_types::families::payment_return::{Action, Event, Instruction, Original, REASON_CODE_BYTES_MAX, Refusal};
 use syndic_types::families::refusal::Money;
 use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::transaction::TransactionId;
-use utoipa::ToSchema;
 
 texts! {
     /// An ISO 20022 reason code, such as `AC04`.
@@ -19,7 +18,7 @@ texts! {
 }
 
 /// A payment that was made, as `GET /v1/bookings` gives it.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(deny_unknown_fields)]
 pub struct OriginalPayment {
     /// The instruction that made it.
@@ -35,13 +34,11 @@ pub struct OriginalPayment {
     /// The time of its block, in milliseconds since 1970.
     pub time: Whole,
     /// Its end-to-end id, if that has at most 36 bytes.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub end_to_end_id: Option<IdText>,
 }
 
 /// The instructions.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(tag = "kind", deny_unknown_fields)]
 pub enum InstructionJson {
     /// Gives back some or all of a payment. Its payee signs. Needs protocol 3.
@@ -59,12 +56,8 @@ pub enum InstructionJson {
         #[schema(minimum = 1)]
         sequence: u32,
         /// Why, as a code.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        #[schema(nullable = false)]
         code: Option<ReasonCode>,
         /// Why, in words.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        #[schema(nullable = false)]
         reason: Option<ReasonText>,
     },
     /// Asks the payee to return a payment. Its payer signs. Needs protocol 3.
@@ -77,18 +70,14 @@ pub enum InstructionJson {
         /// The payment.
         original: OriginalPayment,
         /// Why, as a code.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        #[schema(nullable = false)]
         code: Option<ReasonCode>,
         /// Why, in words.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        #[schema(nullable = false)]
         reason: Option<ReasonText>,
     },
 }
 
 /// The events.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(tag = "kind", rename_all = "kebab-case", deny_unknown_fields)]
 pub enum EventJson {
     /// Some or all of a payment was returned.

@@ -6,7 +6,7 @@ use crate::lookup::{Details, Lookup};
 use crate::number::Whole;
 use crate::payment_failure::PaymentFailure;
 use crate::text::{AccountText, AssetText, DigestText, IdText, PaymentText, RemittanceText, RunText, listed};
-use serde::{Deserialize, Serialize};
+use syndic_api_schema_derive::json;
 use syndic_types::families::payout::{
     self, Change, Chunk, Event, Header, Instruction, Line, Mode, PayoutId, Refusal, Status, Step, Totals,
 };
@@ -17,7 +17,6 @@ use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::receipt_tree::ReceiptPath;
 use syndic_types::time_text::utc;
 use syndic_types::transaction::TransactionId;
-use utoipa::{IntoParams, ToSchema};
 
 /// Lists an account's payouts ([`PayoutsQuery`], [`PayoutPage`]).
 pub const PAYOUTS: &str = "/v1/payouts";
@@ -25,7 +24,7 @@ pub const PAYOUTS: &str = "/v1/payouts";
 pub const PROOF_LINE: &str = "/v1/proofs/line";
 
 /// An amount of one asset.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(deny_unknown_fields)]
 pub struct PayoutTotal {
     /// The asset.
@@ -35,7 +34,8 @@ pub struct PayoutTotal {
 }
 
 /// What a chunk does with its lines.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
+#[derive(Copy)]
 #[serde(rename_all = "kebab-case")]
 pub enum PayoutStep {
     /// Line by line: pays them.
@@ -47,7 +47,8 @@ pub enum PayoutStep {
 }
 
 /// The status of a payout.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
+#[derive(Copy)]
 #[serde(rename_all = "kebab-case")]
 pub enum PayoutStatus {
     /// It accepts chunks within its window.
@@ -72,7 +73,7 @@ impl From<Status> for PayoutStatus {
 }
 
 /// The instructions.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(tag = "kind", deny_unknown_fields)]
 pub enum InstructionJson {
     /// Authorises many payments by their Merkle root. The payer signs. Needs protocol 3.
@@ -142,12 +143,8 @@ pub enum InstructionJson {
         /// The order id.
         order: IdText,
         /// The payer's reference.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        #[schema(nullable = false)]
         end_to_end_id: Option<IdText>,
         /// A text for the payee.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        #[schema(nullable = false)]
         remittance: Option<RemittanceText>,
     },
     /// Ends a payout that is not committed. The payer signs; after its window any key may.
@@ -162,7 +159,7 @@ pub enum InstructionJson {
 }
 
 /// The events.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(tag = "kind", rename_all = "kebab-case", deny_unknown_fields)]
 pub enum EventJson {
     /// A payout has a new status.
@@ -343,24 +340,18 @@ impl FamilyJson for InstructionJson {
 }
 
 /// Which payouts to list.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
-#[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[json(query)]
 pub struct PayoutsQuery {
     /// The account that pays.
     pub payer: AccountText,
     /// Only those of this run.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub run: Option<RunText>,
     /// The `next` of the page before.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub after: Option<PaymentText>,
 }
 
 /// A payout.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Payout {
     /// The instruction that opened it.
     pub payout: PaymentText,
@@ -397,31 +388,25 @@ impl Payout {
 }
 
 /// A page of payouts, in no particular order.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct PayoutPage {
     /// The payouts.
     pub payouts: Vec<Payout>,
     /// Pass it as `after` for the next page. Absent on the last page.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub next: Option<PaymentText>,
 }
 
 /// The line to prove.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
-#[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[json(query)]
 pub struct LineProofQuery {
     /// The transaction that paid or refused the line, a colon, and the line's instruction index.
     pub payment: PaymentText,
     /// The epoch of the validator set that the verifier trusts. Defaults to the genesis epoch.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub since: Option<String>,
 }
 
 /// A line of a payout, as a proof has it.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(deny_unknown_fields)]
 pub struct ProvenLine {
     /// The transaction that ran it, and its instruction index.
@@ -443,12 +428,8 @@ pub struct ProvenLine {
     /// The order id.
     pub order: IdText,
     /// The payer's reference.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub end_to_end_id: Option<IdText>,
     /// The text for the payee.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub remittance: Option<RemittanceText>,
 }
 

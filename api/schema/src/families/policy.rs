@@ -5,10 +5,9 @@ use crate::lookup::{Details, Lookup};
 use crate::mirror::{mirror, mirrored_family};
 use crate::number::Whole;
 use crate::text::{AccountText, AssetText, InstitutionText, PeriodText, ReasonText};
-use serde::{Deserialize, Serialize};
+use syndic_api_schema_derive::json;
 use syndic_types::families::policy::{Event, Instruction, Policy, Power, Redemption, Refusal, Terms, Validity};
 use syndic_types::families::refusal::Money;
-use utoipa::{IntoParams, ToSchema};
 
 /// Returns what an asset's policy records of one account ([`HolderQuery`], [`Holder`]).
 pub const HOLDERS: &str = "/v1/holders";
@@ -51,12 +50,8 @@ mirror! {
         /// The level of customer check that an account needs to receive it; 0 for none.
         kyc_level: u8,
         /// For points that expire.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        #[schema(nullable = false)]
         validity: Option<PointValidity>,
         /// For a security that its issuer can redeem.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        #[schema(nullable = false)]
         redemption: Option<RedemptionRight>,
     }
 }
@@ -272,9 +267,7 @@ mirror! { out
 }
 
 /// An account and an asset.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
-#[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[json(query)]
 pub struct HolderQuery {
     /// The account.
     pub account: AccountText,
@@ -283,7 +276,7 @@ pub struct HolderQuery {
 }
 
 /// Points that expire together.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct PointLot {
     /// The amount, in minor units.
     pub amount: Whole,
@@ -292,7 +285,7 @@ pub struct PointLot {
 }
 
 /// What an asset's policy records of an account.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Holder {
     /// Whether it is on the allow-list.
     pub is_allowed: bool,

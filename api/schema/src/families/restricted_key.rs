@@ -6,7 +6,7 @@ use crate::field_error::FieldError;
 use crate::lookup::{Details, Lookup};
 use crate::number::Whole;
 use crate::text::{AssetText, Format, PublicKeyText, texts};
-use serde::{Deserialize, Serialize};
+use syndic_api_schema_derive::json;
 use syndic_types::asset::ASSET_CODE_LENGTH_MAX;
 use syndic_types::codec::{List, Text};
 use syndic_types::families::refusal::Money;
@@ -14,7 +14,6 @@ use syndic_types::families::restricted_key::{self as types, Event, Instruction, 
 use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::time_text::utc;
 use syndic_types::transaction::TransactionId;
-use utoipa::{IntoParams, ToSchema};
 
 /// The restricted keys of an account or institution ([`RestrictedKeyPage`]).
 pub const RESTRICTED_KEYS: &str = "/v1/restricted-keys";
@@ -29,7 +28,8 @@ texts! {
 macro_rules! permissions {
     ($($(#[doc = $doc:literal])+ $Name:ident $text:literal,)*) => {
         /// A kind of instructions that a restricted key may sign.
-        #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+        #[json]
+        #[derive(Copy)]
         #[serde(rename_all = "lowercase")]
         pub enum KeyPermission {
             $($(#[doc = $doc])+ $Name,)*
@@ -95,7 +95,7 @@ permissions! {
 }
 
 /// An amount of an asset per day.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(deny_unknown_fields)]
 pub struct DailyAmount {
     /// The asset.
@@ -105,7 +105,7 @@ pub struct DailyAmount {
 }
 
 /// What a restricted key may do.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(deny_unknown_fields)]
 pub struct KeyTerms {
     /// The kinds of instructions that it may sign.
@@ -114,14 +114,10 @@ pub struct KeyTerms {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub daily_limits: Vec<DailyAmount>,
     /// For `campaign`: how the codes of its assets must begin.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub asset_prefix: Option<AssetPrefixText>,
     /// When it expires, in milliseconds since 1970.
     pub until: Whole,
     /// The owner's name for it.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub label: Option<KeyLabelText>,
 }
 
@@ -163,7 +159,7 @@ impl From<&types::Terms> for KeyTerms {
 }
 
 /// The instructions.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(tag = "kind", deny_unknown_fields)]
 pub enum InstructionJson {
     /// Lets a further key sign some kinds of instructions for its owner, or replaces that key's terms. Needs protocol 3.
@@ -196,7 +192,7 @@ pub enum InstructionJson {
 }
 
 /// There are no events.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(tag = "kind")]
 pub enum EventJson {}
 
@@ -255,20 +251,16 @@ impl FamilyJson for InstructionJson {
 }
 
 /// Selects restricted keys.
-#[derive(Debug, Clone, Serialize, Deserialize, IntoParams)]
-#[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[json(query)]
 pub struct RestrictedKeysQuery {
     /// The account or institution.
     pub owner: ActorText,
     /// The `next` of the previous page.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub after: Option<PublicKeyText>,
 }
 
 /// A restricted key that can sign now.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct RestrictedKey {
     /// The public key.
     pub key: PublicKeyText,
@@ -291,12 +283,10 @@ impl RestrictedKey {
 }
 
 /// A page of restricted keys.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct RestrictedKeyPage {
     /// The keys, in ascending order.
     pub keys: Vec<RestrictedKey>,
     /// The `after` for the next page, if there is one.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub next: Option<PublicKeyText>,
 }

@@ -4,10 +4,9 @@ use crate::families::FamilyJson;
 use crate::lookup::{Details, Lookup};
 use crate::mirror::{mirror, mirrored_family};
 use crate::text::{AccountText, DigestText, HexText, InstitutionText};
-use serde::{Deserialize, Serialize};
+use syndic_api_schema_derive::json;
 use syndic_types::families::refusal::Money;
 use syndic_types::families::sealed::{Envelope, Event, Instruction, Note, Refusal};
-use utoipa::ToSchema;
 
 /// Lists the institutions' sealing keys ([`SealingKeyList`]).
 pub const SEALING_KEYS: &str = "/v1/sealing-keys";
@@ -46,8 +45,6 @@ mirror! {
             /// Its X25519 public key.
             key: HexText,
             /// That of its auditor.
-            #[serde(default, skip_serializing_if = "Option::is_none")]
-            #[schema(nullable = false)]
             auditor: Option<HexText>,
         }
         /// Attaches a note to the transfer before it. The payer signs.
@@ -101,20 +98,18 @@ impl FamilyJson for InstructionJson {
 }
 
 /// The keys to which an institution's payments and documents are sealed.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct SealingKeys {
     /// The institution.
     pub institution: InstitutionText,
     /// Its X25519 public key.
     pub key: HexText,
     /// That of its auditor.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub auditor: Option<HexText>,
 }
 
 /// The sealing keys of all institutions that have published one.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct SealingKeyList {
     /// The keys.
     pub institutions: Vec<SealingKeys>,

@@ -66,8 +66,6 @@ mirror! { out
         /// The number of its last obligation at the cut-off.
         last_number: Whole,
         /// Its queue is settled up to and including this place, except for obligations to excluded members.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        #[schema(nullable = false)]
         settled_through: Option<QueuePlace>,
     }
 }
@@ -160,8 +158,6 @@ mirror! {
             /// The other member.
             counterparty: InstitutionText,
             /// The most that one cycle pays to it, net; absent for no limit.
-            #[serde(default, skip_serializing_if = "Option::is_none")]
-            #[schema(nullable = false)]
             net_debit: Option<Whole>,
             /// Up to what debt of it voucher redemptions and point conversions are cleared.
             credit_line: Whole,
@@ -273,8 +269,6 @@ mirror! { out
             /// The number of the obligation among its debtor's, from 1.
             number: Whole,
             /// Its priority from now on.
-            #[serde(default, skip_serializing_if = "Option::is_none")]
-            #[schema(nullable = false)]
             priority: Option<u8>,
         }
         /// A cycle closed.

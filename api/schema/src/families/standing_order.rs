@@ -6,7 +6,7 @@ use crate::lookup::{Details, Lookup};
 use crate::number::Whole;
 use crate::payment_failure::PaymentFailure;
 use crate::text::{AccountText, AssetText, DigestText, IdText, PeriodText, RemittanceText, given};
-use serde::{Deserialize, Serialize};
+use syndic_api_schema_derive::json;
 use syndic_types::families::refusal::Money;
 use syndic_types::families::standing_order::{
     Action, Change, Event, Instruction, Refusal, StandingOrderId, State, Terms,
@@ -14,13 +14,12 @@ use syndic_types::families::standing_order::{
 use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::time_text::utc;
 use syndic_types::transaction::TransactionId;
-use utoipa::{IntoParams, ToSchema};
 
 /// Lists an account's standing orders ([`StandingOrdersQuery`], [`StandingOrderPage`]).
 pub const STANDING_ORDERS: &str = "/v1/standing-orders";
 
 /// What a standing order pays, and when.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(deny_unknown_fields)]
 pub struct StandingOrderTerms {
     /// The account that is paid.
@@ -37,12 +36,8 @@ pub struct StandingOrderTerms {
     #[serde(default)]
     pub utc_offset: i16,
     /// The number of dates; absent for no end.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub count: Option<u32>,
     /// A text for the payee.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub remittance: Option<RemittanceText>,
 }
 
@@ -77,7 +72,7 @@ impl From<&StandingOrderTerms> for Terms {
 }
 
 /// The instructions.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(tag = "kind", deny_unknown_fields)]
 pub enum InstructionJson {
     /// Sets up a standing order. The payer signs. Needs protocol 3.
@@ -120,7 +115,8 @@ pub enum InstructionJson {
 }
 
 /// What an event of a standing order says.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
+#[derive(Copy)]
 #[serde(rename_all = "kebab-case")]
 pub enum StandingOrderOutcome {
     /// It was set up.
@@ -134,7 +130,7 @@ pub enum StandingOrderOutcome {
 }
 
 /// The events.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(tag = "kind", rename_all = "kebab-case", deny_unknown_fields)]
 pub enum EventJson {
     /// A standing order changed.
@@ -146,12 +142,8 @@ pub enum EventJson {
         /// The reference of the hold, mandate or standing order.
         reference: String,
         /// The number of the capture, return or payment, from 1.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        #[schema(nullable = false)]
         sequence: Option<u32>,
         /// Why a payment was not made.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        #[schema(nullable = false)]
         failure: Option<PaymentFailure>,
     },
 }
@@ -226,20 +218,16 @@ impl FamilyJson for InstructionJson {
 }
 
 /// Whose standing orders to list.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
-#[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[json(query)]
 pub struct StandingOrdersQuery {
     /// The account that pays.
     pub payer: AccountText,
     /// The `next` of the page before.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub after: Option<DigestText>,
 }
 
 /// A standing order that has not ended.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct StandingOrder {
     /// The payer's reference for it.
     pub reference: IdText,
@@ -266,12 +254,10 @@ impl From<&State> for StandingOrder {
 }
 
 /// A page of standing orders, in no particular order.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct StandingOrderPage {
     /// The standing orders.
     pub standing_orders: Vec<StandingOrder>,
     /// Pass it as `after` for the next page. Absent on the last page.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub next: Option<DigestText>,
 }

@@ -81,8 +81,6 @@ mirror! {
         /// What is paid at the deadline if no alternative holds.
         otherwise: Vec<AgreementPayment>,
         /// An account that may divide the payments of `then`.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        #[schema(nullable = false)]
         arbiter: Option<AccountText>,
     }
 }

@@ -3,11 +3,10 @@
 use super::terms::{MandateLimits, MandateTerms};
 use crate::number::Whole;
 use crate::text::{AccountText, AssetText, IdText, PaymentText, PeriodText, RemittanceText, RunText};
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
+use syndic_api_schema_derive::json;
 
 /// The instructions.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(tag = "kind", deny_unknown_fields)]
 pub enum InstructionJson {
     /// Lets a creditor collect. The payer signs. Needs protocol 3.
@@ -108,12 +107,8 @@ pub enum InstructionJson {
         /// The order id.
         order: IdText,
         /// The creditor's reference.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        #[schema(nullable = false)]
         end_to_end_id: Option<IdText>,
         /// A text for the payer.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        #[schema(nullable = false)]
         remittance: Option<RemittanceText>,
     },
     /// Stops collections for now. The payer signs.
@@ -193,12 +188,8 @@ pub enum InstructionJson {
         /// The asset.
         asset: AssetText,
         /// The period. Without it and `amount`, the ceiling is removed.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        #[schema(nullable = false)]
         period: Option<PeriodText>,
         /// The most in one period, in minor units.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        #[schema(nullable = false)]
         amount: Option<Whole>,
         /// The offset from UTC at which periods are counted, in minutes.
         #[serde(default)]

@@ -3,11 +3,10 @@
 use super::terms::{MandateTerms, PeriodicLimit};
 use crate::number::Whole;
 use crate::text::{AccountText, AssetText, IdText, RunText};
-use serde::{Deserialize, Serialize};
+use syndic_api_schema_derive::json;
 use syndic_types::calendar::Series;
 use syndic_types::families::mandate::{self, COLLECTION_WINDOW, Meter, Scheme, Status};
 use syndic_types::numbers::Timestamp;
-use utoipa::{IntoParams, ToSchema};
 
 /// Lists mandates ([`MandatesQuery`], [`MandatePage`]).
 pub const MANDATES: &str = "/v1/mandates";
@@ -15,30 +14,21 @@ pub const MANDATES: &str = "/v1/mandates";
 pub const COLLECTIONS_QUERY: &str = "/v1/collections/query";
 
 /// Which mandates to list.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
-#[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[json(query)]
 pub struct MandatesQuery {
     /// Only those that debit this account.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub payer: Option<AccountText>,
     /// Only those of this creditor.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub creditor: Option<AccountText>,
     /// Only those with this reference.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub reference: Option<IdText>,
     /// The `next` of the page before.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub after: Option<String>,
 }
 
 /// Whether a mandate can be used.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
+#[derive(Copy)]
 #[serde(rename_all = "kebab-case")]
 pub enum MandateStatus {
     /// It can, within its terms.
@@ -56,7 +46,7 @@ pub enum MandateStatus {
 }
 
 /// A limit, and how much of it the present period has used.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct LimitUsage {
     /// The limit.
     pub limit: PeriodicLimit,
@@ -78,7 +68,7 @@ impl LimitUsage {
 }
 
 /// An announced collection.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct AnnouncedCollection {
     /// The run of its order key.
     pub run: RunText,
@@ -93,7 +83,7 @@ pub struct AnnouncedCollection {
 }
 
 /// A mandate.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Mandate {
     /// The account that is debited.
     pub payer: AccountText,
@@ -112,8 +102,6 @@ pub struct Mandate {
     /// The collections that are announced.
     pub announced: Vec<AnnouncedCollection>,
     /// When the last collection was made, in milliseconds since 1970.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub last_collected: Option<Whole>,
 }
 
@@ -153,7 +141,7 @@ impl Mandate {
 }
 
 /// A payer's ceiling over all of its mandates.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Ceiling {
     /// The asset.
     pub asset: AssetText,
@@ -162,7 +150,7 @@ pub struct Ceiling {
 }
 
 /// A page of mandates, in no particular order. It can be empty even if more pages follow.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct MandatePage {
     /// The mandates.
     pub mandates: Vec<Mandate>,
@@ -170,7 +158,5 @@ pub struct MandatePage {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub ceilings: Vec<Ceiling>,
     /// Pass it as `after` for the next page. Absent on the last page.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub next: Option<String>,
 }

@@ -3,17 +3,17 @@
 use crate::field_error::FieldError;
 use crate::number::Whole;
 use crate::text::{AccountText, AssetText, PeriodText, ReasonText, given, listed};
-use serde::{Deserialize, Serialize};
+use syndic_api_schema_derive::json;
 use syndic_types::calendar::DAY;
 use syndic_types::families::mandate::{Limit, Limits, Scheme, Terms};
 use syndic_types::numbers::{Amount, Timestamp};
-use utoipa::ToSchema;
 
 /// After how long without a collection a mandate lapses unless it says otherwise: 36 months, as in SEPA.
 pub const DORMANT_AFTER_DEFAULT: u64 = 1_096 * DAY;
 
 /// How often the creditor may collect, and whether the payer can take a collection back.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
+#[derive(Copy)]
 #[serde(rename_all = "kebab-case")]
 pub enum MandateScheme {
     /// Recurring, with a refund for eight weeks.
@@ -25,7 +25,7 @@ pub enum MandateScheme {
 }
 
 /// What is fixed when a mandate is granted. Times and durations are in milliseconds.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(deny_unknown_fields)]
 pub struct MandateTerms {
     /// The asset.
@@ -36,33 +36,21 @@ pub struct MandateTerms {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub payees: Vec<AccountText>,
     /// What it is for.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub purpose: Option<ReasonText>,
     /// From when it is valid.
     pub from: Whole,
     /// Until when; absent for no end.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub until: Option<Whole>,
     /// The offset from UTC at which days and months are counted, in minutes.
     #[serde(default)]
     pub utc_offset: i16,
     /// How long before it is due a collection must be announced; absent if it need not be.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub notice: Option<Whole>,
     /// The least time between two collections.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub interval: Option<Whole>,
     /// After how long without a collection it lapses; absent for 36 months.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub dormant_after: Option<Whole>,
     /// The level of customer check that the payer needs at each collection; absent for none.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub kyc_level: Option<u8>,
 }
 
@@ -112,7 +100,7 @@ impl From<&Terms> for MandateTerms {
 }
 
 /// A limit for each period: an amount, a number of collections, or both.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(deny_unknown_fields)]
 pub struct PeriodicLimit {
     /// The period.
@@ -121,12 +109,8 @@ pub struct PeriodicLimit {
     #[serde(default)]
     pub is_anchored: bool,
     /// The most that is collected in one, in minor units.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub amount: Option<Whole>,
     /// The most collections in one.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub count: Option<u32>,
 }
 
@@ -137,7 +121,7 @@ impl From<&Limit> for PeriodicLimit {
 }
 
 /// The limits of a mandate.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 #[serde(deny_unknown_fields)]
 pub struct MandateLimits {
     /// The most of one collection, in minor units.

@@ -4,9 +4,8 @@ use super::{SettlementObligation, SettlementPosition, SettlementTariff};
 use crate::mirror::mirror;
 use crate::number::Whole;
 use crate::text::{AssetText, DigestText, InstitutionText};
-use serde::{Deserialize, Serialize};
+use syndic_api_schema_derive::json;
 use syndic_types::families::settlement::{Bilateral, Queued};
-use utoipa::{IntoParams, ToSchema};
 
 /// Returns the positions in a clearing, and what its open cycle would do now ([`SettlementQuery`], [`Clearing`]).
 pub const SETTLEMENT: &str = "/v1/settlement";
@@ -21,9 +20,7 @@ pub const REPORTS: &str = "/v1/settlement/reports";
 pub const TARIFFS: &str = "/v1/settlement/tariffs";
 
 /// A clearing.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
-#[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[json(query)]
 pub struct SettlementQuery {
     /// The currency.
     pub currency: AssetText,
@@ -37,8 +34,6 @@ mirror! { out
         /// The sum of the queued obligations to it, in minor units.
         owed: Whole,
         /// The most that one cycle pays to it, net of what it pays back.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        #[schema(nullable = false)]
         net_debit: Option<Whole>,
         /// Up to what debt of it this member clears voucher redemptions and point conversions.
         credit_line: Whole,
@@ -46,7 +41,7 @@ mirror! { out
 }
 
 /// A member of a clearing. Amounts are in minor units.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct ClearingMember {
     /// The institution.
     pub institution: InstitutionText,
@@ -63,7 +58,7 @@ pub struct ClearingMember {
 }
 
 /// The clearing of a currency.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct Clearing {
     /// The currency.
     pub currency: AssetText,
@@ -78,17 +73,13 @@ pub struct Clearing {
 }
 
 /// Whose obligations to list. A creditor's credential sees only those to itself.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
-#[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[json(query)]
 pub struct ObligationsQuery {
     /// The currency.
     pub currency: AssetText,
     /// The institution that owes.
     pub debtor: InstitutionText,
     /// The `next` of the page before.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub after: Option<Whole>,
 }
 
@@ -103,31 +94,25 @@ mirror! { out
 }
 
 /// A page of obligations, in the order of their numbers.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct ObligationPage {
     /// The obligations.
     pub obligations: Vec<QueuedObligation>,
     /// Pass it as `after` for the next page. Absent on the last page.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub next: Option<Whole>,
 }
 
 /// A cycle.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
-#[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[json(query)]
 pub struct ReportQuery {
     /// The currency.
     pub currency: AssetText,
     /// Its number; absent for the last one that closed.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(nullable = false)]
     pub cycle: Option<Whole>,
 }
 
 /// The report of a cycle.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct CycleReport {
     /// The currency.
     pub currency: AssetText,
@@ -142,9 +127,7 @@ pub struct CycleReport {
 }
 
 /// Two kinds of points.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
-#[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[json(query)]
 pub struct TariffQuery {
     /// The asset that is given.
     pub from_asset: AssetText,
@@ -153,7 +136,7 @@ pub struct TariffQuery {
 }
 
 /// The tariff between two kinds of points.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[json]
 pub struct PointTariff {
     /// The currency of the price.
     pub currency: AssetText,

@@ -1,0 +1,47 @@
+//! `#[json]`, with which `syndic-api-schema` declares its types. Internal: it is no part of Syndic's public interface.
+
+use quote::quote;
+use syn::{Data, DeriveInput, Field, Type, parse_macro_input, parse_quote};
+
+/// Makes a struct or an enum a type of the API.
+///
+/// - `#[json]` derives `Debug`, `Clone`, `PartialEq`, `Eq`, `Serialize`, `Deserialize` and `ToSchema`.
+/// - `#[json(query)]` declares the parameters of a query: it derives `IntoParams` instead of `ToSchema`, and refuses
+///   unknown parameters.
+///
+/// A field of type `Option` may be absent, and is never written or described as `null`. A field with a `serde` attribute of
+/// its own is left as it is.
+#[doc(hidden)]
+#[proc_macro_attribute]
+pub fn json(arguments: proc_macro::TokenStream, item: proc_macro::TokenStream) -> proc_macro::TokenStream {
+    let mut item = parse_macro_input!(item as DeriveInput);
+    let (described, describe_field) = match arguments.to_string().as_str() {
+        "" => (quote!(#[derive(utoipa::ToSchema)]), quote!(schema)),
+        "query" => (
+            quote!(#[derive(utoipa::IntoParams)] #[serde(deny_unknown_fields)] #[into_params(parameter_in = Query)]),
+            quote!(param),
+        ),
+        _ => return quote!(compile_error!("expected #[json] or #[json(query)]");).into(),
+    };
+    let fields: Vec<&mut Field> = match &mut item.data {
+        Data::Struct(data) => data.fields.iter_mut().collect(),
+        Data::Enum(data) => data.variants.iter_mut().flat_map(|variant| &mut variant.fields).collect(),
+        Data::Union(_) => Vec::new(),
+    };
+    for field in fields {
+        if is_option(&field.ty) && !field.attrs.iter().any(|attribute| attribute.path().is_ident("serde")) {
+            field.attrs.push(parse_quote!(#[serde(default, skip_serializing_if = "Option::is_none")]));
+            field.attrs.push(parse_quote!(#[#describe_field(nullable = false)]));
+        }
+    }
+    quote!(#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)] #described #item).into()
+}
+
+fn is_option(ty: &Type) -> bool {
+    match ty {
+        // A type that has passed through a declarative macro.
+        Type::Group(group) => is_option(&group.elem),
+        Type::Path(path) => path.path.segments.last().is_some_and(|segment| segment.ident == "Option"),
+        _ => false,
+    }
+}
