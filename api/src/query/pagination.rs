@@ -1,12 +1,60 @@
-//! Pages of what there is one of for each asset. A member can create assets by the million, and give anybody some of each: no
-//! answer has more than a page, or reads more.
+//! Pages of state entries. A member can create entries by the million, so no answer lists or reads more than a bounded number.
 
 use crate::server::error::{Failure, parsed};
 use std::collections::BTreeMap;
 use syndic_api_schema::page::{AfterQuery, PAGE_LIMIT_MAX};
 use syndic_storage::{StatePrefix, StateSnapshot};
 use syndic_types::asset::AssetCode;
-use syndic_types::state::{StateKey, StateValue};
+use syndic_types::state::{KeyPrefix, StateKey, StateValue};
+
+/// Where a page ends.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct PageLimit {
+    /// The most entries that it lists.
+    pub(crate) listed: usize,
+    /// The most entries that it reads. A filter may match none of them, so an empty page can have a successor.
+    pub(crate) read: usize,
+}
+
+impl PageLimit {
+    /// For a list whose filter, if any, matches most entries.
+    pub(crate) const DENSE: Self = Self { listed: PAGE_LIMIT_MAX as usize, read: PAGE_LIMIT_MAX as usize };
+    /// For a list of small entries whose filter may match few.
+    pub(crate) const SPARSE: Self = Self { read: 50_000, ..Self::DENSE };
+}
+
+/// Lists the entries under `prefix` that follow the key `after`. Returns them, and the cursor of the next page unless the scan
+/// reached the end.
+///
+/// `visit` returns an entry's cursor, with its JSON if the query selects it; or nothing for an entry of another kind.
+pub(crate) fn scan_page<T, C>(
+    snapshot: &StateSnapshot<'_>,
+    prefix: KeyPrefix,
+    after: Option<StateKey>,
+    limit: PageLimit,
+    visit: impl Fn(StateKey, StateValue) -> Option<(C, Option<T>)>,
+) -> Result<(Vec<T>, Option<C>), Failure> {
+    let mut listed = Vec::new();
+    for (read, entry) in (1..).zip(snapshot.scan(StatePrefix::Of(prefix), after.as_ref())?) {
+        let (key, value) = entry?;
+        let Some((cursor, json)) = visit(key, value) else { continue };
+        listed.extend(json);
+        if listed.len() >= limit.listed || read >= limit.read {
+            return Ok((listed, Some(cursor)));
+        }
+    }
+    Ok((listed, None))
+}
+
+/// Reads a cursor that consists of `N` parts with dots between them.
+pub(crate) fn dotted_cursor<const N: usize>(
+    after: Option<&str>,
+    key: impl Fn([&str; N]) -> Option<StateKey>,
+) -> Result<Option<StateKey>, Failure> {
+    let read = |text: &str| key(text.split('.').collect::<Vec<_>>().try_into().ok()?);
+    let malformed = || Failure::malformed("after: expected the `next` of a page").with_field("after");
+    after.map(|text| read(text).ok_or_else(malformed)).transpose()
+}
 
 /// The entries of a page by their assets, and where to read on.
 pub(crate) type Page = (BTreeMap<AssetCode, StateValue>, Option<String>);

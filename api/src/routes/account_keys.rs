@@ -2,6 +2,7 @@
 
 use super::openapi::Problems;
 use crate::query::Api;
+use crate::query::pagination::{PageLimit, scan_page};
 use crate::server::error::{Failure, parsed};
 use crate::server::extract::{Arguments, Segment};
 use axum::Json;
@@ -13,13 +14,9 @@ use syndic_api_schema::families::restricted_key::{
 };
 use syndic_api_schema::text::PublicKeyText;
 use syndic_node_core::process::clock;
-use syndic_storage::StatePrefix;
 use syndic_types::families::{key_recovery, restricted_key};
 use syndic_types::instruction::Actor;
 use syndic_types::state::{KeyPrefix, StateKey, StateValue};
-
-/// The entries that one page reads.
-const READ_MAX: usize = 1_000;
 
 /// Lists the restricted keys that can sign for an account or institution.
 #[utoipa::path(
@@ -43,18 +40,16 @@ pub(crate) async fn list_restricted_keys(
                 None => return Err(Failure::not_found(format!("there is no institution {code}"))),
             },
         };
-        let (snapshot, now, mut keys) = (api.shared.store.snapshot()?, clock::now(), Vec::new());
-        let prefix = StatePrefix::Of(KeyPrefix::RestrictedKey.then(&owner));
-        for (read, entry) in (1..).zip(snapshot.scan(prefix, after.as_ref())?) {
-            let (StateKey::RestrictedKey(key), StateValue::RestrictedKey(state)) = entry? else { continue };
-            if state.granted_by == own_keys && now < state.terms.until {
-                keys.push(RestrictedKey::of(key, &state, now));
-            }
-            if read >= READ_MAX {
-                return Ok(RestrictedKeyPage { keys, next: Some(PublicKeyText(key.key)) });
-            }
-        }
-        Ok(RestrictedKeyPage { keys, next: None })
+        let (snapshot, now) = (api.shared.store.snapshot()?, clock::now());
+        let (keys, next) =
+            scan_page(&snapshot, KeyPrefix::RestrictedKey.then(&owner), after, PageLimit::DENSE, |key, value| {
+                let (StateKey::RestrictedKey(key), StateValue::RestrictedKey(state)) = (key, value) else {
+                    return None;
+                };
+                let can_sign = state.granted_by == own_keys && now < state.terms.until;
+                Some((PublicKeyText(key.key), can_sign.then(|| RestrictedKey::of(key, &state, now))))
+            })?;
+        Ok(RestrictedKeyPage { keys, next })
     };
     api.long_read(read).await.map(Json)
 }

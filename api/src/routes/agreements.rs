@@ -3,6 +3,7 @@
 use super::openapi::Problems;
 use crate::access::caller::Caller;
 use crate::query::Api;
+use crate::query::pagination::{PageLimit, scan_page};
 use crate::server::error::Failure;
 use crate::server::extract::Arguments;
 use axum::Json;
@@ -17,16 +18,14 @@ use syndic_api_schema::families::contract::{
 use syndic_api_schema::mirror::Written;
 use syndic_api_schema::text::{DigestText, Hex, HexText, InstitutionText};
 use syndic_node_core::process::clock;
-use syndic_storage::StatePrefix;
 use syndic_types::account::AccountId;
 use syndic_types::families::{agreement, attestation, contract};
 use syndic_types::hash::Digest;
 use syndic_types::instruction::Actor;
 use syndic_types::state::{KeyPrefix, StateKey, StateValue};
 
-/// The most entries that one page reads, and the most that it lists.
-const READ_MAX: usize = 10_000;
-const PAGE_MAX: usize = 100;
+/// Terms are large, so a page is small.
+const PAGE_LIMIT: PageLimit = PageLimit { listed: 100, read: 10_000 };
 /// The tag of the keys of agreements and of contracts within their families.
 const FIRST_TAG: u8 = 0;
 
@@ -39,19 +38,13 @@ fn page<T>(
     shown: impl Fn(StateValue) -> Option<(Digest, Option<T>)>,
 ) -> Result<(Vec<T>, Option<DigestText>), Failure> {
     query.account.iter().try_for_each(|account| caller.scope.check(Actor::Account(account.0)))?;
-    let (snapshot, mut found) = (api.shared.store.snapshot()?, Vec::new());
+    let snapshot = api.shared.store.snapshot()?;
     if let Some(id) = &query.id {
         return Ok((snapshot.get(&key(id.0))?.and_then(shown).and_then(|(_, json)| json).into_iter().collect(), None));
     }
     let after = query.after.as_ref().map(|after| key(after.0));
-    for (read, entry) in (1..).zip(snapshot.scan(StatePrefix::Of(kind.then(&FIRST_TAG)), after.as_ref())?) {
-        let Some((id, json)) = shown(entry?.1) else { continue };
-        found.extend(json);
-        if found.len() >= PAGE_MAX || read >= READ_MAX {
-            return Ok((found, Some(DigestText(id))));
-        }
-    }
-    Ok((found, None))
+    let (found, next) = scan_page(&snapshot, kind.then(&FIRST_TAG), after, PAGE_LIMIT, |_, value| shown(value))?;
+    Ok((found, next.map(DigestText)))
 }
 
 fn is_wanted(caller: &Caller, query: &SignedTermsQuery, account: AccountId) -> bool {

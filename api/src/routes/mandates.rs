@@ -2,6 +2,7 @@
 
 use super::openapi::Problems;
 use crate::query::Api;
+use crate::query::pagination::{PageLimit, dotted_cursor, scan_page};
 use crate::server::error::Failure;
 use crate::server::extract::Arguments;
 use axum::Json;
@@ -18,9 +19,8 @@ use syndic_types::families::mandate::{self, Key, MandateId};
 use syndic_types::families::standing_order;
 use syndic_types::state::{KeyPrefix, StateKey, StateValue};
 
-/// The most entries that one page reads, and the most that it lists.
-const READ_MAX: usize = 50_000;
-const PAGE_MAX: usize = 1_000;
+/// The most ceilings that the first page lists.
+const CEILINGS_MAX: usize = 1_000;
 /// The tags of `Key::Mandate` and `Key::Ceiling`.
 const MANDATES_TAG: u8 = 0;
 const CEILINGS_TAG: u8 = 2;
@@ -39,7 +39,9 @@ pub(crate) async fn list_mandates(
     State(api): State<Arc<Api>>,
     Arguments(query): Arguments<MandatesQuery>,
 ) -> Result<Json<MandatePage>, Failure> {
-    let after = query.after.as_deref().map(read_cursor).transpose()?;
+    let after = dotted_cursor(query.after.as_deref(), |[payer, digest]| {
+        Some(StateKey::Mandate(Key::Mandate(payer.parse().ok()?, digest.parse().ok()?)))
+    })?;
     let read = move |api: &Api| {
         let (snapshot, now) = (api.shared.store.snapshot()?, clock::now());
         let mut page = MandatePage { mandates: Vec::new(), ceilings: Vec::new(), next: None };
@@ -56,19 +58,15 @@ pub(crate) async fn list_mandates(
             page.ceilings = ceilings_of(&snapshot, payer)?;
         }
         let all = KeyPrefix::Mandate.then(&MANDATES_TAG);
-        let prefix = StatePrefix::Of(payer.map_or(all, |payer| all.then(&payer)));
-        for (read, entry) in (1..).zip(snapshot.scan(prefix, after.as_ref())?) {
-            let Some(found) = mandate_of(entry?.1) else { continue };
-            if creditor.is_none_or(|wanted| wanted == found.id.creditor)
-                && query.reference.as_ref().is_none_or(|wanted| wanted.0 == found.id.reference)
-            {
-                page.mandates.push(Mandate::of(&found, now));
-            }
-            if page.mandates.len() >= PAGE_MAX || read >= READ_MAX {
-                return Ok(MandatePage { next: Some(format!("{}.{}", found.id.payer, found.id.digest())), ..page });
-            }
-        }
-        Ok(page)
+        let prefix = payer.map_or(all, |payer| all.then(&payer));
+        let (mandates, next) = scan_page(&snapshot, prefix, after, PageLimit::SPARSE, |_, value| {
+            let found = mandate_of(value)?;
+            let is_wanted = creditor.is_none_or(|wanted| wanted == found.id.creditor)
+                && query.reference.as_ref().is_none_or(|wanted| wanted.0 == found.id.reference);
+            let json = is_wanted.then(|| Mandate::of(&found, now));
+            Some((found.id, json))
+        })?;
+        Ok(MandatePage { mandates, next: next.map(|id| format!("{}.{}", id.payer, id.digest())), ..page })
     };
     api.scan(read).await.map(Json)
 }
@@ -81,7 +79,7 @@ fn mandate_of(value: StateValue) -> Option<Box<mandate::Mandate>> {
 fn ceilings_of(snapshot: &StateSnapshot<'_>, payer: AccountId) -> Result<Vec<Ceiling>, Failure> {
     let mut ceilings = Vec::new();
     for entry in
-        snapshot.scan(StatePrefix::Of(KeyPrefix::Mandate.then(&CEILINGS_TAG).then(&payer)), None)?.take(PAGE_MAX)
+        snapshot.scan(StatePrefix::Of(KeyPrefix::Mandate.then(&CEILINGS_TAG).then(&payer)), None)?.take(CEILINGS_MAX)
     {
         if let (StateKey::Mandate(Key::Ceiling(_, asset)), StateValue::Mandate(state)) = entry?
             && let mandate::State::Ceiling(meter, offset) = *state
@@ -91,13 +89,6 @@ fn ceilings_of(snapshot: &StateSnapshot<'_>, payer: AccountId) -> Result<Vec<Cei
         }
     }
     Ok(ceilings)
-}
-
-fn read_cursor(text: &str) -> Result<StateKey, Failure> {
-    let key =
-        text.split_once('.').and_then(|(payer, digest)| Some(Key::Mandate(payer.parse().ok()?, digest.parse().ok()?)));
-    key.map(StateKey::Mandate)
-        .ok_or_else(|| Failure::malformed("after: expected the `next` of a page").with_field("after"))
 }
 
 /// Lists an account's standing orders.
@@ -115,15 +106,12 @@ pub(crate) async fn list_standing_orders(
     let payer = query.payer.0;
     let after = query.after.map(|after| StateKey::StandingOrder(standing_order::Key(payer, after.0)));
     let read = move |api: &Api| {
-        let (snapshot, mut standing_orders) = (api.shared.store.snapshot()?, Vec::new());
-        for entry in snapshot.scan(StatePrefix::Of(KeyPrefix::StandingOrder.then(&payer)), after.as_ref())? {
-            let (StateKey::StandingOrder(key), StateValue::StandingOrder(state)) = entry? else { continue };
-            standing_orders.push((&*state).into());
-            if standing_orders.len() >= PAGE_MAX {
-                return Ok(StandingOrderPage { standing_orders, next: Some(DigestText(key.1)) });
-            }
-        }
-        Ok(StandingOrderPage { standing_orders, next: None })
+        let (snapshot, prefix) = (api.shared.store.snapshot()?, KeyPrefix::StandingOrder.then(&payer));
+        let (standing_orders, next) = scan_page(&snapshot, prefix, after, PageLimit::DENSE, |key, value| {
+            let (StateKey::StandingOrder(key), StateValue::StandingOrder(state)) = (key, value) else { return None };
+            Some((DigestText(key.1), Some((&*state).into())))
+        })?;
+        Ok(StandingOrderPage { standing_orders, next })
     };
     api.scan(read).await.map(Json)
 }

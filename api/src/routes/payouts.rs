@@ -5,6 +5,7 @@ use super::proofs::epoch;
 use crate::access::caller::{Caller, forbidden};
 use crate::query::Api;
 use crate::query::content::BatchReader;
+use crate::query::pagination::{PageLimit, scan_page};
 use crate::server::error::Failure;
 use crate::server::extract::Arguments;
 use axum::Json;
@@ -13,7 +14,6 @@ use std::sync::Arc;
 use syndic_api_schema::families::payout::{LineProofQuery, PAYOUTS, PROOF_LINE, Payout, PayoutPage, PayoutsQuery};
 use syndic_api_schema::proof::ProofDocument;
 use syndic_api_schema::text::PaymentText;
-use syndic_storage::StatePrefix;
 use syndic_types::families::payout::{self, Instruction, Key, Line, PayoutId, leaves, line_salt};
 use syndic_types::hash::Digest;
 use syndic_types::instruction::{Actor, Instruction as AnyInstruction, PaymentId};
@@ -21,8 +21,6 @@ use syndic_types::proof::{LineProof, Statement};
 use syndic_types::receipt_tree::ReceiptPath;
 use syndic_types::state::{KeyPrefix, StateKey, StateValue};
 
-/// The most payouts that one page reads.
-const READ_MAX: usize = 1_000;
 /// The tag of `Key::Payout`.
 const PAYOUTS_TAG: u8 = 0;
 
@@ -41,19 +39,14 @@ pub(crate) async fn list_payouts(
     let payer = query.payer.0;
     let after = query.after.map(|after| StateKey::Payout(Key::Payout(PayoutId { payer, opened: after.0 })));
     let read = move |api: &Api| {
-        let (snapshot, mut payouts) = (api.shared.store.snapshot()?, Vec::new());
-        let prefix = StatePrefix::Of(KeyPrefix::Payout.then(&PAYOUTS_TAG).then(&payer));
-        for (read, entry) in (1..).zip(snapshot.scan(prefix, after.as_ref())?) {
-            let (StateKey::Payout(Key::Payout(id)), StateValue::Payout(state)) = entry? else { continue };
-            let payout::State::Payout(state) = *state else { continue };
-            payouts.extend(
-                Some(Payout::of(id, &state)).filter(|found| query.run.as_ref().is_none_or(|run| *run == found.run)),
-            );
-            if read >= READ_MAX {
-                return Ok(PayoutPage { payouts, next: Some(PaymentText(id.opened)) });
-            }
-        }
-        Ok(PayoutPage { payouts, next: None })
+        let (snapshot, prefix) = (api.shared.store.snapshot()?, KeyPrefix::Payout.then(&PAYOUTS_TAG).then(&payer));
+        let (payouts, next) = scan_page(&snapshot, prefix, after, PageLimit::DENSE, |key, value| {
+            let (StateKey::Payout(Key::Payout(id)), StateValue::Payout(state)) = (key, value) else { return None };
+            let payout::State::Payout(state) = *state else { return None };
+            let is_wanted = |found: &Payout| query.run.as_ref().is_none_or(|run| *run == found.run);
+            Some((PaymentText(id.opened), Some(Payout::of(id, &state)).filter(is_wanted)))
+        })?;
+        Ok(PayoutPage { payouts, next })
     };
     api.scan(read).await.map(Json)
 }

@@ -3,6 +3,7 @@
 use super::openapi::Problems;
 use crate::access::caller::Caller;
 use crate::query::Api;
+use crate::query::pagination::{PageLimit, dotted_cursor, scan_page};
 use crate::server::error::Failure;
 use crate::server::extract::Arguments;
 use axum::Json;
@@ -18,7 +19,6 @@ use syndic_api_schema::number::Whole;
 use syndic_api_schema::text::{AccountText, AssetText, DigestText, InstitutionText};
 use syndic_ledger::{Forecast, StateRead, Unreadable, settlement_preview};
 use syndic_node_core::process::clock;
-use syndic_storage::StatePrefix;
 use syndic_storage::StateSnapshot;
 use syndic_types::asset::AssetCode;
 use syndic_types::families::fx;
@@ -47,7 +47,7 @@ impl StateRead for Previewed<'_> {
     }
 }
 
-/// The most obligations or quotes of a page.
+/// The most obligations of a page.
 const PAGE_MAX: usize = 1_000;
 
 fn entry(snapshot: &StateSnapshot<'_>, key: Key) -> Result<Option<Entry>, Failure> {
@@ -198,15 +198,6 @@ pub(crate) async fn get_tariff(
     api.long_read(read).await.map(Json)
 }
 
-fn read_cursor(text: &str) -> Result<StateKey, Failure> {
-    let mut parts = text.split('.');
-    let mut key =
-        || Some(fx::Key(parts.next()?.parse().ok()?, parts.next()?.parse().ok()?, parts.next()?.parse().ok()?));
-    key()
-        .map(StateKey::Fx)
-        .ok_or_else(|| Failure::malformed("after: expected the `next` of a page").with_field("after"))
-}
-
 /// Lists the quotes that have not expired.
 #[utoipa::path(
     get,
@@ -220,24 +211,22 @@ pub(crate) async fn list_quotes(
     Arguments(query): Arguments<QuotesQuery>,
 ) -> Result<Json<QuotePage>, Failure> {
     let read = move |api: &Api| {
-        let (after, now) = (query.after.as_deref().map(read_cursor).transpose()?, clock::now());
+        let after = dotted_cursor(query.after.as_deref(), |[from, to, provider]| {
+            Some(StateKey::Fx(fx::Key(from.parse().ok()?, to.parse().ok()?, provider.parse().ok()?)))
+        })?;
         let prefix = query.from_asset.map_or(KeyPrefix::Fx, |asset| KeyPrefix::Fx.then(&asset.0));
-        let (snapshot, mut quotes) = (api.shared.store.snapshot()?, Vec::new());
-        for (read, entry) in (1..).zip(snapshot.scan(StatePrefix::Of(prefix), after.as_ref())?) {
-            let (StateKey::Fx(fx::Key(from, to, provider)), StateValue::Fx(state)) = entry? else { continue };
-            if now < state.quote.expires {
-                quotes.push(ListedQuote {
-                    provider: AccountText(provider),
-                    from_asset: AssetText(from),
-                    to_asset: AssetText(to),
-                    quote: Written::of(&state.quote),
-                });
-            }
-            if read >= PAGE_MAX {
-                return Ok(QuotePage { quotes, next: Some(format!("{from}.{to}.{provider}")) });
-            }
-        }
-        Ok(QuotePage { quotes, next: None })
+        let (snapshot, now) = (api.shared.store.snapshot()?, clock::now());
+        let (quotes, next) = scan_page(&snapshot, prefix, after, PageLimit::DENSE, |key, value| {
+            let (StateKey::Fx(fx::Key(from, to, provider)), StateValue::Fx(state)) = (key, value) else { return None };
+            let quote = (now < state.quote.expires).then(|| ListedQuote {
+                provider: AccountText(provider),
+                from_asset: AssetText(from),
+                to_asset: AssetText(to),
+                quote: Written::of(&state.quote),
+            });
+            Some(((from, to, provider), quote))
+        })?;
+        Ok(QuotePage { quotes, next: next.map(|(from, to, provider)| format!("{from}.{to}.{provider}")) })
     };
     api.scan(read).await.map(Json)
 }
