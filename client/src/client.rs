@@ -9,13 +9,17 @@ mod consortium;
 mod following;
 mod lists;
 mod options;
+mod pages;
 mod reading;
 mod set_aside;
+#[cfg(test)]
+pub(crate) mod test_server;
 mod transport;
 
 pub(crate) use address::base;
 pub use following::FollowError;
 pub use options::{ClientOptions, OptionsError};
+pub use pages::{Page, Pages};
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;

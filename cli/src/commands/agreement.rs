@@ -197,7 +197,7 @@ fn sentences(names: &Names<'_>, terms: &Terms) -> Vec<String> {
 }
 
 async fn all(client: &Client, filter: (Option<Digest>, Option<AccountId>)) -> Result<Vec<Agreement>, Failure> {
-    signed_terms::all(client, AGREEMENTS, filter, |page: AgreementPage| (page.agreements, page.next)).await
+    Ok(signed_terms::all::<AgreementPage>(client, AGREEMENTS, filter).await?.agreements)
 }
 
 /// An agreement, and its terms, checked against its id.

@@ -219,7 +219,7 @@ async fn with_node(global: &GlobalArguments, command: &ContractCommand) -> Resul
 }
 
 async fn all(client: &Client, filter: (Option<Digest>, Option<AccountId>)) -> Result<Vec<Contract>, Failure> {
-    signed_terms::all(client, CONTRACTS, filter, |page: ContractPage| (page.contracts, page.next)).await
+    Ok(signed_terms::all::<ContractPage>(client, CONTRACTS, filter).await?.contracts)
 }
 
 /// A contract, and its terms, checked against its id.

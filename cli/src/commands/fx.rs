@@ -7,7 +7,7 @@ use crate::terminal::failure::Failure;
 use crate::terminal::showing::{table, text};
 use clap::{Args, Subcommand};
 use serde_json::json;
-use syndic_client::api::families::fx::{ListedQuote, QUOTES, QuotePage, QuotesQuery};
+use syndic_client::api::families::fx::{ListedQuote, QUOTES, QuotePage};
 use syndic_client::api::mirror::Read;
 use syndic_client::api::number::Whole;
 use syndic_client::api::text::AssetText;
@@ -139,15 +139,7 @@ fn rate_text(book: &AssetBook, (takes, gives): (u64, u64), (from, to): (AssetCod
 }
 
 async fn quotes(client: &Client) -> Result<Vec<ListedQuote>, Failure> {
-    let (mut query, mut all) = (QuotesQuery { from_asset: None, after: None }, Vec::new());
-    loop {
-        let page: QuotePage = client.fetch(QUOTES, &query).await?;
-        all.extend(page.quotes);
-        query.after = page.next;
-        if query.after.is_none() {
-            return Ok(all);
-        }
-    }
+    Ok(client.pages::<QuotePage>(QUOTES, &()).all().await?.quotes)
 }
 
 impl Exchange {

@@ -318,16 +318,8 @@ impl Work<'_> {
         let account =
             |option, text: &Option<String>| text.as_ref().map(|text| parse(option, text).map(AccountText)).transpose();
         let (payer, payee) = (account("--from", &list.from)?, account("--to", &list.to)?);
-        let mut query = HoldsQuery { payer, payee, closed: Some(list.closed), after: None, limit: Some(u32::MAX) };
-        let mut all = HoldPage { holds: Vec::new(), next: None };
-        loop {
-            let page: HoldPage = self.client.fetch(HOLDS, &query).await?;
-            all.holds.extend(page.holds);
-            query.after = page.next;
-            if query.after.is_none() {
-                break;
-            }
-        }
+        let query = HoldsQuery { payer, payee, closed: Some(list.closed), after: None, limit: Some(u32::MAX) };
+        let mut all: HoldPage = self.client.pages(HOLDS, &query).all().await?;
         all.holds.sort_by_key(|hold| hold.created);
         self.global.answer(&all, || {
             let mut rows = table(["reference", "payer", "payee", "status", "remaining", "captured", "expires"]);

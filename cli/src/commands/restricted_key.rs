@@ -138,15 +138,8 @@ impl Grant {
 }
 
 async fn list(global: &GlobalArguments, client: &Client, book: &AssetBook, owner: Actor) -> Result<(), Failure> {
-    let (mut query, mut keys) = (RestrictedKeysQuery { owner: owner.into(), after: None }, Vec::new());
-    loop {
-        let page: RestrictedKeyPage = client.fetch(RESTRICTED_KEYS, &query).await?;
-        keys.extend(page.keys);
-        query.after = page.next;
-        if query.after.is_none() {
-            break;
-        }
-    }
+    let query = RestrictedKeysQuery { owner: owner.into(), after: None };
+    let RestrictedKeyPage { keys, .. } = client.pages(RESTRICTED_KEYS, &query).all().await?;
     let mut rows = table(["key", "label", "permissions", "spent today", "expires"]);
     for key in &keys {
         let KeyTerms { permissions, daily_limits, asset_prefix, until, label } = &key.terms;

@@ -108,16 +108,8 @@ pub(crate) async fn run(global: &GlobalArguments, command: &StandingOrderCommand
 }
 
 async fn list(global: &GlobalArguments, client: &Client, book: &AssetBook, payer: AccountId) -> Result<(), Failure> {
-    let mut all = StandingOrderPage { standing_orders: Vec::new(), next: None };
-    loop {
-        let query = StandingOrdersQuery { payer: AccountText(payer), after: all.next.take() };
-        let page: StandingOrderPage = client.fetch(STANDING_ORDERS, &query).await?;
-        all.standing_orders.extend(page.standing_orders);
-        all.next = page.next;
-        if all.next.is_none() {
-            break;
-        }
-    }
+    let query = StandingOrdersQuery { payer: AccountText(payer), after: None };
+    let mut all: StandingOrderPage = client.pages(STANDING_ORDERS, &query).all().await?;
     all.standing_orders.sort_by_key(|order| order.next_due.0);
     global.answer(&all, || {
         let mut rows = table(["reference", "payee", "amount", "every", "next payment", "due", "failed"]);

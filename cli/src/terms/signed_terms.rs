@@ -7,12 +7,11 @@ use crate::submission::outcomes::word;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::output;
 use clap::Args;
-use serde::de::DeserializeOwned;
 use std::collections::BTreeSet;
 use std::io::IsTerminal;
 use syndic_client::api::families::approval::{PartySignature, SignedTermsQuery, Stage};
 use syndic_client::api::text::{AccountText, DigestText};
-use syndic_client::client::Client;
+use syndic_client::client::{Client, Page};
 use syndic_types::account::AccountId;
 use syndic_types::account::KEYS_MAX;
 use syndic_types::codec::List;
@@ -37,22 +36,13 @@ pub(crate) struct SignArguments {
 }
 
 /// Reads all pages of a list.
-pub(crate) async fn all<P: DeserializeOwned, T>(
+pub(crate) async fn all<P: Page>(
     client: &Client,
     route: &str,
     (id, account): (Option<Digest>, Option<AccountId>),
-    parts: fn(P) -> (Vec<T>, Option<DigestText>),
-) -> Result<Vec<T>, Failure> {
-    let (mut query, mut found) =
-        (SignedTermsQuery { id: id.map(DigestText), account: account.map(AccountText), after: None }, Vec::new());
-    loop {
-        let (some, next) = parts(client.fetch(route, &query).await?);
-        found.extend(some);
-        query.after = next;
-        if query.after.is_none() {
-            return Ok(found);
-        }
-    }
+) -> Result<P, Failure> {
+    let query = SignedTermsQuery { id: id.map(DigestText), account: account.map(AccountText), after: None };
+    Ok(client.pages(route, &query).all().await?)
 }
 
 /// A node that gives other terms than the id stands for.

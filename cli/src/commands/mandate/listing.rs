@@ -29,19 +29,13 @@ fn left(usage: &LimitUsage, asset: &str, book: &AssetBook) -> String {
 
 impl List {
     pub(super) async fn run(&self, global: &GlobalArguments, client: &Client, book: &AssetBook) -> Result<(), Failure> {
-        let mut query = MandatesQuery {
+        let query = MandatesQuery {
             payer: self.payer.map(AccountText),
             creditor: self.creditor.map(AccountText),
             reference: None,
             after: None,
         };
-        let mut all: MandatePage = client.fetch(MANDATES, &query).await?;
-        while let Some(next) = all.next.take() {
-            query.after = Some(next);
-            let page: MandatePage = client.fetch(MANDATES, &query).await?;
-            all.mandates.extend(page.mandates);
-            all.next = page.next;
-        }
+        let mut all: MandatePage = client.pages(MANDATES, &query).all().await?;
         all.mandates.sort_by(|one, other| (one.payer.0, &one.reference.0).cmp(&(other.payer.0, &other.reference.0)));
         global.answer(&all, || {
             let (mut rows, mut notes) =

@@ -88,20 +88,9 @@ impl View<'_> {
     }
 
     pub(super) async fn queue(&self, debtor: InstitutionCode) -> Result<(), Failure> {
-        let mut all = ObligationPage { obligations: Vec::new(), next: None };
-        loop {
-            let query = ObligationsQuery {
-                currency: AssetText(self.currency),
-                debtor: InstitutionText(debtor),
-                after: all.next,
-            };
-            let page: ObligationPage = self.client.fetch(OBLIGATIONS, &query).await?;
-            all.obligations.extend(page.obligations);
-            all.next = page.next;
-            if all.next.is_none() {
-                break;
-            }
-        }
+        let query =
+            ObligationsQuery { currency: AssetText(self.currency), debtor: InstitutionText(debtor), after: None };
+        let mut all: ObligationPage = self.client.pages(OBLIGATIONS, &query).all().await?;
         all.obligations.sort_by_key(|each| (each.obligation.priority, each.number));
         self.global.answer(&all, || {
             let mut rows = table(["number", "priority", "creditor", "amount", "reference"]);
