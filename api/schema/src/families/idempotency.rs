@@ -3,6 +3,7 @@
 use super::FamilyJson;
 use crate::field_error::FieldError;
 use crate::lookup::{Details, Lookup};
+use crate::mirror::{Read, Written, mirror};
 use crate::text::{Format, texts};
 use syndic_api_schema_derive::json;
 use syndic_types::codec::Text;
@@ -41,19 +42,30 @@ impl From<Actor> for ActorText {
     }
 }
 
-/// The instructions.
-#[json]
-#[serde(tag = "kind", deny_unknown_fields)]
-pub enum InstructionJson {
-    /// Makes the transaction idempotent: the ledger applies at most one with this key and owner. Needs protocol 3.
-    #[serde(rename = "idempotency-key")]
-    #[schema(examples(json!({"kind": "idempotency-key", "by": "AB11-1001", "key": "invoice-2026-117"})))]
-    Claim {
-        /// The key's owner, who must sign.
-        by: ActorText,
-        /// The key.
-        key: IdempotencyKeyText,
-    },
+impl Written<Actor> for ActorText {
+    fn of(own: &Actor) -> Self {
+        Self::from(*own)
+    }
+}
+
+impl Read<Actor> for ActorText {
+    fn read_as(&self, field: &'static str) -> Result<Actor, FieldError> {
+        self.read(field)
+    }
+}
+
+mirror! {
+    /// The instructions.
+    enum InstructionJson = Instruction {
+        /// Makes the transaction idempotent: the ledger applies at most one with this key and owner. Needs protocol 3.
+        #[schema(examples(json!({"kind": "idempotency-key", "by": "AB11-1001", "key": "invoice-2026-117"})))]
+        "idempotency-key" Claim {
+            /// The key's owner, who must sign.
+            by: ActorText,
+            /// The key.
+            key: IdempotencyKeyText,
+        }
+    }
 }
 
 /// There are no events.
@@ -68,12 +80,11 @@ impl FamilyJson for InstructionJson {
     type EventJson = EventJson;
 
     fn read(&self) -> Result<Instruction, FieldError> {
-        let Self::Claim { by, key } = self;
-        Ok(Instruction::Claim { by: by.read("by")?, key: key.0.clone() })
+        self.read_as("kind")
     }
 
-    fn write(Instruction::Claim { by, key }: &Instruction) -> Self {
-        Self::Claim { by: ActorText::from(*by), key: IdempotencyKeyText(key.clone()) }
+    fn write(instruction: &Instruction) -> Self {
+        Self::of(instruction)
     }
 
     fn event(_: &Event) -> Option<EventJson> {
