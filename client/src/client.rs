@@ -215,7 +215,7 @@ impl Client {
     /// No answer, or a problem.
     pub async fn send(&self, signed: &SignedTransaction, wait: Duration) -> Result<TransactionStatus, ClientError> {
         let url = format!("{}?wait={}", routes::TRANSACTIONS, wait.as_millis());
-        self.ask(self.node(), "POST", &url, Body::Bytes(codec::encode(signed)), wait).await
+        self.ask(self.node(), "POST", &url, Body::Bytes(codec::encode(signed)), wait).await?.parse()
     }
 
     /// Hands in many transactions, at most [`syndic_api_schema::transaction::BATCH_SUBMIT_MAX`], once. Does not wait for
@@ -239,7 +239,7 @@ impl Client {
             body.extend_from_slice(&length.to_le_bytes());
             body.extend_from_slice(transaction);
         }
-        self.ask(node, "POST", routes::TRANSACTIONS_BATCH, Body::Bytes(body), Duration::ZERO).await
+        self.ask(node, "POST", routes::TRANSACTIONS_BATCH, Body::Bytes(body), Duration::ZERO).await?.parse()
     }
 
     /// What became of a transaction; waits at most `wait` for it. With its `valid_until` every node can tell `expired`
@@ -256,7 +256,7 @@ impl Client {
         let route = path(routes::TRANSACTION, &id.to_string());
         let valid_until = valid_until.map(|until| format!("&valid_until={}", until.get())).unwrap_or_default();
         let url = format!("{route}?wait={}{valid_until}", wait.as_millis());
-        self.read(&url, Body::Nothing, wait).await
+        self.read(&url, Body::Nothing, wait).await?.parse()
     }
 
     /// What became of many transactions, at most 1000; waits at most `wait` until all are known.
@@ -279,7 +279,7 @@ impl Client {
     ) -> Result<StatusesAnswer, ClientError> {
         let wait_milliseconds = u32::try_from(wait.as_millis()).unwrap_or(u32::MAX);
         let request = StatusesRequest { ids, wait: Some(wait_milliseconds) };
-        self.read_from(node, routes::TRANSACTIONS_QUERY, json(&request), wait).await
+        self.read_from(node, routes::TRANSACTIONS_QUERY, json(&request), wait).await?.parse()
     }
 
     /// The bytes to sign for some instructions.
@@ -287,7 +287,7 @@ impl Client {
     /// # Errors
     /// No answer, or instructions that are none.
     pub async fn prepare(&self, request: &PrepareRequest) -> Result<PrepareAnswer, ClientError> {
-        self.read(routes::TRANSACTIONS_PREPARE, json(request), Duration::ZERO).await
+        self.read(routes::TRANSACTIONS_PREPARE, json(request), Duration::ZERO).await?.parse()
     }
 
     /// A page of accounts.
@@ -386,7 +386,7 @@ impl Client {
     pub async fn audit(&self, with_history: bool) -> Result<Audit, ClientError> {
         let history = with_history.then_some("true");
         let url = with_query(routes::AUDIT, &[("history", history)]);
-        self.read(&url, Body::Nothing, Duration::from_secs(7 * 24 * 60 * 60)).await
+        self.read(&url, Body::Nothing, Duration::from_secs(7 * 24 * 60 * 60)).await?.parse()
     }
 
     /// Whether orders were paid, at most 1000.
@@ -394,7 +394,7 @@ impl Client {
     /// # Errors
     /// No answer.
     pub async fn orders(&self, request: &OrdersRequest) -> Result<OrdersAnswer, ClientError> {
-        self.read(routes::ORDERS_QUERY, json(request), Duration::ZERO).await
+        self.read(routes::ORDERS_QUERY, json(request), Duration::ZERO).await?.parse()
     }
 
     /// A page of the orders that an account paid, newest first.
@@ -443,11 +443,11 @@ impl Client {
     /// # Errors
     /// No answer, or the node's problem.
     pub async fn query<T: DeserializeOwned>(&self, route: &str, request: &impl Serialize) -> Result<T, ClientError> {
-        self.read(route, json(request), Duration::ZERO).await
+        self.read(route, json(request), Duration::ZERO).await?.parse()
     }
 
     async fn get<T: DeserializeOwned>(&self, url: &str) -> Result<T, ClientError> {
-        self.read(url, Body::Nothing, Duration::ZERO).await
+        self.read(url, Body::Nothing, Duration::ZERO).await?.parse()
     }
 
     fn unreadable(&self, reason: &str) -> ClientError {

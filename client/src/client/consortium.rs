@@ -23,7 +23,7 @@ impl Client {
     /// # Errors
     /// No answer.
     pub async fn try_proposal(&self, request: &TrialRequest) -> Result<TrialAnswer, ClientError> {
-        self.read(routes::PROPOSALS_TRIAL, json(request), Duration::ZERO).await
+        self.read(routes::PROPOSALS_TRIAL, json(request), Duration::ZERO).await?.parse()
     }
 
     /// One proposal by its number.

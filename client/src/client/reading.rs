@@ -1,7 +1,7 @@
 //! Requests that change nothing, and so may be repeated: at the next node, and again when an answer is lost.
 
+use super::transport::Answer;
 use super::{Body, Client, ClientError, TIMED_OUT};
-use serde::de::DeserializeOwned;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 use syndic_api_schema::problem::ProblemKind;
@@ -34,12 +34,7 @@ impl Retries {
 
 impl Client {
     /// Asks the present node, then each of the others, and goes round again while answers are being lost.
-    pub(super) async fn read<T: DeserializeOwned>(
-        &self,
-        url: &str,
-        body: Body,
-        wait: Duration,
-    ) -> Result<T, ClientError> {
+    pub(super) async fn read(&self, url: &str, body: Body, wait: Duration) -> Result<Answer, ClientError> {
         let method = if matches!(body, Body::Nothing) { "GET" } else { "POST" };
         // Each request goes round by itself: many that fail at once would lead each other back to the node that failed.
         let mut turn = self.current.load(Ordering::Relaxed);
@@ -68,13 +63,13 @@ impl Client {
     }
 
     /// Posts a query to one node. After a timeout the caller chooses another node.
-    pub(super) async fn read_from<T: DeserializeOwned>(
+    pub(super) async fn read_from(
         &self,
         node: &str,
         url: &str,
         body: Body,
         wait: Duration,
-    ) -> Result<T, ClientError> {
+    ) -> Result<Answer, ClientError> {
         let mut retries = Retries::new();
         loop {
             match self.ask(node, "POST", url, body.clone(), wait).await {

@@ -16,6 +16,20 @@ const ANSWER_BYTES_MAX: usize = 2 * 1024 * 1024 * 1024;
 /// What is asked of a node that is not believed: its answer gets no more memory than a proof may have.
 const CHECKED: [&str; 4] = [routes::STATUS, routes::PROOF_BALANCE, routes::PROOF_RECEIPT, routes::PROOF_STEPS];
 
+/// The body of a successful response. It is parsed afterwards, so that the code for requests and retries is compiled once
+/// rather than for every type of answer.
+pub(super) struct Answer {
+    node: String,
+    bytes: Vec<u8>,
+}
+
+impl Answer {
+    pub(super) fn parse<T: DeserializeOwned>(self) -> Result<T, ClientError> {
+        serde_json::from_slice(&self.bytes)
+            .map_err(|error| ClientError::Answer { url: self.node, reason: error.to_string() })
+    }
+}
+
 impl Client {
     fn begin_request(&self, node: &str, method: &str, url: &str) -> Result<reqwest::RequestBuilder, ClientError> {
         let (address, is_get) = (self.credentials.target(node, url), method == "GET");
@@ -26,14 +40,14 @@ impl Client {
         self.options.authorize(request, node, is_get.then_some(url))
     }
 
-    pub(super) async fn ask<T: DeserializeOwned>(
+    pub(super) async fn ask(
         &self,
         node: &str,
         method: &str,
         url: &str,
         body: Body,
         wait: Duration,
-    ) -> Result<T, ClientError> {
+    ) -> Result<Answer, ClientError> {
         let request = self.begin_request(node, method, url)?;
         let request = match body {
             Body::Nothing => request,
@@ -45,8 +59,7 @@ impl Client {
         let status = response.status();
         let bytes = limited_body(node, response, answer_bytes_max(url)).await?;
         if status.is_success() {
-            return serde_json::from_slice(&bytes)
-                .map_err(|error| ClientError::Answer { url: node.to_owned(), reason: error.to_string() });
+            return Ok(Answer { node: node.to_owned(), bytes });
         }
         let problem = serde_json::from_slice::<Problem>(&bytes).map_err(|_| {
             let text: String = String::from_utf8_lossy(&bytes).chars().filter(|c| !c.is_control()).take(200).collect();
