@@ -7,6 +7,8 @@
 mod address;
 mod consortium;
 mod following;
+#[cfg(test)]
+mod growth_tests;
 mod lists;
 mod options;
 mod pages;

@@ -63,7 +63,6 @@ pub enum BookingKind {
 
 /// One debit or credit of an account.
 #[json]
-#[serde(deny_unknown_fields)]
 pub struct Booking {
     /// The instruction that made it.
     pub payment: PaymentText,
@@ -316,7 +315,6 @@ pub struct EvidenceRequest {
 
 /// What proves the bookings of one transaction, hex-encoded.
 #[json]
-#[serde(deny_unknown_fields)]
 pub struct TransactionEvidence {
     /// The proof of its receipt, from the validator set of the proof before it.
     pub proof: String,

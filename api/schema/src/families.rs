@@ -60,7 +60,6 @@ pub(crate) trait FamilyJson: Sized + ToSchema {
 
 /// Something that an instruction did and that postings do not show.
 #[json]
-#[serde(deny_unknown_fields)]
 pub struct ReceiptEvent {
     /// The index of the instruction, from 0.
     pub instruction: u8,

@@ -3,7 +3,8 @@
 //! - no free-form objects, and unions only of objects with a `kind`;
 //! - amounts and other 64-bit numbers are strings of decimal digits ([`number::Whole`]);
 //! - ids, keys, accounts, codes and digests are strings, written as `syndic-types` prints them;
-//! - a request with a field that is not known is refused; an answer may gain fields.
+//! - a request with an unknown field is refused, and a client ignores unknown fields of an answer. The exceptions are the genesis,
+//!   and instructions and their terms: they stand for signed bytes, of which no part may go unseen.
 
 pub mod access;
 pub mod account;

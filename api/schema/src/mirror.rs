@@ -74,12 +74,12 @@ impl<T, J: Read<T>, const MAX: usize> Read<List<T, MAX>> for Vec<J> {
 }
 
 /// Declares a JSON struct, a union with a `kind`, or a list of names, for the ledger's type after the `=`. After `out` it is
-/// only written.
+/// only written: it occurs in answers alone, so clients ignore fields that they do not know. The others occur in requests, and
+/// refuse such fields.
 macro_rules! mirror {
     (out $(#[$($attribute:tt)*])* struct $Name:ident = $Own:ident { $($(#[$($each:tt)*])* $field:ident: $Field:ty,)* }) => {
-        $(#[$($attribute)*])*
         #[syndic_api_schema_derive::json]
-        #[serde(deny_unknown_fields)]
+        $(#[$($attribute)*])*
         pub struct $Name {
             $($(#[$($each)*])* pub $field: $Field,)*
         }
@@ -91,7 +91,10 @@ macro_rules! mirror {
         }
     };
     ($(#[$($attribute:tt)*])* struct $Name:ident = $Own:ident { $($(#[$($each:tt)*])* $field:ident: $Field:ty,)* }) => {
-        $crate::mirror::mirror! { out $(#[$($attribute)*])* struct $Name = $Own { $($(#[$($each)*])* $field: $Field,)* } }
+        $crate::mirror::mirror! {
+            out $(#[$($attribute)*])* #[serde(deny_unknown_fields)]
+            struct $Name = $Own { $($(#[$($each)*])* $field: $Field,)* }
+        }
 
         impl $crate::mirror::Read<$Own> for $Name {
             fn read_as(&self, _: &'static str) -> Result<$Own, $crate::field_error::FieldError> {
@@ -102,9 +105,9 @@ macro_rules! mirror {
     (out $(#[$($attribute:tt)*])* enum $Name:ident = $Own:ident {
         $($(#[$($about:tt)*])* $kind:literal $Kind:ident { $($(#[$($each:tt)*])* $field:ident: $Field:ty,)* })*
     }) => {
-        $(#[$($attribute)*])*
         #[syndic_api_schema_derive::json]
-        #[serde(tag = "kind", deny_unknown_fields)]
+        $(#[$($attribute)*])*
+        #[serde(tag = "kind")]
         pub enum $Name {
             // utoipa does not see a literal that a macro passes to serde's attribute.
             $($(#[$($about)*])* #[serde(rename = $kind)] #[schema(rename = $kind)] $Kind { $($(#[$($each)*])* $field: $Field,)* },)*
@@ -122,7 +125,8 @@ macro_rules! mirror {
         $($(#[$($about:tt)*])* $kind:literal $Kind:ident { $($(#[$($each:tt)*])* $field:ident: $Field:ty,)* })*
     }) => {
         $crate::mirror::mirror! {
-            out $(#[$($attribute)*])* enum $Name = $Own { $($(#[$($about)*])* $kind $Kind { $($(#[$($each)*])* $field: $Field,)* })* }
+            out $(#[$($attribute)*])* #[serde(deny_unknown_fields)]
+            enum $Name = $Own { $($(#[$($about)*])* $kind $Kind { $($(#[$($each)*])* $field: $Field,)* })* }
         }
 
         impl $crate::mirror::Read<$Own> for $Name {
@@ -134,8 +138,8 @@ macro_rules! mirror {
         }
     };
     ($(#[$($attribute:tt)*])* names $Name:ident = $Own:ident { $($(#[$($about:tt)*])* $Kind:ident,)* }) => {
-        $(#[$($attribute)*])*
         #[syndic_api_schema_derive::json]
+        $(#[$($attribute)*])*
         #[derive(Copy)]
         #[serde(rename_all = "kebab-case")]
         pub enum $Name {

@@ -7,7 +7,6 @@ use syndic_types::families::payment::Failure;
 
 /// Why a payment was not made.
 #[json]
-#[serde(deny_unknown_fields)]
 pub struct PaymentFailure {
     /// `no_account`, `account_closed`, `account_frozen`, `short`, `order_repeated`, `order_pending` or `payment_not_allowed`.
     pub code: String,

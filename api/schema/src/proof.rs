@@ -74,7 +74,6 @@ pub enum ProofSubject {
 
 /// A Merkle proof with the attestations and epoch changes needed to verify it offline.
 #[json]
-#[serde(deny_unknown_fields)]
 pub struct ProofDocument {
     /// `syndic proof 1`; `syndic proof 2` for a payout line, and for a receipt with events or a refusal of protocol 3.
     pub format: String,

@@ -32,6 +32,17 @@ pub(crate) struct Statement {
     pub(crate) evidence: Option<Evidence>,
 }
 
+impl Statement {
+    /// Reads a statement's file. Unlike a node's answer, it may have no unknown field: a reader would take that for verified.
+    pub(crate) fn parse(text: &str) -> Result<Self, String> {
+        let (mut json, mut unknown) = (serde_json::Deserializer::from_str(text), None);
+        let statement = serde_ignored::deserialize(&mut json, |path| unknown = Some(path.to_string()));
+        let statement =
+            statement.and_then(|statement| json.end().map(|()| statement)).map_err(|error| error.to_string())?;
+        unknown.map_or(Ok(statement), |path| Err(format!("unknown field `{path}`")))
+    }
+}
+
 /// The part of a statement that is about one asset.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -119,5 +130,23 @@ impl Section {
             "opening balance {opening_balance} + credits {credits} - debits {debits} = closing balance {closing_balance} {}",
             asset.0
         )
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_field_that_was_added_to_the_evidence_is_refused() {
+        let file = |added: &str| {
+            format!(
+                r#"{{"format": "{FORMAT}", "chain": "", "account": "AB11-1001", "from": "", "to": "", "timezone": "UTC",
+                "assets": [], "evidence": {{"balances": [], "transactions": [{{{added} "proof": "", "block": ""}}]}}}}"#
+            )
+        };
+        assert!(Statement::parse(&file("")).is_ok());
+        assert!(Statement::parse(&file(r#""paid": "1000","#)).unwrap_err().ends_with("transactions.0.paid`"));
+        assert!(Statement::parse(&(file("") + "{}")).is_err());
     }
 }

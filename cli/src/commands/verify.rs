@@ -1,7 +1,7 @@
 //! `syndic verify`: check a proof file against a genesis or a checkpoint, without a network.
 
 use super::history::moved;
-use crate::back_office::statement::verifying;
+use crate::back_office::statement::{Statement, verifying};
 use crate::context::{AssetBook, GlobalArguments};
 use crate::submission::outcomes::told;
 use crate::terminal::failure::{Exit, Failure};
@@ -100,8 +100,7 @@ fn verify_statement(
     trusted: &ValidatorSet,
     genesis: Option<&Genesis>,
 ) -> Result<(), Failure> {
-    let statement = serde_json::from_str(text)
-        .map_err(|error| format!("not a valid statement: {}", error.to_string().escape_debug()));
+    let statement = Statement::parse(text).map_err(|error| format!("not a valid statement: {}", error.escape_debug()));
     match statement.and_then(|statement| verifying::verify(&statement, trusted, genesis)) {
         Ok(lines) => {
             global.answer(&serde_json::json!({"is_true": true, "statement": lines}), || {

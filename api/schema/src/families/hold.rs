@@ -162,7 +162,7 @@ pub enum HoldChange {
 
 /// The events.
 #[json]
-#[serde(tag = "kind", rename_all = "kebab-case", deny_unknown_fields)]
+#[serde(tag = "kind", rename_all = "kebab-case")]
 pub enum EventJson {
     /// A hold changed.
     Hold {

@@ -56,7 +56,7 @@ pub enum MandateAction {
 
 /// The events.
 #[json]
-#[serde(tag = "kind", rename_all = "kebab-case", deny_unknown_fields)]
+#[serde(tag = "kind", rename_all = "kebab-case")]
 pub enum EventJson {
     /// A mandate changed or was used.
     Mandate {

@@ -78,7 +78,7 @@ pub enum InstructionJson {
 
 /// The events.
 #[json]
-#[serde(tag = "kind", rename_all = "kebab-case", deny_unknown_fields)]
+#[serde(tag = "kind", rename_all = "kebab-case")]
 pub enum EventJson {
     /// Some or all of a payment was returned.
     PaymentReturned {

@@ -160,7 +160,7 @@ pub enum InstructionJson {
 
 /// The events.
 #[json]
-#[serde(tag = "kind", rename_all = "kebab-case", deny_unknown_fields)]
+#[serde(tag = "kind", rename_all = "kebab-case")]
 pub enum EventJson {
     /// A payout has a new status.
     Payout {
@@ -407,7 +407,6 @@ pub struct LineProofQuery {
 
 /// A line of a payout, as a proof has it.
 #[json]
-#[serde(deny_unknown_fields)]
 pub struct ProvenLine {
     /// The transaction that ran it, and its instruction index.
     pub payment: PaymentText,

@@ -131,7 +131,7 @@ pub enum StandingOrderOutcome {
 
 /// The events.
 #[json]
-#[serde(tag = "kind", rename_all = "kebab-case", deny_unknown_fields)]
+#[serde(tag = "kind", rename_all = "kebab-case")]
 pub enum EventJson {
     /// A standing order changed.
     StandingOrder {
