@@ -23,6 +23,7 @@ pub(crate) mod found;
 pub(crate) mod fx;
 pub(crate) mod genesis;
 pub(crate) mod gift;
+pub(crate) mod help;
 pub(crate) mod history;
 pub(crate) mod hold;
 pub(crate) mod institution;

@@ -33,7 +33,7 @@ pub fn run() -> ExitCode {
     });
     let line = match parsed {
         Ok(line) => line,
-        Err(error) => return arguments::refuse(&error, std::env::args_os()),
+        Err(error) => return arguments::refuse(&commands::help::arranged(error), std::env::args_os()),
     };
     let is_json = line.global.json;
     let runtime = match tokio::runtime::Builder::new_multi_thread().enable_all().build() {

@@ -289,7 +289,7 @@ fn every_command_in_the_help_has_a_recorded_one() {
         arguments.push("--help");
         let help = String::from_utf8(syndic(&arguments).stdout).unwrap();
         let Some(list) = help.split("Commands:\n").nth(1) else { continue };
-        for line in list.lines().take_while(|line| !line.is_empty()) {
+        for line in list.lines().take_while(|line| line.is_empty() || line.starts_with(' ')) {
             let Some(name) =
                 line.split_whitespace().next().filter(|_| line.starts_with("  ") && !line.starts_with("   "))
             else {
@@ -298,6 +298,15 @@ fn every_command_in_the_help_has_a_recorded_one() {
             let whole = format!("{parent} {name}").trim().to_owned();
             assert!(name == "help" || COMMANDS.contains(&whole.as_str()), "{whole} is not recorded");
         }
+    }
+}
+
+#[test]
+fn only_the_long_help_lists_the_connection_options() {
+    for command in [&[][..], &["transfer"], &["hold", "reserve"]] {
+        let help = |flag| String::from_utf8(syndic(&[command, &[flag]].concat()).stdout).unwrap();
+        assert!(help("--help").contains("--token-file <FILE>"), "{command:?}");
+        assert!(help("-h").contains("--node <URL>") && !help("-h").contains("--token-file"), "{command:?}");
     }
 }
 

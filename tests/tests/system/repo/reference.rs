@@ -56,8 +56,17 @@ fn write_commands(page: &mut String, words: &[&str], described: &mut BTreeSet<St
     if !repeated.is_empty() {
         writeln!(page, "\nAs described above: {}.", repeated.join(", ")).unwrap();
     }
-    let listed = parts.iter().filter_map(|part| part.strip_prefix("Commands:\n")).flat_map(str::lines);
-    let names = listed.filter(|line| !line.starts_with("   ")).filter_map(|line| line.split_whitespace().next());
+    let help = parts.concat();
+    let listed = help
+        .split(
+            "Commands:
+",
+        )
+        .nth(1)
+        .unwrap_or_default()
+        .lines();
+    let listed = listed.take_while(|line| line.is_empty() || line.starts_with(' '));
+    let names = listed.filter_map(|line| line.strip_prefix("  ")?.split(' ').next()).filter(|name| !name.is_empty());
     for name in names.filter(|name| *name != "help") {
         write_commands(page, &[words, &[name]].concat(), described);
     }
