@@ -92,7 +92,7 @@ impl From<SubmitError> for Failure {
                 let refusal = receipt::Refusal { instruction, reason: RefusalReason::NotActive(needed) };
                 let hint = format!(
                     "nothing was queued; once all nodes are upgraded, the members activate it with \
-                     `syndic proposal new --set protocol={needed}`"
+                     `syndic proposal create --set protocol={needed}`"
                 );
                 let mut failure = Self::new(ProblemKind::RefusedDryRun, detail.clone()).with_hint(hint);
                 failure.0.refusal = Some(Refusal::in_words(&refusal, detail));

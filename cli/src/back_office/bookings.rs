@@ -295,7 +295,7 @@ impl<'a> Export<'a> {
             Some(path) => Some(Box::new(File::create(path).map_err(|error| export.fault(error))?)),
             None if !io::stdout().is_terminal() => Some(Box::new(io::stdout())),
             None if is_binary => {
-                return Err(Failure::usage("a workbook cannot be shown in a terminal").hint("add --output FILE"));
+                return Err(Failure::usage("a workbook cannot be shown in a terminal").hint("add --out FILE"));
             }
             None => None,
         };

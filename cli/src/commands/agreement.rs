@@ -98,7 +98,7 @@ pub(crate) struct Step {
     /// Id of the agreement
     id: Digest,
     /// The account that acts
-    #[arg(long = "as", value_name = "ACCOUNT")]
+    #[arg(long = "as", visible_alias = "by", value_name = "ACCOUNT")]
     by: AccountId,
     #[command(flatten)]
     signing: SigningArguments,

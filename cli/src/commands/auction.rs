@@ -35,8 +35,9 @@ pub(crate) enum AuctionCommand {
     Seal(Seal),
     /// Reveal a sealed bid after bidding has closed
     Reveal(Reveal),
-    /// Take back the lot of an auction that has no bids
-    Return {
+    /// Cancel an auction that has no bids, and take back its lot
+    #[command(visible_alias = "return")]
+    Cancel {
         /// Auction id
         auction: String,
         #[command(flatten)]
@@ -189,7 +190,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &AuctionCommand) -> R
             let instruction = Instruction::AuctionReveal { auction: id, by, amount, salt };
             act(global, &client, &bid.signing, &book, vec![instruction]).await
         }
-        AuctionCommand::Return { auction, signing } => {
+        AuctionCommand::Cancel { auction, signing } => {
             let instruction = Instruction::AuctionSettle { auction: id_of(auction)? };
             act(global, &client, signing, &book, vec![instruction]).await
         }

@@ -109,7 +109,7 @@ pub(crate) struct Step {
     /// Id of the contract
     id: Digest,
     /// The party's account
-    #[arg(long = "as", value_name = "ACCOUNT")]
+    #[arg(long = "as", visible_alias = "by", value_name = "ACCOUNT")]
     party: AccountId,
     #[command(flatten)]
     signing: SigningArguments,
@@ -124,7 +124,7 @@ pub(crate) struct CallArguments {
     /// Up to 8 whole numbers for the method
     arguments: Vec<u64>,
     /// The account that calls
-    #[arg(long = "as", value_name = "ACCOUNT")]
+    #[arg(long = "as", visible_alias = "by", value_name = "ACCOUNT")]
     by: AccountId,
     /// The account that the call is about, if it is not the caller
     #[arg(long = "for", value_name = "ACCOUNT")]

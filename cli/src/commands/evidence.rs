@@ -88,7 +88,7 @@ async fn check(global: &GlobalArguments, file: &Path, node_key: Option<String>) 
         format!(
             "{signer} signed the invalid batch {digest} in epoch {epoch}: {}\n  All nodes ignore this batch. The \
              node's software may be faulty or its key compromised, so contact its operator. The other members can \
-             replace its key or suspend it: syndic proposal new --node-key {author}=KEY, or --suspend {author}",
+             replace its key or suspend it: syndic proposal create --node-key {author}=KEY, or --suspend {author}",
             proven.fault
         )
     });
@@ -129,7 +129,7 @@ async fn show(global: &GlobalArguments, institution: Option<&str>) -> Result<(),
             format!(
                 "{meaning}\n  Both messages are signed with the validator's vote key, which proves equivocation: see \
                  `syndic tx {}`.\n  The validator cannot be elected until the other members reinstate it: syndic \
-                 proposal new --reinstate {code} --by CODE --key FILE",
+                 proposal create --reinstate {code} --by CODE --key FILE",
                 each.transaction
             )
         };

@@ -44,10 +44,12 @@ pub(crate) enum FxCommand {
         #[arg(long, value_name = "AMOUNT", default_value = "0", value_parser = amount_text)]
         fee: String,
     },
-    /// Withdraw a quote; the provider signs
-    Withdraw(Pair),
+    /// Cancel a quote; the provider signs
+    #[command(visible_alias = "withdraw")]
+    Cancel(Pair),
     /// List the quotes
-    Quotes,
+    #[command(visible_alias = "quotes")]
+    List,
     /// Find the best route for an amount, directly or through one other currency
     Price(Exchange),
     /// Pay by the best route, all legs or none; the payer signs
@@ -176,7 +178,7 @@ impl Exchange {
         routes.min_by_key(|route| (route.paid, std::cmp::Reverse(route.received))).ok_or_else(|| {
             Failure::usage(format!("no quote covers this amount from {from} to {to}"))
                 .code("no_quote")
-                .hint("`syndic fx quotes` lists the quotes with their fees and limits")
+                .hint("`syndic fx list` lists the quotes with their fees and limits")
         })
     }
 }
@@ -196,7 +198,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &FxCommand) -> Result
     let client = global.client()?;
     let book = AssetBook::load(&client).await?;
     let (signing, instruction) = match command {
-        FxCommand::Quotes => return list(global, &client, &book).await,
+        FxCommand::List => return list(global, &client, &book).await,
         FxCommand::Price(exchange) => {
             let Route { assets: (from, to), hops, paid, received } = exchange.best(&client, &book, &[]).await?;
             let (rate, hops) = (rate_text(&book, (paid.get(), received.get()), (from, to)), hops.iter());
@@ -218,7 +220,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &FxCommand) -> Result
             );
             return Ok(());
         }
-        FxCommand::Withdraw(Pair { gets, pays, provider, signing }) => {
+        FxCommand::Cancel(Pair { gets, pays, provider, signing }) => {
             (signing.clone(), Instruction::Withdraw { provider: *provider, from_asset: *gets, to_asset: *pays })
         }
         FxCommand::Quote { pair: Pair { gets, pays, provider, signing }, rate, limit, lasts, fee_percent, fee } => {

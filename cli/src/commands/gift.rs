@@ -31,8 +31,9 @@ pub(crate) enum GiftCommand {
     },
     /// Claim a share of a gift
     Claim(Claim),
-    /// Return the unclaimed remainder of a gift to the sender
-    Return {
+    /// Cancel a gift, and return its unclaimed remainder to the sender
+    #[command(visible_alias = "return")]
+    Cancel {
         /// Gift link, or the gift's public key
         link: String,
         #[command(flatten)]
@@ -111,7 +112,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &GiftCommand) -> Resu
             Ok(())
         }
         GiftCommand::Claim(arguments) => claim(global, &client, arguments).await,
-        GiftCommand::Return { link, signing } => {
+        GiftCommand::Cancel { link, signing } => {
             let instruction = Instruction::GiftReturn { gift: key_of(link)? };
             act(global, &client, signing, &AssetBook::load(&client).await?, vec![instruction]).await
         }

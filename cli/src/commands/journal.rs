@@ -25,7 +25,7 @@ pub(crate) struct Journal {
     #[arg(long, value_enum)]
     format: Option<Format>,
     /// Write to this file instead of standard output, and print the totals
-    #[arg(long, short, value_name = "FILE")]
+    #[arg(long = "out", short, visible_alias = "output", value_name = "FILE")]
     output: Option<PathBuf>,
 }
 

@@ -27,8 +27,9 @@ pub(crate) enum KeyRecoveryCommand {
     },
     /// Stop a recovery; the account's current keys sign
     Object(Step),
-    /// Stop a recovery; the institution's operator key signs
-    Withdraw(Step),
+    /// Cancel a recovery; the institution's operator key signs
+    #[command(visible_alias = "withdraw")]
+    Cancel(Step),
     /// Replace the keys once the delay has passed; the new keys sign
     Complete(Step),
     /// Show an account's pending recovery
@@ -53,7 +54,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &KeyRecoveryCommand) 
             (step, Action::Start { keys: holder.keys()?, delay: *delay })
         }
         KeyRecoveryCommand::Object(step) => (step, Action::Object),
-        KeyRecoveryCommand::Withdraw(step) => (step, Action::Withdraw),
+        KeyRecoveryCommand::Cancel(step) => (step, Action::Withdraw),
         KeyRecoveryCommand::Complete(step) => (step, Action::Complete),
         KeyRecoveryCommand::Show { account } => {
             let pending: KeyRecovery = client.fetch(&path(KEY_RECOVERY, &account.to_string()), &()).await?;

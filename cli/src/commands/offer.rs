@@ -29,7 +29,8 @@ pub(crate) enum OfferCommand {
     /// Take an offer in full or in part
     Take(Take),
     /// Cancel an offer and release its remaining assets
-    Return {
+    #[command(visible_alias = "return")]
+    Cancel {
         /// Offer id
         offer: String,
         #[command(flatten)]
@@ -117,7 +118,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &OfferCommand) -> Res
             let instruction = Instruction::OfferTake { offer: id, by: parse("--by", &take.by)?, pay };
             act(global, &client, &take.signing, &book, vec![instruction]).await
         }
-        OfferCommand::Return { offer, signing } => {
+        OfferCommand::Cancel { offer, signing } => {
             let instruction = Instruction::OfferReturn { offer: id_of(offer)? };
             act(global, &client, signing, &book, vec![instruction]).await
         }

@@ -26,7 +26,8 @@ use syndic_types::signature::PublicKey;
 #[derive(Debug, Subcommand)]
 pub(crate) enum ProposalCommand {
     /// Propose changes, which take effect atomically once enough stake approves them
-    New(Box<New>),
+    #[command(visible_alias = "new")]
+    Create(Box<New>),
     /// Vote on a proposal; a new vote replaces the institution's earlier one
     Vote(Box<Vote>),
     /// List all proposals, newest first
@@ -116,7 +117,7 @@ pub(crate) struct Show {
 pub(crate) async fn run(global: &GlobalArguments, command: &ProposalCommand) -> Result<(), Failure> {
     let client = global.client()?;
     match command {
-        ProposalCommand::New(new) => propose(global, &client, new).await,
+        ProposalCommand::Create(new) => propose(global, &client, new).await,
         ProposalCommand::Vote(vote) => cast(global, &client, vote).await,
         ProposalCommand::List => {
             let list = client.proposals().await?;
@@ -314,7 +315,7 @@ async fn changes(client: &Client, new: &New) -> Result<Vec<Change>, Failure> {
     changes.extend(parameters(client, &new.set).await?);
     if changes.is_empty() {
         return Err(Failure::usage("the proposal contains no changes")
-            .hint("`syndic proposal new --help` lists the available changes"));
+            .hint("`syndic proposal create --help` lists the available changes"));
     }
     Ok(changes)
 }

@@ -46,7 +46,7 @@ pub(crate) struct Reconcile {
     #[arg(long, value_name = "AMOUNT", default_value = "0")]
     amount_tolerance: Decimal,
     /// Also write the result to this xlsx file
-    #[arg(long, visible_alias = "output", value_name = "FILE")]
+    #[arg(long, visible_aliases = ["out", "output"], value_name = "FILE")]
     workbook: Option<PathBuf>,
 }
 

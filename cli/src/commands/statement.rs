@@ -27,7 +27,7 @@ pub(crate) struct StatementCommand {
     #[arg(long, value_enum)]
     format: Option<Format>,
     /// Write to this file instead of standard output
-    #[arg(long, short, value_name = "FILE")]
+    #[arg(long = "out", short, visible_alias = "output", value_name = "FILE")]
     output: Option<PathBuf>,
     /// Leave the evidence out of JSON. It lets `syndic verify` check the statement, but shows the counterparties' balances
     #[arg(long)]

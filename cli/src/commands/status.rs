@@ -92,7 +92,7 @@ fn state_text(entries: u64, most: u64, protocol: u32) -> String {
     let is_nearly_full = entries >= most.saturating_sub(most / 10);
     let advice = if is_nearly_full {
         " - NEARLY FULL: make sure that all nodes have enough memory, then propose a larger `state_entries_max` \
-         (syndic proposal new --set)"
+         (syndic proposal create --set)"
     } else {
         ""
     };

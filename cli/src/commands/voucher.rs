@@ -34,15 +34,15 @@ pub(crate) enum VoucherCommand {
         asset: String,
     },
     /// Present a voucher to a cashier: print a redemption code that is valid for a few minutes
-    #[command(visible_alias = "present")]
-    Show(Show),
+    #[command(visible_alias = "show")]
+    Present(Present),
     /// Accept a presented voucher as a merchant
     Accept(Accept),
     /// Present and accept a voucher in one step, with both the holder's and the merchant's keys
     Redeem(Redeem),
     /// Show the status of a presented voucher
-    #[command(visible_alias = "status")]
-    Look {
+    #[command(visible_alias = "look")]
+    Status {
         /// Redemption code
         code: String,
     },
@@ -122,7 +122,7 @@ pub(crate) struct Create {
 
 /// Present a voucher to a cashier: print a redemption code that is valid for a few minutes
 #[derive(Debug, Args)]
-pub(crate) struct Show {
+pub(crate) struct Present {
     /// Asset code of the voucher type
     asset: String,
     /// Holder's account
@@ -205,7 +205,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &VoucherCommand) -> R
             });
             Ok(())
         }
-        VoucherCommand::Show(show) => present(global, &client, &book, show).await,
+        VoucherCommand::Present(show) => present(global, &client, &book, show).await,
         VoucherCommand::Accept(accept) => {
             let code = secret_of(&accept.code)?;
             let shown = client.shown(&code.public()).await?;
@@ -221,7 +221,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &VoucherCommand) -> R
             act_signed(global, &client, &signed, &book, vec![instruction]).await.map(drop)
         }
         VoucherCommand::Redeem(redeem) => at_once(global, &client, &book, redeem).await,
-        VoucherCommand::Look { code } => {
+        VoucherCommand::Status { code } => {
             let shown = client.shown(&public_of(code)?).await?;
             global.answer(&shown, || describe_shown(&shown, &book));
             Ok(())
@@ -327,7 +327,7 @@ async fn at_once(global: &GlobalArguments, client: &Client, book: &AssetBook, re
     act_signed(global, client, &signed, book, vec![shown, accepted]).await.map(drop)
 }
 
-async fn present(global: &GlobalArguments, client: &Client, book: &AssetBook, show: &Show) -> Result<(), Failure> {
+async fn present(global: &GlobalArguments, client: &Client, book: &AssetBook, show: &Present) -> Result<(), Failure> {
     let signing = with_reference(&show.signing)?;
     let keys = signing.keys()?;
     let seed = signing.secret(&keys)?;

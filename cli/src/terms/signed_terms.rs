@@ -26,7 +26,7 @@ pub(crate) struct SignArguments {
     #[arg(value_name = "FILE|ID")]
     pub(crate) source: String,
     /// The party to sign for: its account, or its name in the file
-    #[arg(long = "as", value_name = "PARTY")]
+    #[arg(long = "as", visible_alias = "by", value_name = "PARTY")]
     pub(crate) party: String,
     /// Sign without asking for confirmation
     #[arg(long, short)]

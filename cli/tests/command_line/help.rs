@@ -69,7 +69,7 @@ const COMMANDS: &[&str] = &[
     "key-recovery",
     "key-recovery start",
     "key-recovery object",
-    "key-recovery withdraw",
+    "key-recovery cancel",
     "key-recovery complete",
     "key-recovery show",
     "sign",
@@ -179,8 +179,8 @@ const COMMANDS: &[&str] = &[
     "settlement simulate",
     "fx",
     "fx quote",
-    "fx withdraw",
-    "fx quotes",
+    "fx cancel",
+    "fx list",
     "fx price",
     "fx pay",
     "distribution",
@@ -203,7 +203,7 @@ const COMMANDS: &[&str] = &[
     "gift create",
     "gift show",
     "gift claim",
-    "gift return",
+    "gift cancel",
     "gift pause",
     "gift resume",
     "offer",
@@ -211,7 +211,7 @@ const COMMANDS: &[&str] = &[
     "offer list",
     "offer show",
     "offer take",
-    "offer return",
+    "offer cancel",
     "auction",
     "auction create",
     "auction list",
@@ -219,15 +219,15 @@ const COMMANDS: &[&str] = &[
     "auction bid",
     "auction seal",
     "auction reveal",
-    "auction return",
+    "auction cancel",
     "voucher",
     "voucher create",
     "voucher list",
     "voucher terms",
-    "voucher show",
+    "voucher present",
     "voucher accept",
     "voucher redeem",
-    "voucher look",
+    "voucher status",
     "voucher reverse",
     "voucher withdraw",
     "recovery",
@@ -235,7 +235,7 @@ const COMMANDS: &[&str] = &[
     "recovery sign",
     "recovery show",
     "proposal",
-    "proposal new",
+    "proposal create",
     "proposal vote",
     "proposal list",
     "proposal show",
@@ -307,6 +307,24 @@ fn only_the_long_help_lists_the_connection_options() {
         let help = |flag| String::from_utf8(syndic(&[command, &[flag]].concat()).stdout).unwrap();
         assert!(help("--help").contains("--token-file <FILE>"), "{command:?}");
         assert!(help("-h").contains("--node <URL>") && !help("-h").contains("--token-file"), "{command:?}");
+    }
+}
+
+#[test]
+fn a_former_name_is_the_same_command() {
+    for (family, former, name) in [
+        ("offer", "return", "cancel"),
+        ("auction", "return", "cancel"),
+        ("gift", "return", "cancel"),
+        ("voucher", "show", "present"),
+        ("voucher", "look", "status"),
+        ("proposal", "new", "create"),
+        ("fx", "withdraw", "cancel"),
+        ("fx", "quotes", "list"),
+        ("key-recovery", "withdraw", "cancel"),
+    ] {
+        let help = |verb| String::from_utf8(syndic(&[family, verb, "--help"]).stdout).unwrap();
+        assert!(help(former).contains(&format!("Usage: syndic {family} {name} ")), "{family} {former}");
     }
 }
 

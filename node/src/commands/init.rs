@@ -210,7 +210,7 @@ fn tell_how_to_join(entry: &InstitutionEntry, file: &Path, configuration: &Path,
     let InstitutionEntry { code, operator, node_key, candidate, .. } = entry;
     println!("chain {chain}: confirm this chain id by telephone with the member that sent the genesis file");
     println!("send {} to a member, who then proposes to admit {code}:", file.display());
-    println!("  syndic proposal new --admit institution.json --by CODE --key FILE");
+    println!("  syndic proposal create --admit institution.json --by CODE --key FILE");
     println!("the members see these public keys before they vote; confirm them to any member that asks:");
     println!("  node key  {}", node_key.clone().unwrap_or_default());
     if let Some(candidate) = candidate {

@@ -18,6 +18,6 @@ pub fn execute(config: &Config) -> Result<(), RunError> {
     node_key::add(&config.node_key, key).map_err(said)?;
     println!("created the node key {public} and appended it to {}", config.node_key.display());
     println!("the node keeps using its current key and switches automatically once the members approve the new one:");
-    println!("  syndic proposal new --node-key {institution}={public} --by {institution} --key FILE");
+    println!("  syndic proposal create --node-key {institution}={public} --by {institution} --key FILE");
     Ok(())
 }
