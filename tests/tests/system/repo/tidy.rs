@@ -38,6 +38,7 @@ const IMPORTS: &[(&str, &[&str])] = &[
             "network",
             "client",
             "node",
+            "node-core",
             "iso20022",
             "cli",
             "sim",
