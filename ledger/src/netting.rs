@@ -85,29 +85,29 @@ mod tests {
     use proptest::collection::{btree_map, vec};
     use proptest::prelude::*;
 
-    /// The example of github.com/blockchain-research/gridlock.
+    /// The example in `examples/settlement/gridlock.csv`.
     #[test]
-    fn the_published_example_has_its_known_answer() {
+    fn a_small_gridlock_has_its_known_answer() {
         let queues = [
-            vec![(1, 5), (2, 6)],
-            vec![(2, 6), (2, 30)],
-            vec![(3, 8), (4, 80)],
-            vec![(4, 7), (0, 5)],
-            vec![(0, 8), (1, 100)],
+            vec![(1, 40), (3, 90)],
+            vec![(2, 45)],
+            vec![(3, 35), (4, 20)],
+            vec![(0, 30), (1, 70), (4, 3)],
+            vec![(0, 25)],
         ];
-        let all: Vec<_> = [3, 4, 5, 4, 3]
+        let all: Vec<_> = [2, 6, 11, 4, 7]
             .into_iter()
             .zip(queues)
             .map(|(liquidity, queue)| Participant { liquidity, queue, ..Participant::default() })
             .collect();
         let settled = settle(&all);
-        assert_eq!(settled, [2, 1, 1, 2, 1]);
+        assert_eq!(settled, [1, 1, 2, 1, 1]);
         let balances: Vec<_> = all
             .iter()
             .zip(totals(&all, &settled))
             .map(|(own, (paid, received))| own.liquidity + received - paid)
             .collect();
-        assert_eq!(balances, [5, 3, 9, 0, 2]);
+        assert_eq!(balances, [17, 1, 1, 9, 2]);
     }
 
     fn is_feasible(all: &[Participant], counts: &[usize]) -> bool {
