@@ -353,12 +353,15 @@ syndic_relay_progress() {
 
 # syndic_build_arguments [PROGRAM...]: prints cargo's arguments for syndic_build, one a line.
 syndic_build_arguments() {
-  [ $# -gt 0 ] || set -- syndic syndic-node
-  # Cargo compiles a crate again for each set of features. --workspace selects those of scripts/bench and scripts/soak;
-  # --examples adds those of the dev-dependencies, which gives the set of scripts/test.
+  local program
+  # Always the whole workspace and both main programs: for a smaller selection Cargo gives some crates other features or
+  # flags than for scripts/test, scripts/bench and scripts/soak, which would then compile them again.
   printf '%s\n' build --locked --workspace
-  if [ "${SYNDIC_PROFILE:-dev}" = release ]; then echo --release; else echo --examples; fi
-  printf -- '--bin\n%s\n' "$@"
+  [ "${SYNDIC_PROFILE:-dev}" != release ] || echo --release
+  printf -- '--bin\n%s\n' syndic syndic-node
+  for program in "$@"; do
+    [[ "$program" == syndic || "$program" == syndic-node ]] || printf -- '--bin\n%s\n' "$program"
+  done
 }
 
 # syndic_build [PROGRAM...]: builds the programs (default: syndic and syndic-node) and puts their directory into
