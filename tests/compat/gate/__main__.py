@@ -12,11 +12,11 @@ from collections.abc import Callable
 from functools import partial
 from pathlib import Path
 
-from gate import client, data, digests, surface, upgrade
+from gate import client, data, digests, old_clients, resume_bridge, sdks, surface, upgrade
 from gate.binaries import Binaries
 from gate.expect import GateError, require
 from gate.network import API_PORT_OFFSET
-from gate.release import Context, Release, all_releases
+from gate.release import PROJECT, Context, Release, all_releases
 
 # Each check with its offset from the base port, so that different checks can share a base port at the same time.
 CHECKS: dict[str, tuple[Callable[[Context], str], int]] = {
@@ -25,7 +25,12 @@ CHECKS: dict[str, tuple[Callable[[Context], str], int]] = {
     "client": (client.check, 10),
     "data": (data.check, 20),
     "upgrade": (upgrade.check, 30),
+    "bridge": (resume_bridge.check, 40),
+    "sdks": (sdks.check, 50),
+    "old-clients": (old_clients.check, 60),
 }
+# These checks apply only to a release that has the file: 0.1.0 had neither a bridge nor SDKs.
+NEEDED_FILES = {"bridge": "bridge.json", "sdks": "sdk", "old-clients": "bridge.json"}
 
 
 def main() -> int:
@@ -36,6 +41,7 @@ def main() -> int:
     parser.add_argument("--days-ahead", type=float, required=True)
     parser.add_argument("--release")
     parser.add_argument("--old-bin", type=lambda path: Path(path).resolve())
+    parser.add_argument("--sdk-dir", type=lambda path: Path(path).resolve(), default=PROJECT / "sdk")
     options = parser.parse_args()
     releases = [release for release in all_releases() if options.release in (None, release.version)]
     if not releases:
@@ -48,8 +54,11 @@ def main() -> int:
         if name == "selftest":
             results.append(report(name, selftest))
             continue
+        covered = [release for release in releases if release.has(NEEDED_FILES.get(name, "commit"))]
+        if not covered:
+            print(f"gate: {name}: does not apply to release {options.release}")
         # There is one client, and it uses none of the recorded files.
-        for release in releases[:1] if name == "client" else releases:
+        for release in covered[:1] if name == "client" else covered:
             results.append(report(f"{name} {release.version}", partial(run_check, name, release, options)))
     return 0 if all(results) else 1
 
@@ -61,7 +70,7 @@ def run_check(name: str, release: Release, options: argparse.Namespace) -> str:
         # SYNDIC_NODE keeps every command away from a node that runs on the default port.
         variables = {"SYNDIC_NODE": f"http://127.0.0.1:{base_port + API_PORT_OFFSET}"}
         binaries = Binaries(options.bin.resolve(), Path(workdir).resolve(), variables)
-        return check(Context(release, binaries, base_port, options.days_ahead, options.old_bin))
+        return check(Context(release, binaries, base_port, options.days_ahead, options.old_bin, options.sdk_dir))
 
 
 def selftest() -> str:

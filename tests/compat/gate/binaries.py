@@ -1,7 +1,8 @@
-"""Runs `syndic` and `syndic-node` in a controlled environment."""
+"""Runs Syndic's programs in a controlled environment."""
 
 import json
 import os
+import shutil
 import subprocess
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -12,7 +13,7 @@ from gate.expect import DEADLINE_SECONDS, FatalError, Json, require
 
 @dataclass(frozen=True)
 class Binaries:
-    """A directory with both binaries, and the working directory and variables to run them with."""
+    """A directory with the binaries, and the working directory and variables to run them with."""
 
     directory: Path
     workdir: Path
@@ -42,6 +43,20 @@ class Binaries:
         except (OSError, subprocess.TimeoutExpired) as error:
             raise FatalError(f"{' '.join(words)}: {error}") from None
 
+    def start(self, words: Sequence[str], log: Path) -> subprocess.Popen[bytes]:
+        """Starts a server, and appends its output to `log`."""
+        # With setpriv the kernel ends the server even if the gate itself is killed with SIGKILL.
+        guard = ["setpriv", "--pdeathsig", "KILL"] if shutil.which("setpriv") else []
+        with log.open("a") as output:
+            return subprocess.Popen(
+                [*guard, str(self.directory / words[0]), *words[1:]],
+                cwd=self.workdir,
+                env=self.environment(),
+                stdin=subprocess.DEVNULL,
+                stdout=output,
+                stderr=output,
+            )
+
     def run(self, *words: str, status: int = 0) -> str:
         """Runs a command that must exit with `status`, and returns its standard output."""
         done = self.attempt(words)
@@ -51,3 +66,15 @@ class Binaries:
 
     def syndic_json(self, *words: str) -> Json:
         return json.loads(self.run("syndic", *words, "--json"))
+
+
+def output(command: Sequence[str | Path], text: str = "", variables: Mapping[str, str] | None = None) -> str:
+    """Runs a tool that must succeed, with `text` as its standard input, and returns its standard output."""
+    environment = {**os.environ, **(variables or {})}
+    try:
+        done = subprocess.run(command, input=text, env=environment, capture_output=True, encoding="utf-8")
+    except OSError as error:
+        raise FatalError(f"cannot run {command[0]}: {error}") from None
+    said = (done.stdout[-2000:] + done.stderr[-2000:]).strip()
+    require(done.returncode == 0, f"{' '.join(map(str, command))[:300]}: exit status {done.returncode}\n{said}")
+    return done.stdout

@@ -8,7 +8,7 @@ from typing import TypedDict
 # Runs a command line; `Binaries.attempt` outside the unit tests.
 Runner = Callable[[Sequence[str]], subprocess.CompletedProcess[str]]
 
-BINARY_NAMES = ("syndic", "syndic-node")
+BINARY_NAMES = ("syndic", "syndic-node", "syndic-bridge")
 
 
 class Flag(TypedDict):
@@ -81,7 +81,9 @@ def add_unlisted_flag(run: Runner, name: str, command: Command, flag: str, befor
 
 
 def subcommands(text: str) -> list[str]:
-    listed = re.findall(r"^  ([a-z][\w-]*)", "\n".join(sections(text).get("Commands", [])), re.MULTILINE)
+    """The commands under any heading: a long list is divided into groups."""
+    lines = "\n".join(line for section in sections(text).values() for line in section)
+    listed = re.findall(r"^  ([a-z][\w-]*)(?:  |$)", lines, re.MULTILINE) if "COMMAND" in usage_line(text) else []
     return [name for name in listed if name != "help"]
 
 
@@ -100,7 +102,7 @@ def parse(text: str) -> Command:
                 }
         else:
             arguments.append({"name": head, "required": head.startswith("<"), "values": values})
-    usage = "".join(re.findall(r"^Usage: (.*)", text, re.MULTILINE)[:1])
+    usage = usage_line(text)
     # Optional parts of the usage line are in square brackets; a required choice is written <--a <A>|--b>.
     required = re.sub(r"\[[^\]]*\]", "", usage)
     choices = re.findall(r"<((?:[^<>]|<[^<>]*>)*\|(?:[^<>]|<[^<>]*>)*)>", required)
@@ -114,6 +116,10 @@ def parse(text: str) -> Command:
         "required_one_of": [sorted(part.split()[0] for part in choice.split("|")) for choice in choices],
         "needs_subcommand": "<COMMAND>" in required,
     }
+
+
+def usage_line(text: str) -> str:
+    return "".join(re.findall(r"^Usage: (.*)", text, re.MULTILINE)[:1])
 
 
 def sections(text: str) -> dict[str, list[str]]:

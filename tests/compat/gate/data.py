@@ -4,22 +4,17 @@ The binaries run with their clock set to a fixed number of days after the record
 idempotency keys therefore never expire, and the result does not depend on today's date.
 """
 
-import re
-import shlex
 import shutil
-import subprocess
-import time
 from collections.abc import Sequence
+from functools import partial
 
+from gate import events, strict_answers
 from gate.api import Api
-from gate.binaries import Binaries
-from gate.expect import DEADLINE_SECONDS, Json, expect, require
-from gate.network import Network
+from gate.clock import DAY_MILLISECONDS, HOUR_MILLISECONDS
+from gate.expect import DEADLINE_SECONDS, Json, expect, expect_no_faults, require
 from gate.release import PROJECT, Context
+from gate.stored import StoredNetwork
 
-DAY_MILLISECONDS = 86_400_000
-# Networks are recorded with this base port.
-RECORDED_BASE_PORT = 21000
 # The ledger deletes a decided proposal after seven days.
 PROPOSALS_KEPT_DAYS = 6
 HISTORY_PAGE_SIZE = 20
@@ -29,27 +24,26 @@ def check(context: Context) -> str:
     return RecordedNetwork(context).check()
 
 
-class RecordedNetwork:
+class RecordedNetwork(StoredNetwork):
     def __init__(self, context: Context) -> None:
-        self.context = context
-        self.expected = context.release.load("expected.json")
+        super().__init__(context)
         self.actions = context.release.load("actions.json")
-        self.workdir = context.binaries.workdir
-        self.network = Network(self.workdir, context.base_port)
-        self.api = self.network.nodes[0].api
-        self.start_time = self.expected["made"] + int(context.days_ahead * DAY_MILLISECONDS)
+        # An hour at least, so that the clock never goes back after `submit_transaction_files`.
+        self.start_time = self.expected["made"] + max(int(context.days_ahead * DAY_MILLISECONDS), HOUR_MILLISECONDS)
         self.has_open_objects = self.start_time < self.expected["lasting_until"]
-        self.binaries = with_clock(context.binaries, self.start_time)
 
     def check(self) -> str:
         nodes = self.network.nodes
-        self.unpack()
         self.verify_old_files()
         nodes[0].verify(self.binaries)
+        self.submit_transaction_files()
+        self.clock.set(self.start_time)
         with self.network.running(self.binaries):
             self.expect_clock_is_set()
-            compared = sum(self.compare_answers(node.api) for node in nodes)
+            compared = sum(self.compare_answers(node.api) for node in nodes) + self.compare_events()
             self.network.eventually(self.expect_reservations_follow_the_clock)
+            if self.has_open_objects:
+                self.expect_scheduled_payments()
             height = self.transact()
             self.network.expect_agreement(height)
             self.network.expect_sound_audit(self.binaries)
@@ -59,16 +53,6 @@ class RecordedNetwork:
         self.restore_backup(height)
         scope = "" if self.has_open_objects else "; the open objects have expired and were NOT checked"
         return f"{self.expected['height']} blocks replayed, {compared} answers compared, backup restored{scope}"
-
-    def unpack(self) -> None:
-        archive = self.context.release.directory / "network.tar.gz"
-        subprocess.run(["tar", "-xzpf", archive, "--no-same-owner"], cwd=self.workdir, check=True)
-        for path in [self.workdir / "members", *(node.config for node in self.network.nodes)]:
-            path.write_text(self.with_own_ports(path.read_text(encoding="utf-8")), encoding="utf-8")
-
-    def with_own_ports(self, text: str) -> str:
-        shift = self.context.base_port - RECORDED_BASE_PORT
-        return re.sub(r"(?<=127\.0\.0\.1:)\d+", lambda port: str(int(port[0]) + shift), text)
 
     def verify_old_files(self) -> None:
         run = self.binaries.run
@@ -80,10 +64,19 @@ class RecordedNetwork:
         proof = (self.workdir / "files" / "proof-balance.json").read_text(encoding="utf-8")
         (self.workdir / "forged.json").write_text(proof.replace('"available": "', '"available": "1'), encoding="utf-8")
         run("syndic", "verify", "forged.json", "--genesis", "genesis.json", status=1)
+        for action in self.actions.get("offline", []):
+            self.run_action(action)
+
+    def submit_transaction_files(self) -> None:
+        """A transaction file is valid for an hour, so the network first runs at the time of the recording."""
+        if actions := self.actions.get("transaction_files"):
+            with self.network.running(self.binaries):
+                for action in actions:
+                    self.run_action(action)
 
     def expect_clock_is_set(self) -> None:
         elapsed = int(self.api.get("/v1/status")["node_time"]) - self.start_time
-        require(abs(elapsed) < DAY_MILLISECONDS / 24, "scripts/clock.c did not set the clock of the nodes")
+        require(abs(elapsed) < HOUR_MILLISECONDS, "scripts/clock.c did not set the clock of the nodes")
 
     def compare_answers(self, api: Api) -> int:
         answers = {"/v1/status": {"chain": self.expected["chain"]}, **self.expected["forever"]}
@@ -93,12 +86,32 @@ class RecordedNetwork:
             answers.update(self.expected["proposals"])
         for path, wanted in answers.items():
             expect(api.url + path, api.get(path), wanted)
+        growing = [self.expected["ending_account"]["account"], *self.expected.get("growing", [])]
         for account, wanted in self.expected["histories"].items():
             found = api.history(account, HISTORY_PAGE_SIZE)
-            # Releasing an expired reservation adds an entry.
-            may_grow = not self.has_open_objects or account == self.expected["ending_account"]["account"]
+            # Releasing an expired reservation adds an entry, and so does a scheduled payment.
+            may_grow = not self.has_open_objects or account in growing
             expect(f"history of {account}", found[-len(wanted) :] if may_grow else found, wanted)
         return len(answers) + len(self.expected["histories"])
+
+    def compare_events(self) -> int:
+        release = self.context.release
+        if not release.has("events.json"):
+            return 0
+        recorded, is_strict = release.load("events.json"), strict_answers.rules(release) is not None
+        for query, wanted in recorded.items():
+            found = events.read(self.api, query, self.expected["height"])
+            expect_no_faults(events.faults(f"/v1/events?{query}", wanted, found, "cursor", is_strict))
+        return sum(len(wanted) for wanted in recorded.values())
+
+    def expect_scheduled_payments(self) -> None:
+        """The nodes make the payments that fell due since the recording, and no others."""
+        for payment in self.expected.get("scheduled", []):
+            is_due = payment["due"] < int(self.api.get("/v1/status")["node_time"])
+            self.network.eventually(partial(self.expect_available, payment, payment["amount"] if is_due else 0))
+
+    def expect_available(self, payment: Json, amount: int) -> None:
+        expect(payment["name"], self.api.available(payment["payee"], payment["asset"]), amount)
 
     def expect_reservations_follow_the_clock(self) -> None:
         """One account has short-lived reservations: each is held until it expires, and released after that."""
@@ -124,8 +137,8 @@ class RecordedNetwork:
         before = self.api.available(payee, asset)
         height = self.apply_all(actions["payments"])
         if self.has_open_objects:
-            for action in actions["repetitions"]:
-                expect(action["command"], self.run_action(action), action["answer"])
+            for action in [*actions["repetitions"], *actions.get("reads", [])]:
+                self.run_action(action)
             path = f"/v1/accounts/{accounts[actions['unchanged_account']]}/balances"
             expect("balances after repeating old orders", self.api.get(path), self.expected["lasting"][path])
         expect("amount received", self.api.available(payee, asset) - before, actions["received"])
@@ -138,11 +151,6 @@ class RecordedNetwork:
             expect(action["command"], outcome, {"state": "applied"})
             height = int(outcome["height"])
         return height
-
-    def run_action(self, action: Json, *flags: str) -> Json:
-        names = {**self.expected["accounts"], **self.expected["objects"]}
-        words = [self.with_own_ports(word.format(**names)) for word in shlex.split(action["command"])]
-        return self.binaries.with_variables(action.get("environment", {})).syndic_json(*words, *flags)
 
     def verify_new_proofs(self) -> None:
         """The old genesis and the old checkpoint are still trust anchors for new proofs."""
@@ -168,11 +176,3 @@ class RecordedNetwork:
         node.verify(self.binaries)
         with self.network.running(self.binaries):
             self.network.expect_agreement(height)
-
-
-def with_clock(binaries: Binaries, milliseconds: int) -> Binaries:
-    """Preloads `scripts/clock.c`, so that the binaries' clock now reads `milliseconds` since 1970 and runs on."""
-    library, link = binaries.workdir / "clock.so", binaries.workdir / "clock-offset"
-    subprocess.run(["cc", "-shared", "-fPIC", "-o", library, PROJECT / "scripts" / "clock.c"], check=True)
-    link.symlink_to(str(int(milliseconds / 1000 - time.time()) + 1))
-    return binaries.with_variables({"LD_PRELOAD": str(library), "CLOCK_AHEAD_LINK": str(link)})

@@ -16,6 +16,8 @@ T = TypeVar("T")
 
 INSTITUTIONS = ("AB", "CD", "EF", "GH")
 API_PORT_OFFSET = 100
+# A check has ten ports from its base port, and ten from the API ports. The nodes take the first four of each.
+POSTGRES_PORT_OFFSET, WEBHOOK_PORT_OFFSET, BRIDGE_METRICS_PORT_OFFSET, TLS_API_PORT_OFFSET = 5, 6, 7, 104
 LOG_LINES_SHOWN = 8
 
 
@@ -30,17 +32,7 @@ class Node:
         self.process: subprocess.Popen[bytes] | None = None
 
     def start(self, binaries: Binaries) -> None:
-        # With setpriv the kernel ends the node even if the gate itself is killed with SIGKILL.
-        guard = ["setpriv", "--pdeathsig", "KILL"] if shutil.which("setpriv") else []
-        with (self.directory / "node.log").open("a") as log:
-            self.process = subprocess.Popen(
-                [*guard, str(binaries.directory / "syndic-node"), "run", "--config", str(self.config)],
-                cwd=binaries.workdir,
-                env=binaries.environment(),
-                stdin=subprocess.DEVNULL,
-                stdout=log,
-                stderr=log,
-            )
+        self.process = binaries.start(["syndic-node", "run", "--config", str(self.config)], self.directory / "node.log")
         (self.directory / "pid").write_text(f"{self.process.pid}\n")
 
     def stop(self) -> None:

@@ -4,11 +4,25 @@ import fcntl
 import os
 import shutil
 import subprocess
+from collections.abc import Sequence
+from dataclasses import replace
 from pathlib import Path
 
-from gate.cli_help import BINARY_NAMES
+from gate.binaries import Binaries
 from gate.expect import require
-from gate.release import PROJECT, Release
+from gate.release import PROJECT, Context, Release
+
+# Packages keep their names in every release, wherever their folders are.
+PACKAGES = {"syndic": "syndic-cli", "syndic-node": "syndic-node", "syndic-bridge": "syndic-bridge"}
+
+
+def binaries(context: Context) -> Binaries:
+    """The release's binaries: those of `--old-bin`, or else a build."""
+    release = context.release
+    old = replace(context.binaries, directory=context.old_bin or build(release))
+    version, wanted = old.run("syndic-node", "--version"), release.load("release.json")["reported_version"]
+    require(wanted in version.split(), f"{old.directory} holds {version.strip()}, not release {release.version}")
+    return old
 
 
 def build(release: Release) -> Path:
@@ -22,9 +36,9 @@ def build(release: Release) -> Path:
             source, target, staging = cache / "source", cache / "target", cache / "bin.new"
             export_source(release, source)
             print(f"building release {release.version} in {cache} (once; as long as a first build)", flush=True)
-            compile_source(source, target)
+            compile_source(source, target, release.programs)
             staging.mkdir(exist_ok=True)
-            for name in BINARY_NAMES:
+            for name in release.programs:
                 shutil.copy(target / "release" / name, staging)
             staging.rename(finished)
             shutil.rmtree(target)
@@ -45,10 +59,10 @@ def export_source(release: Release, source: Path) -> None:
     subprocess.run(["tar", "-x", "-C", source], input=archive.stdout, check=True)
 
 
-def compile_source(source: Path, target: Path) -> None:
-    # The RocksDB that release 0.1.0 bundles omits <cstdint>, which GCC 13 and newer require.
+def compile_source(source: Path, target: Path, programs: Sequence[str]) -> None:
+    # The RocksDB that the releases bundle omits <cstdint>, which GCC 13 and newer require.
     flags = f"{os.environ.get('CXXFLAGS', '')} -include cstdint".strip()
     environment = {**os.environ, "CARGO_TARGET_DIR": str(target), "CXXFLAGS": flags}
-    command = ["cargo", "build", "--release", "--locked", "-p", "syndic-node", "-p", "syndic-cli"]
+    command = ["cargo", "build", "--release", "--locked", *(f"--package={PACKAGES[name]}" for name in programs)]
     status = subprocess.run(command, cwd=source, env=environment).returncode
     require(status == 0, f"cargo build in {source} exited with status {status}")

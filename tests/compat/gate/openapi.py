@@ -135,12 +135,17 @@ class Description:
         return f"<{next(iter(fields))}>" if len(fields) == 1 else ""
 
     def _resolve(self, node: Json) -> Json:
-        while isinstance(node, dict) and "$ref" in node:
-            parts = node["$ref"].split("/")[1:]
-            node = self.document
-            for part in parts:
-                node = node[part]
-        return node if isinstance(node, dict) else {}
+        return resolve(self.document, node)
+
+
+def resolve(document: Json, node: Json) -> Json:
+    """Follows references. Whatever is not an object, such as a missing schema, becomes the empty one."""
+    while isinstance(node, dict) and "$ref" in node:
+        parts = node["$ref"].split("/")[1:]
+        node = document
+        for part in parts:
+            node = node[part]
+    return node if isinstance(node, dict) else {}
 
 
 def allowed_values(schema: Json) -> list[Json]:

@@ -14,8 +14,8 @@ METRICS = (
     "syndic_messages_invalid_total",
     "syndic_evidence_seen_total",
 )
-# One log holds the lines of both binaries, which word the same event differently.
-RELEASED_PHRASES = (
+# One log holds the lines of both binaries, and release 0.1.0 words the same events differently.
+PHRASES_OF_0_1_0 = (
     "disconnected and kept out",
     "a batch of a peer is invalid",
     "signed an invalid batch",
@@ -31,12 +31,16 @@ CURRENT_PHRASES = (
 )
 
 
+def released_phrases(version: str) -> tuple[str, ...]:
+    return PHRASES_OF_0_1_0 if version == "0.1.0" else CURRENT_PHRASES
+
+
 def faults(totals: Mapping[str, float], log: str) -> list[str]:
     """A missing metric or an empty log is a fault too: it could hide a penalty."""
     found = [f"{name} is {totals.get(name, 'missing')}" for name in METRICS if totals.get(name) != 0]
     if not log.strip():
         found.append("the log is empty")
-    phrases = RELEASED_PHRASES + CURRENT_PHRASES
+    phrases = PHRASES_OF_0_1_0 + CURRENT_PHRASES
     return found + [line for line in log.splitlines() if any(phrase in line for phrase in phrases)]
 
 

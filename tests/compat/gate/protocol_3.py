@@ -31,8 +31,8 @@ class Customer:
         self.refused = 0
         self.applied: list[str] = []
 
-    def open_accounts(self) -> None:
-        """Needs the asset of the load."""
+    def before_upgrade(self) -> None:
+        """Opens the accounts. Needs the asset of the load."""
         self.binaries.run("syndic", "keys", "new", "--unprotected", "--out", KEY_FILE)
         key, api = self._key(KEY_FILE), self.network.nodes[0].api
         issuer, other = (self._key(f"keys/{node.institution}.key") for node in self.network.nodes[:2])
@@ -41,9 +41,9 @@ class Customer:
         funded = transactions.apply(api, issuer, transactions.open_account(self.payer, key), mint)
         self.network.expect_agreement(int(funded["height"]))
 
-    def expect_refusals(self, nodes: Sequence[Node]) -> None:
-        """Each of the upgraded `nodes` refuses the same commands that `pay` uses later."""
-        for node in nodes:
+    def before_vote(self, upgraded: Sequence[Node]) -> None:
+        """Each of the `upgraded` nodes refuses the same commands that `after_vote` uses later."""
+        for node in upgraded:
             for words in (self._reserve(f"early-{self.refused}"), self._transfer()):
                 subject, before = f"{' '.join(words)} on {node.name}", refused_at_entry(node)
                 answer = json.loads(self.binaries.run("syndic", *words, *self._options(node), "--json", status=2))
@@ -52,7 +52,7 @@ class Customer:
                 self.refused += 1
         self._expect_balances(available=OPENING_BALANCE, held=0, paid=0)
 
-    def pay(self) -> None:
+    def after_vote(self) -> None:
         """Reserves 30.00, captures 12.00, releases the rest and transfers 5.00, each through another node."""
         reference = "after-the-vote"
         steps = (
@@ -70,8 +70,8 @@ class Customer:
             hold = node.api.get("/v1/holds/lookup", payer=self.payer, payee=self.payee, reference=reference)
             expect(f"the hold after {' '.join(words)}", hold, {"status": status, "remaining": str(held)})
 
-    def expect_nothing_else_in_blocks(self, payments: Collection[str]) -> None:
-        """The chain has the instructions of `pay` and no others of protocol 3, neither applied nor refused.
+    def conclude(self, payments: Collection[str]) -> str:
+        """The chain has the instructions of `after_vote` and no others of protocol 3, neither applied nor refused.
 
         `payments` are the transaction ids of the load, whose content is known.
         """
@@ -79,6 +79,7 @@ class Customer:
         others = [each for each in transaction_ids(api) if each not in payments]
         found = [each for each in others if needs_protocol_3(api.get(f"/v1/transactions/{each}")["content"])]
         expect("transactions in blocks that need protocol 3", found, self.applied)
+        return f"{self.refused} early transactions refused"
 
     def _reserve(self, reference: str) -> tuple[str, ...]:
         return ("hold", "reserve", reference, "30.00", ASSET, "--multiple-captures")

@@ -1,22 +1,28 @@
-"""Records the interface of a new release: `python -m gate.record VERSION COMMIT BIN_DIR`.
+"""Records a release: `python -m gate.record VERSION COMMIT BIN_DIR`. BIN_DIR must hold the binaries of COMMIT.
 
-BIN_DIR must hold the binaries of COMMIT. A file that exists is never overwritten.
+Each part is recorded unless the release's folder has it already, so a recorded file is never replaced.
 """
 
 import argparse
+import gzip
 import json
-import subprocess
+import signal
 import tempfile
+from collections.abc import Callable, Mapping
 from pathlib import Path
 
-from gate import cli_help, config_keys, digests, metrics
-from gate.binaries import Binaries
+from gate import cli_help, config_keys, digests, metrics, old_build, proto, record_network, sdks
+from gate.binaries import Binaries, output
 from gate.expect import Json, require
-from gate.network import Network
-from gate.release import PROJECT, RELEASES
+from gate.network import API_PORT_OFFSET, Network
+from gate.release import PROJECT, RELEASES, Release
+from gate.stored import RECORDED_BASE_PORT
 
 # The last metrics to appear after a node starts.
 LATE_METRICS = {"syndic_last_vote_view", "syndic_clock_offset_seconds", "syndic_peer_round_trip_seconds"}
+
+# Files by name. Bytes are written as they are, and anything else as JSON.
+Files = Mapping[str, Json]
 
 
 def main() -> None:
@@ -24,29 +30,49 @@ def main() -> None:
     parser.add_argument("version")
     parser.add_argument("commit")
     parser.add_argument("bin_dir", type=Path)
-    parser.add_argument("--base-port", type=int, default=21000)
+    parser.add_argument("--source", type=Path, help="a writable copy of COMMIT's tree, instead of one from git")
     options = parser.parse_args()
-    with tempfile.TemporaryDirectory(prefix="syndic-gate-") as workdir:
-        recorded = read_interface(Binaries(options.bin_dir.resolve(), Path(workdir)), options.base_port)
-    pages = [
-        path for path in git("ls-tree", "-r", "--name-only", options.commit, "docs").split() if path.endswith(".md")
-    ]
-    recorded["digests.json"] = digests.rows(git("show", f"{options.commit}:{page}") for page in pages)
+    release = Release(RELEASES / options.version)
+    commit = output(["git", "-C", PROJECT, "rev-parse", f"{options.commit}^{{commit}}"])
+    if not release.has("commit"):
+        write(release, {"commit": commit.encode()})
+    require(release.commit == commit.strip(), f"release {release.version} is commit {release.commit}")
+    with tempfile.TemporaryDirectory(prefix="syndic-gate-") as name:
+        scratch = Path(name).resolve()
+        source = options.source.resolve() if options.source else scratch / "source"
+        if not options.source:
+            old_build.export_source(release, source)
 
-    files = {name: json.dumps(value, indent=1, sort_keys=True) + "\n" for name, value in recorded.items()}
-    files["commit"] = git("rev-parse", f"{options.commit}^{{commit}}")
-    directory = RELEASES / options.version
-    directory.mkdir(exist_ok=True)
-    for name, text in files.items():
-        if (directory / name).exists():
-            print(f"kept {name}")
-        else:
-            (directory / name).write_text(text, encoding="utf-8")
-            print(f"recorded {name}")
+        def binaries(folder: str) -> Binaries:
+            (scratch / folder).mkdir()
+            node = f"http://127.0.0.1:{RECORDED_BASE_PORT + API_PORT_OFFSET}"
+            return Binaries(options.bin_dir.resolve(), scratch / folder, {"SYNDIC_NODE": node})
+
+        # Each part under the name of one of its files.
+        parts: dict[str, Callable[[], Files]] = {
+            "openapi.json": lambda: read_interface(binaries("interface"), source),
+            "expected.json": lambda: record_network.record(binaries("network"), source),
+            "sdk/python.names": lambda: sdks.record(source / "sdk", scratch),
+        }
+        for marker, part in parts.items():
+            if release.has(marker):
+                print(f"kept the part with {marker}")
+            else:
+                write(release, part())
 
 
-def read_interface(binaries: Binaries, base_port: int) -> dict[str, Json]:
-    network = Network(binaries.workdir, base_port)
+def write(release: Release, files: Files) -> None:
+    for name, value in files.items():
+        data = value if isinstance(value, bytes) else (json.dumps(value, indent=1, sort_keys=True) + "\n").encode()
+        path = release.directory / name
+        path.parent.mkdir(parents=True, exist_ok=True)
+        with path.open("xb") as file:
+            file.write(gzip.compress(data, mtime=0) if name.endswith(".gz") else data)
+        print(f"recorded {name}")
+
+
+def read_interface(binaries: Binaries, source: Path) -> Files:
+    network = Network(binaries.workdir, RECORDED_BASE_PORT)
     network.create(binaries)
     api = network.nodes[0].api
 
@@ -55,18 +81,23 @@ def read_interface(binaries: Binaries, base_port: int) -> dict[str, Json]:
         require(families.keys() >= LATE_METRICS, f"metrics are missing: {LATE_METRICS - families.keys()}")
         return families
 
+    pages = (page.read_text(encoding="utf-8") for page in sorted((source / "docs").rglob("*.md")))
     with network.running(binaries):
         return {
+            "release.json": {
+                "protocol": api.get("/v1/status")["protocol"]["known"],
+                "reported_version": binaries.run("syndic-node", "--version").split()[1],
+            },
             "openapi.json": api.get("/openapi.json"),
             "metrics.json": network.eventually(all_metrics),
             "cli-help.json": cli_help.read_all(binaries.attempt),
             "config-keys.json": config_keys.read_defaults(binaries),
+            "digests.json": digests.rows(pages),
+            proto.PATH.name: (source / proto.PATH).read_bytes(),
         }
 
 
-def git(*words: str) -> str:
-    return subprocess.check_output(["git", "-C", str(PROJECT), *words], encoding="utf-8")
-
-
 if __name__ == "__main__":
+    # Unwinding stops the servers and removes the temporary directory.
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
     main()

@@ -1,5 +1,6 @@
 """The recorded files of each release, and the settings that every check receives."""
 
+import gzip
 import json
 from dataclasses import dataclass
 from pathlib import Path
@@ -25,8 +26,25 @@ class Release:
     def commit(self) -> str:
         return (self.directory / "commit").read_text(encoding="utf-8").strip()
 
+    @property
+    def protocol(self) -> int:
+        """The newest protocol version that the release supports."""
+        return int(self.load("release.json")["protocol"])
+
+    @property
+    def programs(self) -> list[str]:
+        return [name for name in self.load("cli-help.json") if " " not in name]
+
+    def has(self, name: str) -> bool:
+        return (self.directory / name).exists() or (self.directory / f"{name}.gz").exists()
+
+    def text(self, name: str) -> str:
+        """A large file is stored as `NAME.gz`."""
+        path = self.directory / name
+        return (path.read_bytes() if path.exists() else gzip.decompress(Path(f"{path}.gz").read_bytes())).decode()
+
     def load(self, name: str) -> Json:
-        return json.loads((self.directory / name).read_text(encoding="utf-8"))
+        return json.loads(self.text(name))
 
 
 def all_releases() -> list[Release]:
@@ -43,3 +61,5 @@ class Context:
     base_port: int
     days_ahead: float
     old_bin: Path | None
+    # The folder of the SDKs under test.
+    sdk_dir: Path

@@ -1,11 +1,11 @@
-"""The `surface` check: every released route, field, command, flag, metric and configuration key is still there."""
+"""The `surface` check: every released route, field, gRPC message, command, flag, metric and setting is still there."""
 
 from contextlib import suppress
 
-from gate import cli_help, commands, config_keys, metrics, openapi
+from gate import bridge_config, cli_help, commands, config_keys, metrics, openapi, proto, strict_answers
 from gate.expect import GateError, expect_no_faults
 from gate.network import Network
-from gate.release import Context
+from gate.release import PROJECT, Context
 
 # Some metrics appear only after the first vote or the first probe of a peer. A removed metric costs this whole wait.
 METRICS_WAIT_SECONDS = 120
@@ -23,12 +23,19 @@ def check(context: Context) -> str:
     network.create(binaries)
     node = network.nodes[0]
     faults = config_keys.faults(binaries, old_keys, node.config)
+    if release.has("bridge.json"):
+        faults += bridge_config.faults(release.load("bridge.json")["config_keys"], bridge_config.read_keys(binaries))
+    if release.has(proto.PATH.name):
+        faults += proto.faults(release.text(proto.PATH.name), (PROJECT / proto.PATH).read_text(encoding="utf-8"))
 
     def metric_faults() -> list[str]:
         return metrics.faults(old_metrics, metrics.families(metrics.scrape(node.api)))
 
     with network.running(binaries):
-        faults += openapi.faults(old_api, node.api.get("/openapi.json"))
+        new_api = node.api.get("/openapi.json")
+        faults += openapi.faults(old_api, new_api)
+        if rules := strict_answers.rules(release):
+            faults += strict_answers.faults(old_api, new_api, rules)
         with suppress(GateError):
             network.eventually(lambda: expect_no_faults(metric_faults()), METRICS_WAIT_SECONDS)
         faults += network.eventually(metric_faults)

@@ -1,15 +1,16 @@
-"""The `upgrade` check: a rolling upgrade from a release under load, and then the vote for protocol 3."""
+"""The `upgrade` check: a rolling upgrade from a release under load, and then the vote for the next protocol."""
 
 import re
-from dataclasses import replace
+from collections.abc import Collection, Sequence
+from typing import Protocol
 
-from gate import old_build, penalties
+from gate import old_build, penalties, protocol_3
 from gate.activation import Activation
 from gate.binaries import Binaries
 from gate.expect import expect, require
 from gate.load import Load
 from gate.network import Network, Node
-from gate.protocol_3 import PROTOCOL, Customer
+from gate.open_hold import OpenHold
 from gate.release import Context
 
 # Short epochs, so that every mix of versions also passes an election.
@@ -17,30 +18,44 @@ EPOCH_SECONDS = 10
 PAYMENTS_PER_NODE_AND_STAGE = 20
 
 
+class Customer(Protocol):
+    """Transactions beside the load, at each stage of the upgrade."""
+
+    def before_upgrade(self) -> None: ...
+
+    def before_vote(self, upgraded: Sequence[Node]) -> None: ...
+
+    def after_vote(self) -> None: ...
+
+    def conclude(self, payments: Collection[str]) -> str:
+        """Makes the last checks, and returns a summary. `payments` are the transaction ids of the load."""
+
+
 def check(context: Context) -> str:
-    current = context.binaries
-    old = replace(current, directory=context.old_bin or old_build.build(context.release))
-    version = old.run("syndic-node", "--version")
-    require(context.release.version in version.split(), f"{old.directory} holds {version.strip()}, not the release")
-    for binaries, phrases in ((old, penalties.RELEASED_PHRASES), (current, penalties.CURRENT_PHRASES)):
+    release, current, old = context.release, context.binaries, old_build.binaries(context)
+    protocol = release.protocol + 1
+    for binaries, phrases in ((old, penalties.released_phrases(release.version)), (current, penalties.CURRENT_PHRASES)):
         penalties.expect_phrases_in((binaries.directory / "syndic-node").read_bytes(), phrases)
     network = Network(current.workdir, context.base_port)
     network.create(old, EPOCH_SECONDS)
-    load, customer = Load(network), Customer(network, current)
+    load = Load(network)
+    customer: Customer = (
+        protocol_3.Customer(network, current) if protocol == protocol_3.PROTOCOL else OpenHold(network, old)
+    )
     with network.running(old):
-        # An unreleased build has the version number of the last release, so only this tells the two apart.
-        known = network.nodes[0].status()["protocol"]["known"]
-        require(known < PROTOCOL, f"{old.directory} already supports protocol {known}")
+        # Releases 0.1.0 and 0.2.0 report the same version number, so only this tells them apart.
+        released = {"known": release.protocol, "in_force": release.protocol}
+        expect(f"protocol of {old.directory}", network.nodes[0].status()["protocol"], released)
         load.open_accounts()
-        customer.open_accounts()
+        customer.before_upgrade()
         with load.flowing():
             expect_progress(network, load, "before the upgrade")
             upgrade_nodes(network, load, customer, current)
-            activate(network, load, customer, current)
+            activate(network, load, customer, current, protocol)
         payments = load.payments()
         height = max(payment.height for payment in payments)
         network.expect_agreement(height)
-        customer.expect_nothing_else_in_blocks({payment.transaction for payment in payments})
+        summary = customer.conclude({payment.transaction for payment in payments})
         network.expect_sound_audit(current)
         for node in network.nodes:
             load.expect_paid_exactly_once(node.api)
@@ -50,8 +65,8 @@ def check(context: Context) -> str:
         penalties.expect_none_logged(node)
         expect_verified(node, current, height)
     return (
-        f"{len(network.nodes)} nodes upgraded, {customer.refused} early transactions refused, "
-        f"protocol {PROTOCOL} activated, {len(payments)} payments each made exactly once, {height} blocks verified"
+        f"{len(network.nodes)} nodes upgraded, {summary}, "
+        f"protocol {protocol} activated, {len(payments)} payments each made exactly once, {height} blocks verified"
     )
 
 
@@ -63,19 +78,19 @@ def upgrade_nodes(network: Network, load: Load, customer: Customer, current: Bin
         load.wait_for_payments(others, PAYMENTS_PER_NODE_AND_STAGE)
         node.start(current)
         network.wait_until_voting()
-        customer.expect_refusals(network.nodes[:upgraded])
+        customer.before_vote(network.nodes[:upgraded])
         expect_progress(network, load, f"{upgraded} of {len(network.nodes)} nodes upgraded")
 
 
-def activate(network: Network, load: Load, customer: Customer, current: Binaries) -> None:
-    activation = Activation(network, current, PROTOCOL)
+def activate(network: Network, load: Load, customer: Customer, current: Binaries, protocol: int) -> None:
+    activation = Activation(network, current, protocol)
     activation.propose()
     # By now all nodes have reported support and an epoch has ended: only the vote is missing.
-    customer.expect_refusals(network.nodes)
+    customer.before_vote(network.nodes)
     activation.approve()
     activation.wait_until_active()
-    customer.pay()
-    expect_progress(network, load, f"protocol {PROTOCOL} active")
+    customer.after_vote()
+    expect_progress(network, load, f"protocol {protocol} active")
 
 
 def expect_verified(node: Node, current: Binaries, height: int) -> None:

@@ -40,3 +40,9 @@ fn a_client_written_for_a_release_still_works() {
 fn a_released_network_replays_from_genesis_and_takes_payments() {
     gate(&["data"]);
 }
+
+#[test]
+#[ignore = "needs python"]
+fn the_bridge_resumes_a_released_cursor_and_mirror() {
+    gate(&["bridge"]);
+}

@@ -1,0 +1,151 @@
+"""Plays the scenario with a release's binaries, and records its network, answers and events."""
+
+import io
+import lzma
+import re
+import tarfile
+from collections.abc import Iterator
+from datetime import datetime
+from pathlib import Path, PurePath
+
+from gate import bridge, bridge_config, events
+from gate.api import Api
+from gate.binaries import Binaries
+from gate.clock import DAY_MILLISECONDS
+from gate.data import HISTORY_PAGE_SIZE
+from gate.expect import Json, require
+from gate.protocol_3 import transaction_ids
+from gate.scenario import Scenario
+from gate.scenario.actions import ACTIONS
+from gate.scenario.last_day import EXPIRING_HOLD
+from gate.scenario.session import Session
+from gate.stored import RECORDED_BASE_PORT
+
+# For this long after the recording, none of its open objects ends and none of its answers changes.
+LASTING_DAYS = 20
+# Wording may improve, and attestations depend on what reached a node when.
+UNRECORDED_FIELDS = ("meaning", "message", "is_attested", "attested_by")
+# The accounts that change after the recording: by the clock, or by a transaction file.
+GROWING = ("tenant", "landlord", "builder", "joint", "vendor", "desk_ab", "desk_cd")
+LASTING_PATHS = """
+    /v1/accounts/{still_lost}/key-recovery /v1/agreements?account={alice} /v1/aliases?owner={bob} /v1/aliases?owner=CD
+    /v1/assets /v1/attestations?institution=EF&topic=delivery-1 /v1/bookings?account={alice}
+    /v1/campaigns?account={alice} /v1/contracts?id={card} /v1/contracts/records?contract={card}&account={carol}
+    /v1/distributions?asset=BOND /v1/holders?account={alice}&asset=BOND /v1/holders?account={alice}&asset=STARS
+    /v1/holds?payer={alice} /v1/kyc?account={alice} /v1/mandates?payer={alice}
+    /v1/orders?payer={alice}&run=salaries&id=1 /v1/payouts?payer={alice} /v1/quotes /v1/reservations?account={alice}
+    /v1/restricted-keys?owner={alice} /v1/sealing-keys /v1/settlement/obligations?currency=DEM&debtor=AB
+    /v1/settlement/reports?currency=DEM&cycle=1 /v1/standing-orders?payer={alice}
+"""
+EVENT_QUERIES = ("transactions=true", "details=true")
+# Logs contain absolute paths.
+UNARCHIVED = re.compile(r"LOG(\.old.*)?|(node|step|bridge|access)\.log.*|pid|postgres|search|unknown-key\.toml")
+
+
+def record(binaries: Binaries, source: Path) -> dict[str, Json | bytes]:
+    """The files by name. `source` is the release's source tree."""
+    scenario = Scenario(binaries, binaries, RECORDED_BASE_PORT)
+    scenario.play()
+    session, network, height = scenario.session, scenario.network, scenario.height
+    with network.running(scenario.servers):
+        expected = expected_answers(session, height)
+        stream = {query: essence(events.read(session.api, query, height)) for query in EVENT_QUERIES}
+        scenario.servers.run("syndic-node", "backup", "backup", "--config", str(network.nodes[-1].config))
+        expected["made"] = session.now()
+    used = expected["instruction_kinds"]
+    unused = [prefix for prefix in added_families(source) if not any(kind.startswith(prefix) for kind in used)]
+    require(not unused, f"the scenario uses no instruction of the families {unused}")
+    scenario.rows["transactions"] = [row for row in scenario.rows["transactions"] if row["height"] <= height]
+    keys = bridge_config.read_keys(binaries)
+    return {
+        "network.tar.xz": archive(binaries.workdir),
+        "expected.json.gz": expected,
+        "actions.json": ACTIONS,
+        "events.json.gz": stream,
+        "bridge.json": {"config_keys": keys, "metrics": scenario.metrics, "columns": scenario.columns},
+        "bridge-output.json.gz": {"events": scenario.bridge.events(bridge.WEBHOOK), "rows": scenario.rows},
+    }
+
+
+def expected_answers(session: Session, height: int) -> Json:
+    api, accounts = session.api, session.accounts
+    forever = answers(api, ["/v1/genesis", *(f"/v1/blocks/{each}" for each in range(1, height + 1))])
+    outcomes = answers(api, [f"/v1/transactions/{each}" for each in transaction_ids(api)])
+    steady = [account for name, account in accounts.items() if name not in (*GROWING, "dora")]
+    paths = [f"/v1/accounts/{account}{part}" for account in steady for part in ("", "/balances")]
+    lasting = answers(api, paths + session.words(LASTING_PATHS))
+    for answer in lasting.values():
+        answer.pop("height", None)
+        # A ceiling's usage starts again with each calendar month.
+        for ceiling in answer.get("ceilings", []):
+            ceiling["usage"] = {"limit": ceiling["usage"]["limit"]}
+    (hold,) = session.words(EXPIRING_HOLD)
+    before = essence(api.get(hold))
+    before.pop("height", None)
+    due = int(datetime.fromisoformat(f"{session.objects['due_date']}T00:00+00:00").timestamp() * 1000)
+    return {
+        "chain": api.get("/v1/status")["chain"],
+        "height": height,
+        "lasting_until": session.now() + LASTING_DAYS * DAY_MILLISECONDS,
+        "accounts": accounts,
+        "objects": session.objects,
+        "instruction_kinds": sorted(set(instruction_kinds(outcomes))),
+        "forever": {**forever, **outcomes},
+        "lasting": lasting,
+        "proposals": {},
+        "histories": {each: essence(api.history(each, HISTORY_PAGE_SIZE)) for each in accounts.values()},
+        "growing": [accounts[name] for name in GROWING],
+        "ending_account": {"account": accounts["dora"], "totals": {"DEM": 1000_00}},
+        "ending": [
+            {
+                "path": hold,
+                "until": int(before["expires"]),
+                "asset": "DEM",
+                "amount": 4_00,
+                "before": before,
+                "after": {"status": "expired"},
+            }
+        ],
+        "scheduled": [
+            {"name": "the standing order", "due": due, "payee": accounts["landlord"], "asset": "DEM", "amount": 50_00},
+            {"name": "the escrow", "due": due, "payee": accounts["builder"], "asset": "DEM", "amount": 60_00},
+        ],
+    }
+
+
+def answers(api: Api, paths: list[str]) -> dict[str, Json]:
+    return {path: essence(api.get(path)) for path in paths}
+
+
+def essence(value: Json) -> Json:
+    if isinstance(value, dict):
+        return {name: essence(each) for name, each in value.items() if name not in UNRECORDED_FIELDS}
+    return [essence(each) for each in value] if isinstance(value, list) else value
+
+
+def instruction_kinds(outcomes: dict[str, Json]) -> Iterator[str]:
+    for outcome in outcomes.values():
+        if outcome["state"] == "applied":
+            yield from (instruction["kind"] for instruction in outcome["content"]["instructions"])
+
+
+def added_families(source: Path) -> list[str]:
+    """The second list of `with_families!`, as the prefixes of instruction kinds."""
+    macro = (source / "types/src/families.rs").read_text(encoding="utf-8").partition("macro_rules! with_families")[2]
+    added = re.findall(r"\[([\w\s,]+)\]", macro)[1]
+    return [entry.split()[1].replace("_", "-") + "-" for entry in added.split(",") if entry.strip()]
+
+
+def archive(directory: Path) -> bytes:
+    def member(info: tarfile.TarInfo) -> tarfile.TarInfo | None:
+        if UNARCHIVED.fullmatch(PurePath(info.name).name):
+            return None
+        info.uid, info.gid, info.uname, info.gname = 0, 0, "", ""
+        return info
+
+    packed = io.BytesIO()
+    with tarfile.open(fileobj=packed, mode="w") as tar:
+        tar.add(directory, ".", filter=member)
+    require(str(directory.parent).encode() not in packed.getvalue(), f"a file of the network names {directory.parent}")
+    # The nodes' data is nearly the same, and xz's window is large enough to notice.
+    return lzma.compress(packed.getvalue())

@@ -1,0 +1,73 @@
+"""A consortium's first days, which use every instruction family that was added after release 0.1.0.
+
+`gate.record` plays it with a release's binaries and stores the result. The `old-clients` check plays it with a
+release's CLI and bridge against the current nodes. Commands for a later protocol therefore need a condition on the
+protocol of the release.
+"""
+
+import shutil
+import time
+
+from gate import bridge, mirror
+from gate.binaries import Binaries
+from gate.bridge import Bridge
+from gate.clock import DAY_MILLISECONDS, Clock
+from gate.expect import Json
+from gate.network import POSTGRES_PORT_OFFSET
+from gate.scenario import credentials, endings, files, first_day, last_day
+from gate.scenario.session import Session
+
+EPOCH_SECONDS = 20
+# Long enough for a key recovery, and for the first payment of a standing order.
+PAUSE_DAYS = 4
+
+
+class Scenario:
+    """`servers` create and run the network; `clients` are the CLI and the bridge. Both work in the same directory."""
+
+    def __init__(self, servers: Binaries, clients: Binaries, base_port: int) -> None:
+        self.base_port, self.workdir = base_port, servers.workdir
+        self.clock = Clock(self.workdir.parent)
+        self.servers = servers.with_variables(self.clock.variables)
+        self.session = Session(clients.with_variables(self.clock.variables), base_port)
+        self.network = self.session.network
+        self.bridge = Bridge(self.session.binaries, base_port)
+        # The last block whose events the bridge has delivered, and what the bridge showed then.
+        self.height = 0
+        self.metrics: Json = None
+        self.columns: Json = None
+        self.rows: Json = None
+
+    def play(self) -> None:
+        """Leaves a stopped network, with the bridge's cursor and a dump of its mirror as of the first day."""
+        self.clock.set(int(time.time() * 1000) - PAUSE_DAYS * DAY_MILLISECONDS)
+        self._create_network()
+        credentials.issue(self.servers, self.session, self.base_port)
+        cursors, saved = self.workdir / "bridge/data", self.workdir.parent / "cursors"
+        with mirror.postgres(self.workdir / "postgres", self.base_port + POSTGRES_PORT_OFFSET) as database:
+            with self.network.running(self.servers), self.bridge.running():
+                first_day.play(self.session)
+                endings.play(self.session)
+                self.bridge.wait_for(self.session.height)
+            (self.workdir / "bridge/mirror.sql").write_text(database.dump(bridge.SCHEMA), encoding="utf-8")
+            shutil.copytree(cursors, saved)
+
+            self.clock.set(int(time.time() * 1000))
+            with self.network.running(self.servers), self.bridge.running():
+                last_day.play(self.session)
+                files.write(self.session)
+                self.height = self.session.height
+                self.bridge.wait_for(self.height)
+                self.network.expect_agreement(self.height)
+                self.metrics, self.columns = self.bridge.metric_families(), database.columns(bridge.SCHEMA)
+                self.rows = database.rows(bridge.SCHEMA)
+        shutil.copytree(saved, cursors, dirs_exist_ok=True)
+
+    def _create_network(self) -> None:
+        """With `syndic testnet`, so that the directory is one that users have."""
+        directory = ("--dir", str(self.workdir))
+        settings = {"SYNDIC_TESTNET_BASE_PORT": str(self.base_port), "SYNDIC_TESTNET_EPOCH": str(EPOCH_SECONDS)}
+        try:
+            self.servers.with_variables(settings).run("syndic", "testnet", "up", "--no-payment", *directory)
+        finally:
+            self.servers.attempt(["syndic", "testnet", "down", *directory])

@@ -1,0 +1,94 @@
+"""What the `data` check does with the scenario's network and files: the contents of `actions.json`."""
+
+from gate.expect import Json
+from gate.scenario.first_day import MANDATE, PAY
+from gate.scenario.session import with_key_flags
+
+GENESIS = "--genesis genesis.json"
+TLS = "--node {tls_url} --ca node-1/tls/ca.pem"
+SEALED = "--from {first_date} --format csv --sealing-key"
+
+
+def action(command: str, **wanted: Json) -> Json:
+    """`gate.stored.run_action` describes the fields."""
+    return {"command": with_key_flags(command), **wanted}
+
+
+def refused(command: str, code: str) -> Json:
+    return action(command, status=2, answer={"code": code})
+
+
+ACTIONS = {
+    "offline": [
+        action(f"verify files/proof-line.json {GENESIS}", answer={"proven": {"subject": "payout-line"}}),
+        action(f"verify files/proof-events.json {GENESIS}", answer={"is_true": True}),
+        action(f"verify files/statement.json {GENESIS}", answer={"is_true": True}),
+        action("contract check files/card", output=""),
+        action("contract test files/card", output=""),
+    ],
+    "transaction_files": [
+        action(f"sign files/unsigned.json {GENESIS} --out files/other-half.json --yes @second", output=""),
+        action("submit files/half-signed.json files/other-half.json", answer={"state": "applied"}),
+        action("submit files/half-signed.json files/other-half.json", answer={"state": "applied"}),
+        action("balance {vendor}", answer={"balances": [{"asset": "DEM", "available": "4000"}]}),
+    ],
+    "payee": "shop",
+    "asset": "DEM",
+    "received": 333,
+    "payments": [
+        action("transfer 1.11 DEM --from {lost} --to {shop} --run new --order 1 @found"),
+        action("transfer 2.22 DEM --from {joint} --to {shop} @joint @second"),
+    ],
+    "unchanged_account": "bob",
+    "repetitions": [
+        action(f"transfer 7 DEM {PAY} --idempotency-key {{alice}}/invoice-18 @alice"),
+        action(f"transfer 2 DEM {PAY} --run uuid --order 5b0c1f6e-8d0a-4f5e-9a57-3c1d2e4f6a7b @alice"),
+        action(f"mandate collect GYM-7 30 {MANDATE} --run second @bob", status=1, answer={"code": "order_repeated"}),
+        action(
+            "pay-file files/orders.csv --layout files/layout.toml --run salaries --all-or-nothing "
+            "--payer-key keys/alice.key --result files/result.csv",
+            answer={"orders": 2, "paid": 0, "paid_before": 2, "unknown": 0},
+        ),
+        refused(f"transfer 21 DEM {PAY} @till", "key_daily_limit"),
+        refused(f"transfer 1 DEM {PAY} @former_till", "unauthorised"),
+        refused("transfer 1 DEM --from {lost} --to {bob} @lost", "unauthorised"),
+        refused("gift claim {gift} --to {bob}", "campaign_paused"),
+    ],
+    "reads": [
+        action(f"balance {{alice}} {TLS} --token-file files/shop.token", output="DEM"),
+        action(f"balance {{bob}} {TLS} --token-file files/shop.token", status=2, output=""),
+        action(f"balance {{alice}} {TLS} --token-file files/revoked.token", status=2, output=""),
+        action(f"balance {{bob}} {TLS} --client-certificate files/books.pem", output="DEM"),
+        action(f"balance {{alice}} {TLS} --client-certificate files/books.pem", status=2, output=""),
+        action(f"statement {{bob}} {SEALED} keys/cd_sealing.key --to {{due_date}}", output="therapy, 3 March"),
+        action(f"statement {{alice}} {SEALED} keys/auditor_sealing.key --to {{due_date}}", output="therapy, 3 March"),
+        action("reconcile files/statement.xml --account {bob} --asset DEM"),
+        action("kyc open files/dossier.sealed --sealing-key keys/cd_sealing.key --out received"),
+        action("kyc share {alice} --to {alice_cd} --dossier files/dossier.json --out shared-again.sealed"),
+    ],
+    "open_objects": [
+        action(f"transfer 20 DEM {PAY} {TLS} --token-file files/shop.token @till"),
+        action("key-recovery complete {still_lost} @still_to_find"),
+        action("transfer 1 DEM --from {still_lost} --to {bob} @still_to_find"),
+        action("return {paid}:0 15 --sequence 2 @bob"),
+        action(f"hold capture open 23 {PAY} --sequence 2 @bob"),
+        action("alias remove {bob} DE89370400440532013000 @CD"),
+        action("gift resume DEM --from {alice} @alice"),
+        action("gift claim {gift} --to {bob}"),
+        action(f"mandate collect GYM-7 10 {MANDATE} --run third @bob"),
+        action(f"mandate refund GYM-7 {{collected}}:0 {MANDATE} @alice"),
+        action("standing-order cancel PAPER --from {alice} @alice"),
+        action("agreement approve {escrow} --as {alice} @alice"),
+        action("agreement sign {draft} --as {bob} --yes @bob"),
+        action("contract call {card} stamp --as {bob} --for {carol} @bob"),
+        # Carol has nothing but the reward for her fourth stamp.
+        action("transfer 6 DEM --from {carol} --to {shop} @carol"),
+        action("settlement waive DEM 2 --from AB --to CD @desk_cd"),
+        action("transfer 1 BOND --from {alice} --to {bob} @alice"),
+        action("distribution cancel BOND @EF"),
+        action("transfer 100 STARS --from {alice} --to {bob} @alice"),
+        action(f"fx pay 5 USD --paying DEM {PAY} @alice"),
+        action("kyc rely {alice_cd} --on {alice} --dossier received/dossier.json @CD"),
+        action(f"transfer 1 DEM {PAY} --seal --remittance again @alice"),
+    ],
+}

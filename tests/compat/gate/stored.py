@@ -1,0 +1,68 @@
+"""Unpacks the network that a release wrote, and runs recorded commands against it."""
+
+import json
+import lzma
+import re
+import shlex
+import subprocess
+from collections.abc import Sequence
+
+from gate.binaries import Binaries
+from gate.clock import Clock
+from gate.expect import Json, expect, require
+from gate.network import Network
+from gate.release import Context
+
+# Networks are recorded with this base port.
+RECORDED_BASE_PORT = 21000
+FILES_WITH_PORTS = ("members", "node-*/node.toml", "bridge/*.toml", "files/profiles.toml")
+
+
+class StoredNetwork:
+    """A copy in the check's directory, on the check's ports, with the clock at the end of the recording."""
+
+    def __init__(self, context: Context) -> None:
+        self.context = context
+        self.expected = context.release.load("expected.json")
+        self.workdir = context.binaries.workdir
+        self.network = Network(self.workdir, context.base_port)
+        self.api = self.network.nodes[0].api
+        self.clock = Clock(self.workdir)
+        self.clock.set(self.expected["made"])
+        self.binaries = context.binaries.with_variables(self.clock.variables)
+        self._unpack()
+
+    def run_action(self, action: Json, *flags: str) -> Json:
+        names = {**self.expected["accounts"], **self.expected["objects"]}
+        words = [self._with_own_ports(word.format(**names)) for word in shlex.split(action["command"])]
+        return run_action(self.binaries, action, [*words, *flags])
+
+    def _unpack(self) -> None:
+        (archive,) = self.context.release.directory.glob("network.tar.*")
+        # tar would need the xz program.
+        packed, flags = archive.read_bytes(), "-xzpf"
+        if archive.suffix == ".xz":
+            packed, flags = lzma.decompress(packed), "-xpf"
+        subprocess.run(["tar", flags, "-", "--no-same-owner"], input=packed, cwd=self.workdir, check=True)
+        for path in (path for pattern in FILES_WITH_PORTS for path in self.workdir.glob(pattern)):
+            path.write_text(self._with_own_ports(path.read_text(encoding="utf-8")), encoding="utf-8")
+
+    def _with_own_ports(self, text: str) -> str:
+        shift = self.context.base_port - RECORDED_BASE_PORT
+        return re.sub(r"(?<=127\.0\.0\.1:)\d+", lambda port: str(int(port[0]) + shift), text)
+
+
+def run_action(binaries: Binaries, action: Json, words: Sequence[str]) -> Json:
+    """Runs `syndic WORDS` for an entry of `actions.json`, and returns its JSON answer, if it has one.
+
+    The entry can have the command's `environment`, its exit `status` (0 by default), and either a text that its
+    `output` must contain or the fields of its JSON `answer`.
+    """
+    binaries, status = binaries.with_variables(action.get("environment", {})), action.get("status", 0)
+    if "output" in action:
+        output = binaries.run("syndic", *words, status=status)
+        require(action["output"] in output, f"{action['command']}: no {action['output']!r} in {output[-1000:]}")
+        return None
+    answer = json.loads(binaries.run("syndic", *words, "--json", status=status))
+    expect(action["command"], answer, action.get("answer", {}))
+    return answer
