@@ -129,9 +129,17 @@ pub fn execute(
     protocol: u32,
     batches: &[&CheckedBatch],
 ) -> Result<Effects, Unreadable> {
+    execute_in(Overlay::new(state), block, protocol, batches)
+}
+
+fn execute_in(
+    mut overlay: Overlay<'_>,
+    block: &Block,
+    protocol: u32,
+    batches: &[&CheckedBatch],
+) -> Result<Effects, Unreadable> {
     let listed = block.batches.iter().eq(batches.iter().map(|batch| &batch.digest));
     assert!(listed, "the batches are not those that the block of height {} lists", block.height);
-    let mut overlay = Overlay::new(state);
     let transactions: usize = batches.iter().map(|batch| batch.ids.len()).sum();
     overlay.reserve(transactions.saturating_mul(PAYMENT_KEYS).saturating_add(OTHER_KEYS));
     overlay.begin();
@@ -263,8 +271,8 @@ pub fn governs(transaction: &Transaction) -> bool {
 }
 
 /// The working state of a block during execution.
-struct BlockRun<'a, S> {
-    overlay: Overlay<'a, S>,
+struct BlockRun<'a> {
+    overlay: Overlay<'a>,
     replay: Replay,
     /// Always `Some` here. Only a dry run passes `None`, to load it lazily.
     growth: Option<Growth>,
@@ -279,7 +287,7 @@ struct BlockRun<'a, S> {
     histories: BTreeMap<AccountId, Vec<u32>>,
 }
 
-impl<S: StateRead> BlockRun<'_, S> {
+impl BlockRun<'_> {
     fn batch(&mut self, batch: u16, checked: &CheckedBatch) -> Result<(), Unreadable> {
         let content = &checked.batch.content;
         assert!(content.transactions.len() == checked.ids.len(), "a checked batch has one id per transaction");

@@ -15,7 +15,7 @@ pub(crate) mod returns;
 pub(crate) mod signers;
 
 use crate::context::BlockContext;
-use crate::state::{Overlay, StateRead, Unreadable};
+use crate::state::{Overlay, Unreadable};
 use expiry::is_over;
 use syndic_types::account::{AccountId, FreezeGrade};
 use syndic_types::asset::AssetCode;
@@ -54,8 +54,8 @@ impl From<Unreadable> for Stop {
 }
 
 /// One transaction while its instructions run.
-pub(crate) struct Execution<'o, 'a, S> {
-    pub(crate) overlay: &'o mut Overlay<'a, S>,
+pub(crate) struct Execution<'o, 'a> {
+    pub(crate) overlay: &'o mut Overlay<'a>,
     pub(crate) now: Timestamp,
     /// The epoch of the block, and the rules that are in force there.
     pub(crate) moment: BlockContext,
@@ -113,10 +113,10 @@ impl Standing {
     }
 }
 
-impl<'o, 'a, S: StateRead> Execution<'o, 'a, S> {
+impl<'o, 'a> Execution<'o, 'a> {
     /// Before the first instruction of a transaction.
     pub(crate) fn new(
-        overlay: &'o mut Overlay<'a, S>,
+        overlay: &'o mut Overlay<'a>,
         moment: BlockContext,
         transaction: TransactionId,
         instructions: &'o [Instruction],

@@ -39,7 +39,7 @@ use crate::checks::{HistoryViolation, Rule, Violation};
 use crate::execution::expiry::Reservation;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
-use crate::state::{Overlay, StateRead, Unreadable};
+use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::instruction::{FamilyInstruction, Instruction, PaymentId};
@@ -65,16 +65,10 @@ pub(crate) trait Family {
     fn profile(instruction: Self::Instruction<'_>) -> Profile;
 
     /// Names whose keys must sign.
-    fn authorise<S: StateRead>(
-        instruction: Self::Instruction<'_>,
-        signers: &mut Signers<'_, '_, S>,
-    ) -> Result<(), Unreadable>;
+    fn authorise(instruction: Self::Instruction<'_>, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable>;
 
     /// Runs an instruction whose signers were checked.
-    fn apply<S: StateRead>(
-        instruction: Self::Instruction<'_>,
-        execution: &mut Execution<'_, '_, S>,
-    ) -> Result<(), Stop>;
+    fn apply(instruction: Self::Instruction<'_>, execution: &mut Execution<'_, '_>) -> Result<(), Stop>;
 }
 
 /// How an instruction counts against the limits of a block and of the state.
@@ -106,14 +100,10 @@ pub(crate) trait Expiry {
 
     /// Whether an entry that it queued for deletion can be deleted now. If so, it deletes any entries that were queued
     /// only through that one.
-    fn can_forget<S: StateRead>(
-        overlay: &mut Overlay<'_, S>,
-        key: StateKey,
-        now: Timestamp,
-    ) -> Result<bool, Unreadable>;
+    fn can_forget(overlay: &mut Overlay<'_>, key: StateKey, now: Timestamp) -> Result<bool, Unreadable>;
 
     /// Refuses to close an account without holdings on which one of its open entries still depends.
-    fn check_closing<S: StateRead>(overlay: &mut Overlay<'_, S>, account: AccountId) -> Result<(), Stop>;
+    fn check_closing(overlay: &mut Overlay<'_>, account: AccountId) -> Result<(), Stop>;
 }
 
 /// A family's part of the audit of a state. It calls nothing that execution uses, and sees all entries, in any order.
@@ -162,11 +152,11 @@ impl Expiry for Nothing {
         None
     }
 
-    fn can_forget<S: StateRead>(_: &mut Overlay<'_, S>, _: StateKey, _: Timestamp) -> Result<bool, Unreadable> {
+    fn can_forget(_: &mut Overlay<'_>, _: StateKey, _: Timestamp) -> Result<bool, Unreadable> {
         Ok(false)
     }
 
-    fn check_closing<S: StateRead>(_: &mut Overlay<'_, S>, _: AccountId) -> Result<(), Stop> {
+    fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
         Ok(())
     }
 }
@@ -209,13 +199,13 @@ macro_rules! dispatch {
             }
         }
 
-        pub(crate) fn authorise<S: StateRead>(instruction: &Instruction, signers: &mut Signers<'_, '_, S>) -> Result<(), Unreadable> {
+        pub(crate) fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
             match instruction.family() {
                 $(FamilyInstruction::$Name(instruction) => $name::Rules::authorise(instruction, signers),)*
             }
         }
 
-        pub(crate) fn apply<S: StateRead>(instruction: &Instruction, execution: &mut Execution<'_, '_, S>) -> Result<(), Stop> {
+        pub(crate) fn apply(instruction: &Instruction, execution: &mut Execution<'_, '_>) -> Result<(), Stop> {
             match instruction.family() {
                 $(FamilyInstruction::$Name(instruction) => $name::Rules::apply(instruction, execution),)*
             }
@@ -231,11 +221,11 @@ macro_rules! dispatch {
             None$(.or_else(|| <$name::Rules as Family>::Expiry::reservation(key, value)))*
         }
 
-        pub(crate) fn can_forget<S: StateRead>(overlay: &mut Overlay<'_, S>, key: StateKey, now: Timestamp) -> Result<bool, Unreadable> {
+        pub(crate) fn can_forget(overlay: &mut Overlay<'_>, key: StateKey, now: Timestamp) -> Result<bool, Unreadable> {
             Ok($(<$name::Rules as Family>::Expiry::can_forget(overlay, key, now)?)||*)
         }
 
-        fn check_closing<S: StateRead>(overlay: &mut Overlay<'_, S>, account: AccountId) -> Result<(), Stop> {
+        fn check_closing(overlay: &mut Overlay<'_>, account: AccountId) -> Result<(), Stop> {
             $(<$name::Rules as Family>::Expiry::check_closing(overlay, account)?;)*
             Ok(())
         }

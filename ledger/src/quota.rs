@@ -37,8 +37,8 @@ pub fn quota_used(
     Ok(growth_at(&mut Overlay::new(state), now, ProtocolConfig::for_version(protocol))?.used(institution))
 }
 
-pub(crate) fn growth_at<S: StateRead>(
-    overlay: &mut Overlay<'_, S>,
+pub(crate) fn growth_at(
+    overlay: &mut Overlay<'_>,
     now: Timestamp,
     config: &ProtocolConfig,
 ) -> Result<Growth, Unreadable> {
@@ -48,8 +48,8 @@ pub(crate) fn growth_at<S: StateRead>(
 
 /// Charges what the present transaction added. Returns false if it must be refused, and has then charged nothing. `growth` is
 /// read from the state if it is needed and not given.
-pub(crate) fn charge<S: StateRead>(
-    overlay: &mut Overlay<'_, S>,
+pub(crate) fn charge(
+    overlay: &mut Overlay<'_>,
     growth: &mut Option<Growth>,
     moment: BlockContext,
     payer: Actor,
@@ -124,8 +124,8 @@ fn added(touched: &[Touched<'_>]) -> (u64, u64) {
 }
 
 /// Counts entries against an account's daily limit, if they fit.
-fn charge_account<S: StateRead>(
-    overlay: &mut Overlay<'_, S>,
+fn charge_account(
+    overlay: &mut Overlay<'_>,
     now: Timestamp,
     account: AccountId,
     entries: u64,
@@ -146,11 +146,7 @@ fn charge_account<S: StateRead>(
 }
 
 /// Whether an entry counts an account's use in a day that is over.
-pub(crate) fn can_forget<S: StateRead>(
-    overlay: &mut Overlay<'_, S>,
-    key: StateKey,
-    now: Timestamp,
-) -> Result<bool, Unreadable> {
+pub(crate) fn can_forget(overlay: &mut Overlay<'_>, key: StateKey, now: Timestamp) -> Result<bool, Unreadable> {
     let StateKey::QuotaUse(account) = key else { return Ok(false) };
     Ok(overlay.quota_use(account)?.is_some_and(|day| is_over(day.until, now)))
 }

@@ -67,9 +67,35 @@ pub trait StateRead {
 #[error("the state could not be read: execution stopped without a verdict")]
 pub struct Unreadable;
 
+/// [`StateRead`] as a trait object. The rules are then compiled once, in this crate, and not again for each kind of store.
+pub(crate) trait Host {
+    fn value(&self, key: &StateKey) -> Result<Option<StateValue>, Unreadable>;
+    fn values(&self, keys: &[StateKey], take: &mut dyn FnMut(StateKey, Option<StateValue>)) -> Result<(), Unreadable>;
+    fn count(&self) -> u64;
+    fn has_executed(&self, id: &TransactionId, valid_until: Timestamp) -> Result<bool, Unreadable>;
+}
+
+impl<S: StateRead> Host for S {
+    fn value(&self, key: &StateKey) -> Result<Option<StateValue>, Unreadable> {
+        self.get(key)
+    }
+
+    fn values(&self, keys: &[StateKey], take: &mut dyn FnMut(StateKey, Option<StateValue>)) -> Result<(), Unreadable> {
+        self.get_each(keys, take)
+    }
+
+    fn count(&self) -> u64 {
+        self.entries()
+    }
+
+    fn has_executed(&self, id: &TransactionId, valid_until: Timestamp) -> Result<bool, Unreadable> {
+        self.is_executed(id, valid_until)
+    }
+}
+
 /// The state as the transactions of a block see and change it.
-pub(crate) struct Overlay<'a, S> {
-    state: &'a S,
+pub(crate) struct Overlay<'a> {
+    state: &'a dyn Host,
     /// All that was read or written in this block; it only grows, so a slot (a place in it) stays valid.
     entries: Vec<Entry>,
     /// The slot of each key.
@@ -130,8 +156,8 @@ macro_rules! typed {
     };
 }
 
-impl<'a, S: StateRead> Overlay<'a, S> {
-    pub(crate) fn new(state: &'a S) -> Self {
+impl<'a> Overlay<'a> {
+    pub(crate) fn new(state: &'a dyn Host) -> Self {
         let (entries, slots, journal) = (Vec::new(), BTreeMap::new(), Vec::new());
         Self {
             state,
@@ -141,7 +167,7 @@ impl<'a, S: StateRead> Overlay<'a, S> {
             recent_next: 0,
             journal,
             step: 0,
-            count: state.entries(),
+            count: state.count(),
             savepoint: None,
         }
     }
@@ -161,7 +187,7 @@ impl<'a, S: StateRead> Overlay<'a, S> {
             }
         }
         self.state
-            .get_each(&new, |key, value| self.entries.push(Entry { key, value, is_written: false, written_by: 0 }))
+            .values(&new, &mut |key, value| self.entries.push(Entry { key, value, is_written: false, written_by: 0 }))
     }
 
     /// Starts a step (a transaction, or the bookkeeping around them) that can be undone.
@@ -248,7 +274,7 @@ impl<'a, S: StateRead> Overlay<'a, S> {
     }
 
     /// The host's state, for what is not a key of it.
-    pub(crate) const fn host(&self) -> &'a S {
+    pub(crate) const fn host(&self) -> &'a dyn Host {
         self.state
     }
 
@@ -277,7 +303,7 @@ impl<'a, S: StateRead> Overlay<'a, S> {
         let slot = match self.slots.get(&key) {
             Some(slot) => *slot,
             None => {
-                let value = self.state.get(&key)?;
+                let value = self.state.value(&key)?;
                 self.add(Entry { key, value, is_written: false, written_by: 0 })
             }
         };

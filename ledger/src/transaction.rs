@@ -70,8 +70,8 @@ pub fn actors(state: &impl StateRead, now: Timestamp, transaction: &Transaction)
 }
 
 /// Runs a transaction on the overlay. `growth` tracks the state quota used by the block's earlier transactions.
-pub(crate) fn run_transaction<S: StateRead>(
-    overlay: &mut Overlay<'_, S>,
+pub(crate) fn run_transaction(
+    overlay: &mut Overlay<'_>,
     growth: &mut Option<Growth>,
     moment: BlockContext,
     id: TransactionId,
@@ -123,8 +123,8 @@ pub(crate) fn run_transaction<S: StateRead>(
     Ok(Ran { outcome, events, concerned, work })
 }
 
-fn run_instructions<S: StateRead>(
-    overlay: &mut Overlay<'_, S>,
+fn run_instructions(
+    overlay: &mut Overlay<'_>,
     moment: BlockContext,
     transaction: TransactionId,
     instructions: &[Instruction],

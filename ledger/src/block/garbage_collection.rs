@@ -8,14 +8,14 @@ use super::read_budget;
 use crate::execution::expiry::hour_of;
 use crate::families;
 use crate::quota;
-use crate::state::{Overlay, StateRead, Unreadable};
+use crate::state::{Overlay, Unreadable};
 use syndic_types::numbers::Timestamp;
 use syndic_types::state::{EndingState, StateKey, StateValue};
 
 /// Clears away what has ended, from the hour up to which that was done before; gives the hour up to which it is
 /// done now. Only whole hours that are over are cleared.
-pub(crate) fn clear<S: StateRead>(
-    overlay: &mut Overlay<'_, S>,
+pub(crate) fn clear(
+    overlay: &mut Overlay<'_>,
     ended_until: u64,
     now: Timestamp,
     mut budget: u32,
@@ -36,8 +36,8 @@ pub(crate) fn clear<S: StateRead>(
     Ok(hour)
 }
 
-fn clear_hour<S: StateRead>(
-    overlay: &mut Overlay<'_, S>,
+fn clear_hour(
+    overlay: &mut Overlay<'_>,
     hour: u64,
     mut ending: EndingState,
     now: Timestamp,

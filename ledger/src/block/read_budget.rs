@@ -6,7 +6,7 @@
 //! - whatever names none of the three is never held up.
 
 use crate::families;
-use crate::state::{Overlay, StateRead, Unreadable};
+use crate::state::{Overlay, Unreadable};
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_types::codec;
 use syndic_types::institution::InstitutionCode;
@@ -37,9 +37,9 @@ impl LongEntries {
     }
 
     /// Counts what a transaction names, before it runs.
-    pub(crate) fn count<S: StateRead>(
+    pub(crate) fn count(
         &mut self,
-        overlay: &mut Overlay<'_, S>,
+        overlay: &mut Overlay<'_>,
         author: InstitutionCode,
         transaction: &Transaction,
     ) -> Result<(), Unreadable> {

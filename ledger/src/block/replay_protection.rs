@@ -8,7 +8,7 @@
 //! - an institution's share counts the ids in the slots that remain, so up to a minute longer than they live.
 
 use crate::block::SkipReason;
-use crate::state::{Overlay, StateRead, Unreadable};
+use crate::state::{Host, Overlay, StateRead, Unreadable};
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_types::batch::{BATCH_WINDOW_MILLISECONDS, CheckedBatch};
 use syndic_types::codec::{List, Version};
@@ -74,8 +74,8 @@ pub(crate) struct Replay {
 impl Replay {
     /// Opens the tables for a block at `now` whose parent's time was `before`; `share` is how many ids one
     /// institution may have in them. Deletes what is over; gives the minutes whose ids are all expired.
-    pub(crate) fn open<S: StateRead>(
-        overlay: &mut Overlay<'_, S>,
+    pub(crate) fn open(
+        overlay: &mut Overlay<'_>,
         before: Timestamp,
         now: Timestamp,
         share: u64,
@@ -110,11 +110,7 @@ impl Replay {
     }
 
     /// Notes that the block orders a batch.
-    pub(crate) fn note_batch<S: StateRead>(
-        &mut self,
-        overlay: &mut Overlay<'_, S>,
-        batch: &CheckedBatch,
-    ) -> Result<(), Unreadable> {
+    pub(crate) fn note_batch(&mut self, overlay: &mut Overlay<'_>, batch: &CheckedBatch) -> Result<(), Unreadable> {
         let content = &batch.batch.content;
         let minute = minute_of(content.created);
         if let std::collections::btree_map::Entry::Vacant(vacant) = self.batches.entry(minute) {
@@ -127,9 +123,9 @@ impl Replay {
     }
 
     /// Why a transaction is passed over in anybody's batch, if it is.
-    pub(crate) fn skip_reason<S: StateRead>(
+    pub(crate) fn skip_reason(
         &self,
-        host: &S,
+        host: &dyn Host,
         chain: ChainId,
         now: Timestamp,
         id: &TransactionId,
@@ -138,7 +134,7 @@ impl Replay {
         if let Some(reason) = out_of_place(chain, now, content) {
             return Ok(Some(reason));
         }
-        let is_executed = self.executed.contains(id) || host.is_executed(id, content.valid_until)?;
+        let is_executed = self.executed.contains(id) || host.has_executed(id, content.valid_until)?;
         Ok(is_executed.then_some(SkipReason::Duplicate))
     }
 
@@ -158,7 +154,7 @@ impl Replay {
     }
 
     /// Writes the slots to which the block added.
-    pub(crate) fn close<S: StateRead>(self, overlay: &mut Overlay<'_, S>) -> Result<(), Unreadable> {
+    pub(crate) fn close(self, overlay: &mut Overlay<'_>) -> Result<(), Unreadable> {
         for (minute, slot) in self.ids.into_iter().filter(|(minute, _)| self.ids_added.contains(minute)) {
             overlay.set(StateKey::TransactionIds(minute), Some(StateValue::TransactionIds(slot.into_state())))?;
         }

@@ -2,7 +2,6 @@
 //! that of a key which was replaced meanwhile does not count.
 
 use super::{Execution, Stop, listed};
-use crate::state::StateRead;
 use syndic_types::account::AccountId;
 use syndic_types::families::approval::{Signatures, Signed};
 use syndic_types::signature::PublicKey;
@@ -22,7 +21,7 @@ pub(crate) fn are_distinct(parties: &[AccountId]) -> bool {
         && parties.iter().enumerate().all(|(place, party)| !parties.iter().take(place).any(|other| other == party))
 }
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     /// Adds keys of a party, which were checked.
     pub(crate) fn add_signatures(
         &mut self,

@@ -4,7 +4,7 @@
 //! - an entry that still reserves value is never deleted: an instruction that needs no signature releases it;
 //! - a closed one stays readable for a retention after its end, so that whoever asks again learns what became of it.
 
-use crate::state::{Overlay, StateRead, Unreadable};
+use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::codec::Version;
 use syndic_types::instruction::Instruction;
@@ -41,7 +41,7 @@ pub(crate) trait Expires: Clone {
     fn owner(&self) -> AccountId;
 
     /// When its retention ends.
-    fn forgotten_at<S: StateRead>(&self, overlay: &mut Overlay<'_, S>) -> Result<Timestamp, Unreadable> {
+    fn forgotten_at(&self, overlay: &mut Overlay<'_>) -> Result<Timestamp, Unreadable> {
         let retention = overlay.parameters()?.ok_or(Unreadable)?.parameters.order_retention;
         Ok(self.expires().saturating_add(retention.max(Self::RETENTION_MIN)))
     }
@@ -90,8 +90,8 @@ impl Reservation {
 }
 
 /// An entry as instructions see it: none once it is closed and its retention has ended, whether or not it was deleted.
-pub(crate) fn known<S: StateRead, T: Expires>(
-    overlay: &mut Overlay<'_, S>,
+pub(crate) fn known<T: Expires>(
+    overlay: &mut Overlay<'_>,
     stored: Option<T>,
     now: Timestamp,
 ) -> Result<Option<T>, Unreadable> {
@@ -101,8 +101,8 @@ pub(crate) fn known<S: StateRead, T: Expires>(
 }
 
 /// Whether an entry is stored, and no instruction can see it any more.
-pub(crate) fn is_forgotten<S: StateRead, T: Expires>(
-    overlay: &mut Overlay<'_, S>,
+pub(crate) fn is_forgotten<T: Expires>(
+    overlay: &mut Overlay<'_>,
     stored: Option<T>,
     now: Timestamp,
 ) -> Result<bool, Unreadable> {
@@ -110,8 +110,8 @@ pub(crate) fn is_forgotten<S: StateRead, T: Expires>(
 }
 
 /// Queues an entry for deletion at the end of its retention.
-pub(crate) fn forget<S: StateRead>(
-    overlay: &mut Overlay<'_, S>,
+pub(crate) fn forget(
+    overlay: &mut Overlay<'_>,
     entry: &impl Expires,
     now: Timestamp,
     key: EndingKey,
@@ -122,11 +122,7 @@ pub(crate) fn forget<S: StateRead>(
 }
 
 /// Notes that a key can be cleared away once a time has come.
-pub(crate) fn note<S: StateRead>(
-    overlay: &mut Overlay<'_, S>,
-    until: Timestamp,
-    key: EndingKey,
-) -> Result<(), Unreadable> {
+pub(crate) fn note(overlay: &mut Overlay<'_>, until: Timestamp, key: EndingKey) -> Result<(), Unreadable> {
     let hour = hour_of(until);
     let mut ending = overlay.ending(hour)?.copied().unwrap_or(EndingState { version: Version, noted: 0, cleared: 0 });
     let item = EndingItemState { version: Version, key };

@@ -5,7 +5,6 @@
 //! - every change of a holding or a supply leaves a posting.
 
 use crate::execution::{Execution, Stop, not_zero};
-use crate::state::StateRead;
 use syndic_types::account::{AccountId, FreezeGrade};
 use syndic_types::asset::AssetCode;
 use syndic_types::codec::Version;
@@ -65,7 +64,7 @@ impl Holding {
     }
 }
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     pub(crate) fn holding(&mut self, account: AccountId, asset: AssetCode) -> Result<Holding, Stop> {
         let nothing = HoldingState { version: Version, available: Amount::ZERO, held: Amount::ZERO, frozen: None };
         let state = self.overlay.holding(account, asset)?.copied().unwrap_or(nothing);

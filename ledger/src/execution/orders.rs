@@ -2,7 +2,6 @@
 
 use super::expiry::{self, is_over};
 use super::{Execution, Stop};
-use crate::state::StateRead;
 use syndic_types::account::AccountId;
 use syndic_types::codec::Version;
 use syndic_types::families::payout::{Key, PayoutId, Refusal, State, Status};
@@ -11,7 +10,7 @@ use syndic_types::numbers::Timestamp;
 use syndic_types::receipt::RefusalReason;
 use syndic_types::state::{EndingKey, OrderState, StateKey, StateValue};
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     /// Refuses an order that was paid, or that an all-or-nothing payout may still pay.
     pub(crate) fn check_order(&mut self, payer: AccountId, order: Digest) -> Result<(), Stop> {
         let now = self.now;

@@ -7,7 +7,7 @@
 use super::expiry::is_over;
 use super::holding::Holding;
 use super::{Execution, Stop, listed};
-use crate::state::{StateRead, Unreadable};
+use crate::state::Unreadable;
 use std::collections::BTreeMap;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
@@ -32,7 +32,7 @@ pub(crate) fn expired(holder: &Holder, now: Timestamp) -> Amount {
     over.fold(Amount::ZERO, |sum, (_, amount)| sum.saturating_add(amount.get()))
 }
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     #[inline]
     pub(crate) fn policy(&mut self, asset: AssetCode) -> Result<Option<Policy>, Unreadable> {
         Ok(if let Some(State::Policy(policy)) = self.overlay.policy(Key::Policy(asset))? {

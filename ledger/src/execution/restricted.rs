@@ -5,7 +5,7 @@
 //! - no instruction is permitted that lets others debit the account later, such as funding a campaign or sealing a bid.
 
 use super::{Execution, Stop};
-use crate::state::{Overlay, StateRead, Unreadable};
+use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::asset::{AssetCode, AssetKind};
 use syndic_types::codec::List;
@@ -93,10 +93,10 @@ impl Need {
     }
 
     /// Whether terms meet it. An asset that is not stored is judged by every instruction of the transaction that creates it.
-    pub(crate) fn is_met_by<S: StateRead>(
+    pub(crate) fn is_met_by(
         self,
         terms: &Terms,
-        overlay: &mut Overlay<'_, S>,
+        overlay: &mut Overlay<'_>,
         instructions: &[Instruction],
     ) -> Result<bool, Unreadable> {
         Ok(match self {
@@ -123,7 +123,7 @@ impl Need {
     }
 }
 
-pub(crate) fn stored<S: StateRead>(overlay: &mut Overlay<'_, S>, key: Key) -> Result<Option<State>, Unreadable> {
+pub(crate) fn stored(overlay: &mut Overlay<'_>, key: Key) -> Result<Option<State>, Unreadable> {
     match overlay.get(StateKey::RestrictedKey(key))? {
         None => Ok(None),
         Some(StateValue::RestrictedKey(state)) => Ok(Some((**state).clone())),
@@ -134,7 +134,7 @@ pub(crate) fn stored<S: StateRead>(overlay: &mut Overlay<'_, S>, key: Key) -> Re
 /// A holding that the transaction has written: its asset, and what was available at the start and is now.
 type Written = (AssetCode, Amount, Amount);
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     /// Runs an instruction that a restricted key signed, and charges the key with what leaves the owner's available balances.
     pub(crate) fn charged_to(&mut self, key: Key, run: impl FnOnce(&mut Self) -> Result<(), Stop>) -> Result<(), Stop> {
         let Actor::Account(account) = key.owner else { return run(self) };

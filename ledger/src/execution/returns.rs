@@ -2,14 +2,13 @@
 
 use super::expiry::{self, is_over};
 use super::{Execution, Stop};
-use crate::state::StateRead;
 use syndic_types::codec::Version;
 use syndic_types::families::mandate::REFUND_WINDOW;
 use syndic_types::families::payment_return::{Key, State};
 use syndic_types::numbers::Amount;
 use syndic_types::state::{EndingKey, StateKey, StateValue};
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     /// What was given back of a payment, if anything.
     pub(crate) fn returned(&mut self, key: Key) -> Result<Option<State>, Stop> {
         let now = self.now;

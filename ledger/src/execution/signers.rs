@@ -6,7 +6,7 @@
 
 use super::expiry::{Expires, is_over};
 use super::restricted::{self, Need};
-use crate::state::{Overlay, StateRead, Unreadable};
+use crate::state::{Overlay, Unreadable};
 use syndic_types::account::{AccountId, KeySet};
 use syndic_types::asset::AssetCode;
 use syndic_types::families::restricted_key;
@@ -20,8 +20,8 @@ use syndic_types::state::InstitutionStatus;
 use syndic_types::transaction::Transaction;
 
 /// The check of one transaction.
-pub(crate) struct Signers<'c, 'a, S> {
-    pub(crate) overlay: &'c mut Overlay<'a, S>,
+pub(crate) struct Signers<'c, 'a> {
+    pub(crate) overlay: &'c mut Overlay<'a>,
     pub(crate) now: Timestamp,
     pub(crate) instructions: &'c [Instruction],
     /// The keys that signed.
@@ -40,8 +40,8 @@ pub(crate) struct Signers<'c, 'a, S> {
     pub(crate) named: Option<Vec<Actor>>,
 }
 
-impl<'c, 'a, S: StateRead> Signers<'c, 'a, S> {
-    pub(crate) fn new(overlay: &'c mut Overlay<'a, S>, now: Timestamp, transaction: &'c Transaction) -> Self {
+impl<'c, 'a> Signers<'c, 'a> {
+    pub(crate) fn new(overlay: &'c mut Overlay<'a>, now: Timestamp, transaction: &'c Transaction) -> Self {
         let (instructions, keys) = (&*transaction.instructions, &*transaction.signers);
         Self {
             overlay,
@@ -212,10 +212,7 @@ impl<'c, 'a, S: StateRead> Signers<'c, 'a, S> {
 }
 
 /// The digest of an actor's own keys, if the actor exists.
-pub(crate) fn keys_digest<S: StateRead>(
-    overlay: &mut Overlay<'_, S>,
-    actor: Actor,
-) -> Result<Option<Digest>, Unreadable> {
+pub(crate) fn keys_digest(overlay: &mut Overlay<'_>, actor: Actor) -> Result<Option<Digest>, Unreadable> {
     Ok(match actor {
         Actor::Account(account) => overlay.account(account)?.map(|state| state.keys.digest()),
         Actor::Institution(code) => overlay.institution(code)?.map(|state| state.operator.digest()),

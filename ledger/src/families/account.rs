@@ -8,7 +8,6 @@ use crate::checks::Rule;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
 use crate::families::{Class, Family, Nothing, Profile};
-use crate::state::StateRead;
 use crate::state::Unreadable;
 use syndic_types::account::{AccountId, FreezeGrade, KeySet, Label};
 use syndic_types::codec::{Text, Version};
@@ -36,10 +35,7 @@ impl Family for Rules {
         Profile { class: Class::Ordinary, long_entry: None }
     }
 
-    fn authorise<S: StateRead>(
-        instruction: AccountInstruction<'_>,
-        signers: &mut Signers<'_, '_, S>,
-    ) -> Result<(), Unreadable> {
+    fn authorise(instruction: AccountInstruction<'_>, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         match instruction {
             AccountInstruction::AccountOpen { account, .. }
             | AccountInstruction::AccountFreeze { account, .. }
@@ -51,10 +47,7 @@ impl Family for Rules {
         }
     }
 
-    fn apply<S: StateRead>(
-        instruction: AccountInstruction<'_>,
-        execution: &mut Execution<'_, '_, S>,
-    ) -> Result<(), Stop> {
+    fn apply(instruction: AccountInstruction<'_>, execution: &mut Execution<'_, '_>) -> Result<(), Stop> {
         // The history of an account also shows what its institution does to it.
         let (AccountInstruction::AccountOpen { account, .. }
         | AccountInstruction::AccountFreeze { account, .. }
@@ -76,7 +69,7 @@ impl Family for Rules {
     }
 }
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     fn account_open(&mut self, account: AccountId, keys: &KeySet, label: &Label) -> Result<(), Stop> {
         if self.overlay.account(account)?.is_some() {
             self.standing(account)?.not_closed()?;

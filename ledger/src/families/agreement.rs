@@ -13,7 +13,7 @@ use crate::execution::approvals::Signing;
 use crate::execution::expiry::{self, Expires, Reservation, is_over};
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop, listed};
-use crate::state::{Overlay, StateRead, Unreadable};
+use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::codec::{List, Version};
 use syndic_types::families::agreement::{
@@ -41,7 +41,7 @@ impl Family for Rules {
         Profile { class, long_entry: Some(StateKey::Agreement(Key::Agreement(instruction.agreement()))) }
     }
 
-    fn authorise<S: StateRead>(instruction: &Instruction, signers: &mut Signers<'_, '_, S>) -> Result<(), Unreadable> {
+    fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         match instruction {
             Instruction::Sign { party, keys, .. } => signers.keys_of(*party, keys),
             Instruction::Withdraw { party, .. } => signers.any_key_of(*party),
@@ -52,7 +52,7 @@ impl Family for Rules {
         }
     }
 
-    fn apply<S: StateRead>(instruction: &Instruction, execution: &mut Execution<'_, '_, S>) -> Result<(), Stop> {
+    fn apply(instruction: &Instruction, execution: &mut Execution<'_, '_>) -> Result<(), Stop> {
         let id = instruction.agreement();
         let stored = stored(execution.overlay, id)?;
         let state = match (instruction, expiry::known(execution.overlay, stored, execution.now)?) {
@@ -103,7 +103,7 @@ const fn check_role(has_role: bool, account: AccountId) -> Result<(), Stop> {
     if has_role { Ok(()) } else { Err(refused(Refusal::NoRole(account))) }
 }
 
-fn stored<S: StateRead>(overlay: &mut Overlay<'_, S>, id: Digest) -> Result<Option<Agreement>, Unreadable> {
+fn stored(overlay: &mut Overlay<'_>, id: Digest) -> Result<Option<Agreement>, Unreadable> {
     Ok(if let Some(State::Agreement(state)) = overlay.agreement(Key::Agreement(id))? {
         Some((**state).clone())
     } else {
@@ -117,7 +117,7 @@ fn expected(condition: &Condition) -> Option<Key> {
     Some(Key::expected(payment.from, payment.to, payment.asset, end_to_end_id.as_str()))
 }
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     fn put_agreement_entry(&mut self, key: Key, state: Option<State>) -> Result<(), Stop> {
         Ok(self.overlay.set(StateKey::Agreement(key), state.map(|state| StateValue::Agreement(Box::new(state))))?)
     }
@@ -144,13 +144,13 @@ impl<S: StateRead> Execution<'_, '_, S> {
 }
 
 /// An agreement while an instruction works on it.
-struct Open<'e, 'o, 'a, S> {
+struct Open<'e, 'o, 'a> {
     id: Digest,
     state: Agreement,
-    execution: &'e mut Execution<'o, 'a, S>,
+    execution: &'e mut Execution<'o, 'a>,
 }
 
-impl<S: StateRead> Open<'_, '_, '_, S> {
+impl Open<'_, '_, '_> {
     fn report(&mut self, change: Change, account: Option<AccountId>, clause: Option<u8>) {
         self.execution.concerned.extend(self.state.terms.accounts());
         let accounts = listed(self.state.terms.stakeholders());
@@ -267,17 +267,13 @@ impl Expiry for Rules {
         Some(Reservation { others: state.terms.parties.to_vec(), is_alone: true, watches: watched.collect(), ..due })
     }
 
-    fn can_forget<S: StateRead>(
-        overlay: &mut Overlay<'_, S>,
-        key: StateKey,
-        now: Timestamp,
-    ) -> Result<bool, Unreadable> {
+    fn can_forget(overlay: &mut Overlay<'_>, key: StateKey, now: Timestamp) -> Result<bool, Unreadable> {
         let StateKey::Agreement(Key::Agreement(id)) = key else { return Ok(false) };
         let stored = stored(overlay, id)?;
         expiry::is_forgotten(overlay, stored, now)
     }
 
-    fn check_closing<S: StateRead>(_: &mut Overlay<'_, S>, _: AccountId) -> Result<(), Stop> {
+    fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
         Ok(())
     }
 }

@@ -7,7 +7,7 @@ use super::{Class, Family, Nothing, Profile};
 use crate::checks::{Rule, TransactionChange};
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
-use crate::state::{StateRead, Unreadable};
+use crate::state::Unreadable;
 use std::collections::BTreeMap;
 use syndic_types::account::{AccountId, AccountNumber};
 use syndic_types::codec::List;
@@ -30,11 +30,11 @@ impl Family for Rules {
         Profile { class, long_entry: None }
     }
 
-    fn authorise<S: StateRead>(instruction: &Instruction, signers: &mut Signers<'_, '_, S>) -> Result<(), Unreadable> {
+    fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         signers.institution(instruction.institution())
     }
 
-    fn apply<S: StateRead>(instruction: &Instruction, execution: &mut Execution<'_, '_, S>) -> Result<(), Stop> {
+    fn apply(instruction: &Instruction, execution: &mut Execution<'_, '_>) -> Result<(), Stop> {
         let (Instruction { owner, alias, action }, refused) = (instruction, RefusalReason::Alias);
         if let Actor::Account(account) = *owner {
             let standing = execution.standing(account)?;

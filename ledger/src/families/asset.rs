@@ -9,7 +9,6 @@ use crate::execution::not_zero;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
 use crate::families::{Class, Family, Nothing, Profile};
-use crate::state::StateRead;
 use crate::state::Unreadable;
 use syndic_types::account::{AccountId, FreezeGrade};
 use syndic_types::asset::{AssetCode, AssetKind, AssetName, DECIMALS_MAX, Power, Powers};
@@ -55,10 +54,7 @@ impl Family for Rules {
         Profile { class: Class::Ordinary, long_entry: None }
     }
 
-    fn authorise<S: StateRead>(
-        instruction: AssetInstruction<'_>,
-        signers: &mut Signers<'_, '_, S>,
-    ) -> Result<(), Unreadable> {
+    fn authorise(instruction: AssetInstruction<'_>, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         match instruction {
             AssetInstruction::AssetCreate { issuer, .. } => signers.institution(*issuer),
             AssetInstruction::AssetMint { asset, .. } | AssetInstruction::AssetFreezeHolder { asset, .. } => {
@@ -68,10 +64,7 @@ impl Family for Rules {
         }
     }
 
-    fn apply<S: StateRead>(
-        instruction: AssetInstruction<'_>,
-        execution: &mut Execution<'_, '_, S>,
-    ) -> Result<(), Stop> {
+    fn apply(instruction: AssetInstruction<'_>, execution: &mut Execution<'_, '_>) -> Result<(), Stop> {
         match instruction {
             AssetInstruction::AssetCreate { asset, issuer, kind, decimals, name, supply_max, powers } => {
                 let state = created(*issuer, *kind, *decimals, name, *supply_max, *powers);
@@ -86,7 +79,7 @@ impl Family for Rules {
     }
 }
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     fn asset_create(&mut self, asset: AssetCode, state: AssetState) -> Result<(), Stop> {
         if self.overlay.asset(asset)?.is_some() {
             return Err(RefusalReason::AssetExists(asset).into());

@@ -16,7 +16,6 @@ use crate::execution::expiry::{Expires, Reservation};
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
 use crate::families::{Class, Expiry, Family, Nothing, Profile};
-use crate::state::StateRead;
 use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
@@ -56,10 +55,7 @@ impl Family for Rules {
         Profile { class, long_entry: auction.map(StateKey::Auction) }
     }
 
-    fn authorise<S: StateRead>(
-        instruction: AuctionInstruction<'_>,
-        signers: &mut Signers<'_, '_, S>,
-    ) -> Result<(), Unreadable> {
+    fn authorise(instruction: AuctionInstruction<'_>, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         match instruction {
             AuctionInstruction::AuctionCreate(auction) => signers.account(auction.from),
             AuctionInstruction::AuctionBid { by, .. } | AuctionInstruction::AuctionSeal { by, .. } => {
@@ -73,10 +69,7 @@ impl Family for Rules {
         }
     }
 
-    fn apply<S: StateRead>(
-        instruction: AuctionInstruction<'_>,
-        execution: &mut Execution<'_, '_, S>,
-    ) -> Result<(), Stop> {
+    fn apply(instruction: AuctionInstruction<'_>, execution: &mut Execution<'_, '_>) -> Result<(), Stop> {
         match instruction {
             AuctionInstruction::AuctionCreate(auction) => execution.auction_create(auction),
             AuctionInstruction::AuctionBid { auction, by, amount } => execution.auction_bid(*auction, *by, *amount),
@@ -105,17 +98,13 @@ impl Expiry for Rules {
         Some(Reservation { others, is_alone: matches!(state.auction.kind, AuctionKind::Sealed { .. }), ..open })
     }
 
-    fn can_forget<S: StateRead>(
-        overlay: &mut Overlay<'_, S>,
-        key: StateKey,
-        now: Timestamp,
-    ) -> Result<bool, Unreadable> {
+    fn can_forget(overlay: &mut Overlay<'_>, key: StateKey, now: Timestamp) -> Result<bool, Unreadable> {
         let StateKey::Auction(key) = key else { return Ok(false) };
         let stored = overlay.auction(key)?.cloned();
         expiry::is_forgotten(overlay, stored, now)
     }
 
-    fn check_closing<S: StateRead>(_: &mut Overlay<'_, S>, _: AccountId) -> Result<(), Stop> {
+    fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
         Ok(())
     }
 }
@@ -136,8 +125,8 @@ impl Expires for AuctionState {
     }
 }
 
-fn known_auction<S: StateRead>(
-    overlay: &mut Overlay<'_, S>,
+fn known_auction(
+    overlay: &mut Overlay<'_>,
     key: PaymentId,
     now: Timestamp,
 ) -> Result<Option<AuctionState>, Unreadable> {
@@ -145,7 +134,7 @@ fn known_auction<S: StateRead>(
     expiry::known(overlay, stored, now)
 }
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     fn auction_create(&mut self, auction: &Auction) -> Result<(), Stop> {
         self.existing_asset(auction.lot.asset)?;
         self.existing_asset(auction.least.asset)?;

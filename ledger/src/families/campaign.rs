@@ -6,7 +6,7 @@ use super::{Class, Family, Nothing, Profile};
 use crate::checks::Rule;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
-use crate::state::{StateRead, Unreadable};
+use crate::state::Unreadable;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::codec::Version;
@@ -27,12 +27,12 @@ impl Family for Rules {
         Profile { class: Class::Ordinary, long_entry: None }
     }
 
-    fn authorise<S: StateRead>(instruction: &Instruction, signers: &mut Signers<'_, '_, S>) -> Result<(), Unreadable> {
+    fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         let (Instruction::Pause { by, .. } | Instruction::Resume { by, .. }) = instruction;
         signers.account(*by)
     }
 
-    fn apply<S: StateRead>(instruction: &Instruction, execution: &mut Execution<'_, '_, S>) -> Result<(), Stop> {
+    fn apply(instruction: &Instruction, execution: &mut Execution<'_, '_>) -> Result<(), Stop> {
         let (Instruction::Pause { by, asset } | Instruction::Resume { by, asset }) = *instruction;
         execution.existing_asset(asset)?;
         execution.standing(by)?.not_closed()?;
@@ -53,7 +53,7 @@ impl Family for Rules {
     }
 }
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     /// Refuses while an account has paused its gifts in an asset.
     pub(crate) fn check_not_paused(&mut self, by: AccountId, asset: AssetCode) -> Result<(), Stop> {
         match self.overlay.campaign(Key(by, asset))? {

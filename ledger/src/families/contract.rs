@@ -12,7 +12,7 @@ use crate::execution::approvals::{Signing, are_distinct};
 use crate::execution::expiry::{self, Expires, Reservation, is_over};
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop, listed};
-use crate::state::{Overlay, StateRead, Unreadable};
+use crate::state::{Overlay, Unreadable};
 use std::collections::BTreeSet;
 use syndic_contract::abi::Trigger;
 use syndic_types::account::AccountId;
@@ -51,7 +51,7 @@ impl Family for Rules {
         Profile { class, long_entry: id_of(instruction).map(|id| StateKey::Contract(Key::Contract(id))) }
     }
 
-    fn authorise<S: StateRead>(instruction: &Instruction, signers: &mut Signers<'_, '_, S>) -> Result<(), Unreadable> {
+    fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         match instruction {
             Instruction::Upload { by, .. } | Instruction::Stop { by, .. } => signers.institution(*by),
             Instruction::Sign { party, keys, .. } => signers.keys_of(*party, keys),
@@ -62,7 +62,7 @@ impl Family for Rules {
         }
     }
 
-    fn apply<S: StateRead>(instruction: &Instruction, execution: &mut Execution<'_, '_, S>) -> Result<(), Stop> {
+    fn apply(instruction: &Instruction, execution: &mut Execution<'_, '_>) -> Result<(), Stop> {
         if let Instruction::Upload { by, code } = instruction {
             return execution.upload(*by, code);
         }
@@ -128,7 +128,7 @@ fn id_of(instruction: &Instruction) -> Option<Digest> {
     }
 }
 
-fn stored<S: StateRead>(overlay: &mut Overlay<'_, S>, id: Digest) -> Result<Option<Contract>, Unreadable> {
+fn stored(overlay: &mut Overlay<'_>, id: Digest) -> Result<Option<Contract>, Unreadable> {
     Ok(if let Some(State::Contract(state)) = overlay.contract(Key::Contract(id))? {
         Some((**state).clone())
     } else {
@@ -162,7 +162,7 @@ fn is_well_formed(terms: &Terms) -> bool {
             .all(|input| if let Input::Balance { account, .. } = input { is_party(account) } else { true })
 }
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     fn put_contract_entry(&mut self, key: Key, state: State) -> Result<(), Stop> {
         Ok(self.overlay.set(StateKey::Contract(key), Some(StateValue::Contract(Box::new(state))))?)
     }
@@ -210,13 +210,13 @@ impl<S: StateRead> Execution<'_, '_, S> {
 }
 
 /// A contract while an instruction works on it.
-struct Open<'e, 'o, 'a, S> {
+struct Open<'e, 'o, 'a> {
     id: Digest,
     state: Contract,
-    execution: &'e mut Execution<'o, 'a, S>,
+    execution: &'e mut Execution<'o, 'a>,
 }
 
-impl<S: StateRead> Open<'_, '_, '_, S> {
+impl Open<'_, '_, '_> {
     fn report(&mut self, stage: Change, account: Option<AccountId>) {
         let accounts = self.state.terms.parties.clone();
         self.execution.concerned.extend(&accounts);
@@ -326,11 +326,7 @@ impl Expiry for Rules {
         Some(Reservation { others, is_alone: true, watches, ..due })
     }
 
-    fn can_forget<S: StateRead>(
-        overlay: &mut Overlay<'_, S>,
-        key: StateKey,
-        now: Timestamp,
-    ) -> Result<bool, Unreadable> {
+    fn can_forget(overlay: &mut Overlay<'_>, key: StateKey, now: Timestamp) -> Result<bool, Unreadable> {
         match key {
             StateKey::Contract(Key::Contract(id)) => {
                 let stored = stored(overlay, id)?;
@@ -343,7 +339,7 @@ impl Expiry for Rules {
         }
     }
 
-    fn check_closing<S: StateRead>(_: &mut Overlay<'_, S>, _: AccountId) -> Result<(), Stop> {
+    fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
         Ok(())
     }
 }

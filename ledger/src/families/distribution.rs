@@ -10,7 +10,7 @@ use crate::checks::{Rule, TransactionChange, Violation};
 use crate::execution::expiry::{Reservation, is_over};
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop, attempted};
-use crate::state::{Overlay, StateRead, Unreadable};
+use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::asset::{AssetCode, AssetKind};
 use syndic_types::codec::Version;
@@ -37,7 +37,7 @@ impl Family for Rules {
         Profile { class, long_entry: None }
     }
 
-    fn authorise<S: StateRead>(instruction: &Instruction, signers: &mut Signers<'_, '_, S>) -> Result<(), Unreadable> {
+    fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         match instruction {
             Instruction::Announce { asset, terms } => {
                 signers.issuer_of(*asset).and_then(|()| signers.account(terms.payer))
@@ -47,7 +47,7 @@ impl Family for Rules {
         }
     }
 
-    fn apply<S: StateRead>(instruction: &Instruction, execution: &mut Execution<'_, '_, S>) -> Result<(), Stop> {
+    fn apply(instruction: &Instruction, execution: &mut Execution<'_, '_>) -> Result<(), Stop> {
         let (Instruction::Announce { asset, .. } | Instruction::Cancel { asset } | Instruction::Pay { asset, .. }) =
             *instruction;
         let after = match (instruction, execution.overlay.distribution(Key(asset))?.cloned()) {
@@ -84,7 +84,7 @@ fn share(progress: &Progress, units: Amount) -> Option<Amount> {
     u64::try_from(share).ok().map(Amount::new)
 }
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     fn tell(&mut self, payer: AccountId, event: Event) {
         self.concerned.push(payer);
         self.emit(EventKind::Distribution(event));
@@ -300,11 +300,11 @@ impl Expiry for Rules {
         })
     }
 
-    fn can_forget<S: StateRead>(_: &mut Overlay<'_, S>, _: StateKey, _: Timestamp) -> Result<bool, Unreadable> {
+    fn can_forget(_: &mut Overlay<'_>, _: StateKey, _: Timestamp) -> Result<bool, Unreadable> {
         Ok(false)
     }
 
-    fn check_closing<S: StateRead>(_: &mut Overlay<'_, S>, _: AccountId) -> Result<(), Stop> {
+    fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
         Ok(())
     }
 }

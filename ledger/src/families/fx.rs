@@ -7,7 +7,7 @@ use crate::checks::{Rule, TransactionChange};
 use crate::execution::expiry::{self, Reservation, is_over};
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop, not_zero};
-use crate::state::{Overlay, StateRead, Unreadable};
+use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::codec::Version;
@@ -30,14 +30,14 @@ impl Family for Rules {
         Profile { class, long_entry: None }
     }
 
-    fn authorise<S: StateRead>(instruction: &Instruction, signers: &mut Signers<'_, '_, S>) -> Result<(), Unreadable> {
+    fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         let (Instruction::Quote { provider: account, .. }
         | Instruction::Withdraw { provider: account, .. }
         | Instruction::Pay { from: account, .. }) = instruction;
         signers.account(*account)
     }
 
-    fn apply<S: StateRead>(instruction: &Instruction, execution: &mut Execution<'_, '_, S>) -> Result<(), Stop> {
+    fn apply(instruction: &Instruction, execution: &mut Execution<'_, '_>) -> Result<(), Stop> {
         match *instruction {
             Instruction::Quote { provider, from_asset, to_asset, quote } => {
                 let key = Key(from_asset, to_asset, provider);
@@ -67,7 +67,7 @@ const fn refused(refusal: Refusal) -> Stop {
     Stop::Refused(RefusalReason::Fx(refusal))
 }
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     fn quote(&mut self, key: Key) -> Result<Quote, Stop> {
         let quote = self.overlay.fx(key)?.map(|state| state.quote).filter(|quote| !is_over(quote.expires, self.now));
         quote.ok_or(refused(Refusal::NoQuote(key.2, key.0, key.1)))
@@ -141,16 +141,12 @@ impl Expiry for Rules {
         None
     }
 
-    fn can_forget<S: StateRead>(
-        overlay: &mut Overlay<'_, S>,
-        key: StateKey,
-        now: Timestamp,
-    ) -> Result<bool, Unreadable> {
+    fn can_forget(overlay: &mut Overlay<'_>, key: StateKey, now: Timestamp) -> Result<bool, Unreadable> {
         let StateKey::Fx(key) = key else { return Ok(false) };
         Ok(overlay.fx(key)?.is_some_and(|state| is_over(state.quote.expires, now)))
     }
 
-    fn check_closing<S: StateRead>(_: &mut Overlay<'_, S>, _: AccountId) -> Result<(), Stop> {
+    fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
         Ok(())
     }
 }

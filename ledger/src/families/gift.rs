@@ -16,7 +16,6 @@ use crate::execution::not_zero;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
 use crate::families::{Class, Expiry, Family, Nothing, Profile};
-use crate::state::StateRead;
 use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::account::Label;
@@ -53,10 +52,7 @@ impl Family for Rules {
         Profile { class, long_entry: key.map(StateKey::Gift) }
     }
 
-    fn authorise<S: StateRead>(
-        instruction: GiftInstruction<'_>,
-        signers: &mut Signers<'_, '_, S>,
-    ) -> Result<(), Unreadable> {
+    fn authorise(instruction: GiftInstruction<'_>, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         match instruction {
             GiftInstruction::GiftCreate(gift) => signers.account(gift.from),
             GiftInstruction::GiftClaim { gift, .. } => signers.link(*gift),
@@ -68,7 +64,7 @@ impl Family for Rules {
         }
     }
 
-    fn apply<S: StateRead>(instruction: GiftInstruction<'_>, execution: &mut Execution<'_, '_, S>) -> Result<(), Stop> {
+    fn apply(instruction: GiftInstruction<'_>, execution: &mut Execution<'_, '_>) -> Result<(), Stop> {
         match instruction {
             GiftInstruction::GiftCreate(gift) => execution.gift_create(gift),
             GiftInstruction::GiftClaim { gift, to } => execution.gift_claim(*gift, to),
@@ -86,17 +82,13 @@ impl Expiry for Rules {
         Reservation::of(state, || format!("gift {gift}"), Instruction::GiftReturn { gift: *gift })
     }
 
-    fn can_forget<S: StateRead>(
-        overlay: &mut Overlay<'_, S>,
-        key: StateKey,
-        now: Timestamp,
-    ) -> Result<bool, Unreadable> {
+    fn can_forget(overlay: &mut Overlay<'_>, key: StateKey, now: Timestamp) -> Result<bool, Unreadable> {
         let StateKey::Gift(key) = key else { return Ok(false) };
         let stored = overlay.gift(key)?.cloned();
         expiry::is_forgotten(overlay, stored, now)
     }
 
-    fn check_closing<S: StateRead>(_: &mut Overlay<'_, S>, _: AccountId) -> Result<(), Stop> {
+    fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
         Ok(())
     }
 }
@@ -117,16 +109,12 @@ impl Expires for GiftState {
     }
 }
 
-fn known_gift<S: StateRead>(
-    overlay: &mut Overlay<'_, S>,
-    key: PublicKey,
-    now: Timestamp,
-) -> Result<Option<GiftState>, Unreadable> {
+fn known_gift(overlay: &mut Overlay<'_>, key: PublicKey, now: Timestamp) -> Result<Option<GiftState>, Unreadable> {
     let stored = overlay.gift(key)?.cloned();
     expiry::known(overlay, stored, now)
 }
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     fn gift_create(&mut self, gift: &Gift) -> Result<(), Stop> {
         let Gift { from, asset, amount, shares, division, key, until, ref note } = *gift;
         self.existing_asset(asset)?;

@@ -15,7 +15,6 @@ use crate::execution::expiry::{self, is_over};
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
 use crate::families::{Class, Expiry, Family, Nothing, Profile};
-use crate::state::StateRead;
 use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::codec::{List, Text, Version};
@@ -49,10 +48,7 @@ impl Family for Rules {
         Profile { class: Class::Governance, long_entry }
     }
 
-    fn authorise<S: StateRead>(
-        instruction: GovernanceInstruction<'_>,
-        signers: &mut Signers<'_, '_, S>,
-    ) -> Result<(), Unreadable> {
+    fn authorise(instruction: GovernanceInstruction<'_>, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         match instruction {
             GovernanceInstruction::Delegate { by, .. }
             | GovernanceInstruction::Propose { by, .. }
@@ -60,10 +56,7 @@ impl Family for Rules {
         }
     }
 
-    fn apply<S: StateRead>(
-        instruction: GovernanceInstruction<'_>,
-        execution: &mut Execution<'_, '_, S>,
-    ) -> Result<(), Stop> {
+    fn apply(instruction: GovernanceInstruction<'_>, execution: &mut Execution<'_, '_>) -> Result<(), Stop> {
         match instruction {
             GovernanceInstruction::Delegate { by, approvals } => execution.delegate(*by, approvals),
             GovernanceInstruction::Propose { by, changes, reason } => execution.propose(*by, changes, reason),
@@ -79,17 +72,17 @@ impl Expiry for Rules {
         None
     }
 
-    fn can_forget<S: StateRead>(_: &mut Overlay<'_, S>, key: StateKey, _: Timestamp) -> Result<bool, Unreadable> {
+    fn can_forget(_: &mut Overlay<'_>, key: StateKey, _: Timestamp) -> Result<bool, Unreadable> {
         // It was queued for the end of its retention.
         Ok(matches!(key, StateKey::Proposal(_)))
     }
 
-    fn check_closing<S: StateRead>(_: &mut Overlay<'_, S>, _: AccountId) -> Result<(), Stop> {
+    fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
         Ok(())
     }
 }
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     pub(crate) fn propose(
         &mut self,
         by: InstitutionCode,

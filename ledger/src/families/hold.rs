@@ -13,7 +13,7 @@ use crate::checks::Rule;
 use crate::execution::expiry::{self, Expires, Reservation, is_over};
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop, not_zero};
-use crate::state::{Overlay, StateRead, Unreadable};
+use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::codec::Version;
 use syndic_types::families::hold::{
@@ -46,7 +46,7 @@ impl Family for Rules {
         Profile { class, long_entry: None }
     }
 
-    fn authorise<S: StateRead>(instruction: &Instruction, signers: &mut Signers<'_, '_, S>) -> Result<(), Unreadable> {
+    fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         match instruction.action {
             Action::Reserve { .. } | Action::Increase { .. } | Action::Release { by: Party::Payer } => {
                 signers.account(instruction.hold.payer)
@@ -56,7 +56,7 @@ impl Family for Rules {
         }
     }
 
-    fn apply<S: StateRead>(instruction: &Instruction, execution: &mut Execution<'_, '_, S>) -> Result<(), Stop> {
+    fn apply(instruction: &Instruction, execution: &mut Execution<'_, '_>) -> Result<(), Stop> {
         let id = &instruction.hold;
         if id.reference.as_str().is_empty() {
             return Err(refused(Refusal::NoReference));
@@ -96,17 +96,13 @@ impl Expiry for Rules {
         Some(Reservation { others: vec![*payee], ..open })
     }
 
-    fn can_forget<S: StateRead>(
-        overlay: &mut Overlay<'_, S>,
-        key: StateKey,
-        now: Timestamp,
-    ) -> Result<bool, Unreadable> {
+    fn can_forget(overlay: &mut Overlay<'_>, key: StateKey, now: Timestamp) -> Result<bool, Unreadable> {
         let StateKey::Hold(key) = key else { return Ok(false) };
         let stored = stored(overlay, key)?;
         expiry::is_forgotten(overlay, stored, now)
     }
 
-    fn check_closing<S: StateRead>(overlay: &mut Overlay<'_, S>, account: AccountId) -> Result<(), Stop> {
+    fn check_closing(overlay: &mut Overlay<'_>, account: AccountId) -> Result<(), Stop> {
         match incoming(overlay, account)? {
             0 => Ok(()),
             count => Err(refused(Refusal::Incoming(count))),
@@ -142,7 +138,7 @@ impl Expires for Entry {
     }
 }
 
-fn state<'o, S: StateRead>(overlay: &'o mut Overlay<'_, S>, key: Key) -> Result<Option<&'o State>, Unreadable> {
+fn state<'o>(overlay: &'o mut Overlay<'_>, key: Key) -> Result<Option<&'o State>, Unreadable> {
     match overlay.get(StateKey::Hold(key))? {
         None => Ok(None),
         Some(StateValue::Hold(state)) => Ok(Some(state)),
@@ -150,7 +146,7 @@ fn state<'o, S: StateRead>(overlay: &'o mut Overlay<'_, S>, key: Key) -> Result<
     }
 }
 
-fn stored<S: StateRead>(overlay: &mut Overlay<'_, S>, key: Key) -> Result<Option<Entry>, Unreadable> {
+fn stored(overlay: &mut Overlay<'_>, key: Key) -> Result<Option<Entry>, Unreadable> {
     match state(overlay, key)? {
         None => Ok(None),
         Some(State::Hold(hold)) => Ok(Some(Entry::Hold(hold.clone()))),
@@ -160,7 +156,7 @@ fn stored<S: StateRead>(overlay: &mut Overlay<'_, S>, key: Key) -> Result<Option
 }
 
 /// How many open holds an account is the payee of.
-fn incoming<S: StateRead>(overlay: &mut Overlay<'_, S>, payee: AccountId) -> Result<u64, Unreadable> {
+fn incoming(overlay: &mut Overlay<'_>, payee: AccountId) -> Result<u64, Unreadable> {
     match state(overlay, Key::Incoming(payee))? {
         None => Ok(0),
         Some(State::Incoming(count)) => Ok(*count),
@@ -181,7 +177,7 @@ const fn check_open(hold: &Hold) -> Result<(), Stop> {
     }
 }
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     fn hold_reserve(&mut self, id: &HoldId, amount: Amount, terms: &Terms) -> Result<(), Stop> {
         self.existing_asset(terms.asset)?;
         self.check_parties(id)?;

@@ -7,7 +7,7 @@ use crate::checks::{Rule, TransactionChange};
 use crate::execution::expiry::{self, Reservation, is_over};
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
-use crate::state::{Overlay, StateRead, Unreadable};
+use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::codec::Version;
 use syndic_types::families::idempotency::{Instruction, Key, Refusal, State};
@@ -30,7 +30,7 @@ impl Family for Rules {
         Profile { class: Class::Ordinary, long_entry: None }
     }
 
-    fn authorise<S: StateRead>(instruction: &Instruction, signers: &mut Signers<'_, '_, S>) -> Result<(), Unreadable> {
+    fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         let Instruction::Claim { by, key } = instruction;
         signers.actor(*by)?;
         // Here, so that a repeat is recognised before any instruction can be refused for what the first one did.
@@ -42,7 +42,7 @@ impl Family for Rules {
         conflict.map_or(Ok(()), |refusal| signers.refuse(RefusalReason::Idempotency(refusal)))
     }
 
-    fn apply<S: StateRead>(instruction: &Instruction, execution: &mut Execution<'_, '_, S>) -> Result<(), Stop> {
+    fn apply(instruction: &Instruction, execution: &mut Execution<'_, '_>) -> Result<(), Stop> {
         let Instruction::Claim { by, key } = instruction;
         let (is_empty, key, now) = (key.as_str().is_empty(), Key::of(*by, key), execution.now);
         // Only an earlier instruction of this transaction can have claimed it by now.
@@ -65,23 +65,19 @@ impl Expiry for Rules {
         None
     }
 
-    fn can_forget<S: StateRead>(
-        overlay: &mut Overlay<'_, S>,
-        key: StateKey,
-        now: Timestamp,
-    ) -> Result<bool, Unreadable> {
+    fn can_forget(overlay: &mut Overlay<'_>, key: StateKey, now: Timestamp) -> Result<bool, Unreadable> {
         Ok(matches!(key, StateKey::Idempotency(_))
             && stored(overlay, key)?.is_some_and(|state| is_over(state.until, now)))
     }
 
-    fn check_closing<S: StateRead>(_: &mut Overlay<'_, S>, _: AccountId) -> Result<(), Stop> {
+    fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
         Ok(())
     }
 }
 
 /// Why a key can't be claimed for some instructions, if it is remembered.
-fn conflict<S: StateRead>(
-    overlay: &mut Overlay<'_, S>,
+fn conflict(
+    overlay: &mut Overlay<'_>,
     key: Key,
     instructions: &[AnyInstruction],
     now: Timestamp,
@@ -93,7 +89,7 @@ fn conflict<S: StateRead>(
     }))
 }
 
-fn stored<S: StateRead>(overlay: &mut Overlay<'_, S>, key: StateKey) -> Result<Option<State>, Unreadable> {
+fn stored(overlay: &mut Overlay<'_>, key: StateKey) -> Result<Option<State>, Unreadable> {
     match overlay.get(key)? {
         None => Ok(None),
         Some(StateValue::Idempotency(state)) => Ok(Some(**state)),

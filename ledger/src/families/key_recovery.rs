@@ -9,7 +9,7 @@ use crate::checks::{Rule, TransactionChange};
 use crate::execution::expiry::{self, Reservation, is_over};
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
-use crate::state::{Overlay, StateRead, Unreadable};
+use crate::state::{Overlay, Unreadable};
 use syndic_types::account::{AccountId, KeySet};
 use syndic_types::codec::Version;
 use syndic_types::families::key_recovery::{Action, DELAY_MAX, DELAY_MIN, Instruction, Key, Refusal, State};
@@ -34,7 +34,7 @@ impl Family for Rules {
         Profile { class, long_entry: None }
     }
 
-    fn authorise<S: StateRead>(instruction: &Instruction, signers: &mut Signers<'_, '_, S>) -> Result<(), Unreadable> {
+    fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         let account = instruction.account;
         match instruction.action {
             Action::Start { .. } | Action::Withdraw => signers.institution(account.institution),
@@ -47,7 +47,7 @@ impl Family for Rules {
         }
     }
 
-    fn apply<S: StateRead>(instruction: &Instruction, execution: &mut Execution<'_, '_, S>) -> Result<(), Stop> {
+    fn apply(instruction: &Instruction, execution: &mut Execution<'_, '_>) -> Result<(), Stop> {
         let (account, refuse) = (instruction.account, |refusal| Err(RefusalReason::KeyRecovery(refusal).into()));
         execution.concerned.push(account);
         execution.standing(account)?.not_closed()?;
@@ -67,12 +67,7 @@ impl Family for Rules {
     }
 }
 
-fn start<S: StateRead>(
-    execution: &mut Execution<'_, '_, S>,
-    account: AccountId,
-    keys: &KeySet,
-    delay: u64,
-) -> Result<(), Stop> {
+fn start(execution: &mut Execution<'_, '_>, account: AccountId, keys: &KeySet, delay: u64) -> Result<(), Stop> {
     super::account::check_keys(keys)?;
     if !(DELAY_MIN..=DELAY_MAX).contains(&delay) {
         return Err(RefusalReason::KeyRecovery(Refusal::Delay).into());
@@ -83,7 +78,7 @@ fn start<S: StateRead>(
     Ok(expiry::note(execution.overlay, until, EndingKey::Entry(key))?)
 }
 
-fn stored<S: StateRead>(overlay: &mut Overlay<'_, S>, account: AccountId) -> Result<Option<State>, Unreadable> {
+fn stored(overlay: &mut Overlay<'_>, account: AccountId) -> Result<Option<State>, Unreadable> {
     match overlay.get(StateKey::KeyRecovery(Key(account)))? {
         None => Ok(None),
         Some(StateValue::KeyRecovery(state)) => Ok(Some((**state).clone())),
@@ -91,16 +86,12 @@ fn stored<S: StateRead>(overlay: &mut Overlay<'_, S>, account: AccountId) -> Res
     }
 }
 
-fn pending<S: StateRead>(
-    overlay: &mut Overlay<'_, S>,
-    account: AccountId,
-    now: Timestamp,
-) -> Result<Option<State>, Unreadable> {
+fn pending(overlay: &mut Overlay<'_>, account: AccountId, now: Timestamp) -> Result<Option<State>, Unreadable> {
     Ok(stored(overlay, account)?.filter(|state| !is_over(state.until(), now)))
 }
 
 /// Ends the recovery of an account whose holder has shown that the keys are not lost.
-pub(super) fn end<S: StateRead>(overlay: &mut Overlay<'_, S>, account: AccountId) -> Result<(), Unreadable> {
+pub(super) fn end(overlay: &mut Overlay<'_>, account: AccountId) -> Result<(), Unreadable> {
     // Without one nothing is written, as in the protocols that have no recoveries.
     stored(overlay, account)?.map_or(Ok(()), |_| overlay.set(StateKey::KeyRecovery(Key(account)), None))
 }
@@ -112,16 +103,12 @@ impl Expiry for Rules {
         None
     }
 
-    fn can_forget<S: StateRead>(
-        overlay: &mut Overlay<'_, S>,
-        key: StateKey,
-        now: Timestamp,
-    ) -> Result<bool, Unreadable> {
+    fn can_forget(overlay: &mut Overlay<'_>, key: StateKey, now: Timestamp) -> Result<bool, Unreadable> {
         let StateKey::KeyRecovery(Key(account)) = key else { return Ok(false) };
         Ok(stored(overlay, account)?.is_some_and(|state| is_over(state.until(), now)))
     }
 
-    fn check_closing<S: StateRead>(_: &mut Overlay<'_, S>, _: AccountId) -> Result<(), Stop> {
+    fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
         Ok(())
     }
 }

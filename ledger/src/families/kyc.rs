@@ -8,7 +8,7 @@ use crate::checks::{Rule, TransactionChange};
 use crate::execution::expiry::{self, Reservation, is_over};
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
-use crate::state::{Overlay, StateRead, Unreadable};
+use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::calendar::DAY;
 use syndic_types::codec::Version;
@@ -35,7 +35,7 @@ impl Family for Rules {
         Profile { class: if ends { Class::Releases } else { Class::Ordinary }, long_entry: None }
     }
 
-    fn authorise<S: StateRead>(instruction: &Instruction, signers: &mut Signers<'_, '_, S>) -> Result<(), Unreadable> {
+    fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         match *instruction {
             Instruction::Attest { account, .. }
             | Instruction::Rely { account, .. }
@@ -44,7 +44,7 @@ impl Family for Rules {
         }
     }
 
-    fn apply<S: StateRead>(instruction: &Instruction, execution: &mut Execution<'_, '_, S>) -> Result<(), Stop> {
+    fn apply(instruction: &Instruction, execution: &mut Execution<'_, '_>) -> Result<(), Stop> {
         let now = execution.now;
         let (account, key, state, event) = match *instruction {
             Instruction::Attest { account, level, expires, documents } => {
@@ -110,7 +110,7 @@ const fn expires(state: &State) -> Timestamp {
     *expires
 }
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     fn check_consent(&mut self, account: AccountId, to: AccountId) -> Result<(), Stop> {
         let until = self.overlay.kyc(Key::Consent(account, to))?.map(expires);
         if until.is_none_or(|until| is_over(until, self.now)) { Err(refused(Refusal::NoConsent)) } else { Ok(()) }
@@ -138,16 +138,12 @@ impl Expiry for Rules {
         None
     }
 
-    fn can_forget<S: StateRead>(
-        overlay: &mut Overlay<'_, S>,
-        key: StateKey,
-        now: Timestamp,
-    ) -> Result<bool, Unreadable> {
+    fn can_forget(overlay: &mut Overlay<'_>, key: StateKey, now: Timestamp) -> Result<bool, Unreadable> {
         let StateKey::Kyc(key) = key else { return Ok(false) };
         Ok(overlay.kyc(key)?.is_some_and(|state| is_over(expires(state), now)))
     }
 
-    fn check_closing<S: StateRead>(_: &mut Overlay<'_, S>, _: AccountId) -> Result<(), Stop> {
+    fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
         Ok(())
     }
 }

@@ -11,7 +11,7 @@ use crate::checks::Rule;
 use crate::execution::expiry::{self, Expires, Reservation, is_over};
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop, not_zero};
-use crate::state::{Overlay, StateRead, Unreadable};
+use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::calendar::{Period, UTC_OFFSET_MAX};
@@ -41,7 +41,7 @@ impl Family for Rules {
         Profile { class: if ends { Class::Releases } else { Class::Ordinary }, long_entry: None }
     }
 
-    fn authorise<S: StateRead>(instruction: &Instruction, signers: &mut Signers<'_, '_, S>) -> Result<(), Unreadable> {
+    fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         match instruction {
             Instruction::Mandate(id, Action::Announce(..) | Action::Collect(_) | Action::Surrender) => {
                 signers.account(id.creditor)
@@ -55,7 +55,7 @@ impl Family for Rules {
         }
     }
 
-    fn apply<S: StateRead>(instruction: &Instruction, execution: &mut Execution<'_, '_, S>) -> Result<(), Stop> {
+    fn apply(instruction: &Instruction, execution: &mut Execution<'_, '_>) -> Result<(), Stop> {
         // The invariant compares usage with the limits that a transaction leaves.
         let sets_limits =
             matches!(instruction, Instruction::Mandate(_, Action::Amend(_)) | Instruction::Ceiling { .. });
@@ -86,11 +86,7 @@ impl Expiry for Rules {
         None
     }
 
-    fn can_forget<S: StateRead>(
-        overlay: &mut Overlay<'_, S>,
-        key: StateKey,
-        now: Timestamp,
-    ) -> Result<bool, Unreadable> {
+    fn can_forget(overlay: &mut Overlay<'_>, key: StateKey, now: Timestamp) -> Result<bool, Unreadable> {
         let StateKey::Mandate(key) = key else { return Ok(false) };
         match overlay.mandate(key)?.cloned() {
             Some(State::Mandate(mandate)) => expiry::is_forgotten(overlay, Some(*mandate), now),
@@ -99,7 +95,7 @@ impl Expiry for Rules {
         }
     }
 
-    fn check_closing<S: StateRead>(_: &mut Overlay<'_, S>, _: AccountId) -> Result<(), Stop> {
+    fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
         Ok(())
     }
 }
@@ -151,7 +147,7 @@ fn meters(limits: &Limits, earlier: &[Meter]) -> Result<List<Meter, LIMITS_MAX>,
     List::try_from(meters).ok().filter(|_| !limits.each.is_zero()).ok_or(refused(Refusal::Malformed))
 }
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     fn mandate_action(&mut self, id: &MandateId, action: &Action) -> Result<Change, Stop> {
         // A freeze may be the answer to stolen keys, which must not widen a mandate meanwhile.
         if matches!(action, Action::Amend(_) | Action::Resume) {

@@ -11,7 +11,6 @@ use crate::execution::expiry::{Expires, Reservation};
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
 use crate::families::{Class, Expiry, Family, Nothing, Profile};
-use crate::state::StateRead;
 use crate::state::{Overlay, Unreadable};
 use std::collections::BTreeSet;
 use syndic_types::account::AccountId;
@@ -45,10 +44,7 @@ impl Family for Rules {
         Profile { class, long_entry: None }
     }
 
-    fn authorise<S: StateRead>(
-        instruction: OfferInstruction<'_>,
-        signers: &mut Signers<'_, '_, S>,
-    ) -> Result<(), Unreadable> {
+    fn authorise(instruction: OfferInstruction<'_>, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         match instruction {
             OfferInstruction::OfferCreate(offer) => signers.account(offer.from),
             OfferInstruction::OfferTake { by, .. } => signers.account(*by),
@@ -59,10 +55,7 @@ impl Family for Rules {
         }
     }
 
-    fn apply<S: StateRead>(
-        instruction: OfferInstruction<'_>,
-        execution: &mut Execution<'_, '_, S>,
-    ) -> Result<(), Stop> {
+    fn apply(instruction: OfferInstruction<'_>, execution: &mut Execution<'_, '_>) -> Result<(), Stop> {
         match instruction {
             OfferInstruction::OfferCreate(offer) => execution.offer_create(offer),
             OfferInstruction::OfferTake { offer, by, pay } => execution.offer_take(*offer, *by, *pay),
@@ -79,17 +72,13 @@ impl Expiry for Rules {
         Reservation::of(&**state, || format!("offer {offer}"), Instruction::OfferReturn { offer: *offer })
     }
 
-    fn can_forget<S: StateRead>(
-        overlay: &mut Overlay<'_, S>,
-        key: StateKey,
-        now: Timestamp,
-    ) -> Result<bool, Unreadable> {
+    fn can_forget(overlay: &mut Overlay<'_>, key: StateKey, now: Timestamp) -> Result<bool, Unreadable> {
         let StateKey::Offer(key) = key else { return Ok(false) };
         let stored = overlay.offer(key)?.cloned();
         expiry::is_forgotten(overlay, stored, now)
     }
 
-    fn check_closing<S: StateRead>(_: &mut Overlay<'_, S>, _: AccountId) -> Result<(), Stop> {
+    fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
         Ok(())
     }
 }
@@ -110,16 +99,12 @@ impl Expires for OfferState {
     }
 }
 
-fn known_offer<S: StateRead>(
-    overlay: &mut Overlay<'_, S>,
-    key: PaymentId,
-    now: Timestamp,
-) -> Result<Option<OfferState>, Unreadable> {
+fn known_offer(overlay: &mut Overlay<'_>, key: PaymentId, now: Timestamp) -> Result<Option<OfferState>, Unreadable> {
     let stored = overlay.offer(key)?.cloned();
     expiry::known(overlay, stored, now)
 }
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     fn offer_create(&mut self, offer: &Offer) -> Result<(), Stop> {
         for leg in offer.give.iter().chain(&offer.want) {
             self.existing_asset(leg.asset)?;

@@ -12,7 +12,6 @@ use crate::execution::expiry::is_over;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
 use crate::families::{Class, Expiry, Family, Nothing, Profile};
-use crate::state::StateRead;
 use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::instruction::PaymentInstruction;
@@ -44,10 +43,7 @@ impl Family for Rules {
         Profile { class, long_entry: None }
     }
 
-    fn authorise<S: StateRead>(
-        instruction: PaymentInstruction<'_>,
-        signers: &mut Signers<'_, '_, S>,
-    ) -> Result<(), Unreadable> {
+    fn authorise(instruction: PaymentInstruction<'_>, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         match instruction {
             PaymentInstruction::Transfer(transfer) => signers.account(transfer.from),
             PaymentInstruction::Split { from, .. } => signers.account(*from),
@@ -59,10 +55,7 @@ impl Family for Rules {
         }
     }
 
-    fn apply<S: StateRead>(
-        instruction: PaymentInstruction<'_>,
-        execution: &mut Execution<'_, '_, S>,
-    ) -> Result<(), Stop> {
+    fn apply(instruction: PaymentInstruction<'_>, execution: &mut Execution<'_, '_>) -> Result<(), Stop> {
         match instruction {
             PaymentInstruction::Transfer(transfer) => execution.transfer(transfer),
             PaymentInstruction::Split { from, asset, amount, parts } => execution.split(*from, *asset, *amount, parts),
@@ -81,11 +74,7 @@ impl Expiry for Rules {
         None
     }
 
-    fn can_forget<S: StateRead>(
-        overlay: &mut Overlay<'_, S>,
-        key: StateKey,
-        now: Timestamp,
-    ) -> Result<bool, Unreadable> {
+    fn can_forget(overlay: &mut Overlay<'_>, key: StateKey, now: Timestamp) -> Result<bool, Unreadable> {
         let until = match key {
             StateKey::Order(payer, order) => overlay.order(payer, order)?.map(|state| state.until),
             StateKey::Payment(payment) => overlay.payment(payment)?.map(|state| state.until),
@@ -94,7 +83,7 @@ impl Expiry for Rules {
         Ok(until.is_some_and(|until| is_over(until, now)))
     }
 
-    fn check_closing<S: StateRead>(_: &mut Overlay<'_, S>, _: AccountId) -> Result<(), Stop> {
+    fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
         Ok(())
     }
 }

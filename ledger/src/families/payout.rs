@@ -14,7 +14,7 @@ use crate::checks::Rule;
 use crate::execution::expiry::{self, Expires, Reservation, is_over};
 use crate::execution::signers::{Signers, keys_digest};
 use crate::execution::{Execution, Stop, not_zero};
-use crate::state::{Overlay, StateRead, Unreadable};
+use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::calendar::DAY;
 use syndic_types::codec::{List, Version};
@@ -49,7 +49,7 @@ impl Family for Rules {
         Profile { class, long_entry: None }
     }
 
-    fn authorise<S: StateRead>(instruction: &Instruction, signers: &mut Signers<'_, '_, S>) -> Result<(), Unreadable> {
+    fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         match instruction {
             Instruction::Open(header) => signers.account(header.payer),
             Instruction::Cancel(id) => {
@@ -60,7 +60,7 @@ impl Family for Rules {
         }
     }
 
-    fn apply<S: StateRead>(instruction: &Instruction, execution: &mut Execution<'_, '_, S>) -> Result<(), Stop> {
+    fn apply(instruction: &Instruction, execution: &mut Execution<'_, '_>) -> Result<(), Stop> {
         match (instruction, execution.instructions.first()) {
             (Instruction::Open(header), _) => execution.payout_open(header),
             (Instruction::Cancel(id), _) => execution.payout_cancel(*id),
@@ -98,11 +98,7 @@ impl Expiry for Rules {
         }
     }
 
-    fn can_forget<S: StateRead>(
-        overlay: &mut Overlay<'_, S>,
-        key: StateKey,
-        now: Timestamp,
-    ) -> Result<bool, Unreadable> {
+    fn can_forget(overlay: &mut Overlay<'_>, key: StateKey, now: Timestamp) -> Result<bool, Unreadable> {
         let StateKey::Payout(key) = key else { return Ok(false) };
         match overlay.payout(key)?.cloned() {
             Some(State::Payout(payout)) => expiry::is_forgotten(overlay, Some(payout), now),
@@ -118,7 +114,7 @@ impl Expiry for Rules {
         }
     }
 
-    fn check_closing<S: StateRead>(overlay: &mut Overlay<'_, S>, account: AccountId) -> Result<(), Stop> {
+    fn check_closing(overlay: &mut Overlay<'_>, account: AccountId) -> Result<(), Stop> {
         match overlay.payout(Key::Incoming(account))? {
             Some(State::Incoming(count)) => Err(refused(Refusal::Incoming(*count))),
             _ => Ok(()),
@@ -146,11 +142,11 @@ const fn refused(refusal: Refusal) -> Stop {
     Stop::Refused(RefusalReason::Payout(refusal))
 }
 
-fn stored<S: StateRead>(overlay: &mut Overlay<'_, S>, id: PayoutId) -> Result<Option<Payout>, Unreadable> {
+fn stored(overlay: &mut Overlay<'_>, id: PayoutId) -> Result<Option<Payout>, Unreadable> {
     Ok(if let Some(State::Payout(payout)) = overlay.payout(Key::Payout(id))? { Some(payout.clone()) } else { None })
 }
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     fn payout_open(&mut self, header: &Header) -> Result<(), Stop> {
         let Header { payer, totals, .. } = header;
         let standing = self.standing(*payer)?.not_closed()?;

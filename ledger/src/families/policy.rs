@@ -8,7 +8,7 @@ use crate::execution::expiry::Reservation;
 use crate::execution::policy::expired;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop, not_zero};
-use crate::state::{Overlay, StateRead, Unreadable};
+use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::asset::{AssetCode, AssetKind};
 use syndic_types::calendar::UTC_OFFSET_MAX;
@@ -35,7 +35,7 @@ impl Family for Rules {
         Profile { class, long_entry: None }
     }
 
-    fn authorise<S: StateRead>(instruction: &Instruction, signers: &mut Signers<'_, '_, S>) -> Result<(), Unreadable> {
+    fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         match instruction {
             Instruction::Declare { asset, .. }
             | Instruction::Allow { asset, .. }
@@ -46,7 +46,7 @@ impl Family for Rules {
         }
     }
 
-    fn apply<S: StateRead>(instruction: &Instruction, execution: &mut Execution<'_, '_, S>) -> Result<(), Stop> {
+    fn apply(instruction: &Instruction, execution: &mut Execution<'_, '_>) -> Result<(), Stop> {
         let event = match *instruction {
             Instruction::Declare { asset, terms } => execution.declare(asset, terms)?,
             Instruction::Allow { asset, account, is_allowed } => {
@@ -97,7 +97,7 @@ const fn flag(terms: &mut Terms, power: Power) -> &mut bool {
     }
 }
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     fn declare(&mut self, asset: AssetCode, terms: Terms) -> Result<Event, Stop> {
         let Some(&Any::AssetCreate { asset: created, kind, issuer, .. }) = self.previous() else {
             return Err(refused(Refusal::Malformed));
@@ -177,11 +177,11 @@ impl Expiry for Rules {
         Some(Reservation::at(*until, account, format!("{asset} points"), Instruction::Expire { asset, account }.into()))
     }
 
-    fn can_forget<S: StateRead>(_: &mut Overlay<'_, S>, _: StateKey, _: Timestamp) -> Result<bool, Unreadable> {
+    fn can_forget(_: &mut Overlay<'_>, _: StateKey, _: Timestamp) -> Result<bool, Unreadable> {
         Ok(false)
     }
 
-    fn check_closing<S: StateRead>(_: &mut Overlay<'_, S>, _: AccountId) -> Result<(), Stop> {
+    fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
         Ok(())
     }
 }

@@ -7,7 +7,6 @@ use crate::checks::Rule;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Standing, Stop};
 use crate::families::{Class, Family, Nothing, Profile};
-use crate::state::StateRead;
 use crate::state::Unreadable;
 use syndic_types::codec::{Text, Version};
 use syndic_types::instruction::RecordInstruction;
@@ -29,19 +28,13 @@ impl Family for Rules {
         Profile { class: Class::Ordinary, long_entry: None }
     }
 
-    fn authorise<S: StateRead>(
-        instruction: RecordInstruction<'_>,
-        signers: &mut Signers<'_, '_, S>,
-    ) -> Result<(), Unreadable> {
+    fn authorise(instruction: RecordInstruction<'_>, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         match instruction {
             RecordInstruction::RecordPut { by, .. } | RecordInstruction::RecordBatch { by, .. } => signers.actor(*by),
         }
     }
 
-    fn apply<S: StateRead>(
-        instruction: RecordInstruction<'_>,
-        execution: &mut Execution<'_, '_, S>,
-    ) -> Result<(), Stop> {
+    fn apply(instruction: RecordInstruction<'_>, execution: &mut Execution<'_, '_>) -> Result<(), Stop> {
         match instruction {
             RecordInstruction::RecordPut { by, document, topic, supersedes } => {
                 execution.record_put(*by, *document, topic, *supersedes)
@@ -53,7 +46,7 @@ impl Family for Rules {
     }
 }
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     fn record_put(
         &mut self,
         by: Actor,

@@ -12,7 +12,6 @@ use crate::execution::not_zero;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
 use crate::families::{Class, Expiry, Family, Profile};
-use crate::state::StateRead;
 use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::codec::Version;
@@ -39,10 +38,7 @@ impl Family for Rules {
         Profile { class: Class::Ordinary, long_entry: None }
     }
 
-    fn authorise<S: StateRead>(
-        instruction: RequestInstruction<'_>,
-        signers: &mut Signers<'_, '_, S>,
-    ) -> Result<(), Unreadable> {
+    fn authorise(instruction: RequestInstruction<'_>, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         match instruction {
             RequestInstruction::RequestCreate(request) => signers.account(request.to),
             RequestInstruction::RequestPay { by, .. } => signers.account(*by),
@@ -55,10 +51,7 @@ impl Family for Rules {
         }
     }
 
-    fn apply<S: StateRead>(
-        instruction: RequestInstruction<'_>,
-        execution: &mut Execution<'_, '_, S>,
-    ) -> Result<(), Stop> {
+    fn apply(instruction: RequestInstruction<'_>, execution: &mut Execution<'_, '_>) -> Result<(), Stop> {
         match instruction {
             RequestInstruction::RequestCreate(request) => execution.request_create(request),
             RequestInstruction::RequestPay { request, by, amount } => execution.request_pay(*request, *by, *amount),
@@ -74,17 +67,13 @@ impl Expiry for Rules {
         None
     }
 
-    fn can_forget<S: StateRead>(
-        overlay: &mut Overlay<'_, S>,
-        key: StateKey,
-        now: Timestamp,
-    ) -> Result<bool, Unreadable> {
+    fn can_forget(overlay: &mut Overlay<'_>, key: StateKey, now: Timestamp) -> Result<bool, Unreadable> {
         let StateKey::Request(key) = key else { return Ok(false) };
         let stored = overlay.request(key)?.cloned();
         expiry::is_forgotten(overlay, stored, now)
     }
 
-    fn check_closing<S: StateRead>(_: &mut Overlay<'_, S>, _: AccountId) -> Result<(), Stop> {
+    fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
         Ok(())
     }
 }
@@ -105,8 +94,8 @@ impl Expires for RequestState {
     }
 }
 
-fn known_request<S: StateRead>(
-    overlay: &mut Overlay<'_, S>,
+fn known_request(
+    overlay: &mut Overlay<'_>,
     key: PaymentId,
     now: Timestamp,
 ) -> Result<Option<RequestState>, Unreadable> {
@@ -114,7 +103,7 @@ fn known_request<S: StateRead>(
     expiry::known(overlay, stored, now)
 }
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     fn request_create(&mut self, request: &PaymentRequest) -> Result<(), Stop> {
         self.existing_asset(request.asset)?;
         let payee = self.standing(request.to)?;

@@ -9,7 +9,7 @@ use crate::execution::expiry::{self, Reservation, is_over};
 use crate::execution::restricted::stored;
 use crate::execution::signers::{Signers, keys_digest};
 use crate::execution::{Execution, Stop};
-use crate::state::{Overlay, StateRead, Unreadable};
+use crate::state::{Overlay, Unreadable};
 use syndic_types::account::{AccountId, KeySet};
 use syndic_types::codec::{List, Version};
 use syndic_types::families::restricted_key::{Instruction, Key, Permission, Refusal, State, Terms};
@@ -35,12 +35,12 @@ impl Family for Rules {
         Profile { class, long_entry: None }
     }
 
-    fn authorise<S: StateRead>(instruction: &Instruction, signers: &mut Signers<'_, '_, S>) -> Result<(), Unreadable> {
+    fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         let (Instruction::Grant(key, _) | Instruction::Revoke(key)) = instruction;
         signers.actor(key.owner)
     }
 
-    fn apply<S: StateRead>(instruction: &Instruction, execution: &mut Execution<'_, '_, S>) -> Result<(), Stop> {
+    fn apply(instruction: &Instruction, execution: &mut Execution<'_, '_>) -> Result<(), Stop> {
         match instruction {
             Instruction::Grant(key, terms) => grant(execution, *key, terms),
             Instruction::Revoke(key) => {
@@ -51,7 +51,7 @@ impl Family for Rules {
     }
 }
 
-fn grant<S: StateRead>(execution: &mut Execution<'_, '_, S>, key: Key, terms: &Terms) -> Result<(), Stop> {
+fn grant(execution: &mut Execution<'_, '_>, key: Key, terms: &Terms) -> Result<(), Stop> {
     if let Actor::Account(account) = key.owner {
         execution.standing(account)?.not_closed()?.may_act()?;
     }
@@ -94,16 +94,12 @@ impl Expiry for Rules {
         None
     }
 
-    fn can_forget<S: StateRead>(
-        overlay: &mut Overlay<'_, S>,
-        key: StateKey,
-        now: Timestamp,
-    ) -> Result<bool, Unreadable> {
+    fn can_forget(overlay: &mut Overlay<'_>, key: StateKey, now: Timestamp) -> Result<bool, Unreadable> {
         let StateKey::RestrictedKey(key) = key else { return Ok(false) };
         Ok(stored(overlay, key)?.is_some_and(|state| is_over(state.terms.until, now)))
     }
 
-    fn check_closing<S: StateRead>(_: &mut Overlay<'_, S>, _: AccountId) -> Result<(), Stop> {
+    fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
         Ok(())
     }
 }

@@ -4,7 +4,7 @@ use super::{Class, Family, Nothing, Profile};
 use crate::checks::Rule;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
-use crate::state::{StateRead, Unreadable};
+use crate::state::Unreadable;
 use syndic_types::codec::Version;
 use syndic_types::families::sealed::{Event, Instruction, Key, Refusal, State};
 use syndic_types::instruction::Instruction as Any;
@@ -24,14 +24,14 @@ impl Family for Rules {
         Profile { class: Class::Ordinary, long_entry: None }
     }
 
-    fn authorise<S: StateRead>(instruction: &Instruction, signers: &mut Signers<'_, '_, S>) -> Result<(), Unreadable> {
+    fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         match instruction {
             Instruction::Register { institution, .. } => signers.institution(*institution),
             Instruction::Attach { payer, .. } => signers.account(*payer),
         }
     }
 
-    fn apply<S: StateRead>(instruction: &Instruction, execution: &mut Execution<'_, '_, S>) -> Result<(), Stop> {
+    fn apply(instruction: &Instruction, execution: &mut Execution<'_, '_>) -> Result<(), Stop> {
         match *instruction {
             Instruction::Register { institution, key, auditor } => {
                 execution.emit(EventKind::Sealed(Event::Registered { institution }));

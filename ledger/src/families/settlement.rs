@@ -12,7 +12,7 @@ use crate::checks::Rule;
 use crate::execution::expiry::Reservation;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop, listed};
-use crate::state::{Overlay, StateRead, Unreadable};
+use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::asset::{AssetCode, AssetKind};
 use syndic_types::calendar::DAY;
@@ -50,7 +50,7 @@ impl Family for Rules {
         Profile { class: if ends { Class::Releases } else { Class::Ordinary }, long_entry: None }
     }
 
-    fn authorise<S: StateRead>(instruction: &Instruction, signers: &mut Signers<'_, '_, S>) -> Result<(), Unreadable> {
+    fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         match *instruction {
             Instruction::Open { currency, .. } => signers.issuer_of(currency),
             Instruction::Join { account, .. } => {
@@ -76,7 +76,7 @@ impl Family for Rules {
         }
     }
 
-    fn apply<S: StateRead>(instruction: &Instruction, execution: &mut Execution<'_, '_, S>) -> Result<(), Stop> {
+    fn apply(instruction: &Instruction, execution: &mut Execution<'_, '_>) -> Result<(), Stop> {
         match *instruction {
             Instruction::Open { currency, anchor, interval } => execution.open_clearing(currency, anchor, interval),
             Instruction::Join { currency, account } => execution.join_clearing(currency, account),
@@ -120,7 +120,7 @@ const fn check_form(is_valid: bool) -> Result<(), Stop> {
     if is_valid { Ok(()) } else { Err(refused(Refusal::Malformed)) }
 }
 
-fn clearing<S: StateRead>(overlay: &mut Overlay<'_, S>, currency: AssetCode) -> Result<Option<Clearing>, Unreadable> {
+fn clearing(overlay: &mut Overlay<'_>, currency: AssetCode) -> Result<Option<Clearing>, Unreadable> {
     Ok(if let Some(State::Clearing(clearing)) = overlay.settlement(Key::Clearing(currency))? {
         Some(clearing.clone())
     } else {
@@ -150,7 +150,7 @@ enum Amendment {
     Waiver(InstitutionCode),
 }
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     fn put_settlement(&mut self, key: Key, state: Option<State>) -> Result<(), Stop> {
         Ok(self.overlay.set(StateKey::Settlement(key), state.map(|state| StateValue::Settlement(Box::new(state))))?)
     }
@@ -348,11 +348,11 @@ impl Expiry for Rules {
         })
     }
 
-    fn can_forget<S: StateRead>(_: &mut Overlay<'_, S>, _: StateKey, _: Timestamp) -> Result<bool, Unreadable> {
+    fn can_forget(_: &mut Overlay<'_>, _: StateKey, _: Timestamp) -> Result<bool, Unreadable> {
         Ok(false)
     }
 
-    fn check_closing<S: StateRead>(_: &mut Overlay<'_, S>, _: AccountId) -> Result<(), Stop> {
+    fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
         Ok(())
     }
 }

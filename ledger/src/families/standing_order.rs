@@ -9,7 +9,7 @@ use crate::checks::{Rule, TransactionChange};
 use crate::execution::expiry::Reservation;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop, attempted};
-use crate::state::{Overlay, StateRead, Unreadable};
+use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::calendar::{DAY, UTC_OFFSET_MAX};
 use syndic_types::codec::Version;
@@ -35,14 +35,14 @@ impl Family for Rules {
         Profile { class, long_entry: None }
     }
 
-    fn authorise<S: StateRead>(instruction: &Instruction, signers: &mut Signers<'_, '_, S>) -> Result<(), Unreadable> {
+    fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         match instruction.action {
             Action::Create(_) | Action::Cancel => signers.account(instruction.order.payer),
             Action::Run(..) => Ok(()),
         }
     }
 
-    fn apply<S: StateRead>(instruction: &Instruction, execution: &mut Execution<'_, '_, S>) -> Result<(), Stop> {
+    fn apply(instruction: &Instruction, execution: &mut Execution<'_, '_>) -> Result<(), Stop> {
         let id = &instruction.order;
         execution.concerned.push(id.payer);
         let (change, after) = match (&instruction.action, execution.overlay.standing_order(id.key())?.cloned()) {
@@ -64,11 +64,7 @@ const fn refused(refusal: Refusal) -> Stop {
     Stop::Refused(RefusalReason::StandingOrder(refusal))
 }
 
-fn create<S: StateRead>(
-    execution: &mut Execution<'_, '_, S>,
-    id: &StandingOrderId,
-    terms: &Terms,
-) -> Result<State, Stop> {
+fn create(execution: &mut Execution<'_, '_>, id: &StandingOrderId, terms: &Terms) -> Result<State, Stop> {
     execution.parties((id.payer, terms.payee), terms.asset, terms.amount)?;
     let is_valid = !id.reference.as_str().is_empty()
         && terms.count != Some(0)
@@ -79,8 +75,8 @@ fn create<S: StateRead>(
 }
 
 /// Gives what became of the payment, and the order unless it has ended.
-fn run<S: StateRead>(
-    execution: &mut Execution<'_, '_, S>,
+fn run(
+    execution: &mut Execution<'_, '_>,
     mut state: State,
     number: u32,
 ) -> Result<(Option<Change>, Option<State>), Stop> {
@@ -108,11 +104,11 @@ impl Expiry for Rules {
         Some(Reservation::at(state.terms.due(state.next), state.id.payer, name, run.into()))
     }
 
-    fn can_forget<S: StateRead>(_: &mut Overlay<'_, S>, _: StateKey, _: Timestamp) -> Result<bool, Unreadable> {
+    fn can_forget(_: &mut Overlay<'_>, _: StateKey, _: Timestamp) -> Result<bool, Unreadable> {
         Ok(false)
     }
 
-    fn check_closing<S: StateRead>(_: &mut Overlay<'_, S>, _: AccountId) -> Result<(), Stop> {
+    fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
         Ok(())
     }
 }

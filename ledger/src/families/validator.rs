@@ -7,7 +7,6 @@ use crate::checks::Rule;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
 use crate::families::{Class, Family, Nothing, Profile};
-use crate::state::StateRead;
 use crate::state::Unreadable;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::Actor;
@@ -29,10 +28,7 @@ impl Family for Rules {
         Profile { class: Class::Governance, long_entry: None }
     }
 
-    fn authorise<S: StateRead>(
-        instruction: ValidatorInstruction<'_>,
-        signers: &mut Signers<'_, '_, S>,
-    ) -> Result<(), Unreadable> {
+    fn authorise(instruction: ValidatorInstruction<'_>, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         match instruction {
             ValidatorInstruction::Stand { by, .. } | ValidatorInstruction::Unjail { by } => signers.institution(*by),
             ValidatorInstruction::Ready { by, .. } => vote_key_of(*by, signers),
@@ -40,10 +36,7 @@ impl Family for Rules {
         }
     }
 
-    fn apply<S: StateRead>(
-        instruction: ValidatorInstruction<'_>,
-        execution: &mut Execution<'_, '_, S>,
-    ) -> Result<(), Stop> {
+    fn apply(instruction: ValidatorInstruction<'_>, execution: &mut Execution<'_, '_>) -> Result<(), Stop> {
         match instruction {
             ValidatorInstruction::Stand { by, candidate } => execution.stand(*by, *candidate),
             ValidatorInstruction::Ready { by, protocol, reveal } => execution.ready(*by, *protocol, *reveal),
@@ -54,7 +47,7 @@ impl Family for Rules {
 }
 
 /// Requires the vote key that an institution registered.
-fn vote_key_of<S: StateRead>(code: InstitutionCode, signers: &mut Signers<'_, '_, S>) -> Result<(), Unreadable> {
+fn vote_key_of(code: InstitutionCode, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
     match signers.overlay.institution(code)?.map(|state| (state.status, state.candidate)) {
         None => signers.refuse(RefusalReason::NoInstitution(code)),
         Some((InstitutionStatus::Suspended | InstitutionStatus::Removed, _)) => {

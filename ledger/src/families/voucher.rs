@@ -21,7 +21,6 @@ use crate::execution::not_zero;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
 use crate::families::{Class, Expiry, Family, Profile};
-use crate::state::StateRead;
 use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::asset::{AssetCode, AssetKind};
@@ -65,10 +64,7 @@ impl Family for Rules {
         Profile { class, long_entry: None }
     }
 
-    fn authorise<S: StateRead>(
-        instruction: VoucherInstruction<'_>,
-        signers: &mut Signers<'_, '_, S>,
-    ) -> Result<(), Unreadable> {
+    fn authorise(instruction: VoucherInstruction<'_>, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         match instruction {
             VoucherInstruction::VoucherTerms { asset, terms } => {
                 signers.issuer_of(*asset)?;
@@ -91,10 +87,7 @@ impl Family for Rules {
         }
     }
 
-    fn apply<S: StateRead>(
-        instruction: VoucherInstruction<'_>,
-        execution: &mut Execution<'_, '_, S>,
-    ) -> Result<(), Stop> {
+    fn apply(instruction: VoucherInstruction<'_>, execution: &mut Execution<'_, '_>) -> Result<(), Stop> {
         match instruction {
             VoucherInstruction::VoucherTerms { asset, terms } => execution.voucher_terms(*asset, terms),
             VoucherInstruction::VoucherShow { from, asset, amount, code, until } => {
@@ -117,11 +110,7 @@ impl Expiry for Rules {
         Reservation::of(state, || format!("presented voucher {code}"), Instruction::VoucherWithdraw { code: *code })
     }
 
-    fn can_forget<S: StateRead>(
-        overlay: &mut Overlay<'_, S>,
-        key: StateKey,
-        now: Timestamp,
-    ) -> Result<bool, Unreadable> {
+    fn can_forget(overlay: &mut Overlay<'_>, key: StateKey, now: Timestamp) -> Result<bool, Unreadable> {
         let until = match key {
             StateKey::Shown(code) => {
                 let stored = overlay.shown(code)?.cloned();
@@ -137,7 +126,7 @@ impl Expiry for Rules {
         Ok(until.is_some_and(|until| is_over(until, now)))
     }
 
-    fn check_closing<S: StateRead>(_: &mut Overlay<'_, S>, _: AccountId) -> Result<(), Stop> {
+    fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
         Ok(())
     }
 }
@@ -158,16 +147,12 @@ impl Expires for ShownState {
     }
 }
 
-fn known_shown<S: StateRead>(
-    overlay: &mut Overlay<'_, S>,
-    key: ShownCode,
-    now: Timestamp,
-) -> Result<Option<ShownState>, Unreadable> {
+fn known_shown(overlay: &mut Overlay<'_>, key: ShownCode, now: Timestamp) -> Result<Option<ShownState>, Unreadable> {
     let stored = overlay.shown(key)?.cloned();
     expiry::known(overlay, stored, now)
 }
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     fn voucher_terms(&mut self, asset: AssetCode, terms: &VoucherTerms) -> Result<(), Stop> {
         let state = self.existing_asset(asset)?.clone();
         let currency = self.existing_asset(terms.currency)?.clone();

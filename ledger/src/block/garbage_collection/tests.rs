@@ -1,5 +1,6 @@
 use super::*;
 use crate::execution::expiry::{HOUR_MILLISECONDS, note};
+use crate::state::StateRead;
 use crate::state::Touched;
 use std::cell::Cell;
 use std::collections::BTreeMap;

@@ -2,6 +2,7 @@ use super::*;
 use crate::block::garbage_collection;
 use crate::execute;
 use crate::execution::expiry;
+use crate::state::StateRead;
 use crate::{Effects, SkipReason, genesis_state, testing};
 use std::cell::Cell;
 use syndic_types::account::AccountId;

@@ -8,7 +8,6 @@
 use super::{Open, check_role, expected, refused};
 use crate::execution::expiry::{self, Expires, is_over};
 use crate::execution::{Execution, Stop, attempted, listed};
-use crate::state::StateRead;
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_types::account::AccountId;
 use syndic_types::calendar::DAY;
@@ -29,7 +28,7 @@ const RETRY_MIN: u64 = 10_000;
 const GRACE: u64 = 3 * DAY;
 const BASIS_POINTS: u16 = 10_000;
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     /// Counts a transfer for the agreement that waits for it, if one does.
     pub(crate) fn count_expected(&mut self, key: Key, amount: Amount) -> Result<(), Stop> {
         let Some(&State::Expected(Expected { left, met: None, .. })) = self.overlay.agreement(key)? else {
@@ -52,8 +51,8 @@ impl<S: StateRead> Execution<'_, '_, S> {
     }
 }
 
-impl<S: StateRead> Open<'_, '_, '_, S> {
-    pub(super) fn numbers(&self) -> impl Iterator<Item = u8> + use<S> {
+impl Open<'_, '_, '_> {
+    pub(super) fn numbers(&self) -> impl Iterator<Item = u8> + use<> {
         (1..).take(self.state.clauses.len())
     }
 

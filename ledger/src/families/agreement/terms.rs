@@ -4,7 +4,6 @@ use super::refused;
 use crate::execution::approvals::are_distinct;
 use crate::execution::expiry::is_over;
 use crate::execution::{Execution, Stop, not_zero};
-use crate::state::StateRead;
 use syndic_types::codec;
 use syndic_types::families::agreement::{
     ALL_CONDITIONS_MAX, Clause, Condition, Fault, Payment, Refusal, TERMS_BYTES_MAX, Terms,
@@ -52,7 +51,7 @@ fn fault(terms: &Terms) -> Option<Fault> {
     }
 }
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     pub(super) fn check_agreement(&mut self, terms: &Terms) -> Result<(), Stop> {
         if let Some(fault) = fault(terms) {
             return Err(refused(Refusal::Malformed(fault)));

@@ -1,4 +1,5 @@
 use super::*;
+use crate::state::StateRead;
 use crate::testing::{Script, after, check_recorded, invariant_holds};
 
 const SCRIPT: Script = Script::of(3);

@@ -6,7 +6,7 @@
 use super::{Open, key_of, refused};
 use crate::execution::expiry::{self, is_over};
 use crate::execution::{Stop, attempted, listed, not_zero};
-use crate::state::{StateRead, Unreadable};
+use crate::state::Unreadable;
 use syndic_contract::abi::{Command, Context, Trigger};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
@@ -44,7 +44,7 @@ impl From<Stop> for Fault {
 const OVER_CAP: Fault = Fault::Failed(Failure::OverCap);
 const BAD_OUTPUT: Fault = Fault::Failed(Failure::BadOutput);
 
-impl<S: StateRead> Open<'_, '_, '_, S> {
+impl Open<'_, '_, '_> {
     pub(super) fn call(&mut self, call: &Call) -> Result<(), Stop> {
         if !self.state.terms.is_public {
             self.check_party(call.by)?;

@@ -1,5 +1,6 @@
 use super::*;
 use crate::execution::listed;
+use crate::state::StateRead;
 use crate::testing::{Script, account, after, amount, asset, check_recorded, invariant_holds, money};
 use proptest::prelude::*;
 use proptest::test_runner::{RngAlgorithm, TestRng, TestRunner};

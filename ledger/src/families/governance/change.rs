@@ -2,7 +2,6 @@
 //! it is made, and again when it takes effect.
 
 use crate::execution::{Execution, Stop};
-use crate::state::StateRead;
 use syndic_types::account::{KeySet, KeySetError};
 use syndic_types::asset::AssetCode;
 use syndic_types::codec::{List, Version};
@@ -25,7 +24,7 @@ const CLOCK_LAG_MAX_LEAST: u64 = 2_000;
 
 type Writes = Vec<(StateKey, StateValue)>;
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     pub(super) fn writes_of(&mut self, change: &Change) -> Result<Writes, Stop> {
         match change {
             Change::Admit(admission) => self.admission(admission),

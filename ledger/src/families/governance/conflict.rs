@@ -3,7 +3,6 @@
 //! Parameters are compared with the values that the proposal stores. Every other setting records its last change.
 
 use crate::execution::{Execution, Stop};
-use crate::state::StateRead;
 use syndic_types::codec::{List, Version};
 use syndic_types::governance::{CHANGES_MAX, Change, LastChangeState, ProposalNumber, Setting};
 use syndic_types::state::{StateKey, StateValue};
@@ -23,7 +22,7 @@ pub(super) fn setting_of(change: &Change) -> Option<Setting> {
     }
 }
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     /// The changes as a new proposal stores them: a whole parameter set names the parameters in which it differs from the
     /// present one, or from the set before it in the same proposal.
     pub(super) fn with_bases(

@@ -4,12 +4,11 @@
 //! - it counts from the next election on: those who validate now stay until their epoch ends.
 
 use crate::execution::{Execution, Stop};
-use crate::state::StateRead;
 use syndic_types::codec::List;
 use syndic_types::institution::{INSTITUTIONS_MAX, InstitutionCode};
 use syndic_types::receipt::RefusalReason;
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     pub(crate) fn delegate(
         &mut self,
         by: InstitutionCode,

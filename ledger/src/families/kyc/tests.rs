@@ -1,4 +1,5 @@
 use super::*;
+use crate::state::StateRead;
 use crate::testing::{Script, account, after, check_recorded, invariant_holds};
 use syndic_types::hash::{self, Context};
 use syndic_types::instruction::Instruction as Any;

@@ -8,7 +8,6 @@ use super::refused;
 use crate::execution::expiry::{self, is_over};
 use crate::execution::holding::Holding;
 use crate::execution::{Execution, Stop};
-use crate::state::StateRead;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::calendar::Series;
@@ -74,7 +73,7 @@ fn with_collection(mandate: Mandate, collect: &Collect, now: Timestamp) -> Resul
     Ok(Mandate { meters, announcements, collected: Some(now), ..mandate })
 }
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     /// Collects, and gives the mandate as it is afterwards.
     pub(super) fn collect(&mut self, id: &MandateId, collect: &Collect) -> Result<Mandate, Stop> {
         let (&Collect { payee, asset, amount, .. }, order) = (collect, order_digest(&collect.order));

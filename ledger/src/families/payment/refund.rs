@@ -5,14 +5,13 @@
 
 use crate::execution::not_zero;
 use crate::execution::{Execution, Stop};
-use crate::state::StateRead;
 use syndic_types::families::payment_return::Key;
 use syndic_types::instruction::PaymentId;
 use syndic_types::numbers::Amount;
 use syndic_types::receipt::RefusalReason;
 use syndic_types::state::{PaymentState, StateKey, StateValue};
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     pub(crate) fn refund(&mut self, payment: PaymentId, amount: Amount, sequence: u32) -> Result<(), Stop> {
         // That the payment exists and is not over was checked with its payee's authority.
         let state = *self.overlay.payment(payment)?.ok_or(RefusalReason::NoPayment(payment))?;

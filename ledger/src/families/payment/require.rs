@@ -4,7 +4,6 @@
 //! - a balance is what is recorded as free, frozen or not.
 
 use crate::execution::{Execution, Stop};
-use crate::state::StateRead;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::instruction::Requirement;
@@ -12,7 +11,7 @@ use syndic_types::numbers::Amount;
 use syndic_types::numbers::Timestamp;
 use syndic_types::receipt::RefusalReason;
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     pub(crate) fn require(&mut self, requirement: &Requirement) -> Result<(), Stop> {
         match *requirement {
             Requirement::BalanceAtLeast { account, asset, amount } => {

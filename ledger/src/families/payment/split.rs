@@ -7,7 +7,6 @@
 
 use crate::execution::not_zero;
 use crate::execution::{Execution, Standing, Stop};
-use crate::state::StateRead;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::instruction::{Share, SplitPart};
@@ -17,7 +16,7 @@ use syndic_types::receipt::RefusalReason;
 /// The whole in basis points.
 const BASIS_POINTS: u128 = 10_000;
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     pub(crate) fn split(
         &mut self,
         from: AccountId,

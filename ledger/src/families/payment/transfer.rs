@@ -8,7 +8,6 @@ use crate::execution::expiry;
 use crate::execution::holding::Holding;
 use crate::execution::not_zero;
 use crate::execution::{Execution, Stop};
-use crate::state::StateRead;
 use syndic_types::codec::Version;
 use syndic_types::families::agreement;
 use syndic_types::instruction::{Transfer, TransferAmount};
@@ -16,7 +15,7 @@ use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::receipt::RefusalReason;
 use syndic_types::state::{EndingKey, PaymentState, StateKey, StateValue};
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     pub(crate) fn transfer(&mut self, transfer: &Transfer) -> Result<(), Stop> {
         let Transfer { from, to, asset, .. } = *transfer;
         self.existing_asset(asset)?;

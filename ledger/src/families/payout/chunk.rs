@@ -4,7 +4,6 @@ use super::{refused, stored};
 use crate::execution::expiry::{self, is_over};
 use crate::execution::signers::keys_digest;
 use crate::execution::{Execution, Stop, attempted};
-use crate::state::StateRead;
 use syndic_types::account::AccountId;
 use syndic_types::codec::List;
 use syndic_types::families::payout::{
@@ -55,7 +54,7 @@ const fn key_of(chunk: &Chunk) -> Key {
     Key::Chunk(chunk.payout.opened, chunk.path.position)
 }
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     pub(super) fn payout_chunk(&mut self, chunk: &Chunk) -> Result<(), Stop> {
         let lines = lines_of(self.instructions).filter(|_| self.instruction == 0);
         let lines = lines.ok_or(refused(Refusal::ChunkMalformed))?;

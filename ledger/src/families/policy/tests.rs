@@ -1,4 +1,5 @@
 use super::*;
+use crate::state::StateRead;
 use crate::testing::{Script, account, after, amount, asset, check_recorded, invariant_holds};
 use syndic_types::codec::List;
 use syndic_types::families::payout;

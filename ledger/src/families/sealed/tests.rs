@@ -1,5 +1,6 @@
 use super::*;
 use crate::execution::listed;
+use crate::state::StateRead;
 use crate::testing::{Script, account, check_recorded};
 use syndic_types::families::sealed::{Envelope, Note};
 use syndic_types::hash::Digest;

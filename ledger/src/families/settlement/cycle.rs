@@ -83,7 +83,7 @@ pub fn settlement_preview(
     Ok(Some((clearing, forecasts)))
 }
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     pub(super) fn check_active(&mut self, code: InstitutionCode) -> Result<(), Stop> {
         match self.overlay.institution(code)?.is_some_and(|state| state.status == InstitutionStatus::Active) {
             true => Ok(()),

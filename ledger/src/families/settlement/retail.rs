@@ -4,7 +4,6 @@
 
 use super::{bilateral, check_form, refused};
 use crate::execution::{Execution, Stop, attempted, not_zero};
-use crate::state::StateRead;
 use syndic_types::account::AccountId;
 use syndic_types::asset::{AssetCode, AssetKind};
 use syndic_types::families::settlement::{Key, Obligation, PRIORITY_NORMAL, Refusal, State, Tariff};
@@ -14,7 +13,7 @@ use syndic_types::receipt::RefusalReason;
 
 type Pair = (AssetCode, AssetCode);
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     /// Queues an obligation under a credit line. Its reference is the asset that it pays for.
     fn owe_on_credit(
         &mut self,

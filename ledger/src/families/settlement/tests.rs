@@ -1,4 +1,5 @@
 use super::*;
+use crate::state::StateRead;
 use crate::testing::{Script, World, account, after, amount, asset, check_recorded};
 use syndic_types::families::settlement::{PRIORITY_NORMAL, Tariff};
 use syndic_types::instruction::Instruction as Any;

@@ -5,13 +5,12 @@
 //! - evidence counts once: what a key signed in an epoch whose evidence governance has settled bars nobody.
 
 use crate::execution::{Execution, Stop};
-use crate::state::StateRead;
 use syndic_types::evidence::Accusation;
 use syndic_types::governance::Setting;
 use syndic_types::receipt::RefusalReason;
 use syndic_types::state::Offence;
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     pub(crate) fn accuse(&mut self, accusation: &Accusation) -> Result<(), Stop> {
         let Accusation { accused, set, view, .. } = accusation;
         let (transaction, epoch) = (self.transaction, self.moment.epoch);

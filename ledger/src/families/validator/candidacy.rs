@@ -6,7 +6,6 @@
 //! - a node registers a new reveal chain each time that it says it is ready, so no chain is ever used up.
 
 use crate::execution::{Execution, Stop};
-use crate::state::StateRead;
 use syndic_types::codec::{List, Version};
 use syndic_types::genesis::Candidate;
 use syndic_types::institution::InstitutionCode;
@@ -15,7 +14,7 @@ use syndic_types::reveal::{REVEAL_LINKS_MAX, RevealAnchor};
 use syndic_types::signature::PublicKey;
 use syndic_types::state::{FormerVoteKeysState, InstitutionState, Readiness, StateKey, StateValue};
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     pub(crate) fn stand(&mut self, by: InstitutionCode, candidate: Option<Candidate>) -> Result<(), Stop> {
         if let Some(candidate) = candidate {
             self.check_unused(candidate.vote_key, Some(by))?;

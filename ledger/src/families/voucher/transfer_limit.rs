@@ -9,7 +9,6 @@
 use crate::execution::expiry::{self, is_over};
 use crate::execution::holding::Holding;
 use crate::execution::{Execution, Stop};
-use crate::state::StateRead;
 use syndic_types::account::AccountId;
 use syndic_types::asset::{AssetCode, AssetKind};
 use syndic_types::codec::{List, Version};
@@ -29,7 +28,7 @@ struct Limit {
 /// How many units of a holding were passed on never, once, twice, and so on.
 type Counts = [u64; PASSES_MAX + 1];
 
-impl<S: StateRead> Execution<'_, '_, S> {
+impl Execution<'_, '_> {
     fn limit(&mut self, asset: AssetCode) -> Result<Option<Limit>, Stop> {
         if self.existing_asset(asset)?.kind != AssetKind::Voucher {
             return Ok(None);
