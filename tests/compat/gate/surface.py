@@ -1,6 +1,8 @@
 """The `surface` check: every released route, field, gRPC message, command, flag, metric and setting is still there."""
 
+from collections.abc import Sequence
 from contextlib import suppress
+from subprocess import CompletedProcess
 
 from gate import bridge_config, cli_help, commands, config_keys, metrics, openapi, proto, strict_answers
 from gate.expect import GateError, expect_no_faults
@@ -9,6 +11,8 @@ from gate.release import PROJECT, Context
 
 # Some metrics appear only after the first vote or the first probe of a peer. A removed metric costs this whole wait.
 METRICS_WAIT_SECONDS = 120
+# The help pages that were read so far. Releases share most of their commands, and each page costs a process.
+HELP_PAGES: dict[tuple[str, ...], CompletedProcess[str]] = {}
 
 
 def check(context: Context) -> str:
@@ -16,8 +20,14 @@ def check(context: Context) -> str:
     old_api, old_commands = release.load("openapi.json"), release.load("cli-help.json")
     old_metrics, old_keys = release.load("metrics.json"), release.load("config-keys.json")
 
+    def read_help(words: Sequence[str]) -> CompletedProcess[str]:
+        key = (str(binaries.directory), *words)
+        if key not in HELP_PAGES:
+            HELP_PAGES[key] = binaries.attempt(words)
+        return HELP_PAGES[key]
+
     # Creating a network uses released commands, so a fault in them is reported first.
-    expect_no_faults(commands.faults(old_commands, cli_help.read_released(binaries.attempt, old_commands)))
+    expect_no_faults(commands.faults(old_commands, cli_help.read_released(read_help, old_commands)))
 
     network = Network(binaries.workdir, context.base_port)
     network.create(binaries)
