@@ -93,6 +93,8 @@ const MANIFEST_BYTES_MAX: usize = 16 * 1024 * 1024;
 const BACKGROUND_JOBS_MAX: i32 = 2;
 /// Bits of bloom filter for each key: about 1 in 100 lookups of an absent key reads a block for nothing.
 const FILTER_BITS_PER_KEY: f64 = 10.0;
+/// The format of table files. RocksDB 9 defaults to 6, which a build with RocksDB 7 cannot read.
+const TABLE_FORMAT: i32 = 5;
 /// Size of a block of a table file. Values are about 100 bytes.
 const BLOCK_BYTES: usize = 8 * 1024;
 /// The same for the state tree: about two pages, since no neighbour of a page is read with it.
@@ -188,7 +190,7 @@ impl Instance {
         let mut tables = BlockBasedOptions::default();
         tables.set_block_cache(cache);
         tables.set_block_size(if self == Self::Tree { TREE_BLOCK_BYTES } else { BLOCK_BYTES });
-        tables.set_format_version(5);
+        tables.set_format_version(TABLE_FORMAT);
         // In the cache, indexes and filters are bounded. A page of the tree is looked for in a dozen files, so their filters
         // stay whole and with the open file instead: about 1 MB each.
         let is_cached = self != Self::Tree;
@@ -254,6 +256,32 @@ mod tests {
         drop(database);
         let (database, is_new) = open();
         assert!(!is_new && database.get::<Metadata>(&metadata::CHAIN).unwrap().is_some());
+    }
+
+    #[test]
+    fn flushed_ingested_and_compacted_tables_have_the_format_of_every_release() {
+        const XXH3: u8 = 4;
+        let directory = tempfile::tempdir().unwrap();
+        let (database, _) =
+            Database::open(directory.path(), Instance::Chain, &[Family::of::<BatchBodies>()], UNBOUND).unwrap();
+        let check = |count: usize| {
+            let paths = std::fs::read_dir(directory.path()).unwrap().map(|file| file.unwrap().path());
+            let tables: Vec<_> = paths.filter(|path| path.extension().is_some_and(|end| end == "sst")).collect();
+            assert_eq!(tables.len(), count);
+            for table in tables {
+                // The footer: the checksum's type, 40 bytes of positions, the format and a magic number.
+                let bytes = std::fs::read(table).unwrap();
+                let footer = bytes.last_chunk::<53>().unwrap();
+                assert_eq!((footer[0], footer[41]), (XXH3, 5));
+            }
+        };
+        let mut writes = Writes::default();
+        writes.put_raw::<BatchBodies>(&database, b"a", b"1").unwrap();
+        database.write(writes, Durability::Process).unwrap();
+        database.add_file::<BatchBodies>(&[(b"a", Some(b"2"))]).unwrap();
+        check(2);
+        database.merge_small_tables();
+        check(1);
     }
 
     #[test]
