@@ -150,17 +150,23 @@ syndic_rocksdb_major() {
   [ ! -f "$1/rocksdb/version.h" ] || awk '$1 == "#define" && $2 == "ROCKSDB_MAJOR" { print $3 }' "$1/rocksdb/version.h"
 }
 
-# RocksDB's bindings are made for version 7: Debian 12's library fits and links in seconds. Elsewhere the bundled
-# copy is compiled, once per target directory. A ROCKSDB_LIB_DIR that names another directory is left as it is.
+# The major versions that Syndic is tested with: Debian 12 has 7, and Debian 13 has 9. An unknown version ('') passes.
+syndic_rocksdb_fits() { [[ "${1:-7}" == [79] ]]; }
+
+# The system's library links in seconds. Without one that fits, the bundled copy is compiled, once per target directory.
+# A ROCKSDB_LIB_DIR that names another directory is left as it is.
 syndic_find_rocksdb() {
-  local usr=${SYNDIC_SYSTEM_ROOT:-}/usr library
+  local usr=${SYNDIC_SYSTEM_ROOT:-}/usr library major
   library=$(find "$usr/lib" "$usr/lib64" -maxdepth 2 -name librocksdb.so -print -quit 2>/dev/null || true)
-  if [ -n "$library" ] && [ "$(syndic_rocksdb_major "$usr/include")" = 7 ] && [ "${ROCKSDB_LIB_DIR:-${library%/*}}" -ef "${library%/*}" ]; then
-    export ROCKSDB_LIB_DIR="${ROCKSDB_LIB_DIR:-${library%/*}}"
+  major=$(syndic_rocksdb_major "$usr/include")
+  [ -n "$library" ] && syndic_rocksdb_fits "${major:-none}" && [ "${ROCKSDB_LIB_DIR:-${library%/*}}" -ef "${library%/*}" ] || return 1
+  export ROCKSDB_LIB_DIR="${ROCKSDB_LIB_DIR:-${library%/*}}"
+  if [ "$major" = 7 ]; then
     export ROCKSDB_INCLUDE_DIR="${ROCKSDB_INCLUDE_DIR:-$usr/include}"
-    return 0
+  else
+    # The bindings compile only with the headers of version 7, so they use the bundled ones: see decision 0053.
+    unset ROCKSDB_INCLUDE_DIR
   fi
-  return 1
 }
 
 # Catches a wrong ROCKSDB_LIB_DIR now; the linker would report it only at the end of the build.
@@ -172,7 +178,7 @@ syndic_check_own_rocksdb() {
     return 1
   fi
   [ -z "${ROCKSDB_INCLUDE_DIR:-}" ] || major=$(syndic_rocksdb_major "$ROCKSDB_INCLUDE_DIR")
-  [ "${major:-7}" = 7 ] || syndic_say "warning: ROCKSDB_INCLUDE_DIR has RocksDB $major, but Syndic needs RocksDB 7: the build may fail"
+  [ "${major:-7}" = 7 ] || syndic_say "warning: ROCKSDB_INCLUDE_DIR has RocksDB $major, but the bindings need the headers of RocksDB 7: the build may fail unless you unset it"
 }
 
 # Prints the major version of the librocksdb-dev that apt would install; nothing if apt knows of none.
@@ -183,24 +189,24 @@ syndic_offered_rocksdb() {
   if [[ "$policy" =~ Candidate:\ ([0-9]+:)?([0-9]+)\. ]]; then printf '%s\n' "${BASH_REMATCH[2]}"; fi
 }
 
-# Installs RocksDB 7 if apt offers it, and otherwise announces the bundled one. Another installed version is never replaced.
+# Installs RocksDB if apt offers a version that fits, and otherwise announces the bundled one. Another installed version is never replaced.
 syndic_install_rocksdb() {
   local installed offered='' why
   installed=$(syndic_rocksdb_major "${SYNDIC_SYSTEM_ROOT:-}/usr/include")
-  if [ "${installed:-7}" != 7 ]; then
-    why="RocksDB $installed is installed, not 7"
+  if ! syndic_rocksdb_fits "$installed"; then
+    why="RocksDB $installed is installed, not 7 or 9"
   elif ! command -v apt-get > /dev/null; then
-    why='RocksDB 7 is not installed and this system has no apt-get'
+    why='RocksDB is not installed and this system has no apt-get'
   else
     offered=$(syndic_offered_rocksdb)
     # Empty lists offer nothing, and stale ones may offer a version that is gone.
-    if [ "${offered:-7}" = 7 ] && [ -z "${syndic_apt_updated:-}" ]; then
-      syndic_say "RocksDB 7 is not installed: looking for it with apt-get update"
+    if syndic_rocksdb_fits "$offered" && [ -z "${syndic_apt_updated:-}" ]; then
+      syndic_say "RocksDB is not installed: looking for it with apt-get update"
       if syndic_apt_is_usable; then syndic_apt_update; fi
       offered=$(syndic_offered_rocksdb)
     fi
-    if [ "${offered:-7}" != 7 ]; then
-      why="apt offers RocksDB $offered, not 7"
+    if ! syndic_rocksdb_fits "$offered"; then
+      why="apt offers RocksDB $offered, not 7 or 9"
     elif ! syndic_apt_is_usable; then
       why="librocksdb-dev cannot be installed ($syndic_apt_obstacle)"
     elif [ -z "$offered" ]; then
@@ -212,8 +218,8 @@ syndic_install_rocksdb() {
     fi
   fi
   syndic_say "$why: the bundled RocksDB will be compiled, once (about 20 minutes on 2 cores)"
-  if [ "${offered:-7}" = 7 ] && [ "${installed:-7}" = 7 ] && [ -n "${syndic_apt_obstacle:-}" ] && command -v apt-get > /dev/null; then
-    [ -n "$offered" ] || syndic_say "hint:  the package lists are empty; Debian 12 offers RocksDB 7, which saves that time"
+  if syndic_rocksdb_fits "$offered" && syndic_rocksdb_fits "$installed" && [ -n "${syndic_apt_obstacle:-}" ] && command -v apt-get > /dev/null; then
+    [ -n "$offered" ] || syndic_say "hint:  the package lists are empty; Debian 12 and 13 offer a RocksDB that saves that time"
     syndic_say "hint:  to use the packaged one, press Ctrl-C and run this as root: $(syndic_apt_command librocksdb-dev)"
   fi
 }
@@ -230,7 +236,7 @@ syndic_has_libclang() {
 
 # Installs the build tools, which are required whichever RocksDB is used.
 syndic_install() {
-  local wanted=() reasons=''
+  local wanted=() reasons='' offered
   if ! command -v cc > /dev/null || { [ -z "${CXX:-}" ] && ! command -v c++ > /dev/null; }; then
     wanted+=(g++) reasons+=', a C and C++ compiler'
   fi
@@ -239,8 +245,9 @@ syndic_install() {
   [ "${#wanted[@]}" -gt 0 ] || return 0
   syndic_apt_try_install "the build needs ${reasons#, }" "${wanted[@]}" && return 0
   syndic_say "error: cannot install ${wanted[*]}: ${syndic_apt_obstacle:-apt-get failed}"
+  offered=$(syndic_offered_rocksdb)
   # One command for the administrator, rather than a second one after the next attempt.
-  if [ -z "${ROCKSDB_LIB_DIR:-}$(syndic_rocksdb_major "${SYNDIC_SYSTEM_ROOT:-}/usr/include")" ] && [ "$(syndic_offered_rocksdb)" = 7 ]; then
+  if [ -z "${ROCKSDB_LIB_DIR:-}$(syndic_rocksdb_major "${SYNDIC_SYSTEM_ROOT:-}/usr/include")" ] && [ -n "$offered" ] && syndic_rocksdb_fits "$offered"; then
     wanted+=(librocksdb-dev)
   fi
   syndic_apt_hint "${wanted[@]}"
