@@ -364,7 +364,7 @@ syndic_build_arguments() {
   # Always the whole workspace and both main programs: for a smaller selection Cargo gives some crates other features or
   # flags than for scripts/test, scripts/bench and scripts/soak, which would then compile them again.
   printf '%s\n' build --locked --workspace
-  [ "${SYNDIC_PROFILE:-dev}" != release ] || echo --release
+  [ "${SYNDIC_BUILD:-dev}" != release ] || echo --release
   printf -- '--bin\n%s\n' syndic syndic-node
   for program in "$@"; do
     [[ "$program" == syndic || "$program" == syndic-node ]] || printf -- '--bin\n%s\n' "$program"
@@ -372,7 +372,7 @@ syndic_build_arguments() {
 }
 
 # syndic_build [PROGRAM...]: builds the programs (default: syndic and syndic-node) and puts their directory into
-# SYNDIC_BIN. It uses Cargo's dev profile, as scripts/test does; SYNDIC_PROFILE=release selects the optimised build.
+# SYNDIC_BIN. It uses Cargo's dev profile, as scripts/test does; SYNDIC_BUILD=release selects the optimised build.
 # If the caller has set SYNDIC_BIN, it only checks that the programs are there.
 syndic_build() {
   local program directory arguments
@@ -400,10 +400,10 @@ syndic_build() {
 
 # Prints the directory into which syndic_build builds.
 syndic_program_directory() {
-  case "${SYNDIC_PROFILE:-dev}" in
+  case "${SYNDIC_BUILD:-dev}" in
     dev) printf '%s\n' "$CARGO_TARGET_DIR/debug" ;;
     release) printf '%s\n' "$CARGO_TARGET_DIR/release" ;;
-    *) syndic_say "error: SYNDIC_PROFILE is dev or release, not $SYNDIC_PROFILE"; return 1 ;;
+    *) syndic_say "error: SYNDIC_BUILD is dev or release, not $SYNDIC_BUILD"; return 1 ;;
   esac
 }
 
