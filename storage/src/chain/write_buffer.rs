@@ -309,6 +309,9 @@ mod tests {
         let (database, _) = Database::open(directory.path(), Instance::Chain, &TABLES, UNBOUND).unwrap();
         let add = |key: &[u8]| database.add_file::<T>(&[(key, Some(key))]).unwrap();
         (1..4).for_each(|key| add(&[key]));
+        // RocksDB 9 leaves what it reads of an ingested file in its cache, which would hide the damage.
+        drop(database);
+        let (database, _) = Database::open(directory.path(), Instance::Chain, &TABLES, UNBOUND).unwrap();
         let files = std::fs::read_dir(directory.path()).unwrap().map(|entry| entry.unwrap().path());
         let mut files: Vec<_> = files.filter(|path| path.extension().is_some_and(|ending| ending == "sst")).collect();
         files.sort();
