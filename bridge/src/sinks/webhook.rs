@@ -74,6 +74,9 @@ impl Webhook {
         if let Some(path) = &config.ca {
             let found = Certificate::from_pem_bundle(read_text(path)?.as_bytes()).ok().filter(|all| !all.is_empty());
             http = http.tls_certs_only(found.ok_or_else(|| Error::new("`ca` has no certificate in PEM form"))?);
+        } else if config.url.starts_with("http://") {
+            // The system may have no CA certificates, and none is needed: redirects are not followed.
+            http = http.tls_certs_only([]);
         }
         cursor.load()?;
         Ok(Self {
