@@ -122,6 +122,9 @@ pub struct Network {
 
 impl Drop for Network {
     fn drop(&mut self) {
+        if std::thread::panicking() {
+            eprintln!("{}", self.logs());
+        }
         for process in self.nodes.iter_mut().filter_map(|node| node.process.as_mut()) {
             let _ = process.kill();
             let _ = process.wait();

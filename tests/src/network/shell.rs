@@ -64,6 +64,9 @@ impl Shell {
 
 impl Drop for Shell {
     fn drop(&mut self) {
+        if std::thread::panicking() {
+            eprintln!("{}", self.run("tail -n 15 */node-*/node.log").out);
+        }
         self.run(r#"for marker in */.syndic-testnet; do syndic testnet reset --yes --dir "${marker%/*}"; done"#);
     }
 }
