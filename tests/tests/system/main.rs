@@ -38,6 +38,7 @@ mod faults {
 mod formats {
     mod fuzzing;
     mod release_gate;
+    mod released_api;
     mod second_codec;
     mod wire_format;
 }

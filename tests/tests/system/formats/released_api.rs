@@ -1,0 +1,8 @@
+//! The release gate for Rust: this module compiles only while every public item of each release exists.
+//!
+//! The recorded functions name the items, and are never called. `tests/compat/gate/rust_api.py` writes them.
+#![allow(unused, deprecated, clippy::all, reason = "the recorded statements only have to compile")]
+
+mod release_0_2_0 {
+    include!("../../../compat/releases/0.2.0/rust-api.rs");
+}
