@@ -72,8 +72,8 @@ pub fn prepare_rewritten(root: &Path, dir: &Path, speed: Speed, rewrite: Rewrite
     }
     copy(root, dir, Path::new("Cargo.lock"), rewrite)?;
     let manifest = fs::read_to_string(root.join("Cargo.toml"))?;
-    let is_members = |line: &&str| line.starts_with("members = ");
-    let members = manifest.lines().find(is_members).unwrap_or_default();
+    let members = manifest.find("members = [").and_then(|start| manifest.get(start..)?.split_inclusive(']').next());
+    let members = members.ok_or_else(|| io::Error::other("the workspace's manifest has no list of members"))?;
     let manifest = manifest.replace(members, &format!("members = {PARTS:?}"));
     let manifest = match speed {
         Speed::OfBuilds => manifest.replace(ONE_UNIT, "incremental = true") + PROFILES,

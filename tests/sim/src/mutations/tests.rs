@@ -3,7 +3,7 @@
 
 use crate::mutated_copy::with_faults;
 use crate::mutations::MUTATIONS;
-use crate::pure_copy::PARTS;
+use crate::pure_copy::{PARTS, Speed, prepare};
 use crate::quick_signatures;
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -12,6 +12,15 @@ use std::path::Path;
 fn signatures_can_be_replaced_by_hashes() {
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(quick_signatures::FILE);
     quick_signatures::replaced(&std::fs::read_to_string(file).unwrap()).unwrap();
+}
+
+#[test]
+fn the_copy_is_a_workspace_that_cargo_accepts() {
+    let copy = tempfile::tempdir().unwrap();
+    prepare(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../.."), copy.path(), Speed::OfBuilds).unwrap();
+    let mut tree = std::process::Command::new(env!("CARGO"));
+    let tree = tree.current_dir(copy.path()).args(["tree", "--offline", "-p", "syndic-sim"]).output().unwrap();
+    assert!(tree.status.success(), "{}", String::from_utf8_lossy(&tree.stderr));
 }
 
 #[test]
