@@ -111,7 +111,7 @@ pub enum SkipReason {
     IdTableFull,
     /// The batch's author has used up its budget for this block: the read budget for large auctions, gifts and
     /// proposals, or the work budget for contracts and cycles. Only block execution detects this, not a dry run.
-    #[error("the block's read budget was used up: send the same transaction again")]
+    #[error("the block's read or work budget was used up: send the same transaction again")]
     BlockFull,
 }
 
