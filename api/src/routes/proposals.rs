@@ -366,7 +366,8 @@ fn judge(shared: &NodeContext, changes: &[governance::Change]) -> (Option<TrialE
         Ok(Err(reason)) => return (None, vec![format!("the proposal cannot take effect now: {reason}")]),
         Err(error) => return (None, vec![error.to_string()]),
     };
-    let (mut parameters, mut members) = (parameters(shared), (*shared.members.present()).clone());
+    let (before, mut members) = (parameters(shared), (*shared.members.present()).clone());
+    let mut parameters = before;
     for (key, value) in written {
         match (key, value) {
             (StateKey::Institution(code), StateValue::Institution(state)) => {
@@ -378,13 +379,11 @@ fn judge(shared: &NodeContext, changes: &[governance::Change]) -> (Option<TrialE
     }
     let trial = Trial::of(shared, parameters, members);
     let election = trial.hold();
-    let is_upgrade = |change: &governance::Change| match change {
-        governance::Change::SetParameters(new) if new.protocol > moment.protocol => {
-            Some((new.protocol, new.protocol_from))
-        }
-        _ => None,
-    };
-    let wanted = changes.iter().find_map(is_upgrade);
+    // Before protocol 3 a proposal sets all parameters; since then it updates those that it names.
+    let sets_all = changes.iter().any(|change| matches!(change, governance::Change::SetParameters(_)));
+    let after = (parameters.protocol, parameters.protocol_from);
+    let is_named = sets_all || after != (before.protocol, before.protocol_from);
+    let wanted = (is_named && parameters.protocol > moment.protocol).then_some(after);
     let warnings = wanted.and_then(|wanted| unready(&trial, wanted)).into_iter().chain(election.warning());
     let warnings = warnings.collect();
     (Some(election), warnings)

@@ -113,7 +113,7 @@ fn protocol_text(protocol: &ProtocolReport) -> String {
             text += &format!(" - THIS NODE ONLY SUPPORTS VERSIONS UP TO {}: INSTALL A NEWER RELEASE", protocol.known);
         }
         if !protocol.lacking.is_empty() {
-            text += &format!("; not yet upgraded: {}", protocol.lacking.join(", "));
+            text += &format!("; support not yet reported by: {}", protocol.lacking.join(", "));
         }
     }
     text

@@ -113,3 +113,18 @@ fn a_new_protocol_begins_with_an_epoch_and_stops_only_who_does_not_know_it() {
         assert!(verified_blocks(node) > blocks);
     }
 }
+
+#[test]
+fn under_protocol_3_an_upgrade_that_a_node_does_not_support_is_approved_only_with_force() {
+    let mut network = Network::found_with(&CODES[..4], "protocol = 3");
+    set_protocol(&network.nodes[3], "3");
+    network.start_all();
+    let key = |code: &str| network.argument(&format!("{code}.key"));
+    network.syndic(&["proposal", "create", "--by", "AB", "--key", &key("AB"), "--set", "protocol=4"]).done();
+    let warning = "GH have not reported support for protocol version 4";
+    network.wait("the proposal warns of GH", || {
+        network.syndic(&["proposal", "show", "1"]).out.contains(warning).then_some(())
+    });
+    let vote = network.syndic(&["proposal", "vote", "1", "--approve", "--by", "CD", "--key", &key("CD")]);
+    assert!(vote.status == 2 && vote.err.contains(warning) && vote.err.contains("--force"), "{vote:?}");
+}
