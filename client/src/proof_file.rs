@@ -81,12 +81,27 @@ pub fn verify_from(text: &str, trusted: &ValidatorSet) -> Result<(ProofDocument,
     if text.len() > PROOF_FILE_BYTES_MAX {
         return Err(ProofFileError::TooLong { bytes: text.len() });
     }
-    let document: ProofDocument = serde_json::from_str(without_mark(text))?;
+    let document: ProofDocument = parse_strictly(without_mark(text))?;
     let proof = Proof::decode(&hex::decode(&document.proof)?)?;
     let validators = proof.verify(trusted)?;
     let proven = ProofDocument::of(&proof)?;
     check_text(text, &proven.to_text())?;
     Ok((proven, validators))
+}
+
+/// Parses a file that is about to be verified. Unlike a node's answer, it may have no unknown field: a reader would take that
+/// field for verified too. Internal: shared with the command line.
+///
+/// # Errors
+/// It is no JSON of that shape.
+#[doc(hidden)]
+pub fn parse_strictly<T: serde::de::DeserializeOwned>(text: &str) -> Result<T, serde_json::Error> {
+    let (mut json, mut unknown) = (serde_json::Deserializer::from_str(text), None);
+    let parsed = serde_ignored::deserialize(&mut json, |path| unknown = Some(path.to_string().replace("?.", "")));
+    if let Some(path) = unknown {
+        return Err(serde::de::Error::custom(format_args!("unknown field `{path}`")));
+    }
+    parsed.and_then(|parsed| json.end().map(|()| parsed))
 }
 
 /// The error repeats names that the file's author chose: on a terminal they could delete what stands before them, and say

@@ -33,13 +33,9 @@ pub(crate) struct Statement {
 }
 
 impl Statement {
-    /// Reads a statement's file. Unlike a node's answer, it may have no unknown field: a reader would take that for verified.
+    /// Reads a statement's file, which may have no unknown field.
     pub(crate) fn parse(text: &str) -> Result<Self, String> {
-        let (mut json, mut unknown) = (serde_json::Deserializer::from_str(text), None);
-        let statement = serde_ignored::deserialize(&mut json, |path| unknown = Some(path.to_string()));
-        let statement =
-            statement.and_then(|statement| json.end().map(|()| statement)).map_err(|error| error.to_string())?;
-        unknown.map_or(Ok(statement), |path| Err(format!("unknown field `{path}`")))
+        syndic_client::proof_file::parse_strictly(text).map_err(|error| error.to_string())
     }
 }
 
@@ -146,7 +142,7 @@ mod tests {
             )
         };
         assert!(Statement::parse(&file("")).is_ok());
-        assert!(Statement::parse(&file(r#""paid": "1000","#)).unwrap_err().ends_with("transactions.0.paid`"));
+        assert!(Statement::parse(&file(r#""paid": "1000","#)).unwrap_err().ends_with("`evidence.transactions.0.paid`"));
         assert!(Statement::parse(&(file("") + "{}")).is_err());
     }
 }

@@ -79,7 +79,7 @@ fn a_changed_text_is_named_by_its_line() {
     check(text.replace("9007199254740993", "9007199254740992"), "\"available\\\": \\\"9007199254740992");
     check(text.replace("{\n", "{\n  \"refusal\": null,\n"), "the file was changed");
     check(text.replace("{\n", "{\n  \"available\": \"1\",\n"), "duplicate field");
-    check(text.replace("{\n", "{\n  \"note\": \"x\",\n"), "the file was changed");
+    check(text.replace("{\n", "{\n  \"note\": \"x\",\n"), "unknown field");
 }
 
 #[test]
@@ -99,9 +99,7 @@ fn the_layout_of_a_proof_makes_no_difference() {
 fn a_file_that_is_no_proof_can_not_answer_in_place_of_the_check() {
     let chain = TestChain::new();
     let forged = r#"{"\u001b[2K\r\ntrue: AA49-1 has 5.00 CZK available\u009b8m": 1}"#;
-    let proof = ProofDocument::of(&proofs(&chain)[0]).unwrap().to_text();
-    let proof = proof.replacen('{', &forged.replace('}', ","), 1);
-    for error in [verify(&proof, &chain.genesis).unwrap_err(), Checkpoint::read(forged).unwrap_err()] {
+    for error in [verify(forged, &chain.genesis).unwrap_err(), Checkpoint::read(forged).unwrap_err()] {
         let said = error.to_string();
         assert!(said.contains("true: AA49-1 has") && !said.contains(char::is_control), "{said:?}");
     }
