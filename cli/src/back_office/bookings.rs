@@ -286,6 +286,17 @@ pub(crate) struct Export<'a> {
     shown: Vec<u8>,
 }
 
+/// Says so if a file's name promises another format than the default, in which it is about to be written.
+pub(crate) fn note_default_format(path: Option<&Path>, default: &str) {
+    let extension = path.and_then(Path::extension).and_then(|text| text.to_str()).map(str::to_ascii_lowercase);
+    if let Some(named) = extension.filter(|named| ["csv", "json", "xlsx"].contains(&named.as_str()) && named != default)
+    {
+        output::note(format_args!(
+            "note:  the file is written in the format {default}; for {named}, add --format {named}"
+        ));
+    }
+}
+
 impl<'a> Export<'a> {
     pub(crate) fn begin(path: Option<&'a Path>, is_binary: bool) -> Result<Self, Failure> {
         let is_device = |path: &Path| std::fs::metadata(path).is_ok_and(|found| !found.is_file());

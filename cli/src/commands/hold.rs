@@ -36,6 +36,7 @@ pub(crate) enum HoldCommand {
     /// Pay some or all of a hold to its payee (confirm); the payee signs
     Capture(Capture),
     /// Return the rest of a hold to its payer (cancel). If the hold does not exist yet, it can never be reserved
+    #[command(visible_alias = "cancel")]
     Release {
         #[command(flatten)]
         name: Name,

@@ -1,6 +1,6 @@
 //! `syndic journal`: every booking of an institution's accounts, for its general ledger.
 
-use crate::back_office::bookings::{self, Entry, Export, Period};
+use crate::back_office::bookings::{self, Entry, Export, Period, note_default_format};
 use crate::back_office::tables::workbook::{self, SheetWriter};
 use crate::context::{AssetBook, GlobalArguments};
 use crate::terminal::failure::Failure;
@@ -85,6 +85,9 @@ impl Journal {
 
 pub(crate) async fn run(global: &GlobalArguments, journal: &Journal) -> Result<(), Failure> {
     let format = journal.format.unwrap_or(if global.json { Format::Json } else { Format::Csv });
+    if journal.format.is_none() {
+        note_default_format(journal.output.as_deref(), if global.json { "json" } else { "csv" });
+    }
     let (client, mut export) = (global.client()?, Export::begin(journal.output.as_deref(), format == Format::Xlsx)?);
     let output = export.writer();
     let (totals, written) = match format {

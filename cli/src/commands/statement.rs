@@ -1,6 +1,6 @@
 //! `syndic statement`: an account's entries and balances for a period.
 
-use crate::back_office::bookings::{Export, Period};
+use crate::back_office::bookings::{Export, Period, note_default_format};
 use crate::back_office::statement::fetching::Request;
 use crate::context::GlobalArguments;
 use crate::signing::sealing::Opener;
@@ -51,6 +51,9 @@ enum Format {
 
 pub(crate) async fn run(global: &GlobalArguments, command: &StatementCommand) -> Result<(), Failure> {
     let format = command.format.unwrap_or(if global.json { Format::Json } else { Format::Table });
+    if command.format.is_none() {
+        note_default_format(command.output.as_deref(), if global.json { "json" } else { "table" });
+    }
     let (client, mut export) = (global.client()?, Export::begin(command.output.as_deref(), format == Format::Xlsx)?);
     let with_evidence = format == Format::Json && !command.no_evidence && command.sealing_key.is_empty();
     let openers = command.sealing_key.iter().map(|path| Opener::load(path)).collect::<Result<Vec<_>, _>>()?;

@@ -54,6 +54,7 @@ pub(crate) enum VoucherCommand {
         signing: SigningArguments,
     },
     /// Withdraw a presented voucher that has not been accepted
+    #[command(visible_alias = "cancel")]
     Withdraw {
         /// Redemption code
         code: String,
