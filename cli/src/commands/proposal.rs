@@ -239,7 +239,7 @@ async fn tell_number(client: &Client, transaction: &str) -> Result<(), ClientErr
         warnings.iter().for_each(|warning| output::note(format_args!("warning: {warning}")));
         output::note(format_args!(
             "hint:  other members can review it with `syndic proposal show {number}` and vote with `syndic proposal \
-             vote {number}`"
+             vote {number} --approve --by CODE --key FILE`"
         ));
     }
     Ok(())
