@@ -68,6 +68,13 @@ impl Load {
         Self { seed, pause, validity: VALIDITY, has_orders: true, at_once: ORDERS_AT_ONCE }
     }
 
+    /// Orders that go on beside a test of something else. The suite sends few at a time, which makes as many blocks: the full
+    /// load alone takes all of a slow machine.
+    pub fn in_background(seed: u64) -> Self {
+        let at_once = syndic_testkit::suite_or_soak(4, ORDERS_AT_ONCE);
+        Self { at_once, ..Self::of_orders(seed, Duration::from_millis(200)) }
+    }
+
     /// Transfers without order keys, soon forgotten by the ledger and at once by the client: a load under which
     /// nothing that a node keeps in memory has a reason to grow.
     pub const fn of_transfers(seed: u64, pause: Duration) -> Self {

@@ -42,7 +42,7 @@ fn a_validator_that_lies_through_the_end_of_an_epoch_bends_no_election_and_is_ba
     let mut network = Network::found_with(&CODES, "idle_interval = 1000\nepoch_length = 10000");
     let mut liar = Liar::of(&network, LIAR);
     network.start_all();
-    let payer = Payer::begin(&network, &Load::of_orders(7, Duration::from_millis(200)));
+    let payer = Payer::begin(&network, &Load::in_background(7));
 
     // As soon as an epoch has begun JK's node ends, and the liar has its keys.
     let before = epoch(&network.nodes[LIAR]);

@@ -36,7 +36,7 @@ fn validators_change_with_the_delegations_while_payments_go_on() {
     network.nodes.iter_mut().for_each(Node::start);
     let all_vote = || network.nodes[..4].iter().all(Node::is_ready).then_some(());
     network.wait("the first four vote", all_vote);
-    let payer = Payer::begin(&network, &Load::of_orders(7, Duration::from_millis(200)));
+    let payer = Payer::begin(&network, &Load::in_background(7));
     assert_eq!(validators(&network, 0).1, CODES[..4]);
 
     // GH gives its stake to JK, and its seat with it.

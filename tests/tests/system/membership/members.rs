@@ -3,7 +3,6 @@
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't reach its network has failed")]
 
 use std::process::Command;
-use std::time::Duration;
 use syndic_tests::faults::crashes::payer::{Load, Payer};
 use syndic_tests::faults::lateness::Lateness;
 use syndic_tests::network::members::{
@@ -19,7 +18,7 @@ fn an_institution_joins_votes_gets_a_new_key_and_leaves_while_payments_go_on() {
     let parameters = "idle_interval = 1000\nepoch_length = 4000\nleader_timeout = 500";
     let mut network = Network::found_with(&CODES[..4], parameters);
     network.start_all();
-    let payer = Payer::begin(&network, &Load::of_orders(7, Duration::from_millis(200)));
+    let payer = Payer::begin(&network, &Load::in_background(7));
     let lateness = Lateness::after_quiet(&network, &payer);
 
     // Nobody lets a node in whose institution was not admitted.
@@ -117,7 +116,7 @@ fn a_validator_gets_new_keys_and_misses_no_turn_while_payments_go_on() {
     let parameters = "idle_interval = 1000\nepoch_length = 6000\nleader_timeout = 3000";
     let mut network = Network::found_with(&CODES, parameters);
     network.start_all();
-    let payer = Payer::begin(&network, &Load::of_orders(8, Duration::from_millis(200)));
+    let payer = Payer::begin(&network, &Load::in_background(8));
     let lateness = Lateness::after_quiet(&network, &payer);
     let old = vote_key_of(&network.nodes[0], "CD");
     let first = network.height();

@@ -5,7 +5,6 @@
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't reach its network has failed")]
 
 use std::process::Command;
-use std::time::Duration;
 use syndic_tests::faults::crashes::payer::{Load, Payer};
 use syndic_tests::network::processes::{Network, Node, Said, number, programs};
 
@@ -71,7 +70,7 @@ fn a_new_protocol_begins_with_an_epoch_and_stops_only_who_does_not_know_it() {
     assert!(warned["in_force"] == 1 && warned["wanted"] == 2, "{warned}");
     assert!(number(&warned, "wanted_from") >= Some(from), "{warned}");
 
-    let payer = Payer::begin(&network, &Load::of_orders(7, Duration::from_millis(200)));
+    let payer = Payer::begin(&network, &Load::in_background(7));
     let old = &mut network.nodes[OLD];
     assert_eq!(old.wait_end().code(), Some(1));
     let log = old.log();
