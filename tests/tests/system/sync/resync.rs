@@ -51,7 +51,10 @@ fn a_node_that_was_away_for_long_begins_anew_with_a_snapshot() {
     network.wait_height(network.height());
     network.nodes[3].kill();
     let left = network.nodes[0].height();
-    network.wait("the others are ahead", || (network.nodes[0].height() > left + BLOCKS / 2).then_some(()));
+    // In steps, because a slow machine needs minutes for all of them.
+    for ahead in (0..=BLOCKS).step_by(50) {
+        network.wait("the others go on", || (network.nodes[0].height() > left + ahead).then_some(()));
+    }
     network.wait("the others are far ahead", || {
         network.nodes[..3].iter().all(|node| newest(node) > Some(left + BLOCKS)).then_some(())
     });
@@ -77,13 +80,13 @@ fn a_node_that_was_away_for_long_begins_anew_with_a_snapshot() {
     network.check_logs();
 }
 
-/// Makes a block of about a quarter of a megabyte, with few signatures.
+/// Makes a block of about a quarter of a megabyte, with few signatures and, through long texts, few transfers.
 fn pay_much(payments: &mut Payments, node: &Node) {
     let Instruction::Transfer(mut transfer) = payments.transfer(1) else { panic!("it is a transfer") };
-    transfer.remittance = Some("x".repeat(140).parse().unwrap());
+    transfer.remittance = Some("\u{1f4b6}".repeat(140).parse().unwrap());
     let instructions = vec![Instruction::Transfer(transfer); INSTRUCTIONS_MAX];
     let (mut body, mut ids) = (Vec::new(), Vec::new());
-    for _ in 0..24 {
+    for _ in 0..7 {
         let content = Transaction { instructions: instructions.clone().try_into().unwrap(), ..payments.unsigned() };
         ids.push(content.id());
         let bytes = encode(&content.sign(std::slice::from_ref(&payments.key)));

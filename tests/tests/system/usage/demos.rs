@@ -109,7 +109,7 @@ fn generated_coupons_are_redeemed_as_the_files_say_and_what_must_be_is_refused()
 }
 
 #[test]
-#[ignore = "needs data"]
+#[ignore = "soak"]
 fn a_year_of_coupons_is_redeemed_as_the_files_say_and_what_must_be_is_refused() {
     check_coupons(&with_data(), 27);
 }
