@@ -18,8 +18,8 @@ use syndic_cli::testnet::{Bootstrap, NodePlan, ProgramError, Programs};
 use syndic_types::hash::parse_hex;
 use syndic_types::signature::SecretKey;
 
-/// How long anything that a healthy network does at once may take on a busy machine.
-pub const PATIENCE: Duration = Duration::from_secs(60);
+/// After this, a test takes what it waits for to be stuck. It is no bound on speed: a slow machine runs four tests at once.
+pub const PATIENCE: Duration = Duration::from_secs(150);
 /// Between two looks at a condition.
 const LOOK_AGAIN: Duration = Duration::from_millis(50);
 /// The length of a validator's reveal chain: enough for any test, and made in an instant.
