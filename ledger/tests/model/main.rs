@@ -414,6 +414,7 @@ fn a_freeze_brings_nobody_the_deposit_of_a_sealed_bid() {
 }
 
 #[test]
+#[ignore = "soak"]
 fn a_million_instructions_reach_every_kind_of_outcome() {
     use proptest::strategy::ValueTree;
     use proptest::test_runner::TestRunner;
