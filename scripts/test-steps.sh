@@ -2,7 +2,7 @@
 # How scripts/test runs its steps, counts them and reports them. Source it after scripts/environment.sh and
 # scripts/test-tools.sh, in the root of the checkout. tests/setup/run tests it.
 
-passed=0 failed=0 skipped=0 notes=() left_out=() durations=() failed_logs=()
+passed=0 failed=0 skipped=0 notes=() left_out=() durations=() failed_logs=() started_names=() started_pids=()
 logs=target/test-logs
 # nextest writes its report into the checkout, whatever CARGO_TARGET_DIR is.
 report=target/nextest/default/junit.xml
@@ -35,6 +35,30 @@ count_failure() { failed=$((failed + 1)) notes+=("FAILED: $1") failed_logs+=("$(
 step() {
   if logged "$@"; then passed=$((passed + 1)); else count_failure "$1"; return 1; fi
 }
+
+# start_step NAME COMMAND...: starts a step in the background, at the lowest priority, so that it takes only the CPU time
+# that the following steps leave. finish_steps waits for all such steps and counts them.
+start_step() {
+  local name=$1 output
+  shift
+  output=$(log_of "$name").running
+  mkdir -p "$logs"
+  (renice -n 19 -p "$BASHPID" > /dev/null && "$@") > "$output" 2>&1 < /dev/null &
+  started_names+=("$name") started_pids+=($!)
+}
+
+finish_steps() {
+  local place name status
+  for place in "${!started_pids[@]}"; do
+    name=${started_names[place]} status=0
+    wait "${started_pids[place]}" || status=$?
+    step "$name" show_output "$(log_of "$name").running" "$status" || true
+  done
+  started_names=() started_pids=()
+}
+
+# show_output FILE STATUS: prints and removes a file, and returns STATUS.
+show_output() { cat "$1" && rm "$1" && return "$2"; }
 
 # cannot_run COUNT WHAT REASON: reports tests or a step that this machine cannot run.
 cannot_run() {
