@@ -14,6 +14,7 @@ const PAYMENTS: u64 = 250;
 const RATE: u64 = 50;
 /// A slower payment is reported as late. That is a failure only where `SYNDIC_QUIET_MACHINE` says that nothing else runs.
 const LATE_MILLISECONDS: u64 = 1000;
+const READY_WITHIN: Duration = Duration::from_secs(20);
 
 /// Payments through all ready nodes but the one that joins or leaves.
 #[derive(Debug)]
@@ -55,12 +56,22 @@ impl Traffic<'_> {
         Ok(true)
     }
 
-    fn command(&self) -> Result<Command, Failure> {
-        let nodes = self.members.nodes.iter().filter(|node| Some(node.number) != self.without);
-        let urls: Vec<String> = nodes.filter(|node| status::is_ready(node)).map(|node| node.url()).collect();
-        if urls.is_empty() {
-            return Err(failed("no node of the network is ready").hint(self.testnet.command("up")));
+    /// On a busy machine, all nodes can be behind for a moment.
+    fn ready_nodes(&self) -> Result<Vec<String>, Failure> {
+        let started = Instant::now();
+        while started.elapsed() < READY_WITHIN {
+            let nodes = self.members.nodes.iter().filter(|node| Some(node.number) != self.without);
+            let urls: Vec<String> = nodes.filter(|node| status::is_ready(node)).map(|node| node.url()).collect();
+            if !urls.is_empty() {
+                return Ok(urls);
+            }
+            std::thread::sleep(Duration::from_millis(200));
         }
+        Err(failed("no node of the network is ready").hint(self.testnet.command("up")))
+    }
+
+    fn command(&self) -> Result<Command, Failure> {
+        let urls = self.ready_nodes()?;
         let payer = &self.members.first().code;
         let mut command = self.programs.syndic();
         command.args(["bench", "--json", "--node", &urls.join(","), "--institution", payer]);
