@@ -8,9 +8,10 @@ use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, PoisonError};
 use syndic_types::families::contract::{CODE_BYTES_MAX, Failure};
 use syndic_types::hash::Digest;
+use wasmi::errors::{ErrorKind, LimiterError, MemoryError, TableError};
 use wasmi::{
-    CompilationMode, Config, EnforcedLimits, Engine, Instance, Memory, Module, Store, StoreLimits, StoreLimitsBuilder,
-    TrapCode, TypedFunc,
+    CompilationMode, Config, EnforcedLimits, Engine, Instance, Memory, Module, ResourceLimiter, Store, StoreLimits,
+    StoreLimitsBuilder, TrapCode, TypedFunc,
 };
 
 const MEMORY_BYTES_MAX: usize = 4 * 65_536;
@@ -45,8 +46,67 @@ pub struct Run {
     pub commands: Result<Vec<Command>, Failure>,
 }
 
+/// The limits of an instance. The interpreter reports an allocation that the machine refuses like one that they refuse, so
+/// they keep a note of it.
+struct Limits {
+    of_protocol: StoreLimits,
+    is_out_of_memory: bool,
+}
+
+impl Limits {
+    fn new() -> Self {
+        let limits = StoreLimitsBuilder::new().memory_size(MEMORY_BYTES_MAX).table_elements(TABLE_ELEMENTS_MAX);
+        Self { of_protocol: limits.tables(1).memories(1).trap_on_grow_failure(true).build(), is_out_of_memory: false }
+    }
+}
+
+impl ResourceLimiter for Limits {
+    fn memory_growing(&mut self, current: usize, desired: usize, maximum: Option<usize>) -> Result<bool, LimiterError> {
+        self.of_protocol.memory_growing(current, desired, maximum)
+    }
+
+    fn table_growing(&mut self, current: usize, desired: usize, maximum: Option<usize>) -> Result<bool, LimiterError> {
+        self.of_protocol.table_growing(current, desired, maximum)
+    }
+
+    fn memory_grow_failed(&mut self, error: &MemoryError) -> Result<(), LimiterError> {
+        self.is_out_of_memory |= matches!(error, MemoryError::OutOfSystemMemory);
+        self.of_protocol.memory_grow_failed(error)
+    }
+
+    fn table_grow_failed(&mut self, error: &TableError) -> Result<(), LimiterError> {
+        self.is_out_of_memory |= matches!(error, TableError::OutOfSystemMemory);
+        self.of_protocol.table_grow_failed(error)
+    }
+
+    fn instances(&self) -> usize {
+        self.of_protocol.instances()
+    }
+
+    fn tables(&self) -> usize {
+        self.of_protocol.tables()
+    }
+
+    fn memories(&self) -> usize {
+        self.of_protocol.memories()
+    }
+}
+
+/// Why a module was not loaded.
+enum NotLoaded {
+    /// It is no valid contract, for this reason.
+    Invalid(String),
+    OutOfMemory,
+}
+
+impl From<&str> for NotLoaded {
+    fn from(reason: &str) -> Self {
+        Self::Invalid(reason.to_owned())
+    }
+}
+
 struct Loaded {
-    store: Store<StoreLimits>,
+    store: Store<Limits>,
     memory: Memory,
     buffer: TypedFunc<(), u32>,
     run: TypedFunc<u32, i64>,
@@ -84,15 +144,20 @@ impl Compiled {
         Ok(compiled)
     }
 
-    fn load(&self) -> Result<Loaded, String> {
+    fn load(&self) -> Result<Loaded, NotLoaded> {
         if let Some(import) = self.module.imports().next() {
-            return Err(format!("it imports {}.{}, but a contract can import nothing", import.module(), import.name()));
+            let reason = format!("it imports {}.{}, but a contract can import nothing", import.module(), import.name());
+            return Err(NotLoaded::Invalid(reason));
         }
-        let limits = StoreLimitsBuilder::new().memory_size(MEMORY_BYTES_MAX).table_elements(TABLE_ELEMENTS_MAX);
-        let mut store = Store::new(&self.engine, limits.tables(1).memories(1).trap_on_grow_failure(true).build());
+        let mut store = Store::new(&self.engine, Limits::new());
         store.limiter(|limits| limits);
-        let instance = Instance::new(&mut store, &self.module, &[]).map_err(|error| {
-            format!("{error}; a contract has at most 4 pages of memory and one table of 1,024 elements")
+        let instance = Instance::new(&mut store, &self.module, &[]);
+        if store.data().is_out_of_memory {
+            return Err(NotLoaded::OutOfMemory);
+        }
+        let instance = instance.map_err(|error| {
+            let limits = "a contract has at most 4 pages of memory and one table of 1,024 elements";
+            NotLoaded::Invalid(format!("{error}; {limits}"))
         })?;
         let memory = instance.get_memory(&store, "memory").ok_or("it must export its memory as `memory`")?;
         let buffer = instance.get_typed_func(&store, "buffer").map_err(|_| "it must export `buffer: () -> i32`")?;
@@ -104,12 +169,33 @@ impl Compiled {
 /// Checks that a module is a valid contract.
 ///
 /// # Errors
-/// Why it is not, for people.
+/// Why it is not, or why it could not be checked, for people.
 pub fn check(code: &[u8]) -> Result<(), String> {
+    verdict(code).map_err(|HostFailure| "this machine has too little free memory to check it".to_owned())?
+}
+
+/// Like [`check`], but tells an invalid module from a machine that could not check it. Internal to Syndic's crates.
+///
+/// # Errors
+/// This machine ran out of memory.
+#[doc(hidden)]
+pub fn verdict(code: &[u8]) -> Result<Result<(), String>, HostFailure> {
     if code.len() > CODE_BYTES_MAX {
-        return Err(format!("it has {} bytes, and the limit is {CODE_BYTES_MAX}", code.len()));
+        return Ok(Err(format!("it has {} bytes, and the limit is {CODE_BYTES_MAX}", code.len())));
     }
-    Compiled::new(code).map_err(|error| error.to_string())?.load().map(drop)
+    match Compiled::new(code).map(|compiled| compiled.load().map(drop)) {
+        Ok(Ok(())) => Ok(Ok(())),
+        Ok(Err(NotLoaded::Invalid(reason))) => Ok(Err(reason)),
+        Ok(Err(NotLoaded::OutOfMemory)) => Err(HostFailure),
+        Err(error) if is_translation_out_of_memory(&error) => Err(HostFailure),
+        Err(error) => Ok(Err(error.to_string())),
+    }
+}
+
+/// The interpreter does not export the type of this error, so only its text tells. No module can choose that text.
+fn is_translation_out_of_memory(error: &wasmi::Error) -> bool {
+    matches!(error.kind(), ErrorKind::Translation(_))
+        && error.to_string() == "ran out of system memory during translation"
 }
 
 /// Runs a module that has passed [`check`]. `hash` must be its hash.
@@ -126,7 +212,11 @@ pub fn run(hash: Digest, code: &[u8], fuel: u32, context: &Context<'_>) -> Resul
         return Ok(Run { fuel, commands: Err(Failure::OutOfFuel) });
     };
     loaded.store.set_fuel(left).map_err(|_| HostFailure)?;
-    let commands = match loaded.call(&input) {
+    let called = loaded.call(&input);
+    if loaded.store.data().is_out_of_memory {
+        return Err(HostFailure);
+    }
+    let commands = match called {
         Ok(commands) => commands,
         Err(error) => Err(match error.as_trap_code() {
             Some(TrapCode::OutOfFuel) => return Ok(Run { fuel, commands: Err(Failure::OutOfFuel) }),

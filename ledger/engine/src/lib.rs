@@ -6,4 +6,4 @@
 pub mod abi;
 mod engine;
 
-pub use engine::{HostFailure, Run, check, run};
+pub use engine::{HostFailure, Run, check, run, verdict};

@@ -249,3 +249,19 @@ fn fuel_is_the_recorded_figure_on_a_first_run_a_cached_run_and_after_eviction() 
     assert_eq!((cached(), fuel()), (0, recorded));
     assert_eq!(CACHE.lock().unwrap().len(), CACHED_MAX);
 }
+
+#[test]
+fn only_an_allocation_that_the_machine_refuses_counts_as_out_of_memory() {
+    let mut limits = Limits::new();
+    assert!(limits.memory_growing(0, MEMORY_BYTES_MAX + 1, None).is_err());
+    assert!(limits.memory_grow_failed(&MemoryError::OutOfFuel { required_fuel: 1 }).is_err());
+    assert!(limits.table_grow_failed(&TableError::GrowOutOfBounds).is_err());
+    assert!(!limits.is_out_of_memory);
+    assert!(limits.memory_grow_failed(&MemoryError::OutOfSystemMemory).is_err() && limits.is_out_of_memory);
+    let mut limits = Limits::new();
+    assert!(limits.table_grow_failed(&TableError::OutOfSystemMemory).is_err() && limits.is_out_of_memory);
+
+    let too_large = assemble(&[r#"(memory (export "memory") 5)"#, BUFFER, RUN]);
+    assert!(verdict(&too_large).unwrap().unwrap_err().contains("at most 4 pages"));
+    assert_eq!(verdict(&assemble(&[MEMORY, BUFFER, RUN])), Ok(Ok(())));
+}
