@@ -6,6 +6,7 @@ pub(crate) mod bookings;
 pub(crate) mod content;
 mod debtors;
 pub(crate) mod leaders;
+pub(crate) mod ledger_view;
 pub(crate) mod outcome;
 pub(crate) mod pagination;
 pub(crate) mod readiness;

@@ -10,10 +10,12 @@ pub(crate) mod assets;
 pub(crate) mod auctions;
 pub(crate) mod audit;
 pub(crate) mod audit_history;
+pub(crate) mod authority;
 pub(crate) mod blocks;
 pub(crate) mod bookings;
 pub(crate) mod campaigns;
 pub(crate) mod elections;
+pub(crate) mod entitlements;
 pub(crate) mod events;
 pub(crate) mod gifts;
 pub(crate) mod health;
@@ -31,6 +33,7 @@ pub(crate) mod payment_requests;
 pub(crate) mod payouts;
 pub(crate) mod proofs;
 pub(crate) mod proposals;
+pub(crate) mod quotes;
 pub(crate) mod records;
 pub(crate) mod returns;
 pub(crate) mod settlement;
@@ -54,15 +57,16 @@ use axum::Router;
 use axum::http::Method;
 use axum::middleware::from_fn_with_state;
 use std::sync::Arc;
+use syndic_api_schema::families::authority::{CONSENTS, SUCCESSORS};
 use syndic_api_schema::families::kyc::KYC;
 use syndic_api_schema::families::settlement::views;
 use syndic_api_schema::families::{
-    agreement, alias, attestation, campaign, contract, distribution, fx, hold, key_recovery, mandate, payout, policy,
-    restricted_key, sealed, standing_order,
+    agreement, alias, attestation, campaign, contract, distribution, entitlement, firm_quote, fx, hold, key_recovery,
+    mandate, payout, policy, restricted_key, sealed, standing_order,
 };
 use syndic_api_schema::problem::Problem;
 use syndic_api_schema::routes;
-use syndic_api_schema::{booking, redemption, wallet};
+use syndic_api_schema::{booking, payment_record, redemption, wallet};
 use syndic_node_core::context::NodeContext;
 
 macro_rules! routed {
@@ -125,11 +129,11 @@ routed! {
     get routes::GIFT => gifts::get_gift (Read, Open, Public);
     get routes::OFFERS => offers::list_offers (Read, Scoped, Public);
     get routes::OFFER => offers::get_offer (Read, Open, Public);
-    get routes::VOUCHERS => vouchers::list_vouchers (Read, Open, Public);
-    get routes::VOUCHER => vouchers::get_voucher (Read, Open, Public);
+    get routes::VOUCHERS => vouchers::list_vouchers (Read, Scoped, Public);
+    get routes::VOUCHER => vouchers::get_voucher (Read, Scoped, Public);
     get routes::REQUESTS => payment_requests::list_requests (Read, OfQuery(&["account"]), Signed);
     get routes::REQUEST => payment_requests::get_request (Read, Open, Public);
-    get routes::SHOWN => vouchers::get_shown (Read, Open, Public);
+    get routes::SHOWN => vouchers::get_shown (Read, Scoped, Public);
     get redemption::REDEMPTIONS => campaigns::list_redemptions (Read, OfQuery(&["account"]), Signed);
     get campaign::CAMPAIGNS => campaigns::get_campaigns (Read, OfQuery(&["account"]), Signed);
     get wallet::WALLET => wallets::get_wallet (Read, Open, Public);
@@ -141,6 +145,7 @@ routed! {
     get restricted_key::RESTRICTED_KEYS => account_keys::list_restricted_keys (Read, OfQuery(&["owner"]), Signed);
     get key_recovery::KEY_RECOVERY => account_keys::get_key_recovery (Read, OfPath, Signed);
     get booking::BOOKINGS => bookings::list_bookings (Read, Scoped, Signed);
+    get payment_record::PAYMENTS => bookings::list_payments (Read, Scoped, Signed);
     post booking::PROOF_TRANSACTIONS => proofs::prove_transactions (Read, Scoped, Private);
     get alias::ALIASES => aliases::list_aliases (Read, OfQuery(&["owner"]), Signed);
     post alias::ALIASES_QUERY => aliases::query_aliases (Read, Open, Private);
@@ -158,9 +163,16 @@ routed! {
     get views::OBLIGATIONS => settlement::list_obligations (Read, Scoped, Private);
     get views::REPORTS => settlement::get_report (Read, Scoped, Private);
     get views::TARIFFS => settlement::get_tariff (Read, Open, Private);
-    get fx::QUOTES => settlement::list_quotes (Read, Open, Private);
+    get fx::QUOTES => quotes::list_quotes (Read, Scoped, Private);
+    get firm_quote::QUOTE_STATUS => quotes::get_quote_status (Read, Open, Private);
     get policy::HOLDERS => assets::get_holder (Read, OfQuery(&["account"]), Signed);
     get distribution::DISTRIBUTIONS => assets::get_distribution (Read, Open, Private);
+    get policy::ATTESTERS => assets::get_attesters (Read, Open, Private);
+    get policy::RESERVATIONS => assets::list_reserved_units (Read, Scoped, Signed);
+    get entitlement::DISTRIBUTION_FUNDING => entitlements::get_funding (Read, Open, Private);
+    get entitlement::CLAIMS => entitlements::list_claims (Read, OfQuery(&["account"]), Signed);
+    get CONSENTS => authority::list_consents (Read, OfQuery(&["account"]), Signed);
+    get SUCCESSORS => authority::list_successors (Read, Open, Private);
     get KYC => kyc::get_kyc (Read, Scoped, Signed);
     get sealed::SEALING_KEYS => kyc::list_sealing_keys (Read, Open, Public);
     get routes::RECORDS => records::get_record (Read, Open, Private);

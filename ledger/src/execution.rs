@@ -6,13 +6,18 @@
 //! - what an instruction wrote before it refuses is undone with the whole transaction.
 
 pub(crate) mod approvals;
+pub(crate) mod authority;
+mod delivery;
 pub(crate) mod expiry;
 pub(crate) mod holding;
+pub(crate) mod movements;
 pub(crate) mod orders;
 pub(crate) mod policy;
+mod record;
 pub(crate) mod restricted;
 pub(crate) mod returns;
 pub(crate) mod signers;
+mod supply;
 
 use crate::context::BlockContext;
 use crate::state::{Overlay, Unreadable};
@@ -72,9 +77,11 @@ pub(crate) struct Execution<'o, 'a> {
     /// Accounts in whose history the transaction shows though they neither act nor have postings.
     pub(crate) concerned: Vec<AccountId>,
     /// Expiring points that were debited and are not credited yet, with their expiry.
-    pub(crate) in_transit: Vec<(AssetCode, Timestamp, Amount)>,
+    in_transit: Vec<(AssetCode, Timestamp, Amount)>,
     /// What agreements, contracts, cycles and distributions have computed, in steps of about one transfer.
     pub(crate) work: u64,
+    /// What the signer of the present instruction gave up of a reservation in its favour.
+    pub(crate) forgone: Option<(AssetCode, Amount)>,
 }
 
 /// An account that exists, and whether it can act.
@@ -135,6 +142,7 @@ impl<'o, 'a> Execution<'o, 'a> {
             concerned: Vec::new(),
             in_transit: Vec::new(),
             work: 0,
+            forgone: None,
         })
     }
 
@@ -232,6 +240,11 @@ pub(crate) fn attempted(outcome: Result<(), Stop>) -> Result<Result<(), Failure>
         RefusalReason::Payout(payout::Refusal::OrderPending(by)) => Failure::OrderPending(by),
         _ => Failure::NotAllowed,
     }))
+}
+
+/// Whether a check passed. An unreadable state is no answer.
+pub(crate) fn passes(check: Result<(), Stop>) -> Result<bool, Unreadable> {
+    attempted(check).map(|outcome| outcome.is_ok())
 }
 
 /// Refuses to move nothing.

@@ -6,13 +6,16 @@
 
 mod account;
 mod agreement;
-mod alias;
+pub(crate) mod alias;
 mod asset;
 mod attestation;
 mod auction;
+mod authority;
 mod campaign;
 mod contract;
 mod distribution;
+mod entitlement;
+mod firm_quote;
 mod fx;
 mod gift;
 mod governance;
@@ -27,6 +30,7 @@ mod payment_return;
 mod payout;
 mod policy;
 mod record;
+mod replay;
 mod request;
 mod restricted_key;
 mod sealed;
@@ -37,6 +41,7 @@ pub(crate) mod voucher;
 
 use crate::checks::{HistoryViolation, Rule, Violation};
 use crate::execution::expiry::Reservation;
+use crate::execution::restricted::Need;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
 use crate::state::{Overlay, Unreadable};
@@ -44,7 +49,7 @@ use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::instruction::{FamilyInstruction, Instruction, PaymentId};
 use syndic_types::numbers::{Amount, Timestamp};
-use syndic_types::receipt::Invariant;
+use syndic_types::receipt::{Event, Invariant};
 use syndic_types::state::{KeyPrefix, StateKey, StateValue};
 use syndic_types::with_families;
 
@@ -60,9 +65,14 @@ pub(crate) trait Family {
     type History: History;
     /// What must hold of its entries after every transaction, in arithmetic that execution does not use.
     const INVARIANTS: &'static [(Invariant, Rule)];
+    /// Whether its instructions compute so much that they wait once their institution has used up a block's work budget.
+    const USES_WORK_BUDGET: bool;
 
     /// How an instruction counts against the limits of a block and of the state.
     fn profile(instruction: Self::Instruction<'_>) -> Profile;
+
+    /// What a restricted key needs to sign an instruction.
+    fn permission(instruction: Self::Instruction<'_>) -> Need;
 
     /// Names whose keys must sign.
     fn authorise(instruction: Self::Instruction<'_>, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable>;
@@ -86,9 +96,14 @@ pub(crate) enum Class {
     Ordinary,
     /// It only ends something that is in the state, once: there is always room for that.
     Releases,
+    /// It returns a payment or cancels a hold, and may add an entry: it can use more of the quota than an ordinary one.
+    Corrects,
     /// It decides for the consortium or keeps a validator going: it has a reserve of its own, and runs in a full state.
     Governance,
 }
+
+/// An account and an asset.
+pub(crate) type HoldingKey = (AccountId, AssetCode);
 
 /// How the entries of a family end. Each function is also asked about the entries of other families.
 pub(crate) trait Expiry {
@@ -104,6 +119,9 @@ pub(crate) trait Expiry {
 
     /// Refuses to close an account without holdings on which one of its open entries still depends.
     fn check_closing(overlay: &mut Overlay<'_>, account: AccountId) -> Result<(), Stop>;
+
+    /// Ends what an entry reserves of one holding, for a claw-back. It pays nothing, and cancels an exchange as a whole.
+    fn end_reservation(execution: &mut Execution<'_, '_>, key: StateKey, holding: HoldingKey) -> Result<(), Stop>;
 }
 
 /// A family's part of the audit of a state. It calls nothing that execution uses, and sees all entries, in any order.
@@ -131,8 +149,8 @@ pub(crate) trait History: Default + std::fmt::Debug {
     /// Forgets what no instruction can name any more.
     fn begin_block(&mut self, clock: Clock);
 
-    /// Takes the next applied instruction, of any family.
-    fn replay(&mut self, id: PaymentId, instruction: &Instruction, clock: Clock);
+    /// Takes the next applied instruction, of any family, with its events.
+    fn replay(&mut self, id: PaymentId, instruction: &Instruction, events: &[Event], clock: Clock);
 
     /// Compares an entry of the final state, of any family, with the replay.
     fn compare(&mut self, key: &StateKey, value: &StateValue, clock: Clock) -> Option<HistoryViolation>;
@@ -159,6 +177,10 @@ impl Expiry for Nothing {
     fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
         Ok(())
     }
+
+    fn end_reservation(_: &mut Execution<'_, '_>, _: StateKey, _: HoldingKey) -> Result<(), Stop> {
+        Ok(())
+    }
 }
 
 impl Audit for Nothing {
@@ -174,7 +196,7 @@ impl Audit for Nothing {
 impl History for Nothing {
     fn begin_block(&mut self, _: Clock) {}
 
-    fn replay(&mut self, _: PaymentId, _: &Instruction, _: Clock) {}
+    fn replay(&mut self, _: PaymentId, _: &Instruction, _: &[Event], _: Clock) {}
 
     fn compare(&mut self, _: &StateKey, _: &StateValue, _: Clock) -> Option<HistoryViolation> {
         None
@@ -199,7 +221,21 @@ macro_rules! dispatch {
             }
         }
 
+        pub(crate) fn uses_work_budget(instruction: &Instruction) -> bool {
+            match instruction.family() {
+                $(FamilyInstruction::$Name(_) => $name::Rules::USES_WORK_BUDGET,)*
+            }
+        }
+
+        #[inline]
+        pub(crate) fn permission(instruction: &Instruction) -> Need {
+            match instruction.family() {
+                $(FamilyInstruction::$Name(instruction) => $name::Rules::permission(instruction),)*
+            }
+        }
+
         pub(crate) fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
+            signers.need = permission(instruction);
             match instruction.family() {
                 $(FamilyInstruction::$Name(instruction) => $name::Rules::authorise(instruction, signers),)*
             }
@@ -227,6 +263,11 @@ macro_rules! dispatch {
 
         fn check_closing(overlay: &mut Overlay<'_>, account: AccountId) -> Result<(), Stop> {
             $(<$name::Rules as Family>::Expiry::check_closing(overlay, account)?;)*
+            Ok(())
+        }
+
+        fn end_reservation(execution: &mut Execution<'_, '_>, key: StateKey, holding: HoldingKey) -> Result<(), Stop> {
+            $(<$name::Rules as Family>::Expiry::end_reservation(execution, key, holding)?;)*
             Ok(())
         }
 
@@ -261,8 +302,8 @@ macro_rules! dispatch {
                 $(self.$name.begin_block(clock);)*
             }
 
-            pub(crate) fn replay(&mut self, id: PaymentId, instruction: &Instruction, clock: Clock) {
-                $(self.$name.replay(id, instruction, clock);)*
+            pub(crate) fn replay(&mut self, id: PaymentId, instruction: &Instruction, events: &[Event], clock: Clock) {
+                $(self.$name.replay(id, instruction, events, clock);)*
             }
 
             pub(crate) fn compare(&mut self, key: &StateKey, value: &StateValue, clock: Clock) -> Option<HistoryViolation> {

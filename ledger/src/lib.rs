@@ -15,6 +15,7 @@ mod audit;
 mod block;
 mod genesis;
 mod preview;
+mod queries;
 
 mod transaction;
 
@@ -49,6 +50,8 @@ pub use families::settlement::cycle::{Forecast, settlement_preview};
 pub use families::{reservation, reservation_prefixes};
 pub use genesis::{found, genesis_state};
 pub use preview::{is_void, preview};
+#[doc(hidden)]
+pub use queries::{administrator, distribution_need, foreign_bank_code, is_suspended, keys_digest, reserved_by};
 pub use quota::quota_used;
 pub use sandbox::Sandbox;
 pub use state::{StateRead, Unreadable};

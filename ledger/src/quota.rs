@@ -9,6 +9,7 @@ use crate::growth::{DAY_MILLISECONDS, Growth};
 use crate::state::{Overlay, StateRead, Touched, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::codec::{self, Version};
+use syndic_types::families::authority;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::{Actor, Instruction};
 use syndic_types::numbers::Timestamp;
@@ -23,6 +24,9 @@ const OPERATOR_DIVISOR: u64 = 16;
 const UNCOUNTED_DIVISOR: u64 = 16;
 /// Once half of a quota is used, an account gets this fraction of it in a day.
 const ACCOUNT_DIVISOR: u64 = 64;
+
+/// Corrections may use this multiple of an account's daily limit, and the operator's part of the quota divided by this.
+const CORRECTION_FACTOR: u64 = 2;
 
 /// How much of its state quota an institution has used at `now`, in entries.
 ///
@@ -72,6 +76,10 @@ pub(crate) fn charge(
         Actor::Institution(code) => code,
     };
     let used = growth.used(institution).saturating_add(entries);
+    let corrects = |instruction| matches!(class(instruction), Class::Corrects | Class::Releases);
+    let factor =
+        if config.corrections_have_reserve && instructions.iter().all(corrects) { CORRECTION_FACTOR } else { 1 };
+    let operator_part = (quota / OPERATOR_DIVISOR).checked_div(factor).unwrap_or_default();
     let fits = match payer {
         Actor::Institution(_) if instructions.iter().all(|instruction| class(instruction) == Class::Governance) => {
             used <= quota.saturating_add(config.governance_reserve)
@@ -83,8 +91,14 @@ pub(crate) fn charge(
             charge_account(overlay, moment.now, account, entries, quota / 2)?
         }
         Actor::Account(account) => {
-            used <= quota.saturating_sub(quota / OPERATOR_DIVISOR)
-                && charge_account(overlay, moment.now, account, entries, quota / ACCOUNT_DIVISOR)?
+            used <= quota.saturating_sub(operator_part)
+                && charge_account(
+                    overlay,
+                    moment.now,
+                    account,
+                    entries,
+                    (quota / ACCOUNT_DIVISOR).saturating_mul(factor),
+                )?
         }
     };
     if fits {
@@ -116,7 +130,8 @@ fn added(touched: &[Touched<'_>]) -> (u64, u64) {
         if matches!(key, StateKey::Holding(..)) {
             made = made.saturating_add(u64::from(before.is_none() && after.is_some()));
             emptied = emptied.saturating_add(u64::from(before.is_some() && after.is_none()));
-        } else {
+        } else if !matches!(key, StateKey::Authority(authority::Key::KeyChanges(_) | authority::Key::Suspensions(_))) {
+            // Those two exist once for each account, and no full quota may keep a stolen key in force.
             others = others.saturating_add(after.map_or(0, size).saturating_sub(before.map_or(0, size)));
         }
     }

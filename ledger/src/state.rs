@@ -12,6 +12,7 @@ use syndic_types::families::{
     agreement, alias, attestation, campaign, contract, distribution, fx, kyc, mandate, payment_return, payout, policy,
     settlement, standing_order,
 };
+use syndic_types::families::{authority, entitlement, firm_quote};
 use syndic_types::gift::GiftState;
 use syndic_types::governance::{AssetCodeState, LastChangeState, ProposalNumber, Setting};
 use syndic_types::hash::Digest;
@@ -170,6 +171,11 @@ impl<'a> Overlay<'a> {
             count: state.count(),
             savepoint: None,
         }
+    }
+
+    /// Deletes an entry if it is stored, and otherwise writes nothing.
+    pub(crate) fn remove(&mut self, key: StateKey) -> Result<(), Unreadable> {
+        if self.get(key)?.is_some() { self.set(key, None) } else { Ok(()) }
     }
 
     /// Makes room for so many more keys at once.
@@ -394,6 +400,9 @@ impl<'a> Overlay<'a> {
         distribution(key: distribution::Key) = StateKey::Distribution(key) => Distribution(distribution::State);
         kyc(key: kyc::Key) = StateKey::Kyc(key) => Kyc(kyc::State);
         contract(key: contract::Key) = StateKey::Contract(key) => Contract(contract::State);
+        authority(key: authority::Key) = StateKey::Authority(key) => Authority(authority::State);
+        entitlement(key: entitlement::Key) = StateKey::Entitlement(key) => Entitlement(entitlement::State);
+        firm_quote(key: firm_quote::Key) = StateKey::FirmQuote(key) => FirmQuote(firm_quote::State);
         sponsorship(code: InstitutionCode) = StateKey::Sponsorship(code) => Sponsorship(SponsorshipState);
     }
 }

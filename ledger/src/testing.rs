@@ -14,22 +14,26 @@
 //!
 //! `testing/scenario.rs` has a form in which each step stands beside its expected result.
 
+mod combined;
+mod failing;
+pub(crate) mod families;
 mod governance;
+mod nodes;
 mod reservations;
 mod running;
 mod scenario;
 mod shared;
 mod steps;
 
+pub(crate) use combined::COMBINED;
 pub(crate) use running::{Script, check, check_in, check_recorded, history_of, transactions_of};
 pub(crate) use scenario::invariant_holds;
-pub(crate) use shared::money;
+pub(crate) use shared::{money, option};
 pub(crate) use steps::{after, at, payment_of_step, time};
 
 use crate::execute;
 use crate::{Effects, StateRead, Unreadable, audit, genesis_state};
 use governance::{accusation, candidate, change_of};
-use std::cell::Cell;
 use std::collections::BTreeMap;
 use syndic_types::account::{AccountId, AccountNumber, FreezeGrade, KeySet};
 use syndic_types::asset::{AssetCode, AssetKind, Power, Powers};
@@ -68,6 +72,8 @@ pub(crate) struct World {
     fails_too: bool,
     /// Keys that sign by default, beside the usual ones.
     more_signers: Vec<PublicKey>,
+    /// For each entry that nodes wait for, the entries that it watches, as they were at the last attempt.
+    watched: BTreeMap<StateKey, Vec<Option<StateValue>>>,
 }
 
 impl StateRead for World {
@@ -81,35 +87,6 @@ impl StateRead for World {
 
     fn is_executed(&self, id: &TransactionId, _: Timestamp) -> Result<bool, Unreadable> {
         Ok(self.executed.contains_key(id))
-    }
-}
-
-/// The state of a world, with one read that fails.
-struct Failing<'a> {
-    world: &'a World,
-    /// Which, from 0.
-    fails: usize,
-    reads: Cell<usize>,
-}
-
-impl Failing<'_> {
-    fn read(&self) -> Result<(), Unreadable> {
-        let read = self.reads.replace(self.reads.get() + 1);
-        if read == self.fails { Err(Unreadable) } else { Ok(()) }
-    }
-}
-
-impl StateRead for Failing<'_> {
-    fn get(&self, key: &StateKey) -> Result<Option<StateValue>, Unreadable> {
-        self.read().and_then(|()| self.world.get(key))
-    }
-
-    fn entries(&self) -> u64 {
-        self.world.entries()
-    }
-
-    fn is_executed(&self, id: &TransactionId, valid_until: Timestamp) -> Result<bool, Unreadable> {
-        self.read().and_then(|()| self.world.is_executed(id, valid_until))
     }
 }
 
@@ -169,6 +146,7 @@ impl World {
             verbs: |_| None,
             fails_too: false,
             more_signers: Vec::new(),
+            watched: BTreeMap::new(),
         }
     }
 
@@ -224,6 +202,11 @@ impl World {
         }
         let last = self.sent.last().filter(|_| rest == "again").cloned();
         let transaction = last.unwrap_or_else(|| self.transaction(rest, signers));
+        self.send(transaction)
+    }
+
+    /// Runs a transaction in a block of its own, and says what became of it.
+    fn send(&mut self, transaction: Transaction) -> String {
         self.sent.push(transaction.clone());
         steps::SENT.set(self.sent.iter().map(Transaction::id).collect());
         let effects = self.execute(vec![transaction]);
@@ -278,7 +261,10 @@ impl World {
         all.extend(text.contains("claim").then(|| key("link")));
         all.extend(["code1", "code2"].into_iter().filter(|code| text.contains(code)).map(key));
         all.extend(&self.more_signers);
-        let mut signers = signers.unwrap_or(all);
+        self.signed(instructions, signers.unwrap_or(all))
+    }
+
+    fn signed(&mut self, instructions: Vec<Instruction>, mut signers: Vec<PublicKey>) -> Transaction {
         signers.sort();
         self.count += 1;
         let mut reference = [0; 16];
@@ -319,19 +305,6 @@ impl World {
             self.check_failures(&batch);
         }
         execute(&*self, &self.block, self.protocol, &[&batch]).unwrap()
-    }
-
-    fn check_failures(&self, batch: &CheckedBatch) {
-        for fails in 0.. {
-            let state = Failing { world: self, fails, reads: Cell::new(0) };
-            let result = execute(&state, &self.block, self.protocol, &[batch]);
-            if state.reads.get() <= fails {
-                // It reads less than that.
-                assert!(fails > 0 && result.is_ok());
-                return;
-            }
-            assert_eq!(result, Err(Unreadable), "after {fails} reads");
-        }
     }
 
     fn commit(&mut self, effects: &Effects) {
@@ -474,6 +447,7 @@ impl World {
             _ => (self.verbs)(&words)
                 .or_else(|| reservations::instruction(&self.values, &words))
                 .or_else(|| shared::instruction(&words))
+                .or_else(|| combined::instruction(&self.values, &words))
                 .unwrap_or_else(|| panic!("no instruction: {text}")),
         }
     }

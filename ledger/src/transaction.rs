@@ -2,7 +2,6 @@
 
 use crate::checks::TransactionChange;
 use crate::context::BlockContext;
-use crate::execution::restricted::Need;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
 use crate::families::{self, Class};
@@ -15,7 +14,7 @@ use syndic_types::codec::{self, List};
 use syndic_types::families::restricted_key;
 use syndic_types::instruction::{Actor, Instruction};
 use syndic_types::numbers::Timestamp;
-use syndic_types::protocol::ProtocolConfig;
+use syndic_types::protocol::{PROTOCOL_NEWEST, ProtocolConfig};
 use syndic_types::receipt::{
     EVENTS_MAX, Event, Outcome, POSTINGS_MAX, Place, Posting, RECEIPT_BYTES_MAX, Refusal, RefusalReason,
 };
@@ -61,7 +60,8 @@ impl Applied {
 /// The state could not be read.
 pub fn actors(state: &impl StateRead, now: Timestamp, transaction: &Transaction) -> Result<Vec<Actor>, Unreadable> {
     let mut overlay = Overlay::new(state);
-    let mut signers = Signers { named: Some(Vec::new()), ..Signers::new(&mut overlay, now, transaction) };
+    let mut signers =
+        Signers { named: Some(Vec::new()), ..Signers::new(&mut overlay, now, PROTOCOL_NEWEST, transaction) };
     for (place, instruction) in (0u8..).zip(&transaction.instructions) {
         signers.place = place;
         families::authorise(instruction, &mut signers)?;
@@ -79,7 +79,7 @@ pub(crate) fn run_transaction(
 ) -> Result<Ran, Unreadable> {
     overlay.begin();
     let instructions = &*content.instructions;
-    let mut signers = Signers::new(overlay, moment.now, content);
+    let mut signers = Signers::new(overlay, moment.now, moment.protocol, content);
     for (place, instruction) in (0u8..).zip(instructions) {
         signers.place = place;
         // No valid batch has an instruction of a later protocol. This guards callers that skip verification.
@@ -139,13 +139,15 @@ fn run_instructions(
             return Ok(Err(Refusal { instruction: place, reason: RefusalReason::TooManyPostings }));
         }
         // No instruction that a restricted key may sign debits more than one signer.
-        let spender = restricted.iter().find(|(at, _)| *at == place && Need::of(instruction).counts_as_spending());
+        let spender =
+            restricted.iter().find(|(at, _)| *at == place && families::permission(instruction).counts_as_spending());
+        let posted = execution.postings.len();
         let applied = match spender {
             Some((_, key)) => execution.charged_to(*key, |execution| families::apply(instruction, execution)),
             None => families::apply(instruction, &mut execution),
         };
         *work = execution.work;
-        match applied {
+        match applied.and_then(|()| execution.count_payments(posted)) {
             Ok(()) => {}
             // Report `execution.instruction`, not `place`: a payout chunk runs the lines that follow it, and leaves
             // that cursor on the line that failed.

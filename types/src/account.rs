@@ -26,6 +26,7 @@ pub struct AccountNumber(u128);
 /// An account: institution code, two check digits (ISO 7064 mod 97-10, as in an IBAN), number, such as
 /// `YZ17-87144583`. The check digits are derived, never stored.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
+#[parties(by_hand)]
 pub struct AccountId {
     /// The institution that opened the account.
     pub institution: InstitutionCode,

@@ -8,9 +8,12 @@ pub mod alias;
 pub mod approval;
 pub mod attestation;
 pub mod auction;
+pub mod authority;
 pub mod campaign;
 pub mod contract;
 pub mod distribution;
+pub mod entitlement;
+pub mod firm_quote;
 pub mod fx;
 pub mod gift;
 pub mod governance;
@@ -32,6 +35,8 @@ pub mod settlement;
 pub mod standing_order;
 pub mod voucher;
 
+#[doc(hidden)]
+pub mod declared;
 pub mod refusal;
 
 /// Calls a macro with the list of families: first those of release 0.1.0, then the added ones, each as its variant and its
@@ -63,7 +68,10 @@ macro_rules! with_families {
                 Kyc kyc,
                 Sealed sealed,
                 Contract contract,
-                Campaign campaign
+                Campaign campaign,
+                Authority authority,
+                Entitlement entitlement,
+                FirmQuote firm_quote
             ]
             $($arguments)*
         }

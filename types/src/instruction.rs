@@ -4,6 +4,7 @@
 //! added since takes one further tag, and declares its instructions in its own module of [`crate::families`].
 
 mod admission;
+mod declarations;
 
 pub use crate::families::payment::{
     ORDER_ID_BYTES_MAX, Order, REASON_BYTES_MAX, REMITTANCE_BYTES_MAX, RUN_LABEL_BYTES_MAX, Requirement,
@@ -18,6 +19,7 @@ use crate::codec::{Decode, Encode, List, Text};
 use crate::evidence::Accusation;
 use crate::families::Described;
 use crate::families::auction::Auction;
+use crate::families::declared::{Declared, Purpose, Visibility};
 use crate::families::gift::{Gift, Receiver};
 use crate::families::governance::{CHANGES_MAX, Change, ProposalNumber};
 use crate::families::offer::Offer;
@@ -73,6 +75,24 @@ macro_rules! instructions {
                     $($(Self::$Kind $(($value))? $({ $($field,)* })? =>
                         FamilyInstruction::$Family($View::$Kind $(($value))? $({ $($field,)* })?),)*)*
                     $(Self::$Added(instruction) => FamilyInstruction::$Added(instruction),)*
+                }
+            }
+
+            /// Who may see it. Internal to Syndic's crates.
+            #[doc(hidden)]
+            pub fn visibility(&self) -> Visibility {
+                match self.family() {
+                    $(FamilyInstruction::$Family(instruction) => instruction.visibility(),)*
+                    $(FamilyInstruction::$Added(instruction) => instruction.visibility(),)*
+                }
+            }
+
+            /// What its payments are for; none if it never moves value. Internal to Syndic's crates.
+            #[doc(hidden)]
+            pub fn purpose(&self) -> Option<Purpose<'_>> {
+                match self.family() {
+                    $(FamilyInstruction::$Family(instruction) => instruction.purpose(),)*
+                    $(FamilyInstruction::$Added(instruction) => instruction.purpose(),)*
                 }
             }
 

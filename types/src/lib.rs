@@ -40,6 +40,9 @@ pub mod validator_set;
 pub mod vote;
 
 pub mod genesis;
+#[doc(hidden)]
+pub mod parties;
+pub mod payment_record;
 pub mod proof;
 pub mod receipt;
 pub mod receipt_tree;

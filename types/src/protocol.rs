@@ -52,6 +52,30 @@ pub struct ProtocolConfig {
     pub state_quotas: bool,
     /// The number of entries beyond which the state tree becomes deep; never if none.
     pub deep_tree_entries: Option<u64>,
+    /// Whether every payment with an end-to-end id counts towards a `paid` condition, rather than only transfers.
+    pub every_payment_counts_as_paid: bool,
+    /// Whether a distribution pays at most what its payer signed for, and the payer can cancel it.
+    pub distributions_have_limits: bool,
+    /// Whether a holder can claim an unpaid coupon later, and the principal of a security follows its units.
+    pub holders_keep_claims: bool,
+    /// Whether a party can withdraw its consent to cancel an agreement or a contract.
+    pub cancellation_can_be_withdrawn: bool,
+    /// Whether a payment that an agreement or a contract owes is made after a pause, even past the deadline.
+    pub pauses_only_delay: bool,
+    /// Whether an exchange is refused if a leg has expired, is of no use to its receiver, or is lost to an arbiter's rounding.
+    pub exchanges_deliver: bool,
+    /// Whether a reservation is refused if its payee could not be paid, and the parties of agreements and contracts can't be closed.
+    pub reservations_can_complete: bool,
+    /// Whether restricted keys and open payouts stay void when earlier keys return.
+    pub key_changes_are_final: bool,
+    /// Whether a bank code belongs to one institution, and no alias shadows an account.
+    pub names_are_exclusive: bool,
+    /// Whether a return reaches a frozen originator and undoes a voucher's transfer, as a refund does.
+    pub returns_are_refunds: bool,
+    /// Whether returns and releases have a part of the state quota that other instructions cannot use.
+    pub corrections_have_reserve: bool,
+    /// Whether what a payee's restricted key gives up of a hold counts against its daily limit for that asset.
+    pub releases_count_as_spending: bool,
 }
 
 const V1: ProtocolConfig = ProtocolConfig {
@@ -74,6 +98,18 @@ const V1: ProtocolConfig = ProtocolConfig {
     fund_may_redeem: false,
     state_quotas: false,
     deep_tree_entries: None,
+    every_payment_counts_as_paid: false,
+    distributions_have_limits: false,
+    holders_keep_claims: false,
+    cancellation_can_be_withdrawn: false,
+    pauses_only_delay: false,
+    exchanges_deliver: false,
+    reservations_can_complete: false,
+    key_changes_are_final: false,
+    names_are_exclusive: false,
+    returns_are_refunds: false,
+    corrections_have_reserve: false,
+    releases_count_as_spending: false,
 };
 
 const V2: ProtocolConfig = ProtocolConfig { version: 2, proposal_retention: Some(30 * DAY), ..V1 };
@@ -99,7 +135,24 @@ const V3: ProtocolConfig = ProtocolConfig {
 };
 
 /// Not released: every new or corrected rule belongs here.
-const V4: ProtocolConfig = ProtocolConfig { version: 4, ..V3 };
+const V4: ProtocolConfig = ProtocolConfig {
+    version: 4,
+    // Fewer entries than it takes to overfill one bucket, which would disable the proofs of its holdings.
+    deep_tree_entries: Some(4_000),
+    every_payment_counts_as_paid: true,
+    distributions_have_limits: true,
+    holders_keep_claims: true,
+    cancellation_can_be_withdrawn: true,
+    pauses_only_delay: true,
+    exchanges_deliver: true,
+    reservations_can_complete: true,
+    key_changes_are_final: true,
+    names_are_exclusive: true,
+    returns_are_refunds: true,
+    corrections_have_reserve: true,
+    releases_count_as_spending: true,
+    ..V3
+};
 
 const NEWEST: ProtocolConfig = V4;
 

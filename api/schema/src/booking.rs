@@ -2,20 +2,20 @@
 //! journals and reconciliation are all made of them.
 
 use crate::families::sealed::SealedNote;
-use crate::instruction::details;
 use crate::lookup::Lookup;
 use crate::mirror::Written;
 use crate::number::Whole;
+use crate::payment_record::{Conversion, payer_of};
 use crate::refusal::Direction;
 use crate::text::{AccountText, AssetText, DigestText, PaymentText};
 use syndic_api_schema_derive::json;
 use syndic_types::account::AccountId;
 use syndic_types::block::Block;
-use syndic_types::families::sealed;
-use syndic_types::families::{mandate, payment_return, settlement};
+use syndic_types::families::{payment_return, sealed};
 use syndic_types::instruction::{Instruction, PaymentId};
 use syndic_types::numbers::{Amount, Timestamp};
-use syndic_types::receipt::{Change, Outcome, Place, Posting, Receipt};
+use syndic_types::payment_record::{Leg, PaymentKind};
+use syndic_types::receipt::{Outcome, Receipt};
 
 /// Lists and searches bookings ([`BookingsQuery`], [`BookingPage`]).
 pub const BOOKINGS: &str = "/v1/bookings";
@@ -82,7 +82,7 @@ pub struct Booking {
     pub balance: Whole,
     /// What made it.
     pub kind: BookingKind,
-    /// The other account.
+    /// The other account. The credit that ends a conversion for another account names the originator.
     pub counterparty: Option<AccountText>,
     /// The run of the order key.
     pub run: Option<String>,
@@ -102,42 +102,28 @@ pub struct Booking {
     pub sealed: Option<SealedNote>,
 }
 
-/// One side of a movement: account, direction, amount, balance afterwards, and counterparty.
-type Side = (AccountId, Direction, Amount, Amount, Option<AccountId>);
-
-const fn account_of(posting: &Posting) -> Option<AccountId> {
-    if let Place::Account(account) = posting.place { Some(account) } else { None }
-}
-
-/// The sides of one posting among those of its instruction. The ledger posts a debit before the credits that it pays for; a debit
-/// that pays for several has a side for each.
-fn sides(postings: &[Posting], place: usize) -> Vec<Side> {
-    let Some((posting, account)) = postings.get(place).and_then(|posting| Some((posting, account_of(posting)?))) else {
-        return Vec::new();
-    };
-    let in_asset = |other: &&Posting| other.asset == posting.asset;
-    let total = match posting.change {
-        Change::Debit(total) => total,
-        Change::Credit(amount) => {
-            let mut earlier = postings.iter().take(place).rev().filter(in_asset);
-            let source = earlier.find(|other| matches!(other.change, Change::Debit(_)));
-            return vec![(account, Direction::Credit, amount, posting.after, source.and_then(account_of))];
+impl BookingKind {
+    /// That of an instruction's bookings.
+    fn of(instruction: &Instruction) -> Self {
+        match instruction.purpose().map(|purpose| purpose.kind) {
+            Some(PaymentKind::Transfer | PaymentKind::Split | PaymentKind::Request) => Self::Transfer,
+            Some(PaymentKind::Payout) => Self::Payout,
+            Some(PaymentKind::StandingOrder) => Self::StandingOrder,
+            Some(PaymentKind::DirectDebit) => Self::DirectDebit,
+            Some(PaymentKind::Return) => Self::Return,
+            Some(PaymentKind::DirectDebitRefund) => Self::DirectDebitRefund,
+            Some(PaymentKind::Agreement) => Self::Agreement,
+            Some(PaymentKind::Contract) => Self::Contract,
+            Some(PaymentKind::Settlement) => Self::Settlement,
+            Some(PaymentKind::Distribution) => Self::Distribution,
+            // Saved statements have the expiry and the conversion of points as `Other`.
+            Some(PaymentKind::Mint | PaymentKind::Burn) if !matches!(instruction, Instruction::Policy(_)) => {
+                Self::Issuance
+            }
+            Some(PaymentKind::Conversion) if matches!(instruction, Instruction::Fx(_)) => Self::Fx,
+            _ => Self::Other,
         }
-    };
-    let credits = postings.iter().skip(place + 1).filter(in_asset).map_while(|credit| match credit.change {
-        Change::Credit(amount) => Some((amount, account_of(credit))),
-        Change::Debit(_) => None,
-    });
-    let mut credits: Vec<_> = credits.collect();
-    if credits.iter().map(|(amount, _)| u128::from(amount.get())).sum::<u128>() != u128::from(total.get()) {
-        credits = vec![(total, None)];
     }
-    let mut balance = posting.after.saturating_add(total.get());
-    let side = |(amount, payee): (Amount, _)| {
-        balance = balance.saturating_sub(amount.get());
-        (account, Direction::Debit, amount, balance, payee)
-    };
-    credits.into_iter().map(side).collect()
 }
 
 /// The note that an instruction attaches to the transfer before it.
@@ -155,82 +141,71 @@ impl Booking {
         is_wanted: impl Fn(AccountId) -> bool,
         state: Lookup<'_>,
     ) -> Vec<Self> {
+        Self::with_legs(block, receipt, instructions, is_wanted, state)
+            .into_iter()
+            .map(|(booking, _)| booking)
+            .collect()
+    }
+
+    /// The same, each with the leg that it books. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn with_legs(
+        block: &Block,
+        receipt: &Receipt,
+        instructions: Option<&[Instruction]>,
+        is_wanted: impl Fn(AccountId) -> bool,
+        state: Lookup<'_>,
+    ) -> Vec<(Self, Leg)> {
         let Outcome::Applied { postings } = &receipt.outcome else { return Vec::new() };
         let mut bookings = Vec::new();
         for own in postings.chunk_by(|one, next| one.instruction == next.instruction) {
-            for (place, posting) in own.iter().enumerate().filter(|(_, each)| account_of(each).is_some_and(&is_wanted))
-            {
-                let instruction = instructions.and_then(|all| all.get(usize::from(posting.instruction)));
-                for (account, direction, amount, balance, counterparty) in sides(own, place) {
-                    let known = instruction.map(|instruction| details(instruction, state)).unwrap_or_default();
-                    let (run, order) = known.order.unzip();
-                    let booking = Self {
-                        payment: PaymentText(PaymentId {
-                            transaction: receipt.transaction,
-                            instruction: posting.instruction,
-                        }),
-                        height: Whole(block.height.get()),
-                        time: Whole(block.timestamp.get()),
-                        account: AccountText(account),
-                        direction,
-                        asset: AssetText(posting.asset),
-                        amount: Whole(amount.get()),
-                        balance: Whole(balance.get()),
-                        kind: BookingKind::Unknown,
-                        counterparty: counterparty.map(AccountText),
-                        run,
-                        order,
-                        end_to_end_id: known.end_to_end_id,
-                        remittance: known.remittance,
-                        mandate: None,
-                        returns: None,
-                        reason_code: None,
-                        sealed: instructions
-                            .and_then(|all| sealed_note(all.get(usize::from(posting.instruction) + 1)?)),
-                    };
-                    bookings.push(instruction.into_iter().fold(booking, Self::made_by));
-                }
+            let Some(index) = own.first().map(|posting| posting.instruction) else { continue };
+            let instruction = instructions.and_then(|all| all.get(usize::from(index)));
+            let kind = instruction.map_or(BookingKind::Unknown, BookingKind::of);
+            let is_conversion = match instruction {
+                Some(_) => kind == BookingKind::Fx,
+                None => Conversion::all_of(receipt).any(|conversion| conversion.instruction == index),
+            };
+            let (legs, mut references) = (Leg::all_of(own), None);
+            // A debit that pays for several credits is booked once for each, before all of them.
+            let sides = legs.chunk_by(|one, next| one.postings.0 == next.postings.0).flat_map(|paid| {
+                let debits = paid.iter().map(|leg| (leg, Direction::Debit));
+                debits.chain(paid.iter().map(|leg| (leg, Direction::Credit)))
+            });
+            for (leg, direction) in sides {
+                let (account, balance, counterparty) = match direction {
+                    Direction::Debit => (leg.from, leg.from_balance, leg.to),
+                    Direction::Credit => (leg.to, leg.to_balance, payer_of(leg, &legs, is_conversion)),
+                };
+                let Some(account) = account.filter(|account| is_wanted(*account)) else { continue };
+                let known = references
+                    .get_or_insert_with(|| instruction.map(|each| state.references(each)).unwrap_or_default());
+                let (run, order) =
+                    known.order.as_ref().map(|order| (order.run.to_string(), order.id.to_string())).unzip();
+                let booking = Self {
+                    payment: PaymentText(PaymentId { transaction: receipt.transaction, instruction: index }),
+                    height: Whole(block.height.get()),
+                    time: Whole(block.timestamp.get()),
+                    account: AccountText(account),
+                    direction,
+                    asset: AssetText(leg.asset),
+                    amount: Whole(leg.amount.get()),
+                    balance: Whole(balance.get()),
+                    kind,
+                    counterparty: counterparty.map(AccountText),
+                    run,
+                    order,
+                    end_to_end_id: known.end_to_end_id.clone(),
+                    remittance: known.remittance.clone(),
+                    mandate: known.mandate.clone(),
+                    returns: known.original.map(PaymentText),
+                    reason_code: known.reason_code.clone(),
+                    sealed: instructions.and_then(|all| sealed_note(all.get(usize::from(index) + 1)?)),
+                };
+                bookings.push((booking, *leg));
             }
         }
         bookings
-    }
-
-    fn made_by(mut self, instruction: &Instruction) -> Self {
-        let mut returns = None;
-        self.kind = match instruction {
-            Instruction::Transfer(_) | Instruction::Split { .. } | Instruction::RequestPay { .. } => {
-                BookingKind::Transfer
-            }
-            Instruction::Agreement(_) => BookingKind::Agreement,
-            Instruction::Contract(_) => BookingKind::Contract,
-            Instruction::Fx(_) => BookingKind::Fx,
-            Instruction::Settlement(own) if matches!(**own, settlement::Instruction::Close { .. }) => {
-                BookingKind::Settlement
-            }
-            Instruction::Distribution(_) => BookingKind::Distribution,
-            Instruction::Payout(_) => BookingKind::Payout,
-            Instruction::StandingOrder(_) => BookingKind::StandingOrder,
-            Instruction::AssetMint { .. } | Instruction::AssetBurn { .. } => BookingKind::Issuance,
-            Instruction::Refund { payment, .. } => {
-                returns = Some(*payment);
-                BookingKind::Return
-            }
-            Instruction::PaymentReturn(back) => {
-                returns = Some(back.original.id);
-                self.reason_code = Some(back.code.to_string()).filter(|code| !code.is_empty());
-                BookingKind::Return
-            }
-            Instruction::Mandate(own) => match &**own {
-                mandate::Instruction::Mandate(id, action) => {
-                    self.mandate = Some(id.reference.to_string());
-                    returns = if let mandate::Action::Refund(payment) = action { Some(*payment) } else { None };
-                    if returns.is_some() { BookingKind::DirectDebitRefund } else { BookingKind::DirectDebit }
-                }
-                _ => BookingKind::Other,
-            },
-            _ => BookingKind::Other,
-        };
-        Self { returns: returns.map(PaymentText), ..self }
     }
 
     /// The amount with its sign: negative for a debit.
@@ -238,7 +213,8 @@ impl Booking {
         i128::from(self.amount.0) * if self.direction == Direction::Debit { -1 } else { 1 }
     }
 
-    /// The payment as a return or recall restates it; none for a mint or a burn.
+    /// The payment as a return or recall restates it; none for a mint or a burn. A booking does not tell whether it can be
+    /// returned: [`crate::payment_record::PaymentRecord::original`] does.
     pub fn original(&self) -> Option<payment_return::Original> {
         let (own, other) = (self.account.0, self.counterparty.as_ref()?.0);
         let (payer, payee) = if self.direction == Direction::Debit { (own, other) } else { (other, own) };

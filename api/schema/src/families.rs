@@ -4,9 +4,12 @@ pub mod agreement;
 pub mod alias;
 pub mod approval;
 pub mod attestation;
+pub mod authority;
 pub mod campaign;
 pub mod contract;
 pub mod distribution;
+pub mod entitlement;
+pub mod firm_quote;
 pub mod fx;
 pub mod hold;
 pub mod idempotency;
@@ -52,6 +55,7 @@ pub(crate) trait FamilyJson: Sized + ToSchema {
     /// The instruction in words.
     fn describe(instruction: &Self::Instruction, money: &Money<'_>) -> String;
 
+    /// The assets of the amounts that it names without one. References come from the payment record.
     fn details(instruction: &Self::Instruction, state: Lookup<'_>) -> Details;
 
     /// The earlier transaction that a refusal of a repeat names.

@@ -5,6 +5,7 @@ use crate::field_error::FieldError;
 use crate::genesis_file::{InstitutionEntry, KeysEntry, ParametersEntry};
 use crate::number::Whole;
 use syndic_api_schema_derive::json;
+use syndic_types::families::alias;
 use syndic_types::governance as types;
 use syndic_types::numbers::Weight;
 
@@ -16,6 +17,8 @@ use syndic_types::numbers::Weight;
 /// - `set-node-key`: `institution`, `node_key` (omit it if the institution no longer runs a node).
 /// - `set-operator-keys`: `institution`, `operator`.
 /// - `set-parameters`: `parameters`.
+/// - `succeed`: `institution`, `successor`.
+/// - `assign-bank-code`: `institution`, `bank_code`.
 #[json]
 #[derive(Copy)]
 #[serde(rename_all = "kebab-case")]
@@ -38,6 +41,10 @@ pub enum ChangeKind {
     SetParameters,
     /// Reserves the code `asset` for the issuer `institution`; without `institution`, lifts the reservation. Needs protocol 3.
     ReserveAssetCode,
+    /// Lets `successor` administer the accounts and assets of the removed `institution`. Needs protocol 4.
+    Succeed,
+    /// Assigns `bank_code` to `institution`, whoever registered it first. Needs protocol 4.
+    AssignBankCode,
 }
 
 /// One change in a proposal: its `kind`, and the fields that the kind uses.
@@ -63,12 +70,29 @@ pub struct Change {
     pub previous: Option<ParametersEntry>,
     /// For `reserve-asset-code`: the code.
     pub asset: Option<String>,
+    /// For `succeed`: the institution whose operator keys sign in place of the removed one's.
+    pub successor: Option<String>,
+    /// For `assign-bank-code`: the bank code or BIC.
+    pub bank_code: Option<String>,
 }
 
 impl Change {
     fn new(kind: ChangeKind) -> Self {
         let (institution, stake, node_key, operator, admission, parameters) = Default::default();
-        Self { kind, institution, stake, node_key, operator, admission, parameters, previous: None, asset: None }
+        let (previous, asset, successor, bank_code) = Default::default();
+        Self {
+            kind,
+            institution,
+            stake,
+            node_key,
+            operator,
+            admission,
+            parameters,
+            previous,
+            asset,
+            successor,
+            bank_code,
+        }
     }
 }
 
@@ -86,6 +110,12 @@ impl From<&types::Change> for Change {
             },
             types::Change::ReserveAssetCode { asset, .. } => {
                 Self { asset: Some(asset.to_string()), ..of(ChangeKind::ReserveAssetCode) }
+            }
+            types::Change::Succeed { successor, .. } => {
+                Self { successor: Some(successor.to_string()), ..of(ChangeKind::Succeed) }
+            }
+            types::Change::AssignBankCode { code, .. } => {
+                Self { bank_code: Some(code.to_string()), ..of(ChangeKind::AssignBankCode) }
             }
             types::Change::Suspend { .. } => of(ChangeKind::Suspend),
             types::Change::Reinstate { .. } => of(ChangeKind::Reinstate),
@@ -158,6 +188,17 @@ impl TryFrom<&Change> for types::Change {
                     issuer: change.institution.as_ref().map(|_| institution()).transpose()?,
                 }
             }
+            ChangeKind::Succeed => {
+                let code = change.successor.as_deref().ok_or_else(|| missing("successor"))?;
+                let successor = code.parse().map_err(|reason| invalid(format!("successor {code:?}: {reason}")))?;
+                Self::Succeed { institution: institution()?, successor }
+            }
+            ChangeKind::AssignBankCode => {
+                let text = change.bank_code.as_deref().ok_or_else(|| missing("bank_code"))?;
+                let code = alias::normalised(text)
+                    .ok_or_else(|| invalid(format!("bank_code {text:?}: expected a bank code or a BIC")))?;
+                Self::AssignBankCode { code, institution: institution()? }
+            }
         };
         let used = Change::from(&read);
         let is_unused = (change.institution.is_some() && used.institution.is_none())
@@ -167,6 +208,8 @@ impl TryFrom<&Change> for types::Change {
             || (change.admission.is_some() && used.admission.is_none())
             || (change.previous.is_some() && used.previous.is_none())
             || (change.asset.is_some() && used.asset.is_none())
+            || (change.successor.is_some() && used.successor.is_none())
+            || (change.bank_code.is_some() && used.bank_code.is_none())
             || (change.parameters.is_some() && used.parameters.is_none());
         if is_unused {
             return Err(invalid("a change has a field that its kind does not use: remove the field".to_owned()));
@@ -248,8 +291,10 @@ pub struct Proposal {
     pub decided: Option<Whole>,
     /// A human-readable description of each change.
     pub differences: Vec<Difference>,
-    /// The changes in structured form.
+    /// The changes in structured form, except `succeed` and `assign-bank-code`, which clients of release 0.2.0 cannot read.
     pub changes: Vec<Change>,
+    /// All changes in structured form, in the order of `differences`. Present only if `changes` leaves some out.
+    pub all_changes: Option<Vec<Change>>,
     /// The votes, sorted by institution code.
     pub votes: Vec<Ballot>,
     /// The stake that voted in favour.

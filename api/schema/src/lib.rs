@@ -28,6 +28,7 @@ pub mod order;
 pub mod page;
 pub mod payment;
 pub mod payment_failure;
+pub mod payment_record;
 pub mod prepare;
 pub mod problem;
 pub mod proof;

@@ -1,7 +1,8 @@
 //! What the state tells about an instruction beyond its own fields: the asset of a bare amount, and its decimals.
 
 use syndic_types::asset::AssetCode;
-use syndic_types::instruction::Order;
+use syndic_types::instruction::Instruction;
+use syndic_types::payment_record::References;
 use syndic_types::state::{StateKey, StateValue};
 
 /// Reads the state; gives nothing where it can't.
@@ -12,6 +13,11 @@ impl Lookup<'_> {
     /// The decimals of an asset.
     pub fn decimals(&self, asset: AssetCode) -> Option<u8> {
         if let StateValue::Asset(state) = self.0(&StateKey::Asset(asset))? { Some(state.decimals) } else { None }
+    }
+
+    /// The references of an instruction's payments.
+    pub(crate) fn references(&self, instruction: &Instruction) -> References {
+        References::of(instruction, &mut |key| self.0(&key))
     }
 }
 
@@ -28,22 +34,4 @@ pub struct Details {
     pub end_to_end_id: Option<String>,
     /// The text for the payee.
     pub remittance: Option<String>,
-}
-
-impl Details {
-    /// Those of a payment with an order key.
-    pub(crate) fn of_order(
-        asset: AssetCode,
-        order: &Order,
-        end_to_end_id: Option<&impl ToString>,
-        remittance: Option<&impl ToString>,
-    ) -> Self {
-        Self {
-            pays_in: Some(asset),
-            receives_in: None,
-            order: Some((order.run.to_string(), order.id.to_string())),
-            end_to_end_id: end_to_end_id.map(ToString::to_string),
-            remittance: remittance.map(ToString::to_string),
-        }
-    }
 }

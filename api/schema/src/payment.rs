@@ -1,13 +1,14 @@
 //! Payments as fields: who paid whom how much, and with which references. History entries and events carry them.
 
-use crate::instruction::details;
 use crate::lookup::Lookup;
 use crate::number::Whole;
+use crate::payment_record::payer_of;
 use crate::refusal::Direction;
 use syndic_api_schema_derive::json;
 use syndic_types::account::AccountId;
 use syndic_types::instruction::Instruction;
-use syndic_types::receipt::{Change, Place, Posting};
+use syndic_types::payment_record::{Leg, PaymentKind};
+use syndic_types::receipt::Posting;
 
 /// One amount that moved from one account to another.
 #[json]
@@ -46,35 +47,35 @@ impl Movement {
         account: Option<AccountId>,
         state: Lookup<'_>,
     ) -> Vec<Self> {
-        let account_of = |place| if let Place::Account(account) = place { Some(account) } else { None };
         let mut movements = Vec::new();
         for own in postings.chunk_by(|one, next| one.instruction == next.instruction) {
-            let mut known = None;
-            for (place, credit) in own.iter().enumerate() {
-                let Change::Credit(amount) = credit.change else { continue };
-                // The ledger posts a debit before the credits that it pays for.
-                let is_source =
-                    |debit: &&Posting| debit.asset == credit.asset && matches!(debit.change, Change::Debit(_));
-                let from = own.iter().take(place).rfind(is_source).and_then(|debit| account_of(debit.place));
-                let to = account_of(credit.place);
+            let Some(index) = own.first().map(|posting| posting.instruction) else { continue };
+            let (legs, instruction) = (Leg::all_of(own), instructions.get(usize::from(index)));
+            let is_conversion = legs.len() > 1
+                && instruction
+                    .and_then(Instruction::purpose)
+                    .is_some_and(|purpose| purpose.kind == PaymentKind::Conversion);
+            let mut references = None;
+            for leg in &legs {
                 let (direction, counterparty) = match account {
                     None => (None, None),
-                    Some(_) if account == to => (Some(Direction::Credit), from),
-                    Some(_) if account == from => (Some(Direction::Debit), to),
+                    Some(_) if account == leg.to => (Some(Direction::Credit), payer_of(leg, &legs, is_conversion)),
+                    Some(_) if account == leg.from => (Some(Direction::Debit), leg.to),
                     Some(_) => continue,
                 };
-                let instruction = instructions.get(usize::from(credit.instruction));
-                let known =
-                    known.get_or_insert_with(|| instruction.map(|each| details(each, state)).unwrap_or_default());
-                let (run, order) = known.order.clone().unzip();
-                let [from, to, counterparty] = [from, to, counterparty].map(|account| account.map(|id| id.to_string()));
+                let known = references
+                    .get_or_insert_with(|| instruction.map(|each| state.references(each)).unwrap_or_default());
+                let (run, order) =
+                    known.order.as_ref().map(|order| (order.run.to_string(), order.id.to_string())).unzip();
+                let [from, to, counterparty] =
+                    [leg.from, leg.to, counterparty].map(|account| account.map(|id| id.to_string()));
                 movements.push(Self {
-                    instruction: credit.instruction,
+                    instruction: index,
                     from,
                     to,
-                    asset: credit.asset.to_string(),
-                    amount: Whole(amount.get()),
-                    decimals: state.decimals(credit.asset),
+                    asset: leg.asset.to_string(),
+                    amount: Whole(leg.amount.get()),
+                    decimals: state.decimals(leg.asset),
                     direction,
                     counterparty,
                     run,

@@ -52,7 +52,9 @@ impl PaymentFailure {
                 format!("the order is part of the unfinished all-or-nothing payout of transaction {transaction}")
             }
             "payment_not_allowed" => {
-                "the payment is to the payer itself, of nothing, or beyond a voucher's transfer limit".to_owned()
+                "the ledger's rules do not allow the payment, for example because of a pause, an ineligible account, expired \
+                 units, a suspended consent, a claw-back or a voucher's transfer limit"
+                    .to_owned()
             }
             code => code.to_owned(),
         }

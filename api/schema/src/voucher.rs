@@ -125,7 +125,8 @@ pub struct Voucher {
 pub struct Shop {
     /// The merchant's account.
     pub account: String,
-    /// The account's name.
+    /// The account's name, if it has one. Outside the caller's scope it is shown only for the funding account, and for one
+    /// that has a campaign key from its institution or has granted a key that redeems vouchers.
     pub label: Option<String>,
 }
 

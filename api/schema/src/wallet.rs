@@ -26,12 +26,23 @@ pub struct ReservationsQuery {
     pub after: Option<String>,
 }
 
+/// [`ReservationsQuery`], with the kinds of reservations that release 0.2.0 does not know.
+#[json(query)]
+pub struct AllReservationsQuery {
+    /// The account that made them or is a party to them.
+    pub account: AccountText,
+    /// Whether to list claims, firm quotes and deferred captures too; false if missing.
+    pub all: Option<bool>,
+    /// The `next` of the previous page.
+    pub after: Option<String>,
+}
+
 /// An open gift, offer, auction, presented voucher, hold, agreement or the like.
 #[json]
 pub struct Reservation {
     /// A description for people, such as `offer ID`.
     pub name: String,
-    /// Its deadline, in milliseconds since 1970.
+    /// Its deadline, in milliseconds since 1970. One without a deadline, such as a claim, has the largest 64-bit number.
     pub until: Whole,
     /// The instruction that ends it. Its `kind` and fields identify the reservation.
     pub release: InstructionFields,

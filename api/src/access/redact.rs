@@ -5,57 +5,26 @@
 
 use super::caller::{Caller, Role, Scope, forbidden};
 use crate::server::error::Failure;
-use serde::Serialize;
-use serde_json::Value;
 use std::collections::BTreeSet;
 use syndic_api_schema::families::settlement::EventJson;
 use syndic_api_schema::families::{EventDetail, ReceiptEvent};
-use syndic_api_schema::instruction::{InstructionFields, parse_actor};
+use syndic_api_schema::instruction::InstructionFields;
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::payment::Movement;
 use syndic_api_schema::status::Status;
-use syndic_api_schema::transaction::TransactionStatus;
 use syndic_node_core::mempool::submit::SubmitError;
 use syndic_types::account::AccountId;
-use syndic_types::families::{mandate, settlement};
+use syndic_types::codec::{List, Version};
+use syndic_types::families::declared::Visibility;
+use syndic_types::families::refusal::Privacy;
 use syndic_types::instruction::{Actor, Instruction, Requirement};
-use syndic_types::receipt::{Change, Outcome, Place, Posting, Receipt};
+use syndic_types::parties::NamesParties;
+use syndic_types::payment_record::Leg;
+use syndic_types::receipt::{Event, Outcome, Place, Posting, Receipt, RefusalReason};
 use syndic_types::transaction::Transaction;
 
 /// Stands in place of an instruction that the caller may not see.
 const HIDDEN: &str = "an instruction that concerns other accounts";
-/// The refusals whose messages tell of an account's balances, and what is said instead.
-const TELLING: [(&str, &str); 5] = [
-    ("account_has_incoming_payouts", "the account cannot be closed: payout lines in its favour are staged"),
-    ("account_has_incoming_holds", "the account cannot be closed: holds in its favour are open"),
-    ("short", "insufficient funds"),
-    ("required_balance", "balance condition not met"),
-    ("account_not_empty", "the account cannot be closed: it still holds assets"),
-];
-/// The JSON fields in which an institution acts. Elsewhere its code could be an asset's, or somebody's text.
-const INSTITUTION_FIELDS: [&str; 8] =
-    ["by", "issuer", "owner", "author", "institution", "debtor", "creditor", "counterparty"];
-/// The JSON fields that hold users' text, or an account that is no party.
-const TEXT_FIELDS: [&str; 18] = [
-    "title",
-    "method",
-    "remittance",
-    "note",
-    "label",
-    "name",
-    "reason",
-    "topic",
-    "reference",
-    "key",
-    "sale",
-    "order",
-    "end_to_end_id",
-    "run",
-    "purpose",
-    "alias",
-    "code",
-    "cause",
-];
 
 impl Scope {
     /// Whether it has the account with this id.
@@ -63,34 +32,51 @@ impl Scope {
         self.is_all() || account.and_then(|account| account.parse().ok()).is_some_and(|account| self.has(account))
     }
 
-    /// Whether a transaction names or moves the funds of somebody in the scope.
-    pub(crate) fn is_concerned_by(&self, receipt: &Receipt, content: Option<&Transaction>) -> bool {
-        let instructions = content.iter().flat_map(|content| &content.instructions);
-        self.is_all()
-            || postings(receipt).iter().any(|posting| self.has_place(posting.place))
-            || !self.events(ReceiptEvent::all_of(receipt)).is_empty()
-            || instructions.flat_map(|each| named(&InstructionFields::from(each))).any(|actor| self.covers(actor))
+    /// Whether an instruction or an event names somebody in the scope.
+    fn is_named_by(&self, value: &impl NamesParties) -> bool {
+        let mut is_named = false;
+        value.each_party(&mut |actor| is_named |= self.covers(actor));
+        is_named
     }
 
-    /// Whether it may see each instruction of a transaction: one of its own, or one between it and one other account.
+    /// Whether a transaction names or moves the funds of somebody in the scope. To be named by a refusal does not count.
+    pub(crate) fn is_concerned_by(&self, receipt: &Receipt, content: Option<&Transaction>) -> bool {
+        self.is_all()
+            || postings(receipt).iter().any(|posting| self.has_place(posting.place))
+            || self.is_named_by(&receipt.events)
+            || content.is_some_and(|content| self.is_named_by(&content.instructions))
+    }
+
+    /// Whether it may see each instruction of a transaction: one of its own, or one whose family shows it to this party.
     fn sees_instructions(&self, content: &Transaction, postings: &[Posting]) -> Vec<bool> {
+        let mut legs = Leg::all_of(postings);
+        legs.retain(|leg| self.sees_leg(leg));
         let sees = |(place, instruction): (u8, &Instruction)| {
-            let own =
-                || postings.iter().filter(|posting| posting.instruction == place && self.has_place(posting.place));
-            let named = named(&InstructionFields::from(instruction));
-            let accounts = named.iter().filter(|actor| matches!(actor, Actor::Account(_))).count();
-            let is_party = own().next().is_some() || named.iter().any(|actor| self.covers(*actor));
-            let is_mandate_party = matches!(instruction, Instruction::Mandate(own)
-                if matches!(&**own, mandate::Instruction::Mandate(id, _) if self.has(id.payer) || self.has(id.creditor)));
-            named.iter().all(|actor| self.covers(*actor))
-                || is_mandate_party
-                || (is_party && accounts <= 2 && !matches!(instruction, Instruction::Settlement(_)))
-                || (is_party
-                    && matches!(instruction, Instruction::Agreement(_) | Instruction::Contract(_) | Instruction::Fx(_)))
-                || is_own_obligation(self, instruction)
-                || own().any(|posting| matches!(posting.change, Change::Debit(_)))
+            let is_own = |leg: &&Leg| postings.get(leg.postings.1).is_some_and(|credit| credit.instruction == place);
+            let is_debited = legs.iter().filter(is_own).any(|leg| leg.from.is_some_and(|payer| self.has(payer)));
+            let named = instruction.named_parties();
+            let is_party = legs.iter().any(|leg| is_own(&leg)) || named.iter().any(|actor| self.covers(*actor));
+            is_debited
+                || named.iter().all(|actor| self.covers(*actor))
+                || match instruction.visibility() {
+                    Visibility::Bilateral => {
+                        is_party && named.iter().filter(|actor| matches!(actor, Actor::Account(_))).count() <= 2
+                    }
+                    Visibility::AllParties => is_party,
+                    Visibility::Only(actors) => actors.into_iter().any(|actor| self.covers(actor)),
+                }
         };
         (0u8..).zip(&content.instructions).map(sees).collect()
+    }
+
+    /// Whether a leg of a payment debits or credits an account in the scope.
+    pub(crate) fn sees_leg(&self, leg: &Leg) -> bool {
+        [leg.from, leg.to].into_iter().flatten().any(|account| self.has(account))
+    }
+
+    /// Whether an outcome shows it a posting, which tells a balance or a supply.
+    pub(crate) fn sees_posting(&self, posting: &Posting) -> bool {
+        self.is_all() || self.has_place(posting.place)
     }
 
     /// The sentences about a transaction's instructions, without those that it may not see.
@@ -118,18 +104,19 @@ impl Scope {
 
     /// The accounts in the scope that a transaction posts to or names, in ascending order.
     pub(crate) fn accounts(&self, content: Option<&Transaction>, receipt: &Receipt) -> BTreeSet<AccountId> {
-        let account = |actor| if let Actor::Account(account) = actor { Some(account) } else { None };
         let mut accounts = BTreeSet::new();
-        for instruction in content.iter().flat_map(|content| &content.instructions) {
-            match instruction {
-                Instruction::Transfer(transfer) => accounts.extend([transfer.from, transfer.to]),
-                _ => accounts.extend(named(&InstructionFields::from(instruction)).into_iter().filter_map(account)),
+        let mut add = |actor: Actor| {
+            if let Actor::Account(account) = actor
+                && self.has(account)
+            {
+                accounts.insert(account);
             }
+        };
+        if let Some(content) = content {
+            content.instructions.each_party(&mut add);
         }
-        accounts.extend(ReceiptEvent::all_of(receipt).iter().flat_map(named).filter_map(account));
-        let places = postings(receipt).iter().map(|posting| posting.place);
-        accounts.extend(places.filter_map(|place| if let Place::Account(own) = place { Some(own) } else { None }));
-        accounts.retain(|account| self.has(*account));
+        receipt.events.each_party(&mut add);
+        postings(receipt).iter().for_each(|posting| posting.place.each_party(&mut add));
         accounts
     }
 
@@ -142,18 +129,27 @@ impl Scope {
 
     /// Whether it may see a receipt unabridged, as a proof has it: each posting tells the account's new balance.
     pub(crate) fn sees_receipt(&self, receipt: &Receipt) -> bool {
-        let events = ReceiptEvent::all_of(receipt);
         let is_outcome_seen = match &receipt.outcome {
             Outcome::Applied { postings } => {
                 postings.iter().all(|each| each.place == Place::Issue || self.has_place(each.place))
             }
-            Outcome::Refused(refusal) => self.instead_of(refusal.reason.code(), &refusal.reason.to_string()).is_none(),
+            Outcome::Refused(refusal) => self.instead_of(&refusal.reason).is_none(),
         };
-        is_outcome_seen && self.events(events.clone()) == events
+        is_outcome_seen && self.events(receipt) == ReceiptEvent::all_of(receipt)
     }
 
-    pub(crate) fn events(&self, mut events: Vec<ReceiptEvent>) -> Vec<ReceiptEvent> {
-        events.retain(|event| self.is_all() || named(event).into_iter().any(|actor| self.covers(actor)));
+    /// The events of a receipt that name somebody in the scope, without the net positions of others.
+    pub(crate) fn events(&self, receipt: &Receipt) -> Vec<ReceiptEvent> {
+        if self.is_all() || receipt.events.is_empty() {
+            return ReceiptEvent::all_of(receipt);
+        }
+        let seen: Vec<Event> = receipt.events.iter().filter(|event| self.is_named_by(*event)).cloned().collect();
+        let mut events = ReceiptEvent::all_of(&Receipt {
+            version: Version,
+            transaction: receipt.transaction,
+            outcome: Outcome::Applied { postings: List::new() },
+            events: List::try_from(seen).unwrap_or_else(|_| List::new()),
+        });
         for event in &mut events {
             if let EventDetail::Settlement(EventJson::Closed { positions, .. }) = &mut event.detail {
                 positions.retain(|position| self.has(position.account.0));
@@ -167,24 +163,12 @@ impl Scope {
         payments
     }
 
-    /// An outcome without the postings, events and balances of others.
-    pub(crate) fn outcome(&self, mut status: TransactionStatus) -> TransactionStatus {
-        status.postings.retain(|posting| self.has_named(posting.account.as_deref()));
-        status.events = self.events(status.events);
-        if let Some(refusal) = &mut status.refusal
-            && let Some(message) = self.instead_of(&refusal.code, &refusal.message)
-        {
-            message.clone_into(&mut refusal.message);
-        }
-        status
-    }
-
     /// The refusal of a submission, without what its dry run saw of others.
     pub(crate) fn refusal(&self, mut error: SubmitError) -> SubmitError {
         match &mut error {
             _ if self.is_all() => {}
             SubmitError::DryRun { refusal, message, repeated } => {
-                self.instead_of(refusal.reason.code(), message).inspect(|instead| (*instead).clone_into(message));
+                self.instead_of(&refusal.reason).inspect(|instead| (*instead).clone_into(message));
                 repeated.take_if(|transfer| !self.has(transfer.from));
             }
             SubmitError::Behind { message, .. } | SubmitError::Crashed { message } => {
@@ -196,11 +180,12 @@ impl Scope {
     }
 
     /// What to say instead of a refusal's message, if that tells of an account outside the scope.
-    fn instead_of(&self, code: &str, message: &str) -> Option<&'static str> {
-        let (_, instead) = TELLING.iter().find(|(telling, _)| *telling == code)?;
-        let words = message.split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '-');
-        let account = words.into_iter().find(|word| word.parse::<AccountId>().is_ok());
-        (!self.has_named(account)).then_some(*instead)
+    pub(crate) fn instead_of(&self, reason: &RefusalReason) -> Option<&'static str> {
+        match reason.privacy() {
+            Privacy::Public => None,
+            Privacy::Private(account, instead) => (!self.has(account)).then_some(instead),
+            Privacy::Unscoped(instead) => (!self.is_all()).then_some(instead),
+        }
     }
 
     fn has_place(&self, place: Place) -> bool {
@@ -254,40 +239,9 @@ impl Caller {
     }
 }
 
-/// Whether a scope may see an instruction of settlement. A list of obligations is its debtor's, whoever is owed.
-fn is_own_obligation(scope: &Scope, instruction: &Instruction) -> bool {
-    let Instruction::Settlement(own) = instruction else { return false };
-    match **own {
-        settlement::Instruction::Owe { debtor: member, .. } | settlement::Instruction::Limit { by: member, .. } => {
-            scope.covers(Actor::Institution(member))
-        }
-        _ => named(&InstructionFields::from(instruction)).into_iter().any(|actor| scope.covers(actor)),
-    }
-}
-
 fn postings(receipt: &Receipt) -> &[Posting] {
     match &receipt.outcome {
         Outcome::Applied { postings } => postings,
         Outcome::Refused(_) => &[],
     }
-}
-
-/// The accounts and institutions in the JSON form of an instruction or event, so that a new family needs no code here.
-fn named(form: &impl Serialize) -> BTreeSet<Actor> {
-    fn collect(field: &str, value: &Value, found: &mut BTreeSet<Actor>) {
-        match value {
-            _ if TEXT_FIELDS.contains(&field) => {}
-            Value::String(text) => found.extend(
-                parse_actor(text)
-                    .ok()
-                    .filter(|actor| matches!(actor, Actor::Account(_)) || INSTITUTION_FIELDS.contains(&field)),
-            ),
-            Value::Array(items) => items.iter().for_each(|item| collect(field, item, found)),
-            Value::Object(fields) => fields.iter().for_each(|(field, value)| collect(field, value, found)),
-            Value::Null | Value::Bool(_) | Value::Number(_) => {}
-        }
-    }
-    let mut found = BTreeSet::new();
-    collect("", &serde_json::to_value(form).unwrap_or_default(), &mut found);
-    found
 }

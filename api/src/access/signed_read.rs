@@ -5,7 +5,7 @@
 //! process could have accepted.
 
 use super::caller::unauthenticated;
-use crate::server::error::Failure;
+use crate::server::error::{Failure, unreadable};
 use std::collections::BTreeSet;
 use std::sync::{Mutex, PoisonError};
 use syndic_api_schema::access::SignedRead;
@@ -89,7 +89,7 @@ pub(super) fn check_key(shared: &NodeContext, read: &SignedRead) -> Result<(), F
         }
         let restricted = shared.store.state(&StateKey::RestrictedKey(Key { owner: Actor::Account(account), key }))?;
         if let Some(StateValue::RestrictedKey(granted)) = restricted
-            && granted.granted_by == state.keys.digest()
+            && Some(granted.granted_by) == keys_digest(shared, Actor::Account(account))?
             && clock::now() < granted.terms.until
             && granted.terms.permissions.contains(&Permission::Read)
         {
@@ -97,6 +97,10 @@ pub(super) fn check_key(shared: &NodeContext, read: &SignedRead) -> Result<(), F
         }
     }
     Err(unauthenticated(format!("the key may not read account {account}")))
+}
+
+fn keys_digest(shared: &NodeContext, actor: Actor) -> Result<Option<syndic_types::hash::Digest>, Failure> {
+    shared.store.with_state(|state| syndic_ledger::keys_digest(state, actor)).map_err(unreadable)
 }
 
 #[cfg(test)]

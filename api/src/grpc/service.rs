@@ -142,8 +142,8 @@ impl Ledger for Service {
     async fn get_outcome(&self, request: Request<GetOutcomeRequest>) -> Result<Response<Outcome>, Status> {
         let (caller, request): (Caller, _) = (admitted(&request)?, request.into_inner());
         let asked = (parsed("transaction", &request.transaction)?, request.valid_until.map(Timestamp::new));
-        let status = self.0.await_outcome(asked, Duration::ZERO).await?;
-        Ok(Response::new(messages::outcome(caller.scope.outcome(status))))
+        let status = self.0.await_outcome(&caller.scope, asked, Duration::ZERO).await?;
+        Ok(Response::new(messages::outcome(status)))
     }
 
     async fn get_balances(&self, request: Request<GetBalancesRequest>) -> Result<Response<Balances>, Status> {

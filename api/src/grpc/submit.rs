@@ -91,13 +91,17 @@ pub(super) async fn outcomes(
     submitted: Vec<Submitted>,
 ) -> Result<Vec<Outcome>, Failure> {
     let asked: Vec<Asked> = submitted.iter().flatten().copied().collect();
-    let mut statuses = api.await_outcomes(asked.clone(), OUTCOME_WAIT).await?;
+    let mut statuses = api.await_outcomes(&caller.scope, asked.clone(), OUTCOME_WAIT).await?;
     // An answer with very many postings leaves the later outcomes unknown.
     loop {
         let is_unknown = |(status, _): &(&mut TransactionStatus, _)| status.state == TransactionState::Unknown;
         let (unknown, again): (Vec<_>, Vec<Asked>) =
             statuses.iter_mut().zip(asked.iter().copied()).filter(is_unknown).unzip();
-        let found = if again.is_empty() { Vec::new() } else { api.await_outcomes(again, Duration::ZERO).await? };
+        let found = if again.is_empty() {
+            Vec::new()
+        } else {
+            api.await_outcomes(&caller.scope, again, Duration::ZERO).await?
+        };
         if found.iter().all(|status| status.state == TransactionState::Unknown) {
             break;
         }
@@ -105,7 +109,7 @@ pub(super) async fn outcomes(
     }
     let mut statuses = statuses.into_iter();
     let outcome = |submitted: Submitted| match submitted {
-        Ok(_) => statuses.next().map(|status| messages::outcome(caller.scope.outcome(status))),
+        Ok(_) => statuses.next().map(messages::outcome),
         Err((id, failure)) => Some(messages::rejection(id, failure)),
     };
     Ok(submitted.into_iter().filter_map(outcome).collect())

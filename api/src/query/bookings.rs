@@ -1,4 +1,4 @@
-//! Reading the bookings of transactions, and the heights of times.
+//! Reading the bookings and payments of transactions, and the heights of times.
 
 use super::Api;
 use super::block_cache::ExecutedBlock;
@@ -7,12 +7,32 @@ use super::outcome::postings_of;
 use crate::server::error::Failure;
 use std::ops::Range;
 use std::sync::Arc;
-use syndic_api_schema::booking::Booking;
+use syndic_api_schema::lookup::Lookup;
 use syndic_types::account::AccountId;
+use syndic_types::block::Block;
+use syndic_types::instruction::Instruction;
 use syndic_types::numbers::{Height, Timestamp};
-use syndic_types::receipt::Place;
+use syndic_types::payment_record::Payment;
+use syndic_types::receipt::{Place, Receipt};
 
-/// Reads bookings, and keeps the last block and batch.
+/// A transaction that moved value, and what its bookings and payments are read from.
+pub(crate) struct Posted<'a> {
+    pub(crate) block: &'a Block,
+    pub(crate) receipt: &'a Receipt,
+    /// None if this node lacks the content.
+    pub(crate) instructions: Option<&'a [Instruction]>,
+    pub(crate) state: Lookup<'a>,
+}
+
+impl Posted<'_> {
+    /// Its payments; none if this node lacks the content.
+    pub(crate) fn payments(&self) -> Option<Vec<Payment>> {
+        let (instructions, postings) = (self.instructions?, postings_of(self.receipt));
+        Some(Payment::all_of(self.receipt.transaction, postings, instructions, &mut |key| self.state.0(&key)))
+    }
+}
+
+/// Reads transactions that moved value, and keeps the last block and batch.
 pub(crate) struct BookingReader<'a> {
     api: &'a Api,
     block: Option<Arc<ExecutedBlock>>,
@@ -28,22 +48,23 @@ impl<'a> BookingReader<'a> {
         self.api.executed_after(&mut self.block, height)
     }
 
-    /// The bookings of some accounts in the transaction at a place; none if the block has no such transaction.
-    pub(crate) fn at(
+    /// Reads the transaction at a place; none if the block has no such transaction, or it posts to no wanted account.
+    pub(crate) fn at<T>(
         &mut self,
         (height, position): (Height, u32),
         is_wanted: impl Fn(AccountId) -> bool,
-    ) -> Result<Vec<Booking>, Failure> {
+        read: impl FnOnce(&Posted<'_>) -> T,
+    ) -> Result<Option<T>, Failure> {
         let executed = self.api.executed_after(&mut self.block, height)?;
-        let Ok(receipt) = executed.receipt(position) else { return Ok(Vec::new()) };
+        let Ok(receipt) = executed.receipt(position) else { return Ok(None) };
         if !postings_of(receipt).iter().any(|each| matches!(each.place, Place::Account(account) if is_wanted(account)))
         {
-            return Ok(Vec::new());
+            return Ok(None);
         }
         let location = self.api.shared.store.transaction_location(&receipt.transaction)?;
         let signed = location.and_then(|at| self.batches.transaction(&receipt.transaction, &at));
         let instructions = signed.map(|signed| &*signed.content.instructions);
-        Ok(self.api.looking_up(|state| Booking::all_of(&executed.block, receipt, instructions, is_wanted, state)))
+        Ok(Some(self.api.looking_up(|state| read(&Posted { block: &executed.block, receipt, instructions, state }))))
     }
 }
 

@@ -8,11 +8,11 @@
 
 use super::block_cache::ExecutedBlock;
 use super::{Api, WAITS_MAX};
+use crate::access::caller::Scope;
 use crate::server::error::Failure;
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
-use syndic_api_schema::families::ReceiptEvent;
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::page::WAIT_MILLISECONDS_MAX;
 use syndic_api_schema::transaction::{Posting, Refusal, TransactionState, TransactionStatus};
@@ -127,8 +127,10 @@ impl Api {
         Ok(origin.is_none_or(|origin| valid_until.saturating_sub(VALIDITY_MILLISECONDS_MAX) > origin.timestamp))
     }
 
+    /// An outcome without the postings, events and balances of those outside a scope.
     fn executed_outcome(
         &self,
+        scope: &Scope,
         id: TransactionId,
         executed: &ExecutedBlock,
         position: u32,
@@ -137,7 +139,8 @@ impl Api {
         let refusal = match &receipt.outcome {
             Outcome::Applied { .. } => None,
             Outcome::Refused(refusal) => {
-                let message = self.message_of(&id, refusal);
+                let message =
+                    scope.instead_of(&refusal.reason).map_or_else(|| self.message_of(&id, refusal), str::to_owned);
                 Some(Refusal::in_words(refusal, message))
             }
         };
@@ -147,15 +150,15 @@ impl Api {
             block: Some(executed.digest.to_string()),
             time: Some(Whole(executed.block.timestamp.get())),
             refusal,
-            postings: postings_of(receipt).iter().map(Posting::from).collect(),
-            events: ReceiptEvent::all_of(receipt),
+            postings: postings_of(receipt).iter().filter(|each| scope.sees_posting(each)).map(Posting::from).collect(),
+            events: scope.events(receipt),
             ..without_receipt(id, state_of(receipt))
         })
     }
 
     /// What is known of transactions now, in their order, without their content. Each block is read once. What would
     /// make the answer too long is left `unknown`: whoever asks again for the rest gets it.
-    pub(crate) fn outcomes(&self, asked: &[Asked]) -> Result<Vec<TransactionStatus>, Failure> {
+    pub(crate) fn outcomes(&self, scope: &Scope, asked: &[Asked]) -> Result<Vec<TransactionStatus>, Failure> {
         let mut found = Vec::with_capacity(asked.len());
         for (place, asked) in asked.iter().enumerate() {
             found.push((place, asked.0, self.find(*asked)?));
@@ -174,9 +177,8 @@ impl Api {
                 Found::Executed(_) if left == 0 => without_receipt(id, TransactionState::Unknown),
                 Found::Executed(location) => {
                     let executed = self.executed_after(&mut last, location.height)?;
-                    let status = self.executed_outcome(id, executed, location.position)?;
-                    left = left.saturating_sub(status.postings.len());
-                    status
+                    left = left.saturating_sub(postings_of(executed.receipt(location.position)?).len());
+                    self.executed_outcome(scope, id, executed, location.position)?
                 }
             };
             statuses.push((place, status));
@@ -186,12 +188,12 @@ impl Api {
     }
 
     /// The outcome of one transaction, if nothing has to be read from the disk for it but where it is.
-    fn outcome_at_hand(&self, asked: Asked) -> Result<Option<TransactionStatus>, Failure> {
+    fn outcome_at_hand(&self, scope: &Scope, asked: Asked) -> Result<Option<TransactionStatus>, Failure> {
         Ok(match self.find(asked)? {
             Found::Nothing => Some(without_receipt(asked.0, TransactionState::Unknown)),
             Found::Expired => Some(without_receipt(asked.0, TransactionState::Expired)),
             Found::Executed(location) => match self.kept_block(location.height) {
-                Some(executed) => Some(self.executed_outcome(asked.0, &executed, location.position)?),
+                Some(executed) => Some(self.executed_outcome(scope, asked.0, &executed, location.position)?),
                 None => None,
             },
         })
@@ -201,6 +203,7 @@ impl Api {
     /// it has waited longest and others want to wait too.
     pub(crate) async fn await_outcomes(
         self: &Arc<Self>,
+        scope: &Scope,
         asked: Vec<Asked>,
         wait: Duration,
     ) -> Result<Vec<TransactionStatus>, Failure> {
@@ -208,11 +211,12 @@ impl Api {
             self.wait_for(&asked, wait).await?;
         }
         if let [one] = *asked
-            && let Some(status) = self.outcome_at_hand(one)?
+            && let Some(status) = self.outcome_at_hand(scope, one)?
         {
             return Ok(vec![status]);
         }
-        self.long_read(move |api| api.outcomes(&asked)).await
+        let scope = scope.clone();
+        self.long_read(move |api| api.outcomes(&scope, &asked)).await
     }
 
     async fn wait_for(&self, asked: &[Asked], wait: Duration) -> Result<(), Failure> {
@@ -246,10 +250,11 @@ impl Api {
     /// The same for one.
     pub(crate) async fn await_outcome(
         self: &Arc<Self>,
+        scope: &Scope,
         asked: Asked,
         wait: Duration,
     ) -> Result<TransactionStatus, Failure> {
-        let mut statuses = self.await_outcomes(vec![asked], wait).await?;
+        let mut statuses = self.await_outcomes(scope, vec![asked], wait).await?;
         statuses.pop().ok_or_else(|| Failure::failed("the outcome query produced no result"))
     }
 }

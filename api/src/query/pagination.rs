@@ -5,7 +5,8 @@ use std::collections::BTreeMap;
 use syndic_api_schema::page::{AfterQuery, PAGE_LIMIT_MAX};
 use syndic_storage::{StatePrefix, StateSnapshot};
 use syndic_types::asset::AssetCode;
-use syndic_types::state::{KeyPrefix, StateKey, StateValue};
+use syndic_types::codec;
+use syndic_types::state::{KeyPrefix, STATE_ENTRY_BYTES_MAX, StateKey, StateValue};
 
 /// Where a page ends.
 #[derive(Debug, Clone, Copy)]
@@ -46,14 +47,53 @@ pub(crate) fn scan_page<T, C>(
     Ok((listed, None))
 }
 
+/// Like [`scan_page`], for the entries under several prefixes in turn, none of which may begin with another. The cursor is
+/// that of [`key_cursor`], and `limit.read` applies to each prefix.
+pub(crate) fn scan_prefixes<T>(
+    snapshot: &StateSnapshot<'_>,
+    prefixes: &[KeyPrefix],
+    after: Option<&str>,
+    limit: PageLimit,
+    select: impl Fn(StateKey, StateValue) -> Option<T>,
+) -> Result<(Vec<T>, Option<String>), Failure> {
+    let mut after = after.map(read_key_cursor).transpose()?;
+    let first = match after.as_ref().map(codec::encode) {
+        Some(key) => prefixes.iter().position(|prefix| key.starts_with(prefix.as_bytes())).ok_or_else(bad_cursor)?,
+        None => 0,
+    };
+    let mut listed = Vec::new();
+    for prefix in prefixes.iter().skip(first) {
+        let rest = PageLimit { listed: limit.listed - listed.len(), ..limit };
+        let (found, next) =
+            scan_page(snapshot, *prefix, after.take(), rest, |key, value| Some((key, select(key, value))))?;
+        listed.extend(found);
+        if let Some(next) = next {
+            return Ok((listed, Some(key_cursor(&next))));
+        }
+    }
+    Ok((listed, None))
+}
+
+/// A state key as a cursor: its encoding in hexadecimal digits.
+pub(crate) fn key_cursor(key: &StateKey) -> String {
+    hex::encode(codec::encode(key))
+}
+
+pub(crate) fn read_key_cursor(text: &str) -> Result<StateKey, Failure> {
+    hex::decode(text).ok().and_then(|bytes| codec::decode(&bytes, STATE_ENTRY_BYTES_MAX).ok()).ok_or_else(bad_cursor)
+}
+
+fn bad_cursor() -> Failure {
+    Failure::malformed("after: expected the `next` of a page").with_field("after")
+}
+
 /// Reads a cursor that consists of `N` parts with dots between them.
 pub(crate) fn dotted_cursor<const N: usize>(
     after: Option<&str>,
     key: impl Fn([&str; N]) -> Option<StateKey>,
 ) -> Result<Option<StateKey>, Failure> {
     let read = |text: &str| key(text.split('.').collect::<Vec<_>>().try_into().ok()?);
-    let malformed = || Failure::malformed("after: expected the `next` of a page").with_field("after");
-    after.map(|text| read(text).ok_or_else(malformed)).transpose()
+    after.map(|text| read(text).ok_or_else(bad_cursor)).transpose()
 }
 
 /// The entries of a page by their assets, and where to read on.

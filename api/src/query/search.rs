@@ -2,20 +2,26 @@
 //! a node that nobody searches has none.
 
 use super::Api;
-use super::bookings::BookingReader;
+use super::bookings::{BookingReader, Posted};
+use super::outcome::postings_of;
 use crate::server::error::Failure;
+use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
-use syndic_api_schema::booking::Booking;
+use syndic_api_schema::payment_record::Conversion;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_storage::{SearchIndex, Term};
 use syndic_types::account::AccountId;
 use syndic_types::codec::Encode;
-use syndic_types::hash::{self, Context};
+use syndic_types::hash::{self, Context, Digest};
 use syndic_types::numbers::Height;
+use syndic_types::payment_record::Leg;
 
 /// For how long one request indexes before it asks to be repeated.
 const INDEXING_MAX: Duration = Duration::from_secs(3);
+
+/// Raised whenever a transaction gets other terms, so that an index with the former ones is built again.
+const TERMS_VERSION: u8 = 2;
 
 /// The index, once it is open.
 #[derive(Default)]
@@ -38,10 +44,30 @@ pub(crate) fn amount_term(units: u64) -> Term {
     term((2u8, units))
 }
 
-fn terms_of(booking: &Booking) -> impl Iterator<Item = Term> {
-    let ids = booking.end_to_end_id.iter().chain(&booking.order).map(|id| id_term(id));
-    let pair = booking.counterparty.as_ref().map(|other| pair_term(booking.account.0, other.0));
-    ids.chain(pair).chain([amount_term(booking.amount.0)])
+fn terms_of(posted: &Posted<'_>) -> BTreeSet<Term> {
+    let pair = |one: Option<AccountId>, other: Option<AccountId>| Some(pair_term(one?, other?));
+    let mut terms = BTreeSet::new();
+    for leg in Leg::all_of(postings_of(posted.receipt)) {
+        terms.extend(pair(leg.from, leg.to));
+        terms.insert(amount_term(leg.amount.get()));
+    }
+    let Some(payments) = posted.payments() else {
+        terms.extend(Conversion::all_of(posted.receipt).map(|each| pair_term(each.originator, each.beneficiary)));
+        return terms;
+    };
+    for payment in payments {
+        terms.extend(payment.references.end_to_end_id.as_deref().map(id_term));
+        terms.extend(payment.references.order.as_ref().map(|order| id_term(order.id.as_str())));
+        if payment.legs.len() > 1 {
+            terms.extend(pair(payment.originator, payment.beneficiary));
+        }
+    }
+    terms
+}
+
+/// What the index remembers of its last block.
+fn mark_of(block: Digest) -> Digest {
+    hash::hash_of(Context::Name, &(TERMS_VERSION, block))
 }
 
 impl Api {
@@ -56,7 +82,7 @@ impl Api {
         let mut next = self.heights_kept()?.start;
         // After a restore or a disaster recovery the chain may be another than the one that was indexed.
         if let Some((height, digest)) = index.indexed()?
-            && self.shared.store.block(height)?.is_some_and(|block| block.digest() == digest)
+            && self.shared.store.block(height)?.is_some_and(|block| mark_of(block.digest()) == digest)
         {
             next = next.max(height.saturating_add(1));
         }
@@ -65,11 +91,10 @@ impl Api {
             let (count, digest) = reader.block(next).map(|executed| (executed.receipts.len(), executed.digest))?;
             let mut terms = Vec::new();
             for position in (0..u32::MAX).take(count) {
-                terms.extend(
-                    reader.at((next, position), |_| true)?.iter().flat_map(terms_of).map(|term| (term, position)),
-                );
+                let own = reader.at((next, position), |_| true, terms_of)?;
+                terms.extend(own.into_iter().flatten().map(|term| (term, position)));
             }
-            index.add(next, digest, terms)?;
+            index.add(next, mark_of(digest), terms)?;
             next = next.saturating_add(1);
         }
         *open = Some(Arc::clone(&index));

@@ -2,8 +2,9 @@
 
 use super::openapi::Problems;
 use crate::query::Api;
+use crate::query::ledger_view::LedgerView;
 use crate::query::pagination::{PageLimit, scan_page};
-use crate::server::error::{Failure, parsed};
+use crate::server::error::{Failure, parsed, unreadable};
 use crate::server::extract::{Arguments, Segment};
 use axum::Json;
 use axum::extract::State;
@@ -33,20 +34,19 @@ pub(crate) async fn list_restricted_keys(
     let owner = query.owner.read("owner").map_err(|error| Failure::malformed(error.to_string()).with_field("owner"))?;
     let after = query.after.map(|after| StateKey::RestrictedKey(restricted_key::Key { owner, key: after.0 }));
     let read = move |api: &Api| {
-        let own_keys = match owner {
-            Actor::Account(account) => api.account_state(account)?.keys.digest(),
-            Actor::Institution(code) => match api.shared.members.present().get(&code) {
-                Some(member) => member.operator.digest(),
-                None => return Err(Failure::not_found(format!("there is no institution {code}"))),
-            },
-        };
-        let (snapshot, now) = (api.shared.store.snapshot()?, clock::now());
+        let (view, now) = (LedgerView::of(api)?, clock::now());
+        let own_keys = syndic_ledger::keys_digest(&view, owner).map_err(unreadable)?;
+        match owner {
+            Actor::Account(account) => _ = api.account_state(account)?,
+            Actor::Institution(code) if api.shared.members.present().contains_key(&code) => {}
+            Actor::Institution(code) => return Err(Failure::not_found(format!("there is no institution {code}"))),
+        }
         let (keys, next) =
-            scan_page(&snapshot, KeyPrefix::RestrictedKey.then(&owner), after, PageLimit::DENSE, |key, value| {
+            scan_page(&view.snapshot, KeyPrefix::RestrictedKey.then(&owner), after, PageLimit::DENSE, |key, value| {
                 let (StateKey::RestrictedKey(key), StateValue::RestrictedKey(state)) = (key, value) else {
                     return None;
                 };
-                let can_sign = state.granted_by == own_keys && now < state.terms.until;
+                let can_sign = Some(state.granted_by) == own_keys && now < state.terms.until;
                 Some((PublicKeyText(key.key), can_sign.then(|| RestrictedKey::of(key, &state, now))))
             })?;
         Ok(RestrictedKeyPage { keys, next })

@@ -18,7 +18,6 @@ use syndic_api_schema::account::{
     Account, AccountPage, AccountStatus, AccountsAnswer, AccountsQuery, AccountsRequest, Balance, Balances,
     FreezeGrade, HistoryEntry, HistoryPage, RestrictedAccount,
 };
-use syndic_api_schema::families::ReceiptEvent;
 use syndic_api_schema::instruction::weighted_keys;
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::page::{AfterQuery, BeforeQuery, PAGE_LIMIT_MAX};
@@ -326,7 +325,7 @@ impl Api {
                 .map(|content| scope.meaning(self.meaning_of(content), content, receipt))
                 .unwrap_or_default(),
             payments: self.payments_of(receipt, content, Some(account)),
-            events: scope.events(ReceiptEvent::all_of(receipt)),
+            events: scope.events(receipt),
         };
         match content.and_then(|content| payouts::own(content.instructions.first()?)) {
             Some(payout::Instruction::Chunk(chunk)) => Ok(by_line(entry, chunk.payout.payer == account)),

@@ -2,7 +2,8 @@
 
 use super::openapi::Problems;
 use crate::query::Api;
-use crate::server::error::Failure;
+use crate::query::ledger_view::LedgerView;
+use crate::server::error::{Failure, unreadable};
 use crate::server::extract::{Arguments, JsonBody};
 use axum::Json;
 use axum::extract::State;
@@ -12,8 +13,10 @@ use syndic_api_schema::families::alias::{
 };
 use syndic_api_schema::families::idempotency::ActorText;
 use syndic_api_schema::instruction::parse_actor;
-use syndic_storage::{StatePrefix, StateSnapshot};
-use syndic_types::families::alias::{self, Key};
+use syndic_storage::StatePrefix;
+use syndic_types::families::alias::{self, Alias, Key};
+use syndic_types::institution::InstitutionCode;
+use syndic_types::instruction::Actor;
 use syndic_types::state::{KeyPrefix, StateKey, StateValue};
 
 /// The tag of `Key::Alias`.
@@ -59,22 +62,62 @@ pub(crate) async fn query_aliases(
         return Err(Failure::malformed(detail).with_field("aliases"));
     }
     let read = move |api: &Api| {
-        let snapshot = api.shared.store.snapshot()?;
-        let owners = request.aliases.iter().map(|text| owners_of(&snapshot, text));
+        let view = LedgerView::of(api)?;
+        let owners = request.aliases.iter().map(|text| owners_of(&view, text));
         Ok(AliasOwners { owners: owners.collect::<Result<_, _>>()? })
     };
     api.long_read(read).await.map(Json)
 }
 
-fn owners_of(snapshot: &StateSnapshot<'_>, text: &str) -> Result<Vec<String>, Failure> {
+/// A registration under another institution's bank code names nobody. Beside a rightful one it keeps the alias ambiguous,
+/// unless governance has assigned the code.
+fn owners_of(view: &LedgerView<'_>, text: &str) -> Result<Vec<String>, Failure> {
     let Some(alias) = alias::normalised(text) else { return Ok(Vec::new()) };
-    let mut owners = Vec::new();
-    for entry in snapshot.scan(StatePrefix::Of(KeyPrefix::Alias.then(&ALIAS_TAG).then(&alias::digest(&alias))), None)? {
+    let prefix = KeyPrefix::Alias.then(&ALIAS_TAG).then(&alias::digest(&alias));
+    let (mut owners, mut has_rightful_owner) = (Vec::new(), false);
+    for entry in view.snapshot.scan(StatePrefix::Of(prefix), None)? {
         if let (_, StateValue::Alias(state)) = entry?
             && let alias::State::Alias(owner) = *state
+            && !is_overruled(view, &alias, owner)?
         {
+            has_rightful_owner |= syndic_ledger::foreign_bank_code(view, &alias, owner).map_err(unreadable)?.is_none();
             owners.push(ActorText::from(owner).0);
         }
     }
+    if !has_rightful_owner {
+        owners.clear();
+    }
+    // An assigned code names its institution, which need not have registered it.
+    let assignee = assigned(view, std::slice::from_ref(&alias))?.map(|code| code.to_string());
+    if let Some(code) = assignee.filter(|code| !owners.contains(code)) {
+        owners.push(code);
+    }
     Ok(owners)
+}
+
+/// Whether governance has assigned the bank code of an alias to an institution other than the owner's.
+fn is_overruled(view: &LedgerView<'_>, alias: &Alias, owner: Actor) -> Result<bool, Failure> {
+    let (own, itself) = match owner {
+        Actor::Account(account) => (account.institution, None),
+        Actor::Institution(code) => (code, Some(vec![alias.clone()])),
+    };
+    for forms in itself.into_iter().chain(alias::bank_codes(alias)) {
+        if assigned(view, &forms)?.is_some_and(|code| code != own) {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+/// The institution to which governance has assigned a bank code, given in its forms.
+fn assigned(view: &LedgerView<'_>, forms: &[Alias]) -> Result<Option<InstitutionCode>, Failure> {
+    for form in forms {
+        if let Some(StateValue::Alias(state)) =
+            view.snapshot.get(&StateKey::Alias(Key::BankCode(alias::digest(form))))?
+            && let alias::State::BankCode(code) = *state
+        {
+            return Ok(Some(code));
+        }
+    }
+    Ok(None)
 }

@@ -3,9 +3,10 @@
 use super::openapi::Problems;
 use crate::access::caller::Caller;
 use crate::query::Api;
-use crate::query::pagination;
+use crate::query::ledger_view::LedgerView;
+use crate::query::pagination::{self, PageLimit, key_cursor, scan_prefixes};
 use crate::query::top_k::TopK;
-use crate::server::error::{Failure, parsed};
+use crate::server::error::{Failure, parsed, unreadable};
 use crate::server::extract::{Arguments, Segment, page_limit};
 use axum::Json;
 use axum::extract::State;
@@ -13,7 +14,10 @@ use std::cmp::Reverse;
 use std::sync::Arc;
 use syndic_api_schema::asset::{Asset, AssetHolder, AssetHolders, AssetHoldersQuery, AssetKind, AssetList};
 use syndic_api_schema::families::distribution::{DISTRIBUTIONS, Distribution, DistributionQuery};
-use syndic_api_schema::families::policy::{HOLDERS, Holder, HolderQuery, PointLot};
+use syndic_api_schema::families::policy::{
+    ATTESTERS, Attesters, AttestersQuery, HOLDERS, Holder, HolderQuery, PointLot, RESERVATIONS, ReservationPage,
+    ReservationsQuery, ReservedUnits, entry_name,
+};
 use syndic_api_schema::mirror::Written;
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::page::AfterQuery;
@@ -23,7 +27,11 @@ use syndic_storage::StatePrefix;
 use syndic_types::account::AccountId;
 use syndic_types::asset::{AssetCode, Power};
 use syndic_types::families::{distribution, policy};
-use syndic_types::state::{AssetState, StateKey, StateValue};
+use syndic_types::instruction::Actor;
+use syndic_types::state::{AssetState, KeyPrefix, StateKey, StateValue};
+
+/// The most entries of each kind that a page of reserved units reads. Agreements and contracts are large.
+const RESERVATIONS_READ_MAX: usize = 10_000;
 
 /// Lists the assets.
 #[utoipa::path(
@@ -149,6 +157,83 @@ pub(crate) async fn list_holders(
         Ok(AssetHolders { holders, count: Whole(count) })
     };
     api.scan(read).await.map(Json)
+}
+
+/// Returns the institutions whose customer checks count for an asset.
+#[utoipa::path(
+    get,
+    path = ATTESTERS,
+    tag = "assets",
+    params(AttestersQuery),
+    responses((status = 200, description = "The trusted institutions.", body = Attesters), Problems)
+)]
+pub(crate) async fn get_attesters(
+    State(api): State<Arc<Api>>,
+    Arguments(query): Arguments<AttestersQuery>,
+) -> Result<Json<Attesters>, Failure> {
+    let read = move |api: &Api| {
+        let code = query.asset.0;
+        api.decimals_of(code).ok_or_else(|| Failure::not_found(format!("there is no asset {code}")))?;
+        let attesters = match policy_entry(api, policy::Key::Attesters(code))? {
+            Some(policy::State::Attesters(trusted)) => Some(trusted.iter().map(ToString::to_string).collect()),
+            _ => None,
+        };
+        Ok(Attesters { attesters })
+    };
+    api.long_read(read).await.map(Json)
+}
+
+/// Lists the holds, offers, agreements and other entries that reserve an account's units of an asset.
+///
+/// The scope must have the account or, for an asset with claw-back, the issuer or its successor. All reservations are read
+/// through, so a page can be empty although more follow.
+#[utoipa::path(
+    get,
+    path = RESERVATIONS,
+    tag = "assets",
+    params(ReservationsQuery),
+    responses((status = 200, description = "A page of reserved units.", body = ReservationPage), Problems)
+)]
+pub(crate) async fn list_reserved_units(
+    State(api): State<Arc<Api>>,
+    caller: Caller,
+    Arguments(query): Arguments<ReservationsQuery>,
+) -> Result<Json<ReservationPage>, Failure> {
+    let read = move |api: &Api| {
+        let (view, account, code) = (LedgerView::of(api)?, query.account.0, query.asset.0);
+        if !can_claw_back(api, &view, &caller, code)? {
+            caller.scope.check(Actor::Account(account))?;
+        }
+        // A waiting principal reserves funds too, although no node releases it.
+        let mut prefixes = syndic_ledger::reservation_prefixes();
+        prefixes.retain(|prefix| !prefix.as_bytes().starts_with(KeyPrefix::Entitlement.as_bytes()));
+        prefixes.push(KeyPrefix::Entitlement);
+        // These have deadlines and can be many, but reserve nothing.
+        prefixes.retain(|prefix| ![KeyPrefix::Policy, KeyPrefix::StandingOrder].contains(prefix));
+        let limit = PageLimit { listed: page_limit(query.limit), read: RESERVATIONS_READ_MAX };
+        let (reservations, next) =
+            scan_prefixes(&view.snapshot, &prefixes, query.after.as_deref(), limit, |key, value| {
+                let own =
+                    syndic_ledger::reserved_by(&value).into_iter().filter(|own| (own.0, own.1) == (account, code));
+                let amount = own.fold(0_u64, |sum, (.., amount)| sum.saturating_add(amount.get()));
+                (amount > 0).then(|| ReservedUnits {
+                    entry: key_cursor(&key),
+                    name: syndic_ledger::reservation(&key, &value).map_or_else(|| entry_name(&key), |open| open.name),
+                    amount: Whole(amount),
+                })
+            })?;
+        Ok(ReservationPage { reservations, next })
+    };
+    api.scan(read).await.map(Json)
+}
+
+/// Whether an asset has claw-back, and the caller's scope has its issuer or the issuer's successor.
+fn can_claw_back(api: &Api, view: &LedgerView<'_>, caller: &Caller, code: AssetCode) -> Result<bool, Failure> {
+    let Some(StateValue::Asset(state)) = view.snapshot.get(&StateKey::Asset(code))? else { return Ok(false) };
+    let Some(policy::State::Policy(own)) = policy_entry(api, policy::Key::Policy(code))? else { return Ok(false) };
+    let administrator = syndic_ledger::administrator(view, state.issuer).map_err(unreadable)?;
+    let mut issuers = administrator.into_iter().chain([state.issuer]);
+    Ok(own.terms.can_claw_back && issuers.any(|issuer| caller.scope.covers(Actor::Institution(issuer))))
 }
 
 fn policy_entry(api: &Api, key: policy::Key) -> Result<Option<policy::State>, Failure> {

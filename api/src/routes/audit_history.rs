@@ -4,7 +4,7 @@
 //! - each block follows the one before it, and its receipts give the root that was recorded;
 //! - each receipt is found under its transaction, and no other: so no id has two;
 //! - each order that is still remembered was paid by one transfer, the one that the state names;
-//! - the postings give the holdings and supplies of the state, and the instructions its requests and vouchers (the
+//! - the postings give the holdings and supplies of the state, and the instructions the entries of all families (the
 //!   ledger's own audit of the history).
 
 use crate::query::Api;
@@ -133,7 +133,7 @@ impl<'a> HistoryReading<'a> {
             let batch = location.batch;
             let finding = format!(
                 "batch {batch} of block {height} is missing or damaged on this node, so its orders, payment \
-                 requests and vouchers were not checked; audit another node"
+                 the entries of the families were not checked; audit another node"
             );
             if self.findings.last() != Some(&finding) {
                 self.find(finding);

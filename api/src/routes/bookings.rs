@@ -1,10 +1,10 @@
-//! Bookings: an account's statement entries, an institution's journal, and the search for payments.
+//! Bookings and payments: an account's statement entries, an institution's journal, and the search for payments.
 
 use super::accounts::read_place;
 use super::openapi::Problems;
 use crate::access::caller::{Caller, Scope};
 use crate::query::Api;
-use crate::query::bookings::BookingReader;
+use crate::query::bookings::{BookingReader, Posted};
 use crate::query::search::{amount_term, id_term, pair_term};
 use crate::server::error::{Failure, parsed};
 use crate::server::extract::Arguments;
@@ -14,11 +14,15 @@ use std::ops::Range;
 use std::sync::Arc;
 use syndic_api_schema::booking::{BOOKINGS, BOOKINGS_LIMIT_MAX, Booking, BookingPage, BookingsQuery};
 use syndic_api_schema::number::Whole;
+use syndic_api_schema::payment_record::{Conversion, PAYMENTS, PaymentPage, PaymentRecord};
 use syndic_api_schema::refusal::Direction;
+use syndic_api_schema::text::DigestText;
 use syndic_types::account::AccountId;
+use syndic_types::asset::AssetCode;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::Actor;
-use syndic_types::numbers::{Height, Timestamp};
+use syndic_types::numbers::{Amount, Height, Timestamp};
+use syndic_types::payment_record::{Leg, Payment, PaymentKind};
 use syndic_types::transaction::TransactionId;
 
 /// About how many transactions one page looks at, and how many blocks at most.
@@ -43,19 +47,36 @@ pub(crate) async fn list_bookings(
     caller: Caller,
     Arguments(query): Arguments<BookingsQuery>,
 ) -> Result<Json<BookingPage>, Failure> {
-    let institution: Option<InstitutionCode> =
-        query.institution.as_deref().map(|code| parsed("institution", code)).transpose()?;
-    let named =
-        query.account.iter().map(|account| Actor::Account(account.0)).chain(institution.map(Actor::Institution));
-    named.into_iter().try_for_each(|actor| caller.scope.check(actor))?;
-    let cursor = match query.after.as_deref().map(read_place) {
-        None => None,
-        Some(Ok((height, Some(position)))) => Some((height, position)),
-        Some(_) => return Err(Failure::malformed("after: expected the `next` of a page").with_field("after")),
-    };
-    let search =
-        Search { scope: caller.scope, institution, is_newest_first: query.newest_first == Some(true), cursor, query };
-    api.scan(move |api| search.page(api)).await.map(Json)
+    let search = Search::new(caller.scope, query)?;
+    api.scan(move |api| search.bookings(api)).await.map(Json)
+}
+
+/// Lists or searches payments, oldest first.
+///
+/// Each payment is listed once, with its originator, its beneficiary and an id that names it alone. The filters, their indexes
+/// and the paging are those of bookings. The filters by account, counterparty, asset and amount match a payment as a whole, or
+/// one of its legs. A credential sees the payments in which one of its accounts takes part, and only that account's legs.
+#[utoipa::path(
+    get,
+    path = PAYMENTS,
+    tag = "accounts",
+    params(BookingsQuery),
+    responses((status = 200, description = "A page of payments.", body = PaymentPage), Problems)
+)]
+pub(crate) async fn list_payments(
+    State(api): State<Arc<Api>>,
+    caller: Caller,
+    Arguments(query): Arguments<BookingsQuery>,
+) -> Result<Json<PaymentPage>, Failure> {
+    let search = Search::new(caller.scope, query)?;
+    api.scan(move |api| search.payments(api)).await.map(Json)
+}
+
+/// A page of bookings or payments.
+struct Page<T> {
+    items: Vec<T>,
+    next: Option<String>,
+    missing_through: Option<Whole>,
 }
 
 struct Search {
@@ -68,12 +89,57 @@ struct Search {
 }
 
 impl Search {
-    fn page(&self, api: &Api) -> Result<BookingPage, Failure> {
+    fn new(scope: Scope, query: BookingsQuery) -> Result<Self, Failure> {
+        let institution: Option<InstitutionCode> =
+            query.institution.as_deref().map(|code| parsed("institution", code)).transpose()?;
+        let named =
+            query.account.iter().map(|account| Actor::Account(account.0)).chain(institution.map(Actor::Institution));
+        named.into_iter().try_for_each(|actor| scope.check(actor))?;
+        let cursor = match query.after.as_deref().map(read_place) {
+            None => None,
+            Some(Ok((height, Some(position)))) => Some((height, position)),
+            Some(_) => return Err(Failure::malformed("after: expected the `next` of a page").with_field("after")),
+        };
+        Ok(Self { scope, institution, is_newest_first: query.newest_first == Some(true), cursor, query })
+    }
+
+    fn bookings(&self, api: &Api) -> Result<BookingPage, Failure> {
+        let Page { items, next, missing_through } = self.page(api, |posted| {
+            let is_shown = |account| self.shows(account);
+            let all = Booking::with_legs(posted.block, posted.receipt, posted.instructions, is_shown, posted.state);
+            let found = all.into_iter().filter(|(booking, leg)| self.matches_booking(posted, booking, leg));
+            Ok(found.map(|(booking, _)| booking).collect())
+        })?;
+        Ok(BookingPage { bookings: items, next, missing_through })
+    }
+
+    fn payments(&self, api: &Api) -> Result<PaymentPage, Failure> {
+        let mut incomplete = Vec::new();
+        let Page { items, next, missing_through } = self.page(api, |posted| {
+            let Some(payments) = posted.payments() else {
+                incomplete.push(DigestText(posted.receipt.transaction.0));
+                return Ok(Vec::new());
+            };
+            let record = |payment: Payment| {
+                PaymentRecord::of(posted.block, payment, |leg| self.scope.sees_leg(leg))
+                    .ok_or_else(|| Failure::failed("a payment has a kind that this node cannot write"))
+            };
+            payments.into_iter().filter(|payment| self.matches_payment(payment)).map(record).collect()
+        })?;
+        Ok(PaymentPage { payments: items, next, missing_through, incomplete })
+    }
+
+    /// A page of what `read` finds in each transaction that posts to an account which is shown.
+    fn page<T>(
+        &self,
+        api: &Api,
+        mut read: impl FnMut(&Posted<'_>) -> Result<Vec<T>, Failure>,
+    ) -> Result<Page<T>, Failure> {
         self.query.account.iter().try_for_each(|account| api.account_state(account.0).map(drop))?;
         let from = Timestamp::new(self.query.from.unwrap_or_default().0);
         let missing = api.shared.store.origin()?.filter(|origin| origin.timestamp >= from);
         let missing_through = missing.map(|origin| Whole(origin.height.get()));
-        let mut page = BookingPage { bookings: Vec::new(), next: None, missing_through };
+        let mut page = Page { items: Vec::new(), next: None, missing_through };
         let (mut reader, limit) =
             (BookingReader::new(api), self.query.limit.unwrap_or(100).clamp(1, BOOKINGS_LIMIT_MAX));
         let (places, stopped) = self.places(api, &mut reader, self.heights(api, from)?)?;
@@ -81,18 +147,18 @@ impl Search {
             self.cursor.is_none_or(|last| if self.is_newest_first { *place < last } else { *place > last })
         };
         for place in places.into_iter().filter(is_new) {
-            let mut found = reader.at(place, |account| self.shows(account))?;
-            found.retain(|booking| self.matches(booking));
+            let mut found =
+                reader.at(place, |account| self.shows(account), &mut read)?.transpose()?.unwrap_or_default();
             if self.is_newest_first {
                 found.reverse();
             }
-            page.bookings.append(&mut found);
-            if page.bookings.len() >= limit as usize {
-                return Ok(BookingPage { next: Some(format!("{}:{}", place.0, place.1)), ..page });
+            page.items.append(&mut found);
+            if page.items.len() >= limit as usize {
+                return Ok(Page { next: Some(format!("{}:{}", place.0, place.1)), ..page });
             }
         }
         let last_position = if self.is_newest_first { 0 } else { u32::MAX };
-        Ok(BookingPage { next: stopped.map(|height| format!("{height}:{last_position}")), ..page })
+        Ok(Page { next: stopped.map(|height| format!("{height}:{last_position}")), ..page })
     }
 
     /// The blocks of the period that earlier pages have not finished.
@@ -168,21 +234,60 @@ impl Search {
             && self.institution.is_none_or(|code| code == account.institution)
     }
 
-    fn matches(&self, booking: &Booking) -> bool {
+    fn matches_booking(&self, posted: &Posted<'_>, booking: &Booking, leg: &Leg) -> bool {
         let query = &self.query;
-        let is = |wanted: &Option<String>, found: &Option<String>| wanted.is_none() || wanted == found;
+        // An originator finds the debit of its conversion by the beneficiary too.
+        let is_own_conversion = |each: Conversion| {
+            (each.instruction, each.originator) == (booking.payment.0.instruction, booking.account.0)
+                && self.matches_side(Some(each.beneficiary), leg.asset, leg.amount)
+        };
         // Its debit stands for it.
         let is_second_side = query.account.is_none()
             && query.institution.is_none()
             && query.counterparty.is_none()
             && booking.direction == Direction::Credit
-            && booking.counterparty.as_ref().is_some_and(|payer| self.scope.has(payer.0));
+            && leg.from.is_some_and(|payer| self.scope.has(payer));
         !is_second_side
-            && is(&query.end_to_end_id, &booking.end_to_end_id)
-            && is(&query.order, &booking.order)
-            && is(&query.run, &booking.run)
-            && (query.counterparty.is_none() || query.counterparty == booking.counterparty)
-            && query.asset.as_ref().is_none_or(|asset| *asset == booking.asset)
-            && query.amount.is_none_or(|amount| amount == booking.amount)
+            && self.matches_references(
+                booking.end_to_end_id.as_deref(),
+                booking.run.as_deref(),
+                booking.order.as_deref(),
+            )
+            && (self.matches_side(booking.counterparty.as_ref().map(|other| other.0), leg.asset, leg.amount)
+                || (query.account.is_some()
+                    && booking.direction == Direction::Debit
+                    && Conversion::all_of(posted.receipt).any(is_own_conversion)))
+    }
+
+    fn matches_payment(&self, payment: &Payment) -> bool {
+        let references = &payment.references;
+        let (run, order) = references.order.as_ref().map(|order| (order.run.as_str(), order.id.as_str())).unzip();
+        let whole = (payment.originator, payment.beneficiary, payment.asset, payment.amount);
+        let mut movements = payment.legs.iter().map(|leg| (leg.from, leg.to, leg.asset, leg.amount)).chain([whole]);
+        // A conversion's originator can also search by the beneficiary together with what it paid.
+        let is_found_by_debit = payment.kind == PaymentKind::Conversion
+            && payment.originator.is_some_and(|own| self.shows(own))
+            && payment.legs.first().is_some_and(|leg| self.matches_side(payment.beneficiary, leg.asset, leg.amount));
+        self.matches_references(references.end_to_end_id.as_deref(), run, order)
+            && (is_found_by_debit
+                || movements.any(|(from, to, asset, amount)| {
+                    [(from, to), (to, from)].into_iter().any(|(own, other)| {
+                        own.is_some_and(|own| self.shows(own)) && self.matches_side(other, asset, amount)
+                    })
+                }))
+    }
+
+    fn matches_references(&self, end_to_end_id: Option<&str>, run: Option<&str>, order: Option<&str>) -> bool {
+        let query = &self.query;
+        [(&query.end_to_end_id, end_to_end_id), (&query.run, run), (&query.order, order)]
+            .into_iter()
+            .all(|(wanted, found)| wanted.is_none() || wanted.as_deref() == found)
+    }
+
+    fn matches_side(&self, counterparty: Option<AccountId>, asset: AssetCode, amount: Amount) -> bool {
+        let query = &self.query;
+        query.counterparty.as_ref().is_none_or(|wanted| Some(wanted.0) == counterparty)
+            && query.asset.as_ref().is_none_or(|wanted| wanted.0 == asset)
+            && query.amount.is_none_or(|wanted| wanted.0 == amount.get())
     }
 }

@@ -6,7 +6,7 @@ use super::vouchers;
 use crate::query::Api;
 use crate::query::content::BatchReader;
 use crate::query::outcome::postings_of;
-use crate::server::error::Failure;
+use crate::server::error::{Failure, unreadable};
 use crate::server::extract::{Arguments, page_limit};
 use axum::Json;
 use axum::extract::State;
@@ -60,9 +60,11 @@ pub(crate) async fn get_campaigns(
 }
 
 fn grant_of(api: &Api, account: AccountId) -> Result<Option<CampaignGrant>, Failure> {
-    let operator = api.shared.members.present().get(&account.institution).map(|member| member.operator.digest());
+    let institution = Actor::Institution(account.institution);
+    let operator =
+        api.shared.store.with_state(|state| syndic_ledger::keys_digest(state, institution)).map_err(unreadable)?;
     for own in &api.account_state(account)?.keys.keys {
-        let key = Key { owner: Actor::Institution(account.institution), key: own.key };
+        let key = Key { owner: institution, key: own.key };
         if let Some(StateValue::RestrictedKey(state)) = api.shared.store.state(&StateKey::RestrictedKey(key))?
             && Some(state.granted_by) == operator
             && clock::now() < state.terms.until

@@ -21,7 +21,6 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 use syndic_api_schema::booking::Booking;
 use syndic_api_schema::event::{CHAIN_HEADER, CURSOR_HEADER, Event, EventKind, EventsQuery};
-use syndic_api_schema::families::ReceiptEvent;
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::routes;
@@ -261,7 +260,7 @@ impl Api {
                 let event = Event {
                     transaction: Some(receipt.transaction.to_string()),
                     state: Some(state_of(receipt)),
-                    events: scope.events(ReceiptEvent::all_of(receipt)),
+                    events: scope.events(receipt),
                     ..event(EventKind::Transaction, block, position)
                 };
                 events.push_back(if wants.details {

@@ -8,8 +8,9 @@ use crate::server::extract::{Arguments, page_limit};
 use axum::Json;
 use axum::extract::State;
 use std::sync::Arc;
-use syndic_api_schema::families::hold::{HOLD, HOLDS, Hold, HoldPage, HoldQuery, HoldStatus, HoldsQuery};
-use syndic_types::families::hold::{HoldId, Key};
+use syndic_api_schema::families::hold::{HOLD, HOLDS, Hold, HoldDetails, HoldPage, HoldQuery, HoldStatus, HoldsQuery};
+use syndic_api_schema::number::Whole;
+use syndic_types::families::hold::{HoldId, Key, State as Entry};
 use syndic_types::state::{KeyPrefix, StateKey, StateValue};
 
 /// The tag of `Key::Hold`.
@@ -51,6 +52,8 @@ pub(crate) async fn list_holds(
 }
 
 /// Returns a hold, or the fence in its place.
+///
+/// While a capture is deferred, the answer also has `deferred_capture`: its amount in minor units, as a string.
 #[utoipa::path(
     get,
     path = HOLD,
@@ -61,14 +64,22 @@ pub(crate) async fn list_holds(
 pub(crate) async fn get_hold(
     State(api): State<Arc<Api>>,
     Arguments(query): Arguments<HoldQuery>,
-) -> Result<Json<Hold>, Failure> {
+) -> Result<Json<HoldDetails>, Failure> {
     let id = HoldId { payer: query.payer.0, payee: query.payee.0, reference: query.reference.0 };
     let read = move |api: &Api| {
-        let found = match api.shared.store.state(&StateKey::Hold(id.key()))? {
+        let snapshot = api.shared.store.snapshot()?;
+        let found = match snapshot.get(&StateKey::Hold(id.key()))? {
             Some(StateValue::Hold(state)) => Hold::of(&state),
             _ => None,
         };
-        found.ok_or_else(|| {
+        let deferred_capture = match snapshot.get(&StateKey::Hold(id.deferred_key()))? {
+            Some(StateValue::Hold(state)) => match *state {
+                Entry::Deferred(_, _, amount) => Some(Whole(amount.get())),
+                _ => None,
+            },
+            _ => None,
+        };
+        found.map(|hold| HoldDetails { hold, deferred_capture }).ok_or_else(|| {
             Failure::not_found(format!("there is no hold {:?} from {} to {}", id.reference, id.payer, id.payee))
         })
     };

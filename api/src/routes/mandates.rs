@@ -2,13 +2,16 @@
 
 use super::openapi::Problems;
 use crate::query::Api;
+use crate::query::ledger_view::LedgerView;
 use crate::query::pagination::{PageLimit, dotted_cursor, scan_page};
-use crate::server::error::Failure;
+use crate::server::error::{Failure, unreadable};
 use crate::server::extract::Arguments;
 use axum::Json;
 use axum::extract::State;
 use std::sync::Arc;
-use syndic_api_schema::families::mandate::{Ceiling, LimitUsage, MANDATES, Mandate, MandatePage, MandatesQuery};
+use syndic_api_schema::families::mandate::{
+    Ceiling, LimitUsage, MANDATES, Mandate, MandatePage, MandateStatus, MandatesQuery,
+};
 use syndic_api_schema::families::standing_order::{STANDING_ORDERS, StandingOrderPage, StandingOrdersQuery};
 use syndic_api_schema::text::{AssetText, DigestText};
 use syndic_node_core::process::clock;
@@ -22,7 +25,7 @@ use syndic_types::state::{KeyPrefix, StateKey, StateValue};
 /// The most ceilings that the first page lists.
 const CEILINGS_MAX: usize = 1_000;
 /// The tags of `Key::Mandate` and `Key::Ceiling`.
-const MANDATES_TAG: u8 = 0;
+pub(super) const MANDATES_TAG: u8 = 0;
 const CEILINGS_TAG: u8 = 2;
 
 /// Lists mandates, with what is left of their limits and what is announced.
@@ -43,35 +46,47 @@ pub(crate) async fn list_mandates(
         Some(StateKey::Mandate(Key::Mandate(payer.parse().ok()?, digest.parse().ok()?)))
     })?;
     let read = move |api: &Api| {
-        let (snapshot, now) = (api.shared.store.snapshot()?, clock::now());
+        let view = LedgerView::of(api)?;
+        let snapshot = &view.snapshot;
         let mut page = MandatePage { mandates: Vec::new(), ceilings: Vec::new(), next: None };
         let [payer, creditor] = [&query.payer, &query.creditor].map(|given| given.as_ref().map(|account| account.0));
         if let (Some(payer), Some(creditor), Some(reference)) = (payer, creditor, &query.reference) {
             let key = MandateId { payer, creditor, reference: reference.0.clone() }.key();
-            page.mandates.extend(
-                snapshot.get(&StateKey::Mandate(key))?.and_then(mandate_of).map(|found| Mandate::of(&found, now)),
-            );
+            if let Some(found) = snapshot.get(&StateKey::Mandate(key))?.and_then(mandate_of) {
+                page.mandates.push(listed(&view, &found)?);
+            }
             return Ok(page);
         }
         // A query that also names a creditor may be that creditor's, who must not learn what the others collect.
         if let (Some(payer), None, None) = (payer, creditor, after) {
-            page.ceilings = ceilings_of(&snapshot, payer)?;
+            page.ceilings = ceilings_of(snapshot, payer)?;
         }
         let all = KeyPrefix::Mandate.then(&MANDATES_TAG);
         let prefix = payer.map_or(all, |payer| all.then(&payer));
-        let (mandates, next) = scan_page(&snapshot, prefix, after, PageLimit::SPARSE, |_, value| {
+        let (found, next) = scan_page(snapshot, prefix, after, PageLimit::SPARSE, |_, value| {
             let found = mandate_of(value)?;
             let is_wanted = creditor.is_none_or(|wanted| wanted == found.id.creditor)
                 && query.reference.as_ref().is_none_or(|wanted| wanted.0 == found.id.reference);
-            let json = is_wanted.then(|| Mandate::of(&found, now));
-            Some((found.id, json))
+            Some((found.id.clone(), is_wanted.then_some(found)))
         })?;
+        let mandates = found.iter().map(|found| listed(&view, found)).collect::<Result<_, _>>()?;
         Ok(MandatePage { mandates, next: next.map(|id| format!("{}.{}", id.payer, id.digest())), ..page })
     };
     api.scan(read).await.map(Json)
 }
 
-fn mandate_of(value: StateValue) -> Option<Box<mandate::Mandate>> {
+/// A mandate that its payer has suspended is reported as paused: the same instruction resumes both.
+fn listed(view: &LedgerView<'_>, state: &mandate::Mandate) -> Result<Mandate, Failure> {
+    let (mut json, key) = (Mandate::of(state, clock::now()), StateKey::Mandate(state.id.key()));
+    if json.status == MandateStatus::Active
+        && syndic_ledger::is_suspended(view, state.id.payer, key).map_err(unreadable)?
+    {
+        json.status = MandateStatus::Paused;
+    }
+    Ok(json)
+}
+
+pub(super) fn mandate_of(value: StateValue) -> Option<Box<mandate::Mandate>> {
     let StateValue::Mandate(state) = value else { return None };
     if let mandate::State::Mandate(found) = *state { Some(found) } else { None }
 }

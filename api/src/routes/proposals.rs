@@ -194,7 +194,8 @@ fn describe(history: &History<'_>, number: ProposalNumber, state: &ProposalState
         status,
         decided: decided.map(|at| Whole(at.get())),
         differences: state.changes.iter().map(difference).collect(),
-        changes: state.changes.iter().map(Change::from).collect(),
+        changes: state.changes.iter().filter(|change| is_readable(change)).map(Change::from).collect(),
+        all_changes: (!state.changes.iter().all(is_readable)).then(|| state.changes.iter().map(Change::from).collect()),
         votes,
         stake_in_favour,
         stake_against,
@@ -204,6 +205,11 @@ fn describe(history: &History<'_>, number: ProposalNumber, state: &ProposalState
         election: None,
         warnings: Vec::new(),
     }
+}
+
+/// Whether clients of release 0.2.0 can read a change. They refuse a whole answer for one that they cannot.
+fn is_readable(change: &governance::Change) -> bool {
+    change.since() < 4
 }
 
 fn tally(history: &History<'_>, when: When, state: &ProposalState) -> Tally {
@@ -313,6 +319,14 @@ fn undo(change: &governance::Change, members: &MemberList, now: &Parameters) -> 
                  reversible change"
             ));
         }
+        governance::Change::Succeed { .. } => {
+            return Some(format!(
+                "a proposal that names another successor of {code}; what the first has signed stays in effect"
+            ));
+        }
+        governance::Change::AssignBankCode { code: bank_code, .. } => {
+            return Some(format!("a proposal that assigns the bank code {bank_code} to another institution"));
+        }
         governance::Change::SetStake { .. } => format!("--stake {code}={}", members.get(&code)?.stake),
         governance::Change::SetNodeKey { .. } => format!("--node-key {code}={}", members.get(&code)?.node_key?),
         governance::Change::SetOperatorKeys { .. } => {
@@ -342,8 +356,10 @@ fn present(change: &governance::Change, members: &MemberList) -> Option<String> 
         }
         governance::Change::SetParameters(_)
         | governance::Change::UpdateParameters { .. }
-        | governance::Change::ReserveAssetCode { .. } => return None,
+        | governance::Change::ReserveAssetCode { .. }
+        | governance::Change::AssignBankCode { .. } => return None,
         governance::Change::Admit(_)
+        | governance::Change::Succeed { .. }
         | governance::Change::Suspend { .. }
         | governance::Change::Reinstate { .. }
         | governance::Change::Remove { .. } => match member.status {

@@ -2,12 +2,103 @@
 
 use crate::access::caller::{Caller, forbidden};
 use crate::query::Api;
-use crate::query::bookings::BookingReader;
+use crate::query::bookings::{BookingReader, Posted};
+use crate::query::outcome::postings_of;
 use crate::server::error::Failure;
-use syndic_api_schema::booking::Booking;
-use syndic_types::families::payment_return::{Action, Instruction, Original};
+use std::collections::BTreeMap;
+use syndic_api_schema::payment_record::Conversion;
+use syndic_types::account::AccountId;
+use syndic_types::families::payment_return::{Action, Instruction, Key, Original};
+use syndic_types::families::policy;
 use syndic_types::instruction::Instruction as AnyInstruction;
+use syndic_types::numbers::Amount;
+use syndic_types::payment_record::{Leg, Payment, PaymentKind, PaymentRecordId};
+use syndic_types::receipt::{EventKind, Posting};
+use syndic_types::state::{StateKey, StateValue};
 use syndic_types::transaction::SignedTransaction;
+
+const ISSUANCE: &str = "a mint or a burn cannot be returned";
+const CLAW_BACK: &str = "a claw-back cannot be returned";
+const SETTLEMENT: &str = "net settlement cannot be returned";
+const TO_ITSELF: &str = "a payment to its own originator cannot be returned";
+const INTERMEDIARY: &str = "only its beneficiary can return it, to its originator, in the asset that was received";
+const NO_CONTENT: &str = "this node lacks the transaction's content, and the receipt alone does not tell who paid whom";
+
+/// What the history has of the instruction that a return or a recall names.
+#[derive(Default)]
+struct Made {
+    /// Its payments that can be returned, each with its part.
+    returnable: Vec<(u16, Original)>,
+    /// Why the signer's own movement of the stated amount cannot be returned as the return describes it.
+    obstacle: Option<&'static str>,
+}
+
+impl Made {
+    fn of(posted: &Posted<'_>, original: &Original, signer: AccountId) -> Self {
+        // Only a party to a movement learns why it cannot be returned.
+        let is_stated = |leg: &Leg| {
+            (leg.asset, leg.amount) == (original.asset, original.amount) && [leg.from, leg.to].contains(&Some(signer))
+        };
+        let Some(mut payments) = posted.payments() else { return Self::without_content(posted, original, is_stated) };
+        payments.retain(|payment| payment.id.instruction == original.id);
+        let restated = |payment: &Payment| Some((payment.id.part, payment.original(posted.block.timestamp)?));
+        let obstacle = |payment: &Payment| match payment.kind {
+            PaymentKind::Mint | PaymentKind::Burn => Some(ISSUANCE),
+            PaymentKind::ClawBack => Some(CLAW_BACK),
+            PaymentKind::Settlement => Some(SETTLEMENT),
+            _ if payment.originator == payment.beneficiary => Some(TO_ITSELF),
+            _ => (payment.legs.len() > 1).then_some(INTERMEDIARY),
+        };
+        Self {
+            returnable: payments.iter().filter_map(restated).collect(),
+            obstacle: payments.iter().filter(|payment| payment.legs.iter().any(is_stated)).find_map(obstacle),
+        }
+    }
+
+    /// What the postings and events tell for certain.
+    fn without_content(posted: &Posted<'_>, original: &Original, is_stated: impl Fn(&Leg) -> bool) -> Self {
+        let (index, receipt) = (original.id.instruction, posted.receipt);
+        let own: Vec<Posting> = postings_of(receipt).iter().filter(|each| each.instruction == index).copied().collect();
+        let legs = Leg::all_of(&own);
+        let restated = |payer: AccountId, payee: AccountId, asset, amount| {
+            let time = posted.block.timestamp;
+            (payer != payee).then_some(Original {
+                id: original.id,
+                payer,
+                payee,
+                asset,
+                amount,
+                time,
+                end_to_end_id: None,
+            })
+        };
+        let events = || receipt.events.iter().filter(|event| event.instruction == index).map(|event| &event.kind);
+        let between_accounts = legs.iter().filter(|leg| leg.from.is_some() && leg.to.is_some()).count();
+        let (returnable, obstacle) = match Conversion::all_of(receipt).find(|each| each.instruction == index) {
+            Some(Conversion { originator, beneficiary, asset, amount, .. }) => {
+                let payment = restated(originator, beneficiary, asset, amount);
+                let obstacle = if payment.is_some() { INTERMEDIARY } else { TO_ITSELF };
+                (Vec::from_iter(payment.map(|payment| (0, payment))), Some(obstacle))
+            }
+            None if between_accounts == 0 => (Vec::new(), Some(ISSUANCE)),
+            None if events().any(|kind| matches!(kind, EventKind::Policy(policy::Event::ClawedBack { .. }))) => {
+                (Vec::new(), Some(CLAW_BACK))
+            }
+            // Net settlement, or a voucher that may have been paid through a clearing's settlement accounts.
+            None if events().any(|kind| matches!(kind, EventKind::Settlement(_)))
+                || (between_accounts > 1 && between_accounts < legs.len()) =>
+            {
+                (Vec::new(), Some(NO_CONTENT))
+            }
+            None => {
+                let payment =
+                    |(part, leg): (u16, &Leg)| Some((part, restated(leg.from?, leg.to?, leg.asset, leg.amount)?));
+                ((0..u16::MAX).zip(&legs).filter_map(payment).collect(), None)
+            }
+        };
+        Self { returnable, obstacle: obstacle.filter(|_| legs.iter().any(is_stated)) }
+    }
+}
 
 /// The returns and recalls of a transaction.
 pub(crate) fn returns_of(signed: &SignedTransaction) -> impl Iterator<Item = &Instruction> {
@@ -21,10 +112,11 @@ pub(crate) fn returns_of(signed: &SignedTransaction) -> impl Iterator<Item = &In
 impl Api {
     /// Refuses a transaction that returns or recalls a payment which was not made as it says.
     pub(crate) fn check_returns(&self, caller: &Caller, signed: &SignedTransaction) -> Result<(), Failure> {
+        let mut names_part = BTreeMap::new();
         for Instruction { original, action, .. } in returns_of(signed) {
+            let signer = if *action == Action::Recall { original.payer } else { original.payee };
             // The answer confirms a guess about a payment. A credential's scope has the signer; a visitor must show the keys.
             if caller.role.is_none() {
-                let signer = if *action == Action::Recall { original.payer } else { original.payee };
                 let is_signed =
                     self.account_state(signer).is_ok_and(|state| state.keys.is_met_by(&signed.content.signers));
                 if !is_signed || signed.clone().verify(self.shared.chain).is_err() {
@@ -33,22 +125,81 @@ impl Api {
                     ));
                 }
             }
-            if !self.was_made(original)? {
-                return Err(Failure::malformed(format!(
-                    "this node's history has no payment {} with these details",
-                    original.id
-                ))
-                .with_hint("copy the details from the payment's booking, and use a node that retains its block")
-                .with_instance(signed.content.id()));
+            let refused = |failure: Failure| failure.with_instance(signed.content.id());
+            let id = self.check_return(original, *action, signer).map_err(refused)?;
+            // The ledger counts the two kinds of return apart, so together they could exceed the payment.
+            let is_part = matches!(action, Action::ReturnPart { .. });
+            if *action != Action::Recall && *names_part.entry(id).or_insert(is_part) != is_part {
+                let detail = format!("the transaction returns payment {id} both with and without its part");
+                return Err(refused(Failure::malformed(detail).with_hint("use one kind of return for a payment")));
             }
         }
         Ok(())
     }
 
-    fn was_made(&self, original: &Original) -> Result<bool, Failure> {
-        let Some(at) = self.shared.store.transaction_location(&original.id.transaction)? else { return Ok(false) };
-        let bookings = BookingReader::new(self).at((at.height, at.position), |account| account == original.payee)?;
-        let is_it = |found: Original| found == *original || Original { end_to_end_id: None, ..found } == *original;
-        Ok(bookings.iter().filter_map(Booking::original).any(is_it))
+    /// The payment that a return or a recall means, if it may be returned in this way.
+    fn check_return(&self, original: &Original, action: Action, signer: AccountId) -> Result<PaymentRecordId, Failure> {
+        let Made { returnable: mut alike, obstacle } = self.made(original, signer)?;
+        alike.retain(|(_, each)| {
+            (each.payer, each.payee, each.asset) == (original.payer, original.payee, original.asset)
+        });
+        let named = if let Action::ReturnPart { part, .. } = action { Some(part) } else { None };
+        let is_it =
+            |found: &Original| found == original || Original { end_to_end_id: None, ..found.clone() } == *original;
+        let Some(&(part, _)) =
+            alike.iter().find(|(part, found)| named.is_none_or(|named| named == *part) && is_it(found))
+        else {
+            let detail = match obstacle.filter(|_| alike.is_empty()) {
+                Some(obstacle) => format!("payment {}: {obstacle}", original.id),
+                None => format!("this node's history has no payment {} with these details", original.id),
+            };
+            return Err(Failure::malformed(detail)
+                .with_hint("copy the details from the payment's record, and use a node that retains its block"));
+        };
+        let id = PaymentRecordId { instruction: original.id, part };
+        let refused = |reason: &str, kind: &str| -> Result<PaymentRecordId, Failure> {
+            Err(Failure::malformed(format!("payment {id} {reason}")).with_hint(format!("return it with `{kind}`")))
+        };
+        match action {
+            Action::Recall => Ok(id),
+            Action::Return { .. } => match self.returned_payment(Key::of_part(original, part))? {
+                Some(_) => refused("has returns that name its part", "payment-return-part"),
+                None => Ok(id),
+            },
+            Action::ReturnPart { .. } if alike.len() == 1 => {
+                refused("is its instruction's only payment between these accounts in this asset", "payment-return-send")
+            }
+            Action::ReturnPart { .. } => {
+                // Returns without a part belong to the first payment of their amount.
+                let amount = self.returned_payment(original.key())?;
+                match alike.iter().find(|(_, each)| Some(each.amount) == amount) {
+                    Some((owner, _)) if *owner == part => {
+                        refused("has returns that do not name its part", "payment-return-send")
+                    }
+                    _ => Ok(id),
+                }
+            }
+        }
+    }
+
+    fn made(&self, original: &Original, signer: AccountId) -> Result<Made, Failure> {
+        let Some(at) = self.shared.store.transaction_location(&original.id.transaction)? else {
+            return Ok(Made::default());
+        };
+        let mut reader = BookingReader::new(self);
+        let made = reader.at(
+            (at.height, at.position),
+            |account| account == signer,
+            |posted| Made::of(posted, original, signer),
+        )?;
+        Ok(made.unwrap_or_default())
+    }
+
+    /// The amount of the payment whose returns the state has under a key.
+    fn returned_payment(&self, key: Key) -> Result<Option<Amount>, Failure> {
+        Ok(match self.shared.store.state(&StateKey::PaymentReturn(key))? {
+            Some(StateValue::PaymentReturn(state)) => Some(state.amount),
+            _ => None,
+        })
     }
 }

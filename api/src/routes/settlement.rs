@@ -1,51 +1,27 @@
-//! Clearings, their queues, reports and tariffs; and quotes.
+//! Clearings, their queues, reports and tariffs.
 
 use super::openapi::Problems;
 use crate::access::caller::Caller;
 use crate::query::Api;
-use crate::query::pagination::{PageLimit, dotted_cursor, scan_page};
+use crate::query::ledger_view::LedgerView;
 use crate::server::error::Failure;
 use crate::server::extract::Arguments;
 use axum::Json;
 use axum::extract::State;
 use std::sync::Arc;
-use syndic_api_schema::families::fx::{ListedQuote, QUOTES, QuotePage, QuotesQuery};
 use syndic_api_schema::families::settlement::views::{
     Clearing, ClearingMember, CycleReport, OBLIGATIONS, ObligationPage, ObligationsQuery, PointTariff,
     QueuedObligation, REPORTS, ReportQuery, SETTLEMENT, SettlementQuery, TARIFFS, TariffQuery,
 };
 use syndic_api_schema::mirror::Written;
 use syndic_api_schema::number::Whole;
-use syndic_api_schema::text::{AccountText, AssetText, DigestText, InstitutionText};
-use syndic_ledger::{Forecast, StateRead, Unreadable, settlement_preview};
+use syndic_api_schema::text::{AssetText, DigestText, InstitutionText};
+use syndic_ledger::{Forecast, settlement_preview};
 use syndic_node_core::process::clock;
 use syndic_storage::StateSnapshot;
 use syndic_types::asset::AssetCode;
-use syndic_types::families::fx;
 use syndic_types::families::settlement::{self, Key, State as Entry};
-use syndic_types::numbers::Timestamp;
-use syndic_types::state::{KeyPrefix, StateKey, StateValue};
-use syndic_types::transaction::TransactionId;
-
-/// A snapshot for a preview, which can take too long for commits to wait. A preview executes no transaction.
-struct Previewed<'a> {
-    snapshot: StateSnapshot<'a>,
-    entries: u64,
-}
-
-impl StateRead for Previewed<'_> {
-    fn get(&self, key: &StateKey) -> Result<Option<StateValue>, Unreadable> {
-        self.snapshot.get(key).map_err(|_| Unreadable)
-    }
-
-    fn entries(&self) -> u64 {
-        self.entries
-    }
-
-    fn is_executed(&self, _: &TransactionId, _: Timestamp) -> Result<bool, Unreadable> {
-        Err(Unreadable)
-    }
-}
+use syndic_types::state::{StateKey, StateValue};
 
 /// The most obligations of a page.
 const PAGE_MAX: usize = 1_000;
@@ -87,7 +63,7 @@ pub(crate) async fn get_clearing(
 ) -> Result<Json<Clearing>, Failure> {
     let read = move |api: &Api| {
         let (currency, now) = (query.currency.0, clock::now());
-        let state = Previewed { snapshot: api.shared.store.snapshot()?, entries: api.shared.store.state_entries() };
+        let state = LedgerView::of(api)?;
         let preview = settlement_preview(&state, now, currency).map_err(|error| Failure::failed(error.to_string()))?;
         let (clearing, forecasts) = preview.ok_or_else(|| no_clearing(currency))?;
         let member = |own: Forecast| ClearingMember {
@@ -196,37 +172,4 @@ pub(crate) async fn get_tariff(
         }
     };
     api.long_read(read).await.map(Json)
-}
-
-/// Lists the quotes that have not expired.
-#[utoipa::path(
-    get,
-    path = QUOTES,
-    tag = "settlement",
-    params(QuotesQuery),
-    responses((status = 200, description = "A page of quotes.", body = QuotePage), Problems)
-)]
-pub(crate) async fn list_quotes(
-    State(api): State<Arc<Api>>,
-    Arguments(query): Arguments<QuotesQuery>,
-) -> Result<Json<QuotePage>, Failure> {
-    let read = move |api: &Api| {
-        let after = dotted_cursor(query.after.as_deref(), |[from, to, provider]| {
-            Some(StateKey::Fx(fx::Key(from.parse().ok()?, to.parse().ok()?, provider.parse().ok()?)))
-        })?;
-        let prefix = query.from_asset.map_or(KeyPrefix::Fx, |asset| KeyPrefix::Fx.then(&asset.0));
-        let (snapshot, now) = (api.shared.store.snapshot()?, clock::now());
-        let (quotes, next) = scan_page(&snapshot, prefix, after, PageLimit::DENSE, |key, value| {
-            let (StateKey::Fx(fx::Key(from, to, provider)), StateValue::Fx(state)) = (key, value) else { return None };
-            let quote = (now < state.quote.expires).then(|| ListedQuote {
-                provider: AccountText(provider),
-                from_asset: AssetText(from),
-                to_asset: AssetText(to),
-                quote: Written::of(&state.quote),
-            });
-            Some(((from, to, provider), quote))
-        })?;
-        Ok(QuotePage { quotes, next: next.map(|(from, to, provider)| format!("{from}.{to}.{provider}")) })
-    };
-    api.scan(read).await.map(Json)
 }

@@ -4,7 +4,7 @@
 use super::openapi::{EncodedTransaction, EncodedTransactions, Problems};
 use super::paid_orders::{OrderReader, repeated_order};
 use super::returns::returns_of;
-use crate::access::caller::Caller;
+use crate::access::caller::{Caller, Scope};
 use crate::query::Api;
 use crate::query::content::BatchReader;
 use crate::query::outcome::{Asked, Found, wait_of};
@@ -88,14 +88,16 @@ pub(crate) async fn submit_transaction(
         api.access.public_transactions.count();
     }
     let answer = match verdict {
-        Some(Ok(_)) => api.await_outcome(asked, wait_of(query.wait)).await,
-        Some(Err(error)) => api.known_already(asked, caller.scope.refusal(error), wait_of(query.wait)).await,
+        Some(Ok(_)) => api.await_outcome(&caller.scope, asked, wait_of(query.wait)).await,
+        Some(Err(error)) => {
+            api.known_already(&caller.scope, asked, caller.scope.refusal(error), wait_of(query.wait)).await
+        }
         None => return Err(Failure::failed("the submission produced no result: send the same transaction again")),
     };
     // Show the first payment only to a caller with a credential, whose scope covers the payer. An anonymous caller
     // could be anyone who obtained the signed transaction.
     let answer = if caller.role.is_some() { api.with_first_payment(answer, &content).await } else { answer };
-    let mut status = caller.scope.outcome(answer?);
+    let mut status = answer?;
     status.content = Some(api.content_of(&content));
     let is_known = status.state != TransactionState::Unknown;
     Ok((if is_known { StatusCode::OK } else { StatusCode::ACCEPTED }, Json(status)))
@@ -133,6 +135,7 @@ impl Api {
     /// impossible.
     async fn known_already(
         self: &Arc<Self>,
+        scope: &Scope,
         asked: Asked,
         error: SubmitError,
         wait: Duration,
@@ -143,7 +146,7 @@ impl Api {
         }
         let may_be_under_way = matches!(error, SubmitError::Skipped(SkipReason::Duplicate | SkipReason::Expired));
         let wait = if may_be_under_way { wait } else { Duration::ZERO };
-        let Ok(status) = self.await_outcome(asked, wait).await else { return Err(failure(error)) };
+        let Ok(status) = self.await_outcome(scope, asked, wait).await else { return Err(failure(error)) };
         match status.state {
             TransactionState::Applied | TransactionState::Refused => Ok(status),
             TransactionState::Expired if matches!(error, SubmitError::ReferenceReused(_)) => Err(failure(error)),
@@ -366,8 +369,8 @@ pub(crate) async fn query_transactions(
     check_count("ids", request.ids.len())?;
     let ids: Result<Vec<TransactionId>, Failure> = request.ids.iter().map(|id| parsed("ids", id)).collect();
     let asked: Vec<_> = ids?.into_iter().map(|id| (id, None)).collect();
-    let outcomes = api.await_outcomes(asked, wait_of(request.wait)).await?;
-    Ok(Json(StatusesAnswer { transactions: outcomes.into_iter().map(|status| caller.scope.outcome(status)).collect() }))
+    let transactions = api.await_outcomes(&caller.scope, asked, wait_of(request.wait)).await?;
+    Ok(Json(StatusesAnswer { transactions }))
 }
 
 /// Options for an outcome query.
@@ -400,7 +403,7 @@ pub(crate) async fn get_transaction(
 ) -> Result<Json<TransactionStatus>, Failure> {
     let id: TransactionId = parsed("transaction", &id)?;
     let valid_until = query.valid_until.map(|until| Timestamp::new(until.0));
-    let mut status = caller.scope.outcome(api.await_outcome((id, valid_until), wait_of(query.wait)).await?);
+    let mut status = api.await_outcome(&caller.scope, (id, valid_until), wait_of(query.wait)).await?;
     if status.height.is_some() {
         let read = move |api: &Api| {
             let Some(location) = api.shared.store.transaction_location(&id)? else { return Ok(None) };

@@ -1,6 +1,7 @@
 //! Vouchers: their kinds, and what became of one that was shown.
 
 use super::openapi::Problems;
+use crate::access::caller::{Caller, Scope};
 use crate::query::Api;
 use crate::query::pagination;
 use crate::server::error::{Failure, parsed};
@@ -13,11 +14,16 @@ use syndic_api_schema::page::AfterQuery;
 use syndic_api_schema::routes;
 use syndic_api_schema::voucher::{Shop, ShownStatus, ShownVoucher, Voucher, VoucherList, VoucherTerms};
 use syndic_node_core::process::clock;
-use syndic_storage::StatePrefix;
+use syndic_storage::{StatePrefix, StateSnapshot};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
-use syndic_types::state::{AssetState, StateKey, StateValue};
+use syndic_types::families::restricted_key::{Key, Permission};
+use syndic_types::instruction::Actor;
+use syndic_types::state::{AssetState, KeyPrefix, StateKey, StateValue};
 use syndic_types::voucher::{Shown, ShownCode, VoucherTermsState};
+
+/// How many of an account's restricted keys are searched for a till's.
+const RESTRICTED_KEYS_READ_MAX: usize = 16;
 
 /// Lists the voucher assets.
 #[utoipa::path(
@@ -29,6 +35,7 @@ use syndic_types::voucher::{Shown, ShownCode, VoucherTermsState};
 )]
 pub(crate) async fn list_vouchers(
     State(api): State<Arc<Api>>,
+    caller: Caller,
     Arguments(query): Arguments<AfterQuery>,
 ) -> Result<Json<VoucherList>, Failure> {
     let read = move |api: &Api| {
@@ -37,7 +44,7 @@ pub(crate) async fn list_vouchers(
         let mut vouchers = Vec::new();
         for entry in found {
             if let (asset, StateValue::VoucherTerms(state)) = entry {
-                vouchers.push(describe(api, asset, &state)?);
+                vouchers.push(describe(api, &caller.scope, asset, &state)?);
             }
         }
         Ok(VoucherList { vouchers, next })
@@ -55,10 +62,11 @@ pub(crate) async fn list_vouchers(
 )]
 pub(crate) async fn get_voucher(
     State(api): State<Arc<Api>>,
+    caller: Caller,
     Path(asset): Path<String>,
 ) -> Result<Json<Voucher>, Failure> {
     let asset: AssetCode = parsed("asset", &asset)?;
-    api.long_read(move |api| describe(api, asset, &kind_of(api, asset)?)).await.map(Json)
+    api.long_read(move |api| describe(api, &caller.scope, asset, &kind_of(api, asset)?)).await.map(Json)
 }
 
 /// Looks up a voucher by its redemption code.
@@ -73,10 +81,11 @@ pub(crate) async fn get_voucher(
 )]
 pub(crate) async fn get_shown(
     State(api): State<Arc<Api>>,
+    caller: Caller,
     Path(code): Path<String>,
 ) -> Result<Json<ShownVoucher>, Failure> {
     let code: ShownCode = parsed("code", &code)?;
-    api.long_read(move |api| shown(api, code)).await.map(Json)
+    api.long_read(move |api| shown(api, &caller.scope, code)).await.map(Json)
 }
 
 pub(super) fn kind_of(api: &Api, asset: AssetCode) -> Result<VoucherTermsState, Failure> {
@@ -93,12 +102,41 @@ pub(super) fn asset_of(api: &Api, code: AssetCode) -> Result<AssetState, Failure
     }
 }
 
-fn shops(api: &Api, state: &VoucherTermsState) -> Result<Vec<Shop>, Failure> {
-    let shop = |account: &AccountId| Ok(Shop { account: account.to_string(), label: api.label_of(*account)? });
+/// Merchants do not sign the terms, so anybody can be listed. Outside the scope only a merchant's name is shown.
+fn shops(api: &Api, scope: &Scope, state: &VoucherTermsState) -> Result<Vec<Shop>, Failure> {
+    let snapshot = api.shared.store.snapshot()?;
+    let shop = |account: &AccountId| {
+        // The funding account has signed the terms.
+        let is_named = scope.has(*account) || *account == state.terms.fund || is_merchant(&snapshot, *account)?;
+        Ok(Shop { account: account.to_string(), label: if is_named { api.label_of(*account)? } else { None } })
+    };
     state.terms.redeemers.iter().map(shop).collect()
 }
 
-fn describe(api: &Api, code: AssetCode, state: &VoucherTermsState) -> Result<Voucher, Failure> {
+/// Whether an account's institution has let one of its keys run campaigns, or the account has given a till a key that redeems
+/// vouchers. Nobody else can bring about either.
+fn is_merchant(snapshot: &StateSnapshot<'_>, account: AccountId) -> Result<bool, Failure> {
+    let permits = |value: &StateValue, permission: Permission| match value {
+        StateValue::RestrictedKey(state) => state.terms.permissions.contains(&permission),
+        _ => false,
+    };
+    let Some(StateValue::Account(state)) = snapshot.get(&StateKey::Account(account))? else { return Ok(false) };
+    for own in &state.keys.keys {
+        let key = StateKey::RestrictedKey(Key { owner: Actor::Institution(account.institution), key: own.key });
+        if snapshot.get(&key)?.is_some_and(|value| permits(&value, Permission::Campaign)) {
+            return Ok(true);
+        }
+    }
+    let granted = StatePrefix::Of(KeyPrefix::RestrictedKey.then(&Actor::Account(account)));
+    for entry in snapshot.scan(granted, None)?.take(RESTRICTED_KEYS_READ_MAX) {
+        if permits(&entry?.1, Permission::Redeem) {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+fn describe(api: &Api, scope: &Scope, code: AssetCode, state: &VoucherTermsState) -> Result<Voucher, Failure> {
     let asset = asset_of(api, code)?;
     Ok(Voucher {
         asset: code.to_string(),
@@ -109,11 +147,11 @@ fn describe(api: &Api, code: AssetCode, state: &VoucherTermsState) -> Result<Vou
         supply: Whole(asset.supply.get()),
         redeemed: Whole(state.redeemed),
         paid: Whole(state.paid.get()),
-        shops: shops(api, state)?,
+        shops: shops(api, scope, state)?,
     })
 }
 
-fn shown(api: &Api, code: ShownCode) -> Result<ShownVoucher, Failure> {
+fn shown(api: &Api, scope: &Scope, code: ShownCode) -> Result<ShownVoucher, Failure> {
     let Some(StateValue::Shown(state)) = api.shared.store.state(&StateKey::Shown(code))? else {
         return Err(Failure::not_found(
             "redemption code not found: it does not exist, or its retention period has passed",
@@ -129,7 +167,7 @@ fn shown(api: &Api, code: ShownCode) -> Result<ShownVoucher, Failure> {
     Ok(ShownVoucher {
         name: asset.name.to_string(),
         decimals: asset.decimals,
-        shops: shops(api, &kind)?,
+        shops: shops(api, scope, &kind)?,
         spend: redemption.as_ref().map(|redemption| Whole(redemption.spend.get())),
         code: code.to_string(),
         status,

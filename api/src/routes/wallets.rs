@@ -2,6 +2,7 @@
 
 use super::openapi::Problems;
 use crate::query::Api;
+use crate::query::pagination::{key_cursor, read_key_cursor};
 use crate::server::error::{Failure, parsed};
 use crate::server::extract::{Arguments, Segment};
 use axum::Json;
@@ -10,11 +11,11 @@ use std::sync::Arc;
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::page::PAGE_LIMIT_MAX;
 use syndic_api_schema::text::AccountText;
-use syndic_api_schema::wallet::{RESERVATIONS, Reservation, ReservationPage, ReservationsQuery, WALLET, Wallet};
+use syndic_api_schema::wallet::{AllReservationsQuery, RESERVATIONS, Reservation, ReservationPage, WALLET, Wallet};
 use syndic_types::account::KeySet;
-use syndic_types::codec;
+use syndic_types::families::hold;
 use syndic_types::gift::Receiver;
-use syndic_types::state::{STATE_ENTRY_BYTES_MAX, StateKey, StateValue};
+use syndic_types::state::{StateKey, StateValue};
 
 /// Finds the accounts of a wallet's key.
 ///
@@ -48,31 +49,29 @@ pub(crate) async fn get_wallet(State(api): State<Arc<Api>>, Segment(key): Segmen
     get,
     path = RESERVATIONS,
     tag = "accounts",
-    params(ReservationsQuery),
+    params(AllReservationsQuery),
     responses((status = 200, description = "A page of reservations.", body = ReservationPage), Problems)
 )]
 pub(crate) async fn list_reservations(
     State(api): State<Arc<Api>>,
-    Arguments(query): Arguments<ReservationsQuery>,
+    Arguments(query): Arguments<AllReservationsQuery>,
 ) -> Result<Json<ReservationPage>, Failure> {
-    let cursor = |text: &str| {
-        let key = hex::decode(text).ok().and_then(|bytes| codec::decode(&bytes, STATE_ENTRY_BYTES_MAX).ok());
-        key.ok_or_else(|| Failure::malformed("after: expected the `next` of a page").with_field("after"))
-    };
-    let (after, limit) = (query.after.as_deref().map(cursor).transpose()?, PAGE_LIMIT_MAX as usize);
+    let (after, limit) = (query.after.as_deref().map(read_key_cursor).transpose()?, PAGE_LIMIT_MAX as usize);
     let read = move |api: &Api| {
         let (keys, next) = api.shared.reservations.of_account(&api.shared.store, query.account.0, after, limit)?;
         let mut reservations = Vec::new();
         for key in &keys {
             let open = api.shared.store.state(key)?.and_then(|value| syndic_ledger::reservation(key, &value));
+            // Clients of release 0.2.0 cannot read the instructions of protocol 4. A deferred capture repeats its hold.
+            let is_deferred = matches!(key, StateKey::Hold(hold::Key::Deferred(..)));
+            let open = open.filter(|open| query.all == Some(true) || (open.release.since() < 4 && !is_deferred));
             reservations.extend(open.map(|open| Reservation {
                 until: Whole(open.until.get()),
                 release: (&open.release).into(),
                 name: open.name,
             }));
         }
-        let next = next.map(|key| hex::encode(codec::encode(&key)));
-        Ok(ReservationPage { reservations, next })
+        Ok(ReservationPage { reservations, next: next.as_ref().map(key_cursor) })
     };
     api.long_read(read).await.map(Json)
 }

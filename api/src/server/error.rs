@@ -76,6 +76,11 @@ impl IntoResponse for Failure {
     }
 }
 
+/// The answer when one of the ledger's functions could not read the state.
+pub(crate) fn unreadable(_: syndic_ledger::Unreadable) -> Failure {
+    Failure::failed("the node cannot read its state")
+}
+
 impl From<StorageError> for Failure {
     /// Paths and causes are for the operator's log, not for whoever asks.
     fn from(error: StorageError) -> Self {

@@ -6,9 +6,10 @@ use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 use std::marker::PhantomData;
 use syndic_api_schema::families::{
-    agreement, contract, fx, hold, mandate, payout, restricted_key, settlement, standing_order,
+    agreement, authority, contract, entitlement, fx, hold, mandate, payout, policy, restricted_key, settlement,
+    standing_order,
 };
-use syndic_api_schema::{account, asset, booking, governance, order, voucher};
+use syndic_api_schema::{account, asset, booking, governance, order, payment_record, voucher};
 
 /// More than any state fills. A node that never ends a list is an error, not an endless loop.
 const PAGES_MAX: usize = 100_000;
@@ -47,18 +48,37 @@ pages! {
     account::Balances: balances "after",
     agreement::AgreementPage: agreements "after",
     asset::AssetList: assets "after",
+    authority::ConsentPage: consents "after",
     booking::BookingPage: bookings "after",
     contract::ContractPage: contracts "after",
+    entitlement::ClaimPage: claims "after",
     fx::QuotePage: quotes "after",
     governance::ProposalList: proposals "before",
     hold::HoldPage: holds "after",
     mandate::MandatePage: mandates "after",
     order::PaidOrderPage: orders "before",
     payout::PayoutPage: payouts "after",
+    policy::ReservationPage: reservations "after",
     restricted_key::RestrictedKeyPage: keys "after",
     settlement::views::ObligationPage: obligations "after",
     standing_order::StandingOrderPage: standing_orders "after",
     voucher::VoucherList: vouchers "after",
+}
+
+impl Page for payment_record::PaymentPage {
+    const CURSOR: &'static str = "after";
+
+    fn cursor(&self) -> Option<String> {
+        self.next.clone()
+    }
+
+    /// Also keeps what every page says is missing.
+    fn append(&mut self, following: Self) {
+        self.payments.extend(following.payments);
+        self.incomplete.extend(following.incomplete);
+        self.missing_through = following.missing_through.or(self.missing_through);
+        self.next = following.next;
+    }
 }
 
 /// The pages of one list, in order. Made by [`Client::pages`].

@@ -3,16 +3,22 @@
 //!
 //! - per receipt and asset, credits equal debits, and each posting ends at what all before it give;
 //! - what is minted and burned gives the supplies, and what is paid gives the holdings, of the state at the end;
-//! - each request and each kind of voucher is as it was made, and was paid or redeemed as often as the state says.
+//! - each family rebuilds its entries from the genesis, the applied instructions and their events: their terms, status,
+//!   keys, limits and sums. An entry that differs or that nothing explains is a finding, and so is an open one that is gone.
+//!
+//! What the history does not give for certain is not compared, such as the outcome of a proposal or a contract's storage. The
+//! `history` module of a family says what it rebuilds.
 
 use crate::checks::HistoryViolation;
 use crate::families::{Clock, Histories};
 use std::collections::BTreeMap;
+use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
-use syndic_types::genesis::Genesis;
+use syndic_types::genesis::{Genesis, GenesisAccount};
+use syndic_types::gift::Receiver;
 use syndic_types::instruction::{Instruction, PaymentId};
 use syndic_types::numbers::{Amount, Height, Timestamp};
-use syndic_types::receipt::{Change, Outcome, Place, Posting, Receipt};
+use syndic_types::receipt::{Change, Event, Outcome, Place, Posting, Receipt};
 use syndic_types::state::{StateKey, StateValue};
 
 /// What the receipts of a chain give, so far. Only what was touched is kept; all else is as in the genesis. It holds no more than
@@ -25,6 +31,8 @@ pub struct HistoryAudit<'a> {
     touched: BTreeMap<(Place, AssetCode), i128>,
     postings: u64,
     families: Histories,
+    /// How many accounts of the genesis were compared.
+    founding_accounts: usize,
     clock: Clock,
     /// Set once the instructions of a transaction were missing: the families can't be compared then.
     is_incomplete: bool,
@@ -39,12 +47,18 @@ impl<'a> HistoryAudit<'a> {
             *supply = supply.saturating_add(i128::from(amount.get()));
         }
         let clock = Clock { now: Timestamp::ZERO, retention: genesis.parameters.order_retention };
+        // The accounts can be millions, so each is taken only when it is needed.
+        let mut families = Histories::default();
+        genesis.assets.iter().for_each(|founding| families.asset.found(founding));
+        families.governance.found(genesis);
+        families.validator.found(genesis);
         Self {
             genesis,
             supplies,
             touched: BTreeMap::new(),
             postings: 0,
-            families: Histories::default(),
+            families,
+            founding_accounts: 0,
             clock,
             is_incomplete: false,
         }
@@ -97,7 +111,18 @@ impl<'a> HistoryAudit<'a> {
             return;
         };
         for (instruction, applied) in (0u8..).zip(instructions) {
-            self.families.replay(PaymentId { transaction: receipt.transaction, instruction }, applied, self.clock);
+            if let Some(founding) = changed_account(applied).and_then(|account| founding_account(self.genesis, account))
+            {
+                self.families.account.found(founding);
+            }
+            let events: Vec<Event> =
+                receipt.events.iter().filter(|event| event.instruction == instruction).cloned().collect();
+            self.families.replay(
+                PaymentId { transaction: receipt.transaction, instruction },
+                applied,
+                &events,
+                self.clock,
+            );
         }
     }
 
@@ -112,11 +137,8 @@ impl<'a> HistoryAudit<'a> {
             held.map_or(0, |(_, amount)| i128::from(amount.get()))
         };
         match place {
-            // The genesis lists its accounts in ascending order.
             Place::Account(account) => {
-                let found = self.genesis.accounts.binary_search_by_key(&account, |founding| founding.account);
-                let founding = found.ok().and_then(|place| self.genesis.accounts.get(place));
-                founding.map_or(0, |founding| of_account(&founding.holdings))
+                founding_account(self.genesis, account).map_or(0, |founding| of_account(&founding.holdings))
             }
             Place::Issue => self.supplies.get(&asset).copied().unwrap_or_default(),
         }
@@ -125,6 +147,17 @@ impl<'a> HistoryAudit<'a> {
     /// Compares an entry of the state after the last receipt with what the receipts give. A holding of the genesis
     /// that has vanished without a posting shows as a supply that the holdings do not sum to.
     pub fn compare(&mut self, key: &StateKey, value: &StateValue) -> Option<HistoryViolation> {
+        if let StateKey::Account(account) = key
+            && let Some(founding) = founding_account(self.genesis, *account)
+        {
+            self.founding_accounts = self.founding_accounts.saturating_add(1);
+            self.families.account.found(founding);
+        }
+        let of_families = self.families.compare(key, value, self.clock).filter(|_| !self.is_incomplete);
+        self.compare_units(key, value).or(of_families)
+    }
+
+    fn compare_units(&mut self, key: &StateKey, value: &StateValue) -> Option<HistoryViolation> {
         match (key, value) {
             (StateKey::Holding(account, asset), StateValue::Holding(state)) => {
                 let (account, asset) = (*account, *asset);
@@ -141,19 +174,44 @@ impl<'a> HistoryAudit<'a> {
                 let differs = i128::from(supply.get()) != replayed;
                 differs.then_some(HistoryViolation::SupplyDiffers { asset, supply, replayed })
             }
-            _ => self.families.compare(key, value, self.clock).filter(|_| !self.is_incomplete),
+            _ => None,
         }
     }
 
     /// What the receipts leave somewhere, but the state does not have at all.
     pub fn finish(self) -> Vec<HistoryViolation> {
+        let mut missing = if self.is_incomplete { Vec::new() } else { self.families.missing() };
+        if self.founding_accounts < self.genesis.accounts.len() {
+            missing.push(HistoryViolation::EntryDiffers("the number of accounts of the genesis".to_owned()));
+        }
         let left = self.touched.into_iter().filter(|(_, units)| *units != 0);
         left.filter_map(|((place, asset), replayed)| match place {
             Place::Account(account) => Some(HistoryViolation::HoldingDiffers { account, asset, held: 0, replayed }),
             Place::Issue => None,
         })
-        .chain(self.families.missing())
+        .chain(missing)
         .collect()
+    }
+}
+
+fn founding_account(genesis: &Genesis, account: AccountId) -> Option<&GenesisAccount> {
+    // The genesis lists its accounts in ascending order.
+    let place = genesis.accounts.binary_search_by_key(&account, |founding| founding.account).ok()?;
+    genesis.accounts.get(place)
+}
+
+/// The account whose entry an instruction can change, apart from its number of holdings.
+#[allow(clippy::wildcard_enum_match_arm, reason = "few instructions change an account")]
+fn changed_account(instruction: &Instruction) -> Option<AccountId> {
+    match instruction {
+        Instruction::AccountSetKeys { account, .. }
+        | Instruction::AccountFreeze { account, .. }
+        | Instruction::AccountUnfreeze { account }
+        | Instruction::AccountClose { account }
+        | Instruction::AccountLabel { account, .. } => Some(*account),
+        Instruction::KeyRecovery(recovery) => Some(recovery.account),
+        Instruction::GiftClaim { to: to @ Receiver::New { .. }, .. } => Some(to.account()),
+        _ => None,
     }
 }
 

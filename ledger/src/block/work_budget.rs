@@ -1,9 +1,9 @@
 //! The work budget: a few bytes can ask a contract or a cycle for much computation, so each institution's batches get only so
 //! much of it in one block. Ordinary payments never wait for it.
 
+use crate::families;
 use std::collections::BTreeMap;
 use syndic_types::institution::InstitutionCode;
-use syndic_types::instruction::Instruction;
 use syndic_types::transaction::Transaction;
 
 /// The work of a block's transactions so far.
@@ -20,9 +20,8 @@ impl Work {
 
     /// Whether a transaction of an institution's batch has to wait for another block.
     pub(crate) fn must_wait(&self, author: InstitutionCode, transaction: &Transaction) -> bool {
-        use Instruction::{Agreement, Contract, Distribution, Settlement};
-        let works = |each: &Instruction| matches!(each, Agreement(_) | Contract(_) | Distribution(_) | Settlement(_));
-        self.done.get(&author).is_some_and(|done| *done >= self.budget) && transaction.instructions.iter().any(works)
+        self.done.get(&author).is_some_and(|done| *done >= self.budget)
+            && transaction.instructions.iter().any(families::uses_work_budget)
     }
 
     pub(crate) fn add(&mut self, author: InstitutionCode, steps: u64) {

@@ -6,7 +6,9 @@
 
 use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
+use syndic_types::asset::AssetCode;
 use syndic_types::codec::Version;
+use syndic_types::families::{kyc, policy};
 use syndic_types::instruction::Instruction;
 use syndic_types::numbers::Timestamp;
 use syndic_types::state::{EndingItemState, EndingKey, EndingState, StateKey, StateValue};
@@ -87,6 +89,20 @@ impl Reservation {
             watches: Vec::new(),
         }
     }
+}
+
+/// The most entries that a blocked payment watches. Its retries notice a change of any other.
+pub(crate) const WATCHES_MAX: usize = 32;
+
+/// The entries whose change may let a blocked payment to an account through, apart from the payer's.
+pub(crate) const fn payee_watches(payee: AccountId, asset: AssetCode) -> [StateKey; 5] {
+    [
+        StateKey::Policy(policy::Key::Policy(asset)),
+        StateKey::Account(payee),
+        StateKey::Holding(payee, asset),
+        StateKey::Policy(policy::Key::Holder(asset, payee)),
+        StateKey::Kyc(kyc::Key::Check(payee)),
+    ]
 }
 
 /// An entry as instructions see it: none once it is closed and its retention has ended, whether or not it was deleted.

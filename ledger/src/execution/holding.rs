@@ -1,10 +1,11 @@
-//! Holdings: what accounts have, and the postings that change it.
+//! Holdings: what accounts have, and the postings that change it. Families can only read them: `movements` and `supply` have
+//! the operations that change them.
 //!
 //! - a holding of nothing that is not frozen is not stored;
 //! - an account counts its holdings that are not zero;
 //! - every change of a holding or a supply leaves a posting.
 
-use crate::execution::{Execution, Stop, not_zero};
+use crate::execution::{Execution, Stop};
 use syndic_types::account::{AccountId, FreezeGrade};
 use syndic_types::asset::AssetCode;
 use syndic_types::codec::Version;
@@ -71,152 +72,54 @@ impl Execution<'_, '_> {
         Ok(Holding { account, asset, state, has_policy: self.policy(asset)?.is_some() })
     }
 
-    /// The holdings of a payer and a payee, if the one may pay the other now. Funds are not checked, and nothing is written.
-    pub(crate) fn parties(
-        &mut self,
-        (from, to): (AccountId, AccountId),
-        asset: AssetCode,
-        amount: Amount,
-    ) -> Result<(Holding, Holding), Stop> {
-        self.existing_asset(asset)?;
-        let (payer, payee) = (self.standing(from)?, self.standing(to)?);
-        payer.not_closed()?;
-        payee.not_closed()?;
-        if from == to {
-            return Err(RefusalReason::SelfTransfer(from).into());
-        }
-        not_zero(amount)?;
-        payer.may_act()?;
-        payee.may_receive()?;
-        Ok((self.holding(from, asset)?.may_pay()?, self.holding(to, asset)?.may_receive()?))
-    }
-
-    /// Pays an exact amount by the rules of a transfer. A refusal comes before the first write, so the caller may go on after it.
-    pub(crate) fn pay(
-        &mut self,
-        parties: (AccountId, AccountId),
-        asset: AssetCode,
-        amount: Amount,
-    ) -> Result<(), Stop> {
-        let (source, target) = self.parties(parties, asset, amount)?;
-        self.hand_over(source, target, amount)
-    }
-
     /// Takes an amount from a holding, as it was read just now.
-    pub(crate) fn debit(&mut self, holding: Holding, amount: Amount) -> Result<(), Stop> {
+    pub(super) fn debit(&mut self, holding: Holding, amount: Amount) -> Result<(), Stop> {
         let available = holding.state.available.minus(amount).ok_or_else(|| holding.short(amount))?;
+        self.check_unexpired(holding, amount)?;
         self.take_lots(holding, amount, false)?;
         self.put_holding(holding, HoldingState { available, ..holding.state }, Change::Debit(amount))
     }
 
-    /// Takes expired points from a holding, as it was read just now.
-    pub(crate) fn debit_expired(&mut self, holding: Holding, amount: Amount) -> Result<(), Stop> {
+    /// The same, but expired points go first.
+    pub(super) fn debit_oldest(&mut self, holding: Holding, amount: Amount) -> Result<(), Stop> {
         let available = holding.state.available.minus(amount).ok_or_else(|| holding.short(amount))?;
         self.take_lots(holding, amount, true)?;
         self.put_holding(holding, HoldingState { available, ..holding.state }, Change::Debit(amount))
     }
 
-    /// Lowers the supply by what was just debited.
-    pub(crate) fn retire(&mut self, asset: AssetCode, amount: Amount) -> Result<(), Stop> {
-        self.before_supply_change(asset)?;
-        let mut state = self.existing_asset(asset)?.clone();
-        // No holding is larger than the supply.
-        state.supply = state.supply.saturating_sub(amount.get());
-        self.post(Place::Issue, asset, Change::Credit(amount), state.supply);
-        Ok(self.overlay.set(StateKey::Asset(asset), Some(StateValue::Asset(state)))?)
-    }
-
     /// Adds an amount to a holding, as it was read just now.
-    pub(crate) fn credit(&mut self, holding: Holding, amount: Amount) -> Result<(), Stop> {
+    pub(super) fn credit(&mut self, holding: Holding, amount: Amount) -> Result<(), Stop> {
         self.check_receiver(holding)?;
         self.credit_unchecked(holding, amount)
     }
 
     /// The same, whatever the asset's policy says.
-    pub(crate) fn credit_unchecked(&mut self, holding: Holding, amount: Amount) -> Result<(), Stop> {
+    pub(super) fn credit_unchecked(&mut self, holding: Holding, amount: Amount) -> Result<(), Stop> {
         let available = holding.state.available.plus(amount).ok_or_else(|| holding.overflow())?;
         self.add_lots(holding, amount)?;
         self.put_holding(holding, HoldingState { available, ..holding.state }, Change::Credit(amount))
     }
 
     /// Sets an amount of a holding aside, as it was read just now: it stays with the holder, who can't spend it.
-    pub(crate) fn reserve(&mut self, holding: Holding, amount: Amount) -> Result<(), Stop> {
+    pub(super) fn reserve(&mut self, holding: Holding, amount: Amount) -> Result<(), Stop> {
         let available = holding.state.available.minus(amount).ok_or_else(|| holding.short(amount))?;
         let held = holding.state.held.plus(amount).ok_or_else(|| holding.overflow())?;
         self.check_reservation(holding)?;
         self.store_holding(Holding { state: HoldingState { available, held, ..holding.state }, ..holding })
     }
 
-    /// The same for what may go to somebody else.
-    pub(crate) fn set_aside(&mut self, holding: Holding, amount: Amount) -> Result<(), Stop> {
-        self.reserve(holding, amount)?;
-        self.may_pass_on(holding, amount)
-    }
-
-    /// Moves an amount from one holding to another, both as they were read just now.
-    pub(crate) fn hand_over(&mut self, source: Holding, target: Holding, amount: Amount) -> Result<(), Stop> {
-        if source.state.available < amount {
-            return Err(source.short(amount).into());
-        }
-        self.check_receiver(target)?;
-        self.pass_on(source, target.account, amount, false)?;
-        self.debit(source, amount)?;
-        self.credit_unchecked(target, amount)
-    }
-
-    /// The same from what was set aside.
-    pub(crate) fn hand_over_reserved(&mut self, source: Holding, target: Holding, amount: Amount) -> Result<(), Stop> {
-        self.pass_on(source, target.account, amount, true)?;
-        self.spend_reserved(source, amount)?;
-        self.credit(target, amount)
-    }
-
-    /// Reserves an amount for a payment that its payer has agreed to.
-    pub(crate) fn reserve_for_payment(
-        &mut self,
-        payer: AccountId,
-        asset: AssetCode,
-        amount: Amount,
-    ) -> Result<(), Stop> {
-        self.standing(payer)?.may_act()?;
-        let holding = self.holding(payer, asset)?.may_pay()?;
-        self.set_aside(holding, amount)
-    }
-
-    /// Makes such a payment. Only a `hold-all` freeze stops it.
-    pub(crate) fn pay_reserved(
-        &mut self,
-        (from, to): (AccountId, AccountId),
-        asset: AssetCode,
-        amount: Amount,
-    ) -> Result<(), Stop> {
-        if from == to {
-            return Err(RefusalReason::SelfTransfer(from).into());
-        }
-        not_zero(amount)?;
-        self.standing(from)?.may_receive()?;
-        self.standing(to)?.not_closed()?.may_receive()?;
-        let (source, target) = (self.holding(from, asset)?.may_receive()?, self.holding(to, asset)?.may_receive()?);
-        self.hand_over_reserved(source, target, amount)
-    }
-
-    /// Releases an amount that was reserved for such a payment.
-    pub(crate) fn release_to(&mut self, owner: AccountId, asset: AssetCode, amount: Amount) -> Result<(), Stop> {
-        let holding = self.holding(owner, asset)?;
-        if amount.is_zero() { Ok(()) } else { self.release(holding, amount) }
-    }
-
     /// Gives the holder back what was set aside, whatever is frozen.
-    pub(crate) fn release(&mut self, holding: Holding, amount: Amount) -> Result<(), Stop> {
+    pub(super) fn release(&mut self, holding: Holding, amount: Amount) -> Result<(), Stop> {
         let held = holding.state.held.minus(amount).ok_or_else(|| holding.short(amount))?;
         let available = holding.state.available.plus(amount).ok_or_else(|| holding.overflow())?;
         self.store_holding(Holding { state: HoldingState { available, held, ..holding.state }, ..holding })
     }
 
     /// Takes an amount from what was set aside.
-    pub(crate) fn spend_reserved(&mut self, holding: Holding, amount: Amount) -> Result<(), Stop> {
+    pub(super) fn spend_reserved(&mut self, holding: Holding, amount: Amount) -> Result<(), Stop> {
         let held = holding.state.held.minus(amount).ok_or_else(|| holding.short(amount))?;
-        self.take_lots(holding, amount, true)?;
+        let takes_expired = !self.config.exchanges_deliver || !self.has_unexpired(holding, amount)?;
+        self.take_lots(holding, amount, takes_expired)?;
         self.put_holding(holding, HoldingState { held, ..holding.state }, Change::Debit(amount))
     }
 
@@ -239,14 +142,14 @@ impl Execution<'_, '_> {
     }
 
     /// Stores a holding, or deletes it if it says nothing.
-    pub(crate) fn store_holding(&mut self, holding: Holding) -> Result<(), Stop> {
+    pub(super) fn store_holding(&mut self, holding: Holding) -> Result<(), Stop> {
         let HoldingState { available, held, frozen, version: _ } = holding.state;
         let is_nothing = available.is_zero() && held.is_zero() && frozen.is_none();
         let value = (!is_nothing).then_some(StateValue::Holding(holding.state));
         Ok(self.overlay.set(StateKey::Holding(holding.account, holding.asset), value)?)
     }
 
-    pub(crate) fn post(&mut self, place: Place, asset: AssetCode, change: Change, after: Amount) {
+    pub(super) fn post(&mut self, place: Place, asset: AssetCode, change: Change, after: Amount) {
         self.postings.push(Posting { instruction: self.instruction, place, asset, change, after });
     }
 }

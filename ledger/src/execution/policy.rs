@@ -17,7 +17,7 @@ use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::receipt::RefusalReason;
 use syndic_types::state::{HoldingState, StateKey, StateValue};
 
-const fn refused(refusal: Refusal) -> Stop {
+pub(super) const fn refused(refusal: Refusal) -> Stop {
     Stop::Refused(RefusalReason::Policy(refusal))
 }
 
@@ -43,7 +43,7 @@ impl Execution<'_, '_> {
     }
 
     #[inline]
-    fn policy_of(&mut self, holding: Holding) -> Result<Option<Policy>, Unreadable> {
+    pub(super) fn policy_of(&mut self, holding: Holding) -> Result<Option<Policy>, Unreadable> {
         if holding.has_policy { self.policy(holding.asset) } else { Ok(None) }
     }
 
@@ -69,7 +69,7 @@ impl Execution<'_, '_> {
         Ok(if let Some(State::Page(accounts)) = stored { accounts.to_vec() } else { Vec::new() })
     }
 
-    fn put_policy_entry(&mut self, key: Key, state: Option<State>) -> Result<(), Stop> {
+    pub(crate) fn put_policy_entry(&mut self, key: Key, state: Option<State>) -> Result<(), Stop> {
         Ok(self.overlay.set(StateKey::Policy(key), state.map(|state| StateValue::Policy(Box::new(state))))?)
     }
 
@@ -107,7 +107,7 @@ impl Execution<'_, '_> {
         if policy.is_paused { Err(refused(Refusal::Paused(asset))) } else { Ok(()) }
     }
 
-    fn passed_record(&self, policy: &Policy) -> Option<Record> {
+    pub(crate) fn passed_record(&self, policy: &Policy) -> Option<Record> {
         policy.record.filter(|record| is_over(record.time, self.now))
     }
 
@@ -128,7 +128,22 @@ impl Execution<'_, '_> {
         if policy.terms.has_allow_list && !self.holder(asset, account)?.is_allowed {
             return Err(refused(Refusal::NotAllowed(asset, account)));
         }
-        self.check_kyc(account, policy.terms.kyc_level)
+        self.check_kyc(account, policy.terms.kyc_level)?;
+        if policy.terms.kyc_level == 0 {
+            return Ok(());
+        }
+        let attester = self.kyc_check(account)?.and_then(|check| check.relies_on).unwrap_or(account).institution;
+        match self.overlay.policy(Key::Attesters(asset))? {
+            Some(State::Attesters(trusted)) if !trusted.contains(&attester) => {
+                Err(refused(Refusal::AttesterNotTrusted(asset, account)))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// Whether an asset stands still for a while only: it is paused, or the pages of its redemption are being paid.
+    pub(crate) fn is_paused(&mut self, asset: AssetCode) -> Result<bool, Unreadable> {
+        Ok(self.policy(asset)?.is_some_and(|policy| policy.is_paused || policy.is_redeemed && policy.record.is_some()))
     }
 
     pub(super) fn check_reservation(&mut self, holding: Holding) -> Result<(), Stop> {
@@ -141,10 +156,28 @@ impl Execution<'_, '_> {
         }
     }
 
-    fn check_unexpired(&self, holding: Holding, holder: &Holder, amount: Amount) -> Result<(), Stop> {
-        let available = holding.total()?.saturating_sub(holding.state.held.max(expired(holder, self.now)).get());
+    /// How many points of a holding have expired; none if the asset does not expire.
+    #[inline]
+    pub(super) fn expired_in(&mut self, holding: Holding) -> Result<Option<Amount>, Stop> {
+        if self.policy_of(holding)?.is_none_or(|policy| policy.terms.validity.is_none()) {
+            return Ok(None);
+        }
+        Ok(Some(expired(&self.holder(holding.asset, holding.account)?, self.now)))
+    }
+
+    /// Refuses to spend more than the points that are neither reserved nor expired.
+    #[inline]
+    pub(super) fn check_unexpired(&mut self, holding: Holding, amount: Amount) -> Result<(), Stop> {
+        let Some(expired) = self.expired_in(holding)? else { return Ok(()) };
+        let available = holding.total()?.saturating_sub(holding.state.held.max(expired).get());
         let usable = Holding { state: HoldingState { available, ..holding.state }, ..holding };
         if amount > available { Err(usable.short(amount).into()) } else { Ok(()) }
+    }
+
+    /// Whether so many units of a holding, reserved or not, have not expired.
+    pub(super) fn has_unexpired(&mut self, holding: Holding, amount: Amount) -> Result<bool, Stop> {
+        let Some(expired) = self.expired_in(holding)? else { return Ok(true) };
+        Ok(holding.total()?.saturating_sub(expired.get()) >= amount)
     }
 
     /// Takes points from their lots, for the next credit.
@@ -154,9 +187,7 @@ impl Execution<'_, '_> {
             return Ok(());
         }
         let holder = self.holder(holding.asset, holding.account)?;
-        if !takes_expired {
-            self.check_unexpired(holding, &holder, amount)?;
-        }
+
         let (mut wanted, mut lots) = (amount, holder.lots.to_vec());
         for (until, units) in lots.iter_mut().filter(|(until, _)| takes_expired || !is_over(*until, self.now)) {
             self.in_transit.push((holding.asset, *until, take(units, &mut wanted)));
@@ -212,9 +243,12 @@ impl Execution<'_, '_> {
     }
 
     /// Keeps the supply at the record date. Minted points are new ones, and burned ones go nowhere.
-    pub(crate) fn before_supply_change(&mut self, asset: AssetCode) -> Result<(), Stop> {
+    pub(super) fn before_supply_change(&mut self, asset: AssetCode) -> Result<(), Stop> {
         self.in_transit.retain(|(other, ..)| *other != asset);
         let Some(policy) = self.policy(asset)? else { return Ok(()) };
+        if self.config.distributions_have_limits && policy.record.is_some() {
+            self.fix_distribution_limits(asset)?;
+        }
         let Some(record) = self.passed_record(&policy).filter(|record| record.supply.is_none()) else { return Ok(()) };
         let supply = Some(self.existing_asset(asset)?.supply);
         self.put_policy(asset, Policy { record: Some(Record { supply, ..record }), ..policy })

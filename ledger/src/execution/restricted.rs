@@ -1,6 +1,6 @@
 //! What restricted keys may sign, and what they spend.
 //!
-//! - an instruction that is not listed here needs the owner's own keys;
+//! - each family declares the permission that its instructions need;
 //! - spending is whatever an instruction takes from the available balance, whether it pays or only reserves it;
 //! - no instruction is permitted that lets others debit the account later, such as funding a campaign or sealing a bid.
 
@@ -9,12 +9,9 @@ use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::asset::{AssetCode, AssetKind};
 use syndic_types::codec::List;
+use syndic_types::families::policy;
 use syndic_types::families::restricted_key::{Key, Limit, Permission, Refusal, State, Terms};
-use syndic_types::families::{policy, sealed};
-use syndic_types::instruction::{
-    Actor, AssetInstruction, AuctionInstruction, FamilyInstruction, GiftInstruction, Instruction, PaymentInstruction,
-    RequestInstruction, VoucherInstruction,
-};
+use syndic_types::instruction::{Actor, Instruction};
 use syndic_types::numbers::Amount;
 use syndic_types::receipt::RefusalReason;
 use syndic_types::state::{StateKey, StateValue};
@@ -32,66 +29,6 @@ pub(crate) enum Need {
 }
 
 impl Need {
-    pub(crate) fn of(instruction: &Instruction) -> Self {
-        use Permission as P;
-        Self::Permission(match instruction.family() {
-            FamilyInstruction::Payment(PaymentInstruction::Transfer(_) | PaymentInstruction::Split { .. })
-            | FamilyInstruction::Request(RequestInstruction::RequestPay { .. }) => P::Transfer,
-            FamilyInstruction::Payment(PaymentInstruction::Refund { .. }) => P::Refund,
-            FamilyInstruction::PaymentReturn(_) => P::Refund,
-            FamilyInstruction::Sealed(sealed::Instruction::Attach { .. }) => P::Transfer,
-            FamilyInstruction::Hold(_) => P::Hold,
-            FamilyInstruction::Gift(GiftInstruction::GiftCreate(_) | GiftInstruction::GiftReturn { .. }) => P::Gift,
-            FamilyInstruction::Campaign(_) => P::Gift,
-            FamilyInstruction::Offer(_) => P::Offer,
-            FamilyInstruction::Auction(
-                AuctionInstruction::AuctionCreate(_)
-                | AuctionInstruction::AuctionBid { .. }
-                | AuctionInstruction::AuctionSettle { .. },
-            ) => P::Auction,
-            FamilyInstruction::Request(
-                RequestInstruction::RequestCreate(_) | RequestInstruction::RequestCancel { .. },
-            ) => P::Request,
-            FamilyInstruction::Voucher(
-                VoucherInstruction::VoucherShow { .. } | VoucherInstruction::VoucherWithdraw { .. },
-            ) => P::Present,
-            FamilyInstruction::Voucher(VoucherInstruction::VoucherAccept { .. }) => P::Redeem,
-            FamilyInstruction::Voucher(VoucherInstruction::VoucherReverse { .. }) => P::Reverse,
-            FamilyInstruction::Record(_) => P::Record,
-            FamilyInstruction::Voucher(VoucherInstruction::VoucherTerms { asset, .. })
-            | FamilyInstruction::Asset(
-                AssetInstruction::AssetCreate { asset, .. } | AssetInstruction::AssetMint { asset, .. },
-            ) => return Self::Campaign(*asset),
-            FamilyInstruction::Idempotency(_) => return Self::Spending,
-            FamilyInstruction::Payment(PaymentInstruction::Require(_))
-            | FamilyInstruction::Gift(GiftInstruction::GiftClaim { .. } | GiftInstruction::Sponsor { .. })
-            | FamilyInstruction::Auction(
-                AuctionInstruction::AuctionSeal { .. } | AuctionInstruction::AuctionReveal { .. },
-            )
-            | FamilyInstruction::Asset(
-                AssetInstruction::AssetBurn { .. } | AssetInstruction::AssetFreezeHolder { .. },
-            )
-            | FamilyInstruction::Account(_)
-            | FamilyInstruction::Governance(_)
-            | FamilyInstruction::Validator(_)
-            | FamilyInstruction::RestrictedKey(_)
-            | FamilyInstruction::Alias(_)
-            | FamilyInstruction::Payout(_)
-            | FamilyInstruction::Mandate(_)
-            | FamilyInstruction::StandingOrder(_)
-            | FamilyInstruction::Attestation(_)
-            | FamilyInstruction::Agreement(_)
-            | FamilyInstruction::Settlement(_)
-            | FamilyInstruction::Fx(_)
-            | FamilyInstruction::Policy(_)
-            | FamilyInstruction::Distribution(_)
-            | FamilyInstruction::Kyc(_)
-            | FamilyInstruction::Contract(_)
-            | FamilyInstruction::Sealed(_)
-            | FamilyInstruction::KeyRecovery(_) => return Self::OwnKeys,
-        })
-    }
-
     /// Whether terms meet it. An asset that is not stored is judged by every instruction of the transaction that creates it.
     pub(crate) fn is_met_by(
         self,
@@ -139,7 +76,15 @@ impl Execution<'_, '_> {
     pub(crate) fn charged_to(&mut self, key: Key, run: impl FnOnce(&mut Self) -> Result<(), Stop>) -> Result<(), Stop> {
         let Actor::Account(account) = key.owner else { return run(self) };
         let earlier = self.written_holdings(account);
+        self.forgone = None;
         run(self)?;
+        if let Some((asset, amount)) = self.forgone.filter(|_| self.config.releases_count_as_spending) {
+            // A key without a limit for the asset works only as a payee's, whose task is to capture and release.
+            let state = stored(self.overlay, key)?;
+            if state.is_some_and(|state| state.terms.daily_limits.iter().any(|limit| limit.asset == asset)) {
+                self.charge(key, asset, amount)?;
+            }
+        }
         for (asset, at_start, now) in self.written_holdings(account) {
             let before = earlier.iter().find(|(other, ..)| *other == asset).map_or(at_start, |(_, _, then)| *then);
             if before > now {

@@ -4,16 +4,17 @@
 //! - keys are those at the start of the transaction: new keys count for later transactions;
 //! - an account or asset that does not exist yet is judged by the instruction that makes it earlier in the transaction.
 
+use super::authority::{administrator, keys_digest};
 use super::expiry::{Expires, is_over};
 use super::restricted::{self, Need};
 use crate::state::{Overlay, Unreadable};
 use syndic_types::account::{AccountId, KeySet};
 use syndic_types::asset::AssetCode;
 use syndic_types::families::restricted_key;
-use syndic_types::hash::Digest;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::{Actor, Instruction};
 use syndic_types::numbers::Timestamp;
+use syndic_types::protocol::ProtocolConfig;
 use syndic_types::receipt::{Refusal, RefusalReason};
 use syndic_types::signature::PublicKey;
 use syndic_types::state::InstitutionStatus;
@@ -28,6 +29,9 @@ pub(crate) struct Signers<'c, 'a> {
     pub(crate) keys: &'c [PublicKey],
     /// The place of the instruction that is checked.
     pub(crate) place: u8,
+    /// What a restricted key needs to sign it.
+    pub(crate) need: Need,
+    pub(crate) config: &'static ProtocolConfig,
     /// The actors whose keys were found to have signed, each once.
     pub(crate) met: Vec<Actor>,
     /// The restricted keys that signed in place of their owners' own keys, each with the place of its instruction.
@@ -41,7 +45,12 @@ pub(crate) struct Signers<'c, 'a> {
 }
 
 impl<'c, 'a> Signers<'c, 'a> {
-    pub(crate) fn new(overlay: &'c mut Overlay<'a>, now: Timestamp, transaction: &'c Transaction) -> Self {
+    pub(crate) fn new(
+        overlay: &'c mut Overlay<'a>,
+        now: Timestamp,
+        protocol: u32,
+        transaction: &'c Transaction,
+    ) -> Self {
         let (instructions, keys) = (&*transaction.instructions, &*transaction.signers);
         Self {
             overlay,
@@ -49,6 +58,8 @@ impl<'c, 'a> Signers<'c, 'a> {
             instructions,
             keys,
             place: 0,
+            need: Need::OwnKeys,
+            config: ProtocolConfig::for_version(protocol),
             met: Vec::new(),
             restricted: Vec::new(),
             in_part: None,
@@ -77,6 +88,17 @@ impl<'c, 'a> Signers<'c, 'a> {
     /// Requires an institution's operator keys.
     pub(crate) fn institution(&mut self, code: InstitutionCode) -> Result<(), Unreadable> {
         self.actor(Actor::Institution(code))
+    }
+
+    /// The same where a removed institution's successor may sign in its place.
+    pub(crate) fn administrator_of(&mut self, code: InstitutionCode) -> Result<(), Unreadable> {
+        let administrator = administrator(self.overlay, code)?;
+        self.institution(administrator.unwrap_or(code))
+    }
+
+    /// Whether an account's own keys have signed. It requires nothing.
+    pub(crate) fn has_keys_of(&mut self, account: AccountId) -> Result<bool, Unreadable> {
+        Ok(self.overlay.account(account)?.is_some_and(|state| state.keys.is_met_by(self.keys)))
     }
 
     /// Requires that each of some keys has signed and is one of an account's, whatever its threshold is.
@@ -136,7 +158,7 @@ impl<'c, 'a> Signers<'c, 'a> {
             })
         });
         match issuer {
-            Some(issuer) => self.institution(issuer),
+            Some(issuer) => self.administrator_of(issuer),
             None => self.refuse(RefusalReason::NoAsset(wanted)),
         }
     }
@@ -177,10 +199,9 @@ impl<'c, 'a> Signers<'c, 'a> {
     /// Requires a restricted key of an actor whose own keys did not sign. The first signer that is permitted counts.
     fn restricted_key_of(&mut self, owner: Actor) -> Result<(), Unreadable> {
         let mut fault = RefusalReason::Unauthorised(owner);
-        let instruction = self.instructions.get(usize::from(self.place));
-        let Some(instruction) = instruction.filter(|_| self.keys.len() <= restricted_key::SIGNERS_MAX) else {
+        if self.keys.len() > restricted_key::SIGNERS_MAX {
             return self.refuse(fault);
-        };
+        }
         for key in self.keys.iter().map(|key| restricted_key::Key { owner, key: *key }) {
             let Some(state) = restricted::stored(self.overlay, key)? else { continue };
             if Some(state.granted_by) != keys_digest(self.overlay, owner)? {
@@ -188,7 +209,7 @@ impl<'c, 'a> Signers<'c, 'a> {
             }
             fault = RefusalReason::RestrictedKey(if is_over(state.terms.until, self.now) {
                 restricted_key::Refusal::Expired(state.terms.until)
-            } else if Need::of(instruction).is_met_by(&state.terms, self.overlay, self.instructions)? {
+            } else if self.need.is_met_by(&state.terms, self.overlay, self.instructions)? {
                 self.restricted.push((self.place, key));
                 return Ok(());
             } else {
@@ -198,7 +219,8 @@ impl<'c, 'a> Signers<'c, 'a> {
         self.refuse(fault)
     }
 
-    fn earlier(&self) -> impl Iterator<Item = &'c Instruction> {
+    /// The instructions before the present one.
+    pub(crate) fn earlier(&self) -> impl Iterator<Item = &'c Instruction> + use<'c> {
         self.instructions.iter().take(usize::from(self.place))
     }
 
@@ -209,12 +231,4 @@ impl<'c, 'a> Signers<'c, 'a> {
             (*account == wanted).then_some(keys)
         })
     }
-}
-
-/// The digest of an actor's own keys, if the actor exists.
-pub(crate) fn keys_digest(overlay: &mut Overlay<'_>, actor: Actor) -> Result<Option<Digest>, Unreadable> {
-    Ok(match actor {
-        Actor::Account(account) => overlay.account(account)?.map(|state| state.keys.digest()),
-        Actor::Institution(code) => overlay.institution(code)?.map(|state| state.operator.digest()),
-    })
 }

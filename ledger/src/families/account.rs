@@ -4,7 +4,10 @@
 //! - the holder of a frozen account changes nothing about it: keys that a court or a theft has frozen can't be
 //!   handed on; its institution can lift the freeze, and can close it if it holds nothing.
 
+mod history;
+
 use crate::checks::Rule;
+use crate::execution::restricted::Need;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
 use crate::families::{Class, Family, Nothing, Profile};
@@ -12,6 +15,7 @@ use crate::state::Unreadable;
 use syndic_types::account::{AccountId, FreezeGrade, KeySet, Label};
 use syndic_types::codec::{Text, Version};
 use syndic_types::instruction::AccountInstruction;
+use syndic_types::instruction::Actor;
 use syndic_types::numbers::Timestamp;
 use syndic_types::receipt::Invariant;
 use syndic_types::receipt::RefusalReason;
@@ -28,19 +32,24 @@ impl Family for Rules {
     type Instruction<'a> = AccountInstruction<'a>;
     type Expiry = Nothing;
     type Audit = Nothing;
-    type History = Nothing;
+    type History = history::Replay;
     const INVARIANTS: &'static [(Invariant, Rule)] = &[];
+    const USES_WORK_BUDGET: bool = false;
 
     fn profile(_: AccountInstruction<'_>) -> Profile {
         Profile { class: Class::Ordinary, long_entry: None }
     }
 
+    fn permission(_: AccountInstruction<'_>) -> Need {
+        Need::OwnKeys
+    }
+
     fn authorise(instruction: AccountInstruction<'_>, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         match instruction {
-            AccountInstruction::AccountOpen { account, .. }
-            | AccountInstruction::AccountFreeze { account, .. }
+            AccountInstruction::AccountOpen { account, .. } => signers.institution(account.institution),
+            AccountInstruction::AccountFreeze { account, .. }
             | AccountInstruction::AccountUnfreeze { account }
-            | AccountInstruction::AccountClose { account } => signers.institution(account.institution),
+            | AccountInstruction::AccountClose { account } => signers.administrator_of(account.institution),
             AccountInstruction::AccountSetKeys { account, .. } | AccountInstruction::AccountLabel { account, .. } => {
                 signers.account(*account)
             }
@@ -76,6 +85,7 @@ impl Execution<'_, '_> {
             return Err(RefusalReason::AccountExists(account).into());
         }
         check_keys(keys)?;
+        self.check_not_shadowed(account)?;
         let state = opened(keys.clone(), label.clone(), self.now);
         Ok(self.overlay.set(StateKey::Account(account), Some(StateValue::Account(state)))?)
     }
@@ -85,6 +95,13 @@ impl Execution<'_, '_> {
         check_keys(keys)?;
         standing.may_act()?;
         super::key_recovery::end(self.overlay, account)?;
+        self.replace_keys(account, keys)
+    }
+
+    pub(super) fn replace_keys(&mut self, account: AccountId, keys: &KeySet) -> Result<(), Stop> {
+        if self.overlay.account(account)?.is_some_and(|state| state.keys != *keys) {
+            self.note_key_change(Actor::Account(account))?;
+        }
         self.change_account(account, |state| state.keys = keys.clone())
     }
 

@@ -5,15 +5,19 @@
 
 mod checks;
 mod clauses;
+mod history;
+mod parties;
 mod terms;
 
-use super::{Class, Expiry, Family, Nothing, Profile};
+use super::{Class, Expiry, Family, HoldingKey, Profile};
 use crate::checks::Rule;
 use crate::execution::approvals::Signing;
 use crate::execution::expiry::{self, Expires, Reservation, is_over};
+use crate::execution::restricted::Need;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop, listed};
 use crate::state::{Overlay, Unreadable};
+use std::collections::BTreeSet;
 use syndic_types::account::AccountId;
 use syndic_types::codec::{List, Version};
 use syndic_types::families::agreement::{
@@ -33,21 +37,27 @@ impl Family for Rules {
     type Instruction<'a> = &'a Instruction;
     type Expiry = Self;
     type Audit = checks::Auditor;
-    type History = Nothing;
+    type History = history::Replay;
     const INVARIANTS: &'static [(Invariant, Rule)] = &[(Invariant::FamilyRulesHold, checks::clauses_are_decided_once)];
+    const USES_WORK_BUDGET: bool = true;
 
     fn profile(instruction: &Instruction) -> Profile {
         let class = if matches!(instruction, Instruction::Sign { .. }) { Class::Ordinary } else { Class::Releases };
         Profile { class, long_entry: Some(StateKey::Agreement(Key::Agreement(instruction.agreement()))) }
     }
 
+    fn permission(_: &Instruction) -> Need {
+        Need::OwnKeys
+    }
+
     fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         match instruction {
             Instruction::Sign { party, keys, .. } => signers.keys_of(*party, keys),
             Instruction::Withdraw { party, .. } => signers.any_key_of(*party),
-            Instruction::Approve { by, .. } | Instruction::Divide { by, .. } | Instruction::Cancel { by, .. } => {
-                signers.account(*by)
-            }
+            Instruction::Approve { by, .. }
+            | Instruction::Divide { by, .. }
+            | Instruction::Cancel { by, .. }
+            | Instruction::Refund { by, .. } => signers.account(*by),
             Instruction::Reveal { .. } | Instruction::Run { .. } => Ok(()),
         }
     }
@@ -62,16 +72,23 @@ impl Family for Rules {
         };
         execution.add_work(state.terms.clauses.len().saturating_mul(4));
         let is_for_draft = matches!(instruction, Instruction::Sign { .. } | Instruction::Withdraw { .. });
+        let withdraws_consent = execution.config.cancellation_can_be_withdrawn
+            && matches!(instruction, Instruction::Withdraw { party, .. } if state.cancelled_by.contains(party));
         match state.status {
             Status::Completed | Status::Cancelled => return Err(refused(Refusal::Ended)),
             Status::Draft if is_over(state.terms.sign_by, execution.now) => return Err(refused(Refusal::Ended)),
             Status::Draft if !is_for_draft => return Err(refused(Refusal::NotActive)),
+            Status::Active if withdraws_consent => {}
             Status::Active if is_for_draft => return Err(refused(Refusal::NoDraft)),
             Status::Draft | Status::Active => {}
         }
         let mut open = Open { id, state, execution };
         match *instruction {
             Instruction::Sign { party, ref keys, .. } => open.sign(party, keys)?,
+            Instruction::Withdraw { party, .. } if withdraws_consent => {
+                open.state.cancelled_by = listed(open.state.cancelled_by.iter().copied().filter(|each| *each != party));
+                open.execution.concerned.extend(open.state.terms.stakeholders());
+            }
             Instruction::Withdraw { party, .. } => {
                 check_role(open.state.terms.parties.contains(&party), party)?;
                 open.state.status = Status::Cancelled;
@@ -81,6 +98,7 @@ impl Family for Rules {
             Instruction::Reveal { preimage, .. } => open.reveal(preimage)?,
             Instruction::Divide { clause, by, basis_points, .. } => open.divide(clause, by, basis_points)?,
             Instruction::Cancel { by, .. } => open.cancel(by)?,
+            Instruction::Refund { by, .. } => open.refund(by)?,
             Instruction::Run { .. } => {}
         }
         let (due, events) = (open.state.due, open.execution.events.len());
@@ -214,17 +232,32 @@ impl Open<'_, '_, '_> {
         let stakeholders = self.state.terms.stakeholders();
         check_role(stakeholders.contains(&by), by)?;
         if self.state.cancelled_by.contains(&by) {
-            return Err(refused(Refusal::Repeated));
+            // The last of the others may have been closed since.
+            if !self.have_all_agreed(&stakeholders)? {
+                return Err(refused(Refusal::Repeated));
+            }
+        } else {
+            self.state.cancelled_by.push(by).map_err(|_| refused(Refusal::Repeated))?;
         }
         self.execution.standing(by)?.not_closed()?.may_act()?;
-        self.state.cancelled_by.push(by).map_err(|_| refused(Refusal::Repeated))?;
         self.report(Change::CancelRequested, Some(by), None);
         // What is due already is not undone by it.
         self.advance()?;
-        if self.state.status == Status::Active && self.state.cancelled_by.len() == stakeholders.len() {
+        if self.state.status == Status::Active && self.have_all_agreed(&stakeholders)? {
             self.return_all()?;
         }
         Ok(())
+    }
+
+    /// Whether all have agreed to cancel. A closed account can neither agree nor be paid, so it does not count.
+    fn have_all_agreed(&mut self, stakeholders: &BTreeSet<AccountId>) -> Result<bool, Stop> {
+        for account in stakeholders.iter().filter(|account| !self.state.cancelled_by.contains(account)) {
+            let is_closed = self.execution.standing(*account)?.not_closed().is_err();
+            if !is_closed || !self.execution.config.cancellation_can_be_withdrawn {
+                return Ok(false);
+            }
+        }
+        Ok(true)
     }
 }
 
@@ -262,6 +295,13 @@ impl Expiry for Rules {
             }
             other => expected(other).map(StateKey::Agreement),
         });
+        let clauses = state.terms.clauses.iter().zip(&state.clauses);
+        let blocked = clauses.filter(|(_, progress)| progress.outcome == Outcome::Blocked);
+        let obstacles = blocked.flat_map(|(clause, _)| clause.payments()).flat_map(|payment| {
+            let payer = [StateKey::Account(payment.from), StateKey::Holding(payment.from, payment.asset)];
+            expiry::payee_watches(payment.to, payment.asset).into_iter().chain(payer)
+        });
+        let watched = watched.chain(obstacles.take(expiry::WATCHES_MAX));
         let due =
             Reservation::at(state.due, owner, format!("agreement {id}"), Instruction::Run { agreement: id }.into());
         Some(Reservation { others: state.terms.parties.to_vec(), is_alone: true, watches: watched.collect(), ..due })
@@ -273,8 +313,19 @@ impl Expiry for Rules {
         expiry::is_forgotten(overlay, stored, now)
     }
 
-    fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
-        Ok(())
+    fn check_closing(overlay: &mut Overlay<'_>, account: AccountId) -> Result<(), Stop> {
+        match parties::count(overlay, account)? {
+            0 => Ok(()),
+            count => Err(refused(Refusal::Party(count))),
+        }
+    }
+
+    fn end_reservation(execution: &mut Execution<'_, '_>, key: StateKey, holding: HoldingKey) -> Result<(), Stop> {
+        let StateKey::Agreement(Key::Agreement(id)) = key else { return Ok(()) };
+        let mut open = Open { id, state: stored(execution.overlay, id)?.ok_or(Unreadable)?, execution };
+        open.return_reserving(holding)?;
+        let Open { state, execution, .. } = open;
+        execution.put_agreement_entry(Key::Agreement(id), Some(State::Agreement(Box::new(state))))
     }
 }
 

@@ -1,17 +1,23 @@
 //! Aliases: add and remove.
 //!
 //! - within one institution an alias names one owner;
+//! - from protocol 4 on, a bank code and the numbers under it belong to one institution;
 //! - an owner's list has exactly the aliases that name it.
+
+mod history;
 
 use super::{Class, Family, Nothing, Profile};
 use crate::checks::{Rule, TransactionChange};
+use crate::execution::restricted::Need;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
-use crate::state::Unreadable;
+use crate::state::{Overlay, Unreadable};
 use std::collections::BTreeMap;
 use syndic_types::account::{AccountId, AccountNumber};
 use syndic_types::codec::List;
 use syndic_types::families::alias::{Action, Instruction, Key, Refusal, State, digest, normalised};
+use syndic_types::families::alias::{Alias, bank_codes};
+use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::Actor;
 use syndic_types::receipt::{Invariant, RefusalReason};
 use syndic_types::state::{StateKey, StateValue};
@@ -22,16 +28,21 @@ impl Family for Rules {
     type Instruction<'a> = &'a Instruction;
     type Expiry = Nothing;
     type Audit = Nothing;
-    type History = Nothing;
+    type History = history::Replay;
     const INVARIANTS: &'static [(Invariant, Rule)] = &[(Invariant::FamilyRulesHold, lists_follow_aliases)];
+    const USES_WORK_BUDGET: bool = false;
 
     fn profile(instruction: &Instruction) -> Profile {
         let class = if instruction.action == Action::Add { Class::Ordinary } else { Class::Releases };
         Profile { class, long_entry: None }
     }
 
+    fn permission(_: &Instruction) -> Need {
+        Need::OwnKeys
+    }
+
     fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
-        signers.institution(instruction.institution())
+        signers.administrator_of(instruction.institution())
     }
 
     fn apply(instruction: &Instruction, execution: &mut Execution<'_, '_>) -> Result<(), Stop> {
@@ -52,6 +63,9 @@ impl Family for Rules {
             if *owner != Actor::Account(other) && execution.overlay.account(other)?.is_some() {
                 return Err(refused(Refusal::Taken(Actor::Account(other))).into());
             }
+        }
+        if *action == Action::Add && execution.config.names_are_exclusive {
+            execution.check_exclusive(alias, *owner)?;
         }
         let key = Key::Alias(digest(alias), instruction.institution());
         let mut aliases = match execution.overlay.alias(Key::Owner(*owner))? {
@@ -75,6 +89,73 @@ impl Family for Rules {
     }
 }
 
+/// The institution to which governance has assigned a bank code.
+pub(super) fn assigned(overlay: &mut Overlay<'_>, code: &Alias) -> Result<Option<InstitutionCode>, Unreadable> {
+    Ok(if let Some(State::BankCode(owner)) = overlay.alias(Key::BankCode(digest(code)))? { Some(*owner) } else { None })
+}
+
+/// The owners of a bank code, given in its forms. Several have registered it only before protocol 4.
+fn owners(overlay: &mut Overlay<'_>, forms: &[Alias]) -> Result<Vec<InstitutionCode>, Unreadable> {
+    for form in forms {
+        if let Some(owner) = assigned(overlay, form)? {
+            return Ok(vec![owner]);
+        }
+    }
+    let (Some(plain), mut owners) = (forms.last().map(digest), Vec::new()) else { return Ok(Vec::new()) };
+    for code in &overlay.roster()?.ok_or(Unreadable)?.institutions.clone() {
+        if let Some(State::Alias(Actor::Institution(_))) = overlay.alias(Key::Alias(plain, *code))? {
+            owners.push(*code);
+        }
+    }
+    Ok(owners)
+}
+
+/// An institution other than the owner's to which the bank code of an alias belongs.
+pub(crate) fn foreign_bank_code(
+    overlay: &mut Overlay<'_>,
+    alias: &Alias,
+    owner: Actor,
+) -> Result<Option<InstitutionCode>, Unreadable> {
+    let (own, itself) = match owner {
+        Actor::Account(account) => (account.institution, None),
+        Actor::Institution(code) => (code, Some(vec![alias.clone()])),
+    };
+    for forms in itself.into_iter().chain(bank_codes(alias)) {
+        if let Some(other) = owners(overlay, &forms)?.into_iter().find(|code| *code != own) {
+            return Ok(Some(other));
+        }
+    }
+    Ok(None)
+}
+
+impl Execution<'_, '_> {
+    fn check_exclusive(&mut self, alias: &Alias, owner: Actor) -> Result<(), Stop> {
+        let account = alias.as_str().parse().ok().map(Actor::Account);
+        let code = alias.as_str().parse().ok().filter(|_| matches!(owner, Actor::Institution(_)));
+        let institution = match code {
+            Some(code) => self.overlay.institution(code)?.map(|_| Actor::Institution(code)),
+            None => None,
+        };
+        if let Some(other) = account.or(institution).filter(|other| *other != owner) {
+            return Err(RefusalReason::Alias(Refusal::Taken(other)).into());
+        }
+        match foreign_bank_code(self.overlay, alias, owner)? {
+            Some(other) => Err(RefusalReason::Alias(Refusal::ForeignBankCode(other)).into()),
+            None => Ok(()),
+        }
+    }
+
+    /// Refuses to open an account whose number is the alias of another.
+    pub(super) fn check_not_shadowed(&mut self, account: AccountId) -> Result<(), Stop> {
+        let alias = self.config.names_are_exclusive.then(|| normalised(&account.number.to_string())).flatten();
+        let Some(alias) = alias else { return Ok(()) };
+        match self.overlay.alias(Key::Alias(digest(&alias), account.institution))? {
+            Some(State::Alias(other)) => Err(RefusalReason::Alias(Refusal::Taken(*other)).into()),
+            _ => Ok(()),
+        }
+    }
+}
+
 /// The list of each owner grows and shrinks by as many aliases as name it.
 fn lists_follow_aliases(change: &TransactionChange<'_>) -> bool {
     let mut surplus: BTreeMap<Actor, i64> = BTreeMap::new();
@@ -86,6 +167,7 @@ fn lists_follow_aliases(change: &TransactionChange<'_>) -> bool {
                 (StateKey::Alias(Key::Owner(owner)), State::Owner(all)) => {
                     (owner, i64::try_from(all.len()).unwrap_or(0))
                 }
+                (_, State::BankCode(_)) => continue,
                 _ => return false,
             };
             let sum = surplus.entry(*owner).or_default();

@@ -3,9 +3,10 @@
 //! - the supply is what was minted less what was burned, at most its bound and at most 64 bits;
 //! - what an asset is, and the powers of its issuer, are fixed when it is created.
 
+mod history;
+
 use crate::checks::Rule;
-use crate::execution::holding::Holding;
-use crate::execution::not_zero;
+use crate::execution::restricted::Need;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
 use crate::families::{Class, Family, Nothing, Profile};
@@ -17,8 +18,8 @@ use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::AssetInstruction;
 use syndic_types::numbers::Amount;
 use syndic_types::receipt::Invariant;
-use syndic_types::receipt::{Change, Place, RefusalReason};
-use syndic_types::state::{AssetState, HoldingState, StateKey, StateValue};
+use syndic_types::receipt::RefusalReason;
+use syndic_types::state::{AssetState, StateKey, StateValue};
 
 /// An asset of which there is nothing yet.
 pub(crate) fn created(
@@ -47,11 +48,21 @@ impl Family for Rules {
     type Instruction<'a> = AssetInstruction<'a>;
     type Expiry = Nothing;
     type Audit = Nothing;
-    type History = Nothing;
+    type History = history::Replay;
     const INVARIANTS: &'static [(Invariant, Rule)] = &[];
+    const USES_WORK_BUDGET: bool = false;
 
     fn profile(_: AssetInstruction<'_>) -> Profile {
         Profile { class: Class::Ordinary, long_entry: None }
+    }
+
+    fn permission(instruction: AssetInstruction<'_>) -> Need {
+        match instruction {
+            AssetInstruction::AssetCreate { asset, .. } | AssetInstruction::AssetMint { asset, .. } => {
+                Need::Campaign(*asset)
+            }
+            AssetInstruction::AssetBurn { .. } | AssetInstruction::AssetFreezeHolder { .. } => Need::OwnKeys,
+        }
     }
 
     fn authorise(instruction: AssetInstruction<'_>, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
@@ -70,8 +81,8 @@ impl Family for Rules {
                 let state = created(*issuer, *kind, *decimals, name, *supply_max, *powers);
                 execution.asset_create(*asset, state)
             }
-            AssetInstruction::AssetMint { asset, to, amount } => execution.asset_mint(*asset, *to, *amount),
-            AssetInstruction::AssetBurn { asset, from, amount } => execution.asset_burn(*asset, *from, *amount),
+            AssetInstruction::AssetMint { asset, to, amount } => execution.mint(*asset, *to, *amount),
+            AssetInstruction::AssetBurn { asset, from, amount } => execution.burn(*asset, *from, *amount),
             AssetInstruction::AssetFreezeHolder { asset, account, grade } => {
                 execution.asset_freeze_holder(*asset, *account, *grade)
             }
@@ -94,32 +105,6 @@ impl Execution<'_, '_> {
         Ok(self.overlay.set(StateKey::Asset(asset), Some(StateValue::Asset(state)))?)
     }
 
-    pub(super) fn asset_mint(&mut self, asset: AssetCode, to: AccountId, amount: Amount) -> Result<(), Stop> {
-        let mut state = self.existing_asset(asset)?.clone();
-        let standing = self.standing(to)?.not_closed()?;
-        not_zero(amount)?;
-        standing.may_receive()?;
-        let holding = self.holding(to, asset)?.may_receive()?;
-        let max = state.supply_max.unwrap_or(Amount::MAX);
-        let supply = state.supply.plus(amount).filter(|supply| *supply <= max);
-        state.supply = supply.ok_or(RefusalReason::SupplyExceeded { asset, max })?;
-        self.before_supply_change(asset)?;
-        self.post(Place::Issue, asset, Change::Debit(amount), state.supply);
-        self.overlay.set(StateKey::Asset(asset), Some(StateValue::Asset(state)))?;
-        self.credit(holding, amount)
-    }
-
-    pub(super) fn asset_burn(&mut self, asset: AssetCode, from: AccountId, amount: Amount) -> Result<(), Stop> {
-        self.existing_asset(asset)?;
-        let standing = self.standing(from)?.not_closed()?;
-        not_zero(amount)?;
-        standing.may_act()?;
-        let holding = self.holding(from, asset)?.may_pay()?;
-        self.use_up(holding, amount)?;
-        self.debit(holding, amount)?;
-        self.retire(asset, amount)
-    }
-
     fn asset_freeze_holder(
         &mut self,
         asset: AssetCode,
@@ -132,12 +117,15 @@ impl Execution<'_, '_> {
             Power::Never => return Err(RefusalReason::NoPower(asset).into()),
             Power::Now => {}
         }
-        standing.not_closed()?;
+        // A closed account can still have a claim, which a frozen holding keeps from being paid.
+        if grade.is_some() || !self.config.holders_keep_claims {
+            standing.not_closed()?;
+        }
         let holding = self.holding(account, asset)?;
         if grade.is_none() && holding.state.frozen.is_none() {
             return Err(RefusalReason::HoldingNotFrozen { account, asset }.into());
         }
         self.concerned.push(account);
-        self.store_holding(Holding { state: HoldingState { frozen: grade, ..holding.state }, ..holding })
+        self.freeze_holding(account, asset, grade)
     }
 }

@@ -9,21 +9,24 @@
 //! - settling takes work for each sealed bid, so it is done once: nothing follows in the transaction that could refuse it.
 
 mod checks;
+mod history;
 
 use crate::checks::Rule;
 use crate::execution::expiry::{self, is_over};
 use crate::execution::expiry::{Expires, Reservation};
+use crate::execution::passes;
+use crate::execution::restricted::Need;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
-use crate::families::{Class, Expiry, Family, Nothing, Profile};
+use crate::families::{Class, Expiry, Family, HoldingKey, Profile};
 use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
-use syndic_types::asset::AssetCode;
 use syndic_types::auction::{
     Auction, AuctionKind, AuctionState, BLOCKED_MILLISECONDS_MAX, Bid, EXTENSION_MILLISECONDS_MAX,
     REVEAL_MILLISECONDS_MIN, SEALED_BIDS_MAX, SealedBid, sealed,
 };
 use syndic_types::codec::{List, Version};
+use syndic_types::families::restricted_key::Permission;
 use syndic_types::hash::Digest;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::AuctionInstruction;
@@ -41,8 +44,9 @@ impl Family for Rules {
     type Instruction<'a> = AuctionInstruction<'a>;
     type Expiry = Self;
     type Audit = checks::Auditor;
-    type History = Nothing;
+    type History = history::Replay;
     const INVARIANTS: &'static [(Invariant, Rule)] = &[(Invariant::ReservesAreExplained, checks::auctions_stay)];
+    const USES_WORK_BUDGET: bool = false;
 
     fn profile(instruction: AuctionInstruction<'_>) -> Profile {
         let (class, auction) = match instruction {
@@ -53,6 +57,16 @@ impl Family for Rules {
             AuctionInstruction::AuctionSettle { auction } => (Class::Releases, Some(*auction)),
         };
         Profile { class, long_entry: auction.map(StateKey::Auction) }
+    }
+
+    fn permission(instruction: AuctionInstruction<'_>) -> Need {
+        match instruction {
+            AuctionInstruction::AuctionCreate(_)
+            | AuctionInstruction::AuctionBid { .. }
+            | AuctionInstruction::AuctionSettle { .. } => Need::Permission(Permission::Auction),
+            // A sealed bid is debited when it is revealed, which no daily limit could count.
+            AuctionInstruction::AuctionSeal { .. } | AuctionInstruction::AuctionReveal { .. } => Need::OwnKeys,
+        }
     }
 
     fn authorise(instruction: AuctionInstruction<'_>, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
@@ -107,6 +121,12 @@ impl Expiry for Rules {
     fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
         Ok(())
     }
+
+    fn end_reservation(execution: &mut Execution<'_, '_>, key: StateKey, _: HoldingKey) -> Result<(), Stop> {
+        let StateKey::Auction(id) = key else { return Ok(()) };
+        let state = execution.auction(id)?;
+        execution.bring_home(id, state)
+    }
 }
 
 impl Expires for AuctionState {
@@ -138,7 +158,7 @@ impl Execution<'_, '_> {
     fn auction_create(&mut self, auction: &Auction) -> Result<(), Stop> {
         self.existing_asset(auction.lot.asset)?;
         self.existing_asset(auction.least.asset)?;
-        let seller = self.standing(auction.from)?.not_closed()?;
+        self.standing(auction.from)?.not_closed()?;
         if !is_well_formed(auction, self.now) {
             return Err(RefusalReason::AuctionMalformed.into());
         }
@@ -148,9 +168,8 @@ impl Execution<'_, '_> {
         if let AuctionKind::Sealed { reveal_until, .. } = auction.kind {
             self.check_deadline(reveal_until)?;
         }
-        seller.may_act()?;
-        let holding = self.holding(auction.from, auction.lot.asset)?.may_pay()?;
-        self.set_aside(holding, auction.lot.amount)?;
+        self.reserve_for_payment(auction.from, auction.lot.asset, auction.lot.amount)?;
+        self.check_future_payee(auction.from, auction.least.asset)?;
         let state = AuctionState {
             version: Version,
             auction: auction.clone(),
@@ -160,6 +179,10 @@ impl Execution<'_, '_> {
             sealed: List::new(),
             is_settled: false,
         };
+        for asset in [auction.lot.asset, auction.least.asset] {
+            self.check_valid_at(asset, state.end())?;
+        }
+        self.check_points_last(auction.from, auction.lot.asset, auction.lot.amount, state.end())?;
         self.overlay.set_new(StateKey::Auction(self.payment_id()), StateValue::Auction(Box::new(state)));
         Ok(())
     }
@@ -175,9 +198,7 @@ impl Execution<'_, '_> {
                 if amount < price {
                     return Err(RefusalReason::PriceHigher { price }.into());
                 }
-                bidder.may_act()?;
-                let holding = self.holding(by, currency)?.may_pay()?;
-                self.set_aside(holding, price)?;
+                self.reserve_for_payment(by, currency, price)?;
                 state.best = Some(Bid { by, amount: price, at: self.now });
                 self.check_movable(&state)?;
                 return self.sell(id, state);
@@ -195,8 +216,7 @@ impl Execution<'_, '_> {
         // Else who can't have the lot could outbid everybody, and hold the sale up until it goes home.
         self.holding(by, state.auction.lot.asset)?.may_receive()?;
         self.free_best(&state)?;
-        let holding = self.holding(by, currency)?;
-        self.set_aside(holding, amount)?;
+        self.reserve_for_payment(by, currency, amount)?;
         self.concerned.push(seller);
         state.best = Some(Bid { by, amount, at: self.now });
         self.put_auction(id, state)
@@ -218,10 +238,10 @@ impl Execution<'_, '_> {
         bids.push(SealedBid { by, seal, at: self.now, revealed: None });
         state.sealed = List::try_from(bids).map_err(|_| RefusalReason::AuctionFull)?;
         bidder.may_act()?;
-        let holding = self.holding(by, state.auction.least.asset)?.may_pay()?;
+        self.holding(by, state.auction.least.asset)?.may_pay()?;
         self.holding(by, state.auction.lot.asset)?.may_receive()?;
         if is_first {
-            self.set_aside(holding, deposit)?;
+            self.reserve_for_payment(by, state.auction.least.asset, deposit)?;
         }
         self.concerned.push(state.auction.from);
         self.put_auction(id, state)
@@ -249,10 +269,9 @@ impl Execution<'_, '_> {
         let mut bids = state.sealed.into_vec();
         let is_it = |bid: &&mut SealedBid| bid.by == by && bid.seal == seal && bid.revealed.is_none();
         bids.iter_mut().find(is_it).ok_or(RefusalReason::NoSealedBid(by))?.revealed = Some(amount);
-        self.release(holding, deposit)?;
+        self.release_to(by, currency, deposit)?;
         // Whoever could not pay has not bid: it must not raise a price.
-        let holding = self.holding(by, currency)?;
-        self.set_aside(holding, amount)?;
+        self.reserve_for_payment(by, currency, amount)?;
         let mine = bids.iter().find(|bid| bid.by == by).map(|bid| Bid { by, amount, at: bid.at });
         let first = bids.iter().filter(|bid| bid.revealed >= Some(state.auction.least.amount));
         // The last of the largest, counted from behind, is the first.
@@ -262,8 +281,7 @@ impl Execution<'_, '_> {
             self.free_best(&state)?;
             state.best = mine;
         } else {
-            let holding = self.holding(by, currency)?;
-            self.release(holding, amount)?;
+            self.release_to(by, currency, amount)?;
         }
         self.concerned.extend([state.auction.from, by]);
         self.put_auction(id, state)
@@ -283,6 +301,9 @@ impl Execution<'_, '_> {
         if !state.sealed.is_empty() && !self.is_last() {
             return Err(RefusalReason::SettleNotLast.into());
         }
+        if !passes(self.check_deliverable(&state))? {
+            return self.bring_home(id, state);
+        }
         let patience = self.parameters.order_retention.min(BLOCKED_MILLISECONDS_MAX);
         match self.check_movable(&state) {
             Ok(()) => self.sell(id, state),
@@ -291,6 +312,20 @@ impl Execution<'_, '_> {
             }
             Err(stop) => Err(stop),
         }
+    }
+
+    /// Refuses a sale whose lot or price has expired.
+    fn check_deliverable(&mut self, state: &AuctionState) -> Result<(), Stop> {
+        let (Some(best), lot, currency) = (state.best, state.auction.lot, state.auction.least.asset) else {
+            return Ok(());
+        };
+        for (payer, asset, amount) in
+            [(state.auction.from, lot.asset, lot.amount), (best.by, currency, state.price(&best))]
+        {
+            self.check_valid_at(asset, self.now)?;
+            self.check_reserved_points(payer, asset, amount)?;
+        }
+        Ok(())
     }
 
     /// Refuses while something of the seller's or the winner's can't move.
@@ -309,14 +344,12 @@ impl Execution<'_, '_> {
         let (lot, currency, seller) = (state.auction.lot, state.auction.least.asset, state.auction.from);
         if let Some(best) = state.best {
             let price = state.price(&best);
-            self.exchange_reserved(seller, best.by, lot.asset, lot.amount)?;
-            self.exchange_reserved(best.by, seller, currency, price)?;
+            self.pay_reserved((seller, best.by), lot.asset, lot.amount)?;
+            self.pay_reserved((best.by, seller), currency, price)?;
             let rest = best.amount.saturating_sub(price.get());
-            let holding = self.holding(best.by, currency)?;
-            self.release(holding, rest)?;
+            self.release_to(best.by, currency, rest)?;
         } else {
-            let holding = self.holding(seller, lot.asset)?;
-            self.release(holding, lot.amount)?;
+            self.release_to(seller, lot.asset, lot.amount)?;
             self.concerned.push(seller);
         }
         let heir = match (state.auction.kind, state.best) {
@@ -326,11 +359,10 @@ impl Execution<'_, '_> {
         for (by, deposit) in unrevealed(&state) {
             // Who is frozen could not reveal: the deposit is not lost. What that costs stands in `docs/reference/ledger/auctions.md`.
             let could_reveal = self.standing(by)?.may_act().is_ok() && self.holding(by, currency)?.may_pay().is_ok();
-            if could_reveal {
-                self.exchange_reserved(by, heir, currency, deposit)?;
+            if could_reveal && passes(self.check_reserved_points(by, currency, deposit))? {
+                self.pay_reserved((by, heir), currency, deposit)?;
             } else {
-                let holding = self.holding(by, currency)?;
-                self.release(holding, deposit)?;
+                self.release_to(by, currency, deposit)?;
                 self.concerned.push(by);
             }
         }
@@ -340,13 +372,11 @@ impl Execution<'_, '_> {
     /// Everybody has what was set aside again, whatever is frozen.
     fn bring_home(&mut self, id: PaymentId, mut state: AuctionState) -> Result<(), Stop> {
         let (lot, currency) = (state.auction.lot, state.auction.least.asset);
-        let holding = self.holding(state.auction.from, lot.asset)?;
-        self.release(holding, lot.amount)?;
+        self.release_to(state.auction.from, lot.asset, lot.amount)?;
         self.concerned.push(state.auction.from);
         self.free_best(&state)?;
         for (by, deposit) in unrevealed(&state) {
-            let holding = self.holding(by, currency)?;
-            self.release(holding, deposit)?;
+            self.release_to(by, currency, deposit)?;
             self.concerned.push(by);
         }
         state.best = None;
@@ -356,22 +386,10 @@ impl Execution<'_, '_> {
     /// Who had the highest bid has the money back.
     fn free_best(&mut self, state: &AuctionState) -> Result<(), Stop> {
         if let Some(best) = state.best {
-            let holding = self.holding(best.by, state.auction.least.asset)?;
-            self.release(holding, best.amount)?;
+            self.release_to(best.by, state.auction.least.asset, best.amount)?;
             self.concerned.push(best.by);
         }
         Ok(())
-    }
-
-    fn exchange_reserved(
-        &mut self,
-        from: AccountId,
-        to: AccountId,
-        asset: AssetCode,
-        amount: Amount,
-    ) -> Result<(), Stop> {
-        let (source, target) = (self.holding(from, asset)?, self.holding(to, asset)?);
-        self.hand_over_reserved(source, target, amount)
     }
 
     fn end_auction(&mut self, id: PaymentId, mut state: AuctionState) -> Result<(), Stop> {
@@ -399,6 +417,7 @@ impl Execution<'_, '_> {
         if state.auction.from == by {
             return Err(RefusalReason::SelfTransfer(by).into());
         }
+        self.check_usable(by, state.auction.lot.asset)?;
         let is_sealed = matches!(state.auction.kind, AuctionKind::Sealed { .. });
         if is_sealed == seals { Ok(state) } else { Err(RefusalReason::OtherBids { is_sealed }.into()) }
     }

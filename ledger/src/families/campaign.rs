@@ -2,8 +2,11 @@
 //!
 //! A pause gives the account no power over holders: it could already take those gifts back.
 
+mod history;
+
 use super::{Class, Family, Nothing, Profile};
 use crate::checks::Rule;
+use crate::execution::restricted::Need;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
 use crate::state::Unreadable;
@@ -11,6 +14,7 @@ use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::codec::Version;
 use syndic_types::families::campaign::{Event, Instruction, Key, Refusal, State};
+use syndic_types::families::restricted_key::Permission;
 use syndic_types::receipt::{EventKind, Invariant, RefusalReason};
 use syndic_types::state::{StateKey, StateValue};
 
@@ -20,11 +24,16 @@ impl Family for Rules {
     type Instruction<'a> = &'a Instruction;
     type Expiry = Nothing;
     type Audit = Nothing;
-    type History = Nothing;
+    type History = history::Replay;
     const INVARIANTS: &'static [(Invariant, Rule)] = &[];
+    const USES_WORK_BUDGET: bool = false;
 
     fn profile(_: &Instruction) -> Profile {
         Profile { class: Class::Ordinary, long_entry: None }
+    }
+
+    fn permission(_: &Instruction) -> Need {
+        Need::Permission(Permission::Gift)
     }
 
     fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {

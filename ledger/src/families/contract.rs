@@ -4,12 +4,14 @@
 //! - at its end a contract gives back all that it reserves, without running any code.
 
 mod checks;
+mod history;
 mod running;
 
-use super::{Class, Expiry, Family, Nothing, Profile};
+use super::{Class, Expiry, Family, HoldingKey, Profile};
 use crate::checks::Rule;
 use crate::execution::approvals::{Signing, are_distinct};
 use crate::execution::expiry::{self, Expires, Reservation, is_over};
+use crate::execution::restricted::Need;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop, listed};
 use crate::state::{Overlay, Unreadable};
@@ -20,6 +22,7 @@ use syndic_types::calendar::DAY;
 use syndic_types::codec::{Bytes, List, Version};
 use syndic_types::families::approval::Status;
 use syndic_types::families::attestation;
+use syndic_types::families::contract::FAILURES_MAX;
 use syndic_types::families::contract::{
     Change, Code, Contract, Event, FUEL_MAX, INPUT_RUNS_PER_DAY, Input, Instruction, Key, Parameter, Refusal, Spent,
     State, Terms, code_hash,
@@ -40,8 +43,9 @@ impl Family for Rules {
     type Instruction<'a> = &'a Instruction;
     type Expiry = Self;
     type Audit = checks::Auditor;
-    type History = Nothing;
+    type History = history::Replay;
     const INVARIANTS: &'static [(Invariant, Rule)] = &[(Invariant::FamilyRulesHold, checks::caps_are_kept)];
+    const USES_WORK_BUDGET: bool = true;
 
     fn profile(instruction: &Instruction) -> Profile {
         let ends =
@@ -51,9 +55,14 @@ impl Family for Rules {
         Profile { class, long_entry: id_of(instruction).map(|id| StateKey::Contract(Key::Contract(id))) }
     }
 
+    fn permission(_: &Instruction) -> Need {
+        Need::OwnKeys
+    }
+
     fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         match instruction {
-            Instruction::Upload { by, .. } | Instruction::Stop { by, .. } => signers.institution(*by),
+            Instruction::Upload { by, .. } => signers.institution(*by),
+            Instruction::Stop { by, .. } => signers.administrator_of(*by),
             Instruction::Sign { party, keys, .. } => signers.keys_of(*party, keys),
             Instruction::Withdraw { party, .. } => signers.any_key_of(*party),
             Instruction::Call { call, .. } => signers.account(call.by),
@@ -77,9 +86,15 @@ impl Family for Rules {
         let is_for_draft = matches!(instruction, Instruction::Sign { .. } | Instruction::Withdraw { .. });
         let is_late =
             is_over(if state.status == Status::Draft { state.terms.sign_by } else { state.terms.until }, execution.now);
+        let withdraws_consent = execution.config.cancellation_can_be_withdrawn
+            && matches!(instruction, Instruction::Withdraw { party, .. } if state.cancelled_by.contains(party));
+        // One that waits for the end of a pause can still be ended.
+        let may_outlast = execution.config.pauses_only_delay && state.failures > 0;
+        let ends = matches!(instruction, Instruction::Cancel { .. } | Instruction::Stop { .. });
         match state.status {
             Status::Completed | Status::Cancelled => return Err(refused(Refusal::Ended)),
             Status::Active if matches!(instruction, Instruction::Run { .. }) => {}
+            Status::Active if withdraws_consent || may_outlast && ends => {}
             _ if is_late => return Err(refused(Refusal::Ended)),
             Status::Draft if !is_for_draft => return Err(refused(Refusal::NotActive)),
             Status::Active if is_for_draft => return Err(refused(Refusal::NoDraft)),
@@ -88,6 +103,10 @@ impl Family for Rules {
         let mut open = Open { id, state, execution };
         match instruction {
             Instruction::Sign { party, keys, .. } => open.sign(*party, keys)?,
+            Instruction::Withdraw { party, .. } if withdraws_consent => {
+                open.state.cancelled_by = listed(open.state.cancelled_by.iter().copied().filter(|each| each != party));
+                open.execution.concerned.extend(&open.state.terms.parties);
+            }
             Instruction::Withdraw { party, .. } => {
                 open.check_party(*party)?;
                 open.end(Status::Cancelled, Some(*party))?;
@@ -103,6 +122,7 @@ impl Family for Rules {
                     .ok_or(refused(Refusal::NoParty))?;
                 open.end(Status::Cancelled, None)?;
             }
+            Instruction::Run { .. } if is_late && may_outlast => open.run_last()?,
             Instruction::Run { .. } if is_late => open.end(Status::Completed, None)?,
             Instruction::Run { .. } => open.run_by_itself()?,
             Instruction::Upload { .. } => {}
@@ -173,7 +193,7 @@ impl Execution<'_, '_> {
             return Err(refused(Refusal::CodeExists));
         }
         self.add_work(code.len().div_ceil(CODE_BYTES_PER_STEP));
-        syndic_contract::check(code).map_err(|_| refused(Refusal::InvalidCode))?;
+        syndic_contract::verdict(code).map_err(|_| Unreadable)?.map_err(|_| refused(Refusal::InvalidCode))?;
         self.emit(EventKind::Contract(Event::Uploaded { by, module }));
         self.put_contract_entry(Key::Code(module), State::Code(by, code.clone()))
     }
@@ -239,7 +259,17 @@ impl Open<'_, '_, '_> {
         }
         for cap in self.state.terms.caps.iter().filter(|cap| cap.is_reserved && !cap.total.is_zero()) {
             self.execution.reserve_for_payment(cap.party, cap.asset, cap.total)?;
+            // The code chooses among the payees, so one that can be paid is enough.
+            let mut verdict = Ok(());
+            for payee in &cap.payees {
+                verdict = self.execution.check_future_payee(*payee, cap.asset);
+                if !matches!(verdict, Err(Stop::Refused(_))) {
+                    break;
+                }
+            }
+            verdict?;
         }
+        self.execution.bind_parties(self.id, &self.state.terms.parties)?;
         self.state.status = Status::Active;
         self.report(Change::Activated, None);
         self.run_or_refuse(Trigger::Start)
@@ -260,6 +290,20 @@ impl Open<'_, '_, '_> {
         }
     }
 
+    /// Gives back what it reserves of one holding. It can go on without a deposit, but not without a cap.
+    fn release(&mut self, holding @ (owner, asset): HoldingKey) -> Result<(), Stop> {
+        let mut caps = self.state.terms.caps.iter().zip(&self.state.spent);
+        if caps.any(|(cap, spent)| cap.is_reserved && (cap.party, cap.asset) == holding && spent.total < cap.total) {
+            return self.end(Status::Cancelled, None);
+        }
+        let deposits = std::mem::take(&mut self.state.deposits).into_vec();
+        let (own, others): (Vec<_>, _) =
+            deposits.into_iter().partition(|(by, deposit)| (*by, deposit.asset) == holding);
+        self.state.deposits = listed(others);
+        self.execution.concerned.extend(&self.state.terms.parties);
+        own.iter().try_for_each(|(_, deposit)| self.execution.release_to(owner, asset, deposit.amount))
+    }
+
     /// Gives back all that it reserves.
     fn end(&mut self, status: Status, by: Option<AccountId>) -> Result<(), Stop> {
         let Self { state, execution, id } = self;
@@ -277,6 +321,7 @@ impl Open<'_, '_, '_> {
             execution.concerned.push(*owner);
             execution.add_work(1);
         }
+        execution.free_parties(*id)?;
         (state.status, state.timer, state.retry) = (status, None, None);
         // Garbage collection has passed it by while it was active.
         if is_over(state.forgotten_at(execution.overlay)?, execution.now) {
@@ -322,7 +367,10 @@ impl Expiry for Rules {
             state.retry.or(state.timer.into_iter().chain(tomorrow).min()).map_or(*until, |time| time.min(*until));
         let due = Reservation::at(time, *parties.first().filter(|_| state.is_open())?, format!("contract {id}"), run);
         let others = parties.iter().copied().chain(state.deposits.iter().map(|(owner, _)| *owner)).collect();
-        let watches = inputs.iter().filter(|_| state.retry.is_none()).map(key_of).collect();
+        let is_stalled = state.failures >= FAILURES_MAX;
+        let inputs = inputs.iter().filter(|_| is_stalled || state.retry.is_none()).map(key_of);
+        let obstacles = if is_stalled { running::obstacles(state) } else { Vec::new() };
+        let watches = inputs.chain(obstacles).collect();
         Some(Reservation { others, is_alone: true, watches, ..due })
     }
 
@@ -341,6 +389,14 @@ impl Expiry for Rules {
 
     fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
         Ok(())
+    }
+
+    fn end_reservation(execution: &mut Execution<'_, '_>, key: StateKey, holding: HoldingKey) -> Result<(), Stop> {
+        let StateKey::Contract(Key::Contract(id)) = key else { return Ok(()) };
+        let mut open = Open { id, state: stored(execution.overlay, id)?.ok_or(Unreadable)?, execution };
+        open.release(holding)?;
+        let Open { state, execution, .. } = open;
+        execution.put_contract_entry(Key::Contract(id), State::Contract(Box::new(state)))
     }
 }
 

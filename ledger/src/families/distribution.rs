@@ -2,20 +2,26 @@
 //!
 //! - the holders up to each one are together paid their exact share, rounded down. So nobody is off by a whole minor unit, and
 //!   the payments add up to the total;
-//! - what a holder can't receive stays with the payer, and is reported;
+//! - what a holder can't receive is reported. From protocol 4 on it stays reserved as a claim (see `entitlement`);
 //! - a payer that lacks the funds at the record date pays later, to the holders of that date.
 
-use super::{Audit, Class, Expiry, Family, Nothing, Profile};
+mod history;
+mod limits;
+mod pages;
+
+use super::{Audit, Class, Expiry, Family, HoldingKey, Profile};
 use crate::checks::{Rule, TransactionChange, Violation};
 use crate::execution::expiry::{Reservation, is_over};
+use crate::execution::restricted::Need;
 use crate::execution::signers::Signers;
-use crate::execution::{Execution, Stop, attempted};
+use crate::execution::{Execution, Stop};
 use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::asset::{AssetCode, AssetKind};
 use syndic_types::codec::Version;
 use syndic_types::families::distribution::{Event, Instruction, Key, Progress, Refusal, STEP_PAGES, State, Terms};
-use syndic_types::families::policy::{Holder, PAGE_HOLDERS, Policy, Record, Redemption};
+use syndic_types::families::entitlement::{self, Limits, Principal};
+use syndic_types::families::policy::{self, Holder, PAGE_HOLDERS, Policy, Record, Redemption};
 use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::receipt::{EventKind, Invariant, RefusalReason};
 use syndic_types::state::{KeyPrefix, StateKey, StateValue};
@@ -29,12 +35,18 @@ impl Family for Rules {
     type Instruction<'a> = &'a Instruction;
     type Expiry = Self;
     type Audit = Auditor;
-    type History = Nothing;
+    type History = history::Replay;
     const INVARIANTS: &'static [(Invariant, Rule)] = &[(Invariant::FamilyRulesHold, payments_follow_units)];
+    const USES_WORK_BUDGET: bool = true;
 
     fn profile(instruction: &Instruction) -> Profile {
-        let class = if matches!(instruction, Instruction::Announce { .. }) { Class::Ordinary } else { Class::Releases };
+        let ends = matches!(instruction, Instruction::Cancel { .. } | Instruction::Pay { .. });
+        let class = if ends { Class::Releases } else { Class::Ordinary };
         Profile { class, long_entry: None }
+    }
+
+    fn permission(_: &Instruction) -> Need {
+        Need::OwnKeys
     }
 
     fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
@@ -42,14 +54,30 @@ impl Family for Rules {
             Instruction::Announce { asset, terms } => {
                 signers.issuer_of(*asset).and_then(|()| signers.account(terms.payer))
             }
-            Instruction::Cancel { asset } => signers.issuer_of(*asset),
-            Instruction::Pay { .. } => Ok(()),
+            Instruction::Cancel { asset } => match limits::payer(signers, *asset)? {
+                Some(payer) if signers.config.distributions_have_limits && signers.has_keys_of(payer)? => {
+                    signers.account(payer)
+                }
+                None if signers.config.distributions_have_limits => {
+                    signers.refuse(RefusalReason::Distribution(Refusal::Unknown))
+                }
+                _ => signers.issuer_of(*asset),
+            },
+            Instruction::Limit { asset, .. } => match limits::payer(signers, *asset)? {
+                Some(payer) => signers.account(payer),
+                None => signers.refuse(RefusalReason::Distribution(Refusal::Unknown)),
+            },
+            // A deferral is signed with the announcement before it.
+            Instruction::Pay { .. } | Instruction::Defer { .. } => Ok(()),
         }
     }
 
     fn apply(instruction: &Instruction, execution: &mut Execution<'_, '_>) -> Result<(), Stop> {
-        let (Instruction::Announce { asset, .. } | Instruction::Cancel { asset } | Instruction::Pay { asset, .. }) =
-            *instruction;
+        let (Instruction::Announce { asset, .. }
+        | Instruction::Cancel { asset }
+        | Instruction::Pay { asset, .. }
+        | Instruction::Limit { asset, .. }
+        | Instruction::Defer { asset, .. }) = *instruction;
         let after = match (instruction, execution.overlay.distribution(Key(asset))?.cloned()) {
             (Instruction::Announce { terms, .. }, None) => Some(execution.announce_distribution(asset, terms)?),
             (Instruction::Announce { .. }, Some(_)) => return Err(refused(Refusal::Exists)),
@@ -66,8 +94,24 @@ impl Family for Rules {
             (Instruction::Pay { reference, .. }, Some(state)) if *reference == state.terms.reference => {
                 execution.distribute(asset, state)?
             }
-            (Instruction::Cancel { .. } | Instruction::Pay { .. }, _) => return Err(refused(Refusal::Unknown)),
+            (&Instruction::Limit { per_date, last_date, .. }, Some(state)) => {
+                execution.set_limits(asset, &state, Limits { version: Version, per_date, last_date })?;
+                Some(state)
+            }
+            (Instruction::Defer { delay, .. }, Some(state)) => Some(execution.defer(asset, state, *delay)?),
+            (
+                Instruction::Cancel { .. }
+                | Instruction::Pay { .. }
+                | Instruction::Limit { .. }
+                | Instruction::Defer { .. },
+                _,
+            ) => {
+                return Err(refused(Refusal::Unknown));
+            }
         };
+        if after.is_none() {
+            execution.forget_limits(asset)?;
+        }
         Ok(execution
             .overlay
             .set(StateKey::Distribution(Key(asset)), after.map(|state| StateValue::Distribution(Box::new(state))))?)
@@ -117,11 +161,34 @@ impl Execution<'_, '_> {
         })
     }
 
+    /// Whether a date is paid for the units that each holder has now, rather than at the record date. After the record date of a
+    /// redemption, units move only by claw-back or under a reservation, and take their principal with them.
+    const fn pays_present_units(&self, record: &Record) -> bool {
+        record.redeems && self.config.holders_keep_claims
+    }
+
+    /// The payer's units that earn no principal. Those that are pledged or frozen may go to somebody else.
+    fn free_units(&mut self, asset: AssetCode, payer: AccountId) -> Result<Amount, Stop> {
+        Ok(self.holding(payer, asset)?.may_pay().map_or(Amount::ZERO, |holding| holding.state.available))
+    }
+
+    /// Burns the payer's free units, and opens the principal of those that will have to wait.
+    fn begin_redemption(&mut self, asset: AssetCode, payer: AccountId, currency: AssetCode) -> Result<(), Stop> {
+        if !self.free_units(asset, payer)?.is_zero() {
+            self.burn_available(asset, payer)?;
+        }
+        let principal = Principal { version: Version, payer, currency, reserved: Amount::ZERO, units: Amount::ZERO };
+        self.put_entitlement(entitlement::Key::Principal(asset), Some(entitlement::State::Principal(principal)))
+    }
+
     /// The rate of the present date, and what all holders are paid at it.
     fn rate(&mut self, asset: AssetCode, terms: &Terms) -> Result<(Progress, Amount), Stop> {
         let record = self.security(asset)?.record.ok_or(Unreadable)?;
         let (supply, decimals) = self.existing_asset(asset).map(|state| (state.supply, state.decimals))?;
-        let units = record.supply.unwrap_or(supply).saturating_sub(self.recorded(asset, terms.payer, &record)?.get());
+        let units = match self.pays_present_units(&record) {
+            true => supply.saturating_sub(self.free_units(asset, terms.payer)?.get()),
+            false => record.supply.unwrap_or(supply).saturating_sub(self.recorded(asset, terms.payer, &record)?.get()),
+        };
         let pays = terms.amount.plus(terms.principal.filter(|_| record.redeems).unwrap_or_default());
         let progress = Progress {
             pays: pays.ok_or(refused(Refusal::Malformed))?.get(),
@@ -138,6 +205,7 @@ impl Execution<'_, '_> {
     /// Makes the reservation what the present date needs.
     fn fund(&mut self, asset: AssetCode, state: &State) -> Result<(Progress, Amount), Stop> {
         let (&Terms { payer, currency, .. }, (progress, total)) = (&state.terms, self.rate(asset, &state.terms)?);
+        self.check_limit(asset, state, total)?;
         match total.minus(state.reserved).filter(|more| !more.is_zero()) {
             Some(more) => self.reserve_for_payment(payer, currency, more)?,
             None => self.release_to(payer, currency, state.reserved.saturating_sub(total.get()))?,
@@ -147,6 +215,9 @@ impl Execution<'_, '_> {
 
     fn announce_distribution(&mut self, asset: AssetCode, terms: &Terms) -> Result<State, Stop> {
         let redemption = self.security(asset)?.terms.redemption;
+        if self.principal(asset)?.is_some() {
+            return Err(RefusalReason::Policy(policy::Refusal::Redeemed(asset)).into());
+        }
         let is_currency = self.existing_asset(terms.currency)?.kind == AssetKind::Currency;
         self.standing(terms.payer)?.not_closed()?.may_act()?;
         let pays = match terms.principal {
@@ -200,6 +271,9 @@ impl Execution<'_, '_> {
                 Ok((progress, total)) => {
                     (state.reserved, state.is_unfunded) = (total, false);
                     self.put_policy(asset, Policy { is_redeemed: policy.is_redeemed || record.redeems, ..policy })?;
+                    if self.pays_present_units(&record) {
+                        self.begin_redemption(asset, payer, currency)?;
+                    }
                     progress
                 }
                 Err(Stop::Refused(_)) if !state.is_unfunded => {
@@ -215,76 +289,23 @@ impl Execution<'_, '_> {
         let pages = policy.registered.div_ceil(PAGE_HOLDERS as u32);
         let (end, events) = (pages.min(progress.page.saturating_add(STEP_PAGES)), self.events.len());
         while progress.page < end && self.events.len().saturating_sub(events) < UNPAID_MAX {
-            let paid = self.pay_page(asset, (&state.terms, &record), &mut progress)?;
-            state.reserved = state.reserved.saturating_sub(paid.get());
+            let taken = self.pay_page(asset, (&state.terms, &record), &mut progress)?;
+            state.reserved = state.reserved.saturating_sub(taken.get());
         }
         if progress.page < pages {
             return Ok(Some(State { due: self.now, progress: Some(progress), ..state }));
         }
         self.release_to(payer, currency, state.reserved)?;
+        if let Some(principal) = self.principal(asset)? {
+            // Units may have been abandoned since their page.
+            let units = principal.units.min(self.existing_asset(asset)?.supply);
+            self.put_principal(asset, Principal { units, ..principal })?;
+        }
         let Progress { paid: amount, unpaid, holders, .. } = progress;
         self.tell(payer, Event::Paid { asset, payer, record_date: record.time, currency, amount, unpaid, holders });
         let next = state.number.checked_add(1).filter(|next| *next <= state.terms.count);
-        let due = self.set_record(asset, next.map(|number| (&state.terms, number)))?;
+        let due = self.set_record(asset, next.map(|number| (&state.terms, number)))?.saturating_add(self.delay(asset)?);
         Ok(next.map(|number| State { number, due, reserved: Amount::ZERO, progress: None, ..state }))
-    }
-
-    /// Pays one page, and gives what it took from the reservation.
-    fn pay_page(
-        &mut self,
-        asset: AssetCode,
-        (terms, record): (&Terms, &Record),
-        progress: &mut Progress,
-    ) -> Result<Amount, Stop> {
-        let (&Terms { payer, currency, .. }, mut sum, mut payments) = (terms, Amount::ZERO, Vec::new());
-        self.add_work(PAGE_HOLDERS);
-        for account in self.register_page(asset, progress.page)? {
-            let units = if account == payer { Amount::ZERO } else { self.recorded(asset, account, record)? };
-            let before = share(progress, progress.units).unwrap_or_default();
-            progress.units = progress.units.saturating_add(units.get());
-            let amount = share(progress, progress.units).unwrap_or_default().saturating_sub(before.get());
-            if !amount.is_zero() {
-                if let Err(failure) = attempted(self.check_payee(account, currency))? {
-                    progress.unpaid = progress.unpaid.saturating_add(amount.get());
-                    self.tell(account, Event::Unpaid { asset, payer, account, currency, amount, failure });
-                    continue;
-                }
-                sum = sum.saturating_add(amount.get());
-                payments.push((account, amount));
-            }
-            if record.redeems {
-                self.redeem(asset, account)?;
-            }
-        }
-        if !sum.is_zero() {
-            let source = self.holding(payer, currency)?;
-            self.spend_reserved(source, sum)?;
-        }
-        for (account, amount) in payments {
-            let target = self.holding(account, currency)?;
-            self.credit_unchecked(target, amount)?;
-            progress.holders = progress.holders.saturating_add(1);
-        }
-        (progress.page, progress.paid) = (progress.page.saturating_add(1), progress.paid.saturating_add(sum.get()));
-        Ok(sum)
-    }
-
-    fn check_payee(&mut self, account: AccountId, currency: AssetCode) -> Result<(), Stop> {
-        self.standing(account)?.not_closed()?.may_receive()?;
-        let holding = self.holding(account, currency)?.may_receive()?;
-        self.check_receiver(holding)
-    }
-
-    /// Burns a holder's available units. Reserved ones stay until they are released, and are worth nothing.
-    fn redeem(&mut self, asset: AssetCode, account: AccountId) -> Result<(), Stop> {
-        let holding = self.holding(account, asset)?;
-        let units = holding.state.available;
-        if !units.is_zero() {
-            self.debit(holding, units)?;
-            self.retire(asset, units)?;
-        }
-        let holder = self.holder(asset, account)?;
-        self.put_holder(asset, account, Holder { is_redeemed: true, ..holder })
     }
 }
 
@@ -306,6 +327,17 @@ impl Expiry for Rules {
 
     fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
         Ok(())
+    }
+
+    fn end_reservation(execution: &mut Execution<'_, '_>, key: StateKey, _: HoldingKey) -> Result<(), Stop> {
+        let StateKey::Distribution(own) = key else { return Ok(()) };
+        let state = execution.overlay.distribution(own)?.cloned().ok_or(Unreadable)?;
+        if state.progress.is_some() {
+            return Err(refused(Refusal::InProgress));
+        }
+        execution.release_to(state.terms.payer, state.terms.currency, state.reserved)?;
+        let state = State { reserved: Amount::ZERO, ..state };
+        Ok(execution.overlay.set(key, Some(StateValue::Distribution(Box::new(state))))?)
     }
 }
 

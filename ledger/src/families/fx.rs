@@ -1,10 +1,14 @@
 //! Quotes, and payments through them.
 //!
-//! A quote reserves nothing. The payment is refused as a whole if a provider can't pay.
+//! A quote reserves nothing, unless it is firm (see `firm_quote`). The payment is refused as a whole if a provider can't pay.
 
-use super::{Class, Expiry, Family, Nothing, Profile};
+mod history;
+
+use super::{Class, Expiry, Family, HoldingKey, Nothing, Profile};
 use crate::checks::{Rule, TransactionChange};
+use crate::execution::authority::forget_consent;
 use crate::execution::expiry::{self, Reservation, is_over};
+use crate::execution::restricted::Need;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop, not_zero};
 use crate::state::{Overlay, Unreadable};
@@ -22,12 +26,17 @@ impl Family for Rules {
     type Instruction<'a> = &'a Instruction;
     type Expiry = Self;
     type Audit = Nothing;
-    type History = Nothing;
+    type History = history::Replay;
     const INVARIANTS: &'static [(Invariant, Rule)] = &[(Invariant::FamilyRulesHold, quotes_are_usable)];
+    const USES_WORK_BUDGET: bool = false;
 
     fn profile(instruction: &Instruction) -> Profile {
         let class = if matches!(instruction, Instruction::Withdraw { .. }) { Class::Releases } else { Class::Ordinary };
         Profile { class, long_entry: None }
+    }
+
+    fn permission(_: &Instruction) -> Need {
+        Need::OwnKeys
     }
 
     fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
@@ -41,20 +50,13 @@ impl Family for Rules {
         match *instruction {
             Instruction::Quote { provider, from_asset, to_asset, quote } => {
                 let key = Key(from_asset, to_asset, provider);
-                execution.publish_quote(key, quote)?;
-                execution.emit(EventKind::Fx(Event::Quoted {
-                    provider,
-                    from_asset,
-                    to_asset,
-                    expires: Some(quote.expires),
-                }));
-                Ok(())
+                execution.publish_quote(key, quote)
             }
             Instruction::Withdraw { provider, from_asset, to_asset } => {
                 let key = Key(from_asset, to_asset, provider);
                 execution.quote(key)?;
-                execution.emit(EventKind::Fx(Event::Quoted { provider, from_asset, to_asset, expires: None }));
-                execution.put_quote(key, None)
+                execution.end_firm_quote(key)?;
+                execution.withdraw_quote(key)
             }
             Instruction::Pay { from, to, asset, ref route, pay, receive, is_receive_exact, .. } => {
                 execution.exchange((from, to), asset, route, (pay, receive), is_receive_exact)
@@ -78,7 +80,11 @@ impl Execution<'_, '_> {
         Ok(self.overlay.set(StateKey::Fx(key), value)?)
     }
 
-    fn publish_quote(&mut self, key @ Key(from_asset, to_asset, provider): Key, quote: Quote) -> Result<(), Stop> {
+    pub(super) fn publish_quote(
+        &mut self,
+        key @ Key(from_asset, to_asset, provider): Key,
+        quote: Quote,
+    ) -> Result<(), Stop> {
         self.existing_asset(from_asset)?;
         self.existing_asset(to_asset)?;
         self.standing(provider)?.not_closed()?.may_act()?;
@@ -92,7 +98,32 @@ impl Execution<'_, '_> {
         if earlier != Some(expiry::hour_of(quote.expires)) {
             expiry::note(self.overlay, quote.expires, EndingKey::Entry(StateKey::Fx(key)))?;
         }
+        self.end_firm_quote(key)?;
+        self.confirm_consent(provider, StateKey::Fx(key))?;
+        self.emit(EventKind::Fx(Event::Quoted { provider, from_asset, to_asset, expires: Some(quote.expires) }));
         self.put_quote(key, Some(quote))
+    }
+
+    /// Deletes a quote, and reports that.
+    pub(super) fn withdraw_quote(&mut self, key @ Key(from_asset, to_asset, provider): Key) -> Result<(), Stop> {
+        forget_consent(self.overlay, provider, StateKey::Fx(key))?;
+        self.emit(EventKind::Fx(Event::Quoted { provider, from_asset, to_asset, expires: None }));
+        self.put_quote(key, None)
+    }
+
+    /// Pays one leg, from what was reserved if the payer pays under a firm quote.
+    fn pay_leg(
+        &mut self,
+        quote: Option<Key>,
+        (from, to): (AccountId, AccountId),
+        asset: AssetCode,
+        amount: Amount,
+    ) -> Result<(), Stop> {
+        self.check_usable(to, asset)?;
+        match quote.map_or(Ok(false), |key| self.use_firm_quote(key, amount))? {
+            true => self.pay_reserved((from, to), asset, amount),
+            false => self.pay((from, to), asset, amount),
+        }
     }
 
     fn exchange(
@@ -114,21 +145,32 @@ impl Execution<'_, '_> {
         if paid > most || received < least {
             return Err(refused(Refusal::RateWorse(from_asset, paid, last.asset, received)));
         }
-        let mut from = payer;
-        for (place, ((key, quote), (input, output))) in
-            keys.into_iter().zip(quotes).zip(amounts.iter().zip(amounts.iter().skip(1))).enumerate()
+        let (mut from, mut earlier) = (payer, None);
+        for ((key, quote), (input, output)) in
+            keys.into_iter().zip(quotes).zip(amounts.iter().zip(amounts.iter().skip(1)))
         {
             let Key(asset, to_asset, provider) = key;
+            match self.firm_quote(key)? {
+                // Like an offer, it is open to anybody, so any freeze stops it.
+                Some(_) => {
+                    self.standing(provider)?.may_act()?;
+                    self.holding(provider, to_asset)?.may_pay()?;
+                    self.check_still_offered(provider, to_asset)?;
+                }
+                None => self.check_not_suspended(provider, StateKey::Fx(key))?,
+            }
             let limit =
                 quote.limit.minus(*output).ok_or(refused(Refusal::OverLimit(provider, to_asset, quote.limit)))?;
             self.put_quote(key, Some(Quote { limit, ..quote }))?;
-            // One provider of both exchanges keeps the intermediate currency.
-            if place == 0 || from != provider {
-                self.pay((from, provider), asset, *input)?;
+            match earlier.filter(|_| from == provider) {
+                None => self.pay_leg(earlier, (from, provider), asset, *input)?,
+                // One provider of both exchanges keeps the intermediate currency.
+                Some(first) if self.use_firm_quote(first, *input)? => self.release_to(provider, asset, *input)?,
+                Some(_) => {}
             }
-            from = provider;
+            (from, earlier) = (provider, Some(key));
         }
-        self.pay((from, payee), last.asset, received)?;
+        self.pay_leg(earlier, (from, payee), last.asset, received)?;
         self.emit(EventKind::Fx(Event::Paid { payer, payee, from_asset, paid, to_asset: last.asset, received }));
         Ok(())
     }
@@ -143,10 +185,18 @@ impl Expiry for Rules {
 
     fn can_forget(overlay: &mut Overlay<'_>, key: StateKey, now: Timestamp) -> Result<bool, Unreadable> {
         let StateKey::Fx(key) = key else { return Ok(false) };
-        Ok(overlay.fx(key)?.is_some_and(|state| is_over(state.quote.expires, now)))
+        let has_expired = overlay.fx(key)?.is_some_and(|state| is_over(state.quote.expires, now));
+        if has_expired {
+            forget_consent(overlay, key.2, StateKey::Fx(key))?;
+        }
+        Ok(has_expired)
     }
 
     fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
+        Ok(())
+    }
+
+    fn end_reservation(_: &mut Execution<'_, '_>, _: StateKey, _: HoldingKey) -> Result<(), Stop> {
         Ok(())
     }
 }

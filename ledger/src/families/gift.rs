@@ -7,19 +7,22 @@
 //! - what is over by time returns by an instruction that needs nobody's signature: every node sends it.
 
 mod checks;
+mod history;
 
 use super::account::{check_keys, opened};
 use crate::checks::Rule;
 use crate::execution::expiry::{self, is_over};
 use crate::execution::expiry::{Expires, Reservation};
 use crate::execution::not_zero;
+use crate::execution::restricted::Need;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
-use crate::families::{Class, Expiry, Family, Nothing, Profile};
+use crate::families::{Class, Expiry, Family, HoldingKey, Profile};
 use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::account::Label;
 use syndic_types::codec::{List, Version};
+use syndic_types::families::restricted_key::Permission;
 use syndic_types::gift::{Claimed, GIFT_SHARES_MAX, Gift, GiftDivision, GiftState, Receiver, draw};
 use syndic_types::hash::Digest;
 use syndic_types::institution::InstitutionCode;
@@ -39,8 +42,9 @@ impl Family for Rules {
     type Instruction<'a> = GiftInstruction<'a>;
     type Expiry = Self;
     type Audit = checks::Auditor;
-    type History = Nothing;
+    type History = history::Replay;
     const INVARIANTS: &'static [(Invariant, Rule)] = &[(Invariant::ReservesAreExplained, checks::gifts_add_up)];
+    const USES_WORK_BUDGET: bool = false;
 
     fn profile(instruction: GiftInstruction<'_>) -> Profile {
         let (class, key) = match instruction {
@@ -52,6 +56,13 @@ impl Family for Rules {
         Profile { class, long_entry: key.map(StateKey::Gift) }
     }
 
+    fn permission(instruction: GiftInstruction<'_>) -> Need {
+        match instruction {
+            GiftInstruction::GiftCreate(_) | GiftInstruction::GiftReturn { .. } => Need::Permission(Permission::Gift),
+            GiftInstruction::GiftClaim { .. } | GiftInstruction::Sponsor { .. } => Need::OwnKeys,
+        }
+    }
+
     fn authorise(instruction: GiftInstruction<'_>, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         match instruction {
             GiftInstruction::GiftCreate(gift) => signers.account(gift.from),
@@ -60,7 +71,7 @@ impl Family for Rules {
                 let found = known_gift(signers.overlay, *gift, signers.now)?;
                 signers.owner_until_expiry(found, RefusalReason::NoGift(*gift))
             }
-            GiftInstruction::Sponsor { by, .. } => signers.institution(*by),
+            GiftInstruction::Sponsor { by, .. } => signers.administrator_of(*by),
         }
     }
 
@@ -90,6 +101,10 @@ impl Expiry for Rules {
 
     fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
         Ok(())
+    }
+
+    fn end_reservation(execution: &mut Execution<'_, '_>, key: StateKey, _: HoldingKey) -> Result<(), Stop> {
+        if let StateKey::Gift(gift) = key { execution.gift_return(gift) } else { Ok(()) }
     }
 }
 
@@ -129,9 +144,7 @@ impl Execution<'_, '_> {
         }
         self.check_deadline(until)?;
         key.check_registrable().map_err(|_| RefusalReason::BadKeys(KeyFault::Unusable))?;
-        giver.may_act()?;
-        let holding = self.holding(from, asset)?.may_pay()?;
-        self.set_aside(holding, amount)?;
+        self.reserve_for_payment(from, asset, amount)?;
         let left = divided(amount, shares, division, &self.moment.randomness, &key);
         let state = GiftState {
             version: Version,
@@ -174,6 +187,7 @@ impl Execution<'_, '_> {
                 Some(false) => return Err(RefusalReason::AccountExists(account).into()),
                 None => {
                     check_keys(keys)?;
+                    self.check_not_shadowed(account)?;
                     self.use_sponsorship(*institution)?;
                     let value = StateValue::Account(opened(keys.clone(), Label::default(), self.now));
                     self.overlay.set(StateKey::Account(account), Some(value))?;
@@ -186,8 +200,8 @@ impl Execution<'_, '_> {
         }
         giver.may_be_taken_from(self.config)?;
         receiver.may_receive()?;
-        let source = self.holding(state.from, state.asset)?.may_be_taken_from(self.config)?;
-        let target = self.holding(account, state.asset)?.may_receive()?;
+        self.holding(state.from, state.asset)?.may_be_taken_from(self.config)?;
+        self.check_still_offered(state.from, state.asset)?;
         let mut left = state.left.into_vec();
         let place = match state.division {
             GiftDivision::Equal => 0,
@@ -199,7 +213,7 @@ impl Execution<'_, '_> {
             }
         };
         let amount = left.remove(place);
-        self.hand_over_reserved(source, target, amount)?;
+        self.pay_reserved((state.from, account), state.asset, amount)?;
         let mut claimed = state.claimed.into_vec();
         claimed.push(Claimed { by: account, amount, at: self.now });
         // As many as there were shares.
@@ -215,8 +229,7 @@ impl Execution<'_, '_> {
         }
         // All of it fits into the amount of the gift.
         let sum = state.left.iter().fold(0u64, |sum, share| sum.saturating_add(share.get()));
-        let holding = self.holding(state.from, state.asset)?;
-        self.release(holding, Amount::new(sum))?;
+        self.release_to(state.from, state.asset, Amount::new(sum))?;
         self.concerned.push(state.from);
         (state.left, state.returned) = (List::new(), Amount::new(sum));
         self.put_gift(gift, state)

@@ -7,19 +7,22 @@
 mod change;
 mod conflict;
 mod delegate;
+mod history;
 mod institutions_are_governed;
 
 use crate::checks::Rule;
 use crate::execution::expiry::Reservation;
 use crate::execution::expiry::{self, is_over};
+use crate::execution::restricted::Need;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
-use crate::families::{Class, Expiry, Family, Nothing, Profile};
+use crate::families::{Class, Expiry, Family, HoldingKey, Nothing, Profile};
 use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::codec::{List, Text, Version};
 use syndic_types::governance::{CHANGES_MAX, Change, ProposalNumber, stake_needed};
 use syndic_types::institution::{INSTITUTIONS_MAX, InstitutionCode};
+use syndic_types::instruction::Actor;
 use syndic_types::instruction::GovernanceInstruction;
 use syndic_types::instruction::REASON_BYTES_MAX;
 use syndic_types::numbers::Timestamp;
@@ -36,9 +39,10 @@ impl Family for Rules {
     type Instruction<'a> = GovernanceInstruction<'a>;
     type Expiry = Self;
     type Audit = Nothing;
-    type History = Nothing;
+    type History = history::Replay;
     const INVARIANTS: &'static [(Invariant, Rule)] =
         &[(Invariant::InstitutionsAreGoverned, institutions_are_governed::holds)];
+    const USES_WORK_BUDGET: bool = false;
 
     fn profile(instruction: GovernanceInstruction<'_>) -> Profile {
         let long_entry = match instruction {
@@ -46,6 +50,10 @@ impl Family for Rules {
             GovernanceInstruction::Delegate { .. } | GovernanceInstruction::Propose { .. } => None,
         };
         Profile { class: Class::Governance, long_entry }
+    }
+
+    fn permission(_: GovernanceInstruction<'_>) -> Need {
+        Need::OwnKeys
     }
 
     fn authorise(instruction: GovernanceInstruction<'_>, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
@@ -80,6 +88,10 @@ impl Expiry for Rules {
     fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
         Ok(())
     }
+
+    fn end_reservation(_: &mut Execution<'_, '_>, _: StateKey, _: HoldingKey) -> Result<(), Stop> {
+        Ok(())
+    }
 }
 
 impl Execution<'_, '_> {
@@ -92,7 +104,12 @@ impl Execution<'_, '_> {
         if changes.is_empty() {
             return Err(RefusalReason::NoChange.into());
         }
-        for change in changes {
+        for (place, change) in changes.iter().enumerate() {
+            if let Change::Succeed { institution, .. } = *change
+                && !changes.iter().take(place).any(|earlier| *earlier == Change::Remove { institution })
+            {
+                self.check_removed(institution)?;
+            }
             self.writes_of(change)?;
         }
         let is_full = !self.config.state_quotas && self.overlay.count() >= self.parameters.state_entries_max;
@@ -195,6 +212,9 @@ impl Execution<'_, '_> {
         let before = self.candidates()?;
         let needed_before = self.validators_min()?;
         for change in changes {
+            if let Change::SetOperatorKeys { institution, .. } = change {
+                self.note_key_change(Actor::Institution(*institution))?;
+            }
             for (key, value) in self.writes_of(change)? {
                 self.overlay.set(key, Some(value))?;
             }

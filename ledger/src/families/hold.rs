@@ -7,10 +7,13 @@
 //! - a closed hold and a fence outlive every transaction that could still name them.
 
 mod checks;
+mod deferral;
+mod history;
 
-use super::{Class, Expiry, Family, Profile};
+use super::{Class, Expiry, Family, HoldingKey, Profile};
 use crate::checks::Rule;
 use crate::execution::expiry::{self, Expires, Reservation, is_over};
+use crate::execution::restricted::Need;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop, not_zero};
 use crate::state::{Overlay, Unreadable};
@@ -19,6 +22,7 @@ use syndic_types::codec::Version;
 use syndic_types::families::hold::{
     Action, Change, Event, Fence, Hold, HoldId, Instruction, Key, Party, Refusal, State, Status, Terms,
 };
+use syndic_types::families::restricted_key::Permission;
 use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::receipt::{EventKind, Invariant, RefusalReason};
 use syndic_types::state::{EndingKey, KeyPrefix, StateKey, StateValue};
@@ -30,8 +34,9 @@ impl Family for Rules {
     type Instruction<'a> = &'a Instruction;
     type Expiry = Self;
     type Audit = checks::Auditor;
-    type History = checks::Replay;
+    type History = history::Replay;
     const INVARIANTS: &'static [(Invariant, Rule)] = &[(Invariant::FamilyRulesHold, checks::holds_keep_their_terms)];
+    const USES_WORK_BUDGET: bool = false;
 
     fn profile(instruction: &Instruction) -> Profile {
         let class = match instruction.action {
@@ -39,11 +44,14 @@ impl Family for Rules {
                 Class::Releases
             }
             // The quota refuses a release only where it would add a fence.
-            Action::Reserve { .. } | Action::Increase { .. } | Action::Capture { .. } | Action::Release { .. } => {
-                Class::Ordinary
-            }
+            Action::Release { .. } | Action::Defer { .. } => Class::Corrects,
+            Action::Reserve { .. } | Action::Increase { .. } | Action::Capture { .. } => Class::Ordinary,
         };
         Profile { class, long_entry: None }
+    }
+
+    fn permission(_: &Instruction) -> Need {
+        Need::Permission(Permission::Hold)
     }
 
     fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
@@ -51,7 +59,9 @@ impl Family for Rules {
             Action::Reserve { .. } | Action::Increase { .. } | Action::Release { by: Party::Payer } => {
                 signers.account(instruction.hold.payer)
             }
-            Action::Capture { .. } | Action::Release { by: Party::Payee } => signers.account(instruction.hold.payee),
+            Action::Capture { .. } | Action::Defer { .. } | Action::Release { by: Party::Payee } => {
+                signers.account(instruction.hold.payee)
+            }
             Action::Expire => Ok(()),
         }
     }
@@ -75,7 +85,10 @@ impl Family for Rules {
                 execution.hold_capture(hold, *sequence, *amount, *is_final)
             }
             (Action::Release { by }, Some(Entry::Hold(hold))) => execution.hold_release(hold, Some(*by)),
-            (Action::Expire, Some(Entry::Hold(hold))) => execution.hold_release(hold, None),
+            (Action::Expire, Some(Entry::Hold(hold))) => execution.hold_finish(hold),
+            (Action::Defer { sequence, amount }, Some(Entry::Hold(hold))) => {
+                execution.hold_defer(&hold, *sequence, *amount)
+            }
         }
     }
 }
@@ -85,6 +98,9 @@ impl Expiry for Rules {
 
     fn reservation(_: &StateKey, value: &StateValue) -> Option<Reservation> {
         let StateValue::Hold(state) = value else { return None };
+        if let State::Deferred(id, asset, _) = &**state {
+            return Some(deferral::reservation(id, *asset));
+        }
         let State::Hold(hold) = &**state else { return None };
         let HoldId { payer, payee, reference } = &hold.id;
         let release = Instruction { hold: hold.id.clone(), action: Action::Expire }.into();
@@ -107,6 +123,13 @@ impl Expiry for Rules {
             0 => Ok(()),
             count => Err(refused(Refusal::Incoming(count))),
         }
+    }
+
+    fn end_reservation(execution: &mut Execution<'_, '_>, key: StateKey, _: HoldingKey) -> Result<(), Stop> {
+        let StateKey::Hold(key @ Key::Hold(..)) = key else { return Ok(()) };
+        let Some(Entry::Hold(hold)) = stored(execution.overlay, key)? else { return Ok(()) };
+        execution.concerned.extend([hold.id.payer, hold.id.payee]);
+        execution.close_hold(hold, Status::Released)
     }
 }
 
@@ -151,7 +174,7 @@ fn stored(overlay: &mut Overlay<'_>, key: Key) -> Result<Option<Entry>, Unreadab
         None => Ok(None),
         Some(State::Hold(hold)) => Ok(Some(Entry::Hold(hold.clone()))),
         Some(State::Fence(fence)) => Ok(Some(Entry::Fence(fence.clone()))),
-        Some(State::Incoming(_)) => Err(Unreadable),
+        Some(State::Incoming(_) | State::Deferred(..)) => Err(Unreadable),
     }
 }
 
@@ -160,7 +183,7 @@ fn incoming(overlay: &mut Overlay<'_>, payee: AccountId) -> Result<u64, Unreadab
     match state(overlay, Key::Incoming(payee))? {
         None => Ok(0),
         Some(State::Incoming(count)) => Ok(*count),
-        Some(State::Hold(_) | State::Fence(_)) => Err(Unreadable),
+        Some(State::Hold(_) | State::Fence(_) | State::Deferred(..)) => Err(Unreadable),
     }
 }
 
@@ -227,31 +250,44 @@ impl Execution<'_, '_> {
         self.put_hold(hold.id.key(), Some(State::Hold(Hold { total, ..hold })))
     }
 
-    fn hold_capture(&mut self, mut hold: Hold, sequence: u32, amount: Amount, is_final: bool) -> Result<(), Stop> {
+    fn hold_capture(&mut self, hold: Hold, sequence: u32, amount: Amount, is_final: bool) -> Result<(), Stop> {
+        let is_deferred = self.check_capture(&hold, sequence, amount)?;
+        self.pay_hold(hold, amount, is_final || is_deferred)
+    }
+
+    /// Refuses all but the next capture of a live hold, and says whether that capture was deferred.
+    fn check_capture(&mut self, hold: &Hold, sequence: u32, amount: Amount) -> Result<bool, Stop> {
         // First, so that a repeated confirm learns that it was made, whatever became of the hold since.
         if (1..=hold.captures).contains(&sequence) {
             return Err(refused(Refusal::CaptureRepeated(sequence)));
         }
-        self.check_live(&hold)?;
+        let deferred = self.deferred(&hold.id)?;
+        if deferred.is_some_and(|deferred| deferred != amount || is_over(hold.terms.expires, self.now)) {
+            return Err(refused(Refusal::CaptureDeferred));
+        }
+        self.check_live(hold)?;
         if hold.captures.checked_add(1) != Some(sequence) {
             return Err(refused(Refusal::CaptureMissing(hold.captures.saturating_add(1))));
         }
         not_zero(amount)?;
-        let (HoldId { payer, payee, .. }, asset) = (&hold.id, hold.terms.asset);
         if amount > hold.left() {
-            return Err(refused(Refusal::CaptureExceeds(asset, hold.left())));
+            return Err(refused(Refusal::CaptureExceeds(hold.terms.asset, hold.left())));
         }
-        self.standing(*payer)?.may_receive()?;
-        self.standing(*payee)?.may_receive()?;
-        let source = self.holding(*payer, asset)?.may_receive()?;
-        let target = self.holding(*payee, asset)?.may_receive()?;
-        self.hand_over_reserved(source, target, amount)?;
+        Ok(deferred.is_some())
+    }
+
+    /// Makes the next capture, in place of a deferred one.
+    fn pay_hold(&mut self, mut hold: Hold, amount: Amount, is_final: bool) -> Result<(), Stop> {
+        let (asset, sequence) = (hold.terms.asset, hold.captures.saturating_add(1));
+        self.pay_reserved((hold.id.payer, hold.id.payee), asset, amount)?;
+        self.forget_deferral(&hold.id)?;
         self.report(&hold.id, Change::Captured(asset, amount, sequence));
         // At most the total.
         (hold.captured, hold.captures, hold.last_capture) =
             (hold.captured.saturating_add(amount.get()), sequence, Some((self.transaction, amount)));
         // One that is used up stays open only if the payer can add to it.
         if is_final || !hold.terms.multiple_captures || hold.left().is_zero() && !hold.terms.allow_increase {
+            self.forgone = Some((asset, hold.left()));
             return self.close_hold(hold, Status::Captured);
         }
         self.put_hold(hold.id.key(), Some(State::Hold(hold)))
@@ -261,6 +297,12 @@ impl Execution<'_, '_> {
     fn hold_release(&mut self, hold: Hold, by: Option<Party>) -> Result<(), Stop> {
         check_open(&hold)?;
         let expires = hold.terms.expires;
+        if by == Some(Party::Payer) && self.deferred(&hold.id)?.is_some() {
+            return Err(refused(Refusal::CaptureDeferred));
+        }
+        if by == Some(Party::Payee) && (!is_over(expires, self.now) || self.deferred(&hold.id)?.is_some()) {
+            self.forgone = Some((hold.terms.asset, hold.left()));
+        }
         match by {
             _ if is_over(expires, self.now) => self.close_hold(hold, Status::Expired),
             None => Err(refused(Refusal::NotExpired(expires))),
@@ -272,8 +314,8 @@ impl Execution<'_, '_> {
     /// Returns what is left to the payer.
     fn close_hold(&mut self, hold: Hold, status: Status) -> Result<(), Stop> {
         let (left, asset) = (hold.left(), hold.terms.asset);
-        let holding = self.holding(hold.id.payer, asset)?;
-        self.release(holding, left)?;
+        self.release_to(hold.id.payer, asset, left)?;
+        self.forget_deferral(&hold.id)?;
         match status {
             Status::Captured if left.is_zero() => {}
             Status::Expired => self.report(&hold.id, Change::Expired(asset, left)),
@@ -301,9 +343,8 @@ impl Execution<'_, '_> {
     }
 
     fn reserve_more(&mut self, id: &HoldId, terms: &Terms, amount: Amount) -> Result<(), Stop> {
-        self.standing(id.payer)?.may_act()?;
-        let holding = self.holding(id.payer, terms.asset)?.may_pay()?;
-        self.set_aside(holding, amount)
+        self.reserve_for_payment(id.payer, terms.asset, amount)?;
+        self.check_future_payee(id.payee, terms.asset)
     }
 
     fn count_incoming(&mut self, payee: AccountId, change: i64) -> Result<(), Stop> {

@@ -4,9 +4,12 @@
 //! - the institution can't keep the holder from objecting: neither a freeze nor a full state refuses that;
 //! - every step shows in the account's history and events.
 
-use super::{Class, Expiry, Family, Nothing, Profile};
+mod history;
+
+use super::{Class, Expiry, Family, HoldingKey, Nothing, Profile};
 use crate::checks::{Rule, TransactionChange};
 use crate::execution::expiry::{self, Reservation, is_over};
+use crate::execution::restricted::Need;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
 use crate::state::{Overlay, Unreadable};
@@ -23,8 +26,9 @@ impl Family for Rules {
     type Instruction<'a> = &'a Instruction;
     type Expiry = Self;
     type Audit = Nothing;
-    type History = Nothing;
+    type History = history::Replay;
     const INVARIANTS: &'static [(Invariant, Rule)] = &[(Invariant::FamilyRulesHold, holders_have_time_to_object)];
+    const USES_WORK_BUDGET: bool = false;
 
     fn profile(instruction: &Instruction) -> Profile {
         let class = match instruction.action {
@@ -34,10 +38,14 @@ impl Family for Rules {
         Profile { class, long_entry: None }
     }
 
+    fn permission(_: &Instruction) -> Need {
+        Need::OwnKeys
+    }
+
     fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         let account = instruction.account;
         match instruction.action {
-            Action::Start { .. } | Action::Withdraw => signers.institution(account.institution),
+            Action::Start { .. } | Action::Withdraw => signers.administrator_of(account.institution),
             Action::Object => signers.account(account),
             Action::Complete => match pending(signers.overlay, account, signers.now)? {
                 None => signers.refuse(RefusalReason::KeyRecovery(Refusal::Unknown(account))),
@@ -59,9 +67,7 @@ impl Family for Rules {
             (Action::Complete, Some(state)) if execution.now < state.effective => {
                 return refuse(Refusal::TooEarly(state.effective));
             }
-            (Action::Complete, Some(state)) => {
-                execution.change_account(account, |account| account.keys = state.keys)?
-            }
+            (Action::Complete, Some(state)) => execution.replace_keys(account, &state.keys)?,
         }
         Ok(execution.overlay.set(StateKey::KeyRecovery(Key(account)), None)?)
     }
@@ -109,6 +115,10 @@ impl Expiry for Rules {
     }
 
     fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
+        Ok(())
+    }
+
+    fn end_reservation(_: &mut Execution<'_, '_>, _: StateKey, _: HoldingKey) -> Result<(), Stop> {
         Ok(())
     }
 }

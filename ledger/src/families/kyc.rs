@@ -3,9 +3,12 @@
 //! - only an account's own institution records its check;
 //! - reliance is one link long, and counts only while the check at its other end does, with the same documents.
 
-use super::{Class, Expiry, Family, Nothing, Profile};
+mod history;
+
+use super::{Class, Expiry, Family, HoldingKey, Nothing, Profile};
 use crate::checks::{Rule, TransactionChange};
 use crate::execution::expiry::{self, Reservation, is_over};
+use crate::execution::restricted::Need;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
 use crate::state::{Overlay, Unreadable};
@@ -27,19 +30,24 @@ impl Family for Rules {
     type Instruction<'a> = &'a Instruction;
     type Expiry = Self;
     type Audit = Nothing;
-    type History = Nothing;
+    type History = history::Replay;
     const INVARIANTS: &'static [(Invariant, Rule)] = &[(Invariant::FamilyRulesHold, checks_are_valid)];
+    const USES_WORK_BUDGET: bool = false;
 
     fn profile(instruction: &Instruction) -> Profile {
         let ends = matches!(instruction, Instruction::Revoke { .. } | Instruction::Withdraw { .. });
         Profile { class: if ends { Class::Releases } else { Class::Ordinary }, long_entry: None }
     }
 
+    fn permission(_: &Instruction) -> Need {
+        Need::OwnKeys
+    }
+
     fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         match *instruction {
             Instruction::Attest { account, .. }
             | Instruction::Rely { account, .. }
-            | Instruction::Revoke { account } => signers.institution(account.institution),
+            | Instruction::Revoke { account } => signers.administrator_of(account.institution),
             Instruction::Consent { account, .. } | Instruction::Withdraw { account, .. } => signers.account(account),
         }
     }
@@ -144,6 +152,10 @@ impl Expiry for Rules {
     }
 
     fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
+        Ok(())
+    }
+
+    fn end_reservation(_: &mut Execution<'_, '_>, _: StateKey, _: HoldingKey) -> Result<(), Stop> {
         Ok(())
     }
 }

@@ -5,10 +5,13 @@
 
 mod checks;
 mod collect;
+mod history;
 
-use super::{Class, Expiry, Family, Nothing, Profile};
+use super::{Class, Expiry, Family, HoldingKey, Profile};
 use crate::checks::Rule;
+use crate::execution::authority::forget_consent;
 use crate::execution::expiry::{self, Expires, Reservation, is_over};
+use crate::execution::restricted::Need;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop, not_zero};
 use crate::state::{Overlay, Unreadable};
@@ -31,14 +34,19 @@ impl Family for Rules {
     type Instruction<'a> = &'a Instruction;
     type Expiry = Self;
     type Audit = checks::Auditor;
-    type History = Nothing;
+    type History = history::Replay;
     const INVARIANTS: &'static [(Invariant, Rule)] =
         &[(Invariant::FamilyRulesHold, checks::mandates_keep_their_limits)];
+    const USES_WORK_BUDGET: bool = false;
 
     fn profile(instruction: &Instruction) -> Profile {
         let ends =
             matches!(instruction, Instruction::Mandate(_, Action::Revoke | Action::Surrender | Action::Refund(_)));
         Profile { class: if ends { Class::Releases } else { Class::Ordinary }, long_entry: None }
+    }
+
+    fn permission(_: &Instruction) -> Need {
+        Need::OwnKeys
     }
 
     fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
@@ -49,7 +57,7 @@ impl Family for Rules {
             Instruction::Mandate(id, _) => signers.account(id.payer),
             Instruction::Ceiling { account, .. } => signers.account(*account),
             Instruction::Guarantee { creditor, account, amount, .. } => {
-                signers.institution(creditor.institution)?;
+                signers.administrator_of(creditor.institution)?;
                 if amount.is_zero() { Ok(()) } else { signers.account(*account) }
             }
         }
@@ -89,13 +97,24 @@ impl Expiry for Rules {
     fn can_forget(overlay: &mut Overlay<'_>, key: StateKey, now: Timestamp) -> Result<bool, Unreadable> {
         let StateKey::Mandate(key) = key else { return Ok(false) };
         match overlay.mandate(key)?.cloned() {
-            Some(State::Mandate(mandate)) => expiry::is_forgotten(overlay, Some(*mandate), now),
+            Some(State::Mandate(mandate)) => {
+                let payer = mandate.id.payer;
+                let is_forgotten = expiry::is_forgotten(overlay, Some(*mandate), now)?;
+                if is_forgotten {
+                    forget_consent(overlay, payer, StateKey::Mandate(key))?;
+                }
+                Ok(is_forgotten)
+            }
             Some(State::Collection(collection)) => Ok(is_over(collection.until, now)),
             _ => Ok(false),
         }
     }
 
     fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
+        Ok(())
+    }
+
+    fn end_reservation(_: &mut Execution<'_, '_>, _: StateKey, _: HoldingKey) -> Result<(), Stop> {
         Ok(())
     }
 }
@@ -180,6 +199,9 @@ impl Execution<'_, '_> {
                 (Mandate { status: Status::Revoked(self.now), ..self.mandate(id)? }, Change::Revoked)
             }
         };
+        if matches!(change, Change::Granted | Change::Resumed) {
+            self.confirm_consent(id.payer, StateKey::Mandate(id.key()))?;
+        }
         if change == Change::Revoked {
             mandate.announcements = List::new();
         }
@@ -220,6 +242,7 @@ impl Execution<'_, '_> {
         if mandate.status == Status::Paused {
             return Err(refused(Refusal::Paused));
         }
+        self.check_not_suspended(id.payer, StateKey::Mandate(id.key()))?;
         if mandate.terms.scheme == Scheme::Once && mandate.collected.is_some() {
             return Err(refused(Refusal::Used));
         }

@@ -4,17 +4,20 @@
 //! - an exchange rounds against who takes, by less than a unit, and gives nothing for a payment that is worth less than one.
 
 mod checks;
+mod history;
 
 use crate::checks::Rule;
 use crate::execution::expiry::{self, is_over};
 use crate::execution::expiry::{Expires, Reservation};
+use crate::execution::restricted::Need;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
-use crate::families::{Class, Expiry, Family, Nothing, Profile};
+use crate::families::{Class, Expiry, Family, HoldingKey, Profile};
 use crate::state::{Overlay, Unreadable};
 use std::collections::BTreeSet;
 use syndic_types::account::AccountId;
 use syndic_types::codec::{List, Version};
+use syndic_types::families::restricted_key::Permission;
 use syndic_types::instruction::Instruction;
 use syndic_types::instruction::OfferInstruction;
 use syndic_types::instruction::PaymentId;
@@ -32,9 +35,10 @@ impl Family for Rules {
     type Instruction<'a> = OfferInstruction<'a>;
     type Expiry = Self;
     type Audit = checks::Auditor;
-    type History = Nothing;
+    type History = history::Replay;
     const INVARIANTS: &'static [(Invariant, Rule)] =
         &[(Invariant::ReservesAreExplained, checks::offers_keep_their_terms)];
+    const USES_WORK_BUDGET: bool = false;
 
     fn profile(instruction: OfferInstruction<'_>) -> Profile {
         let class = match instruction {
@@ -42,6 +46,10 @@ impl Family for Rules {
             OfferInstruction::OfferCreate(_) | OfferInstruction::OfferTake { .. } => Class::Ordinary,
         };
         Profile { class, long_entry: None }
+    }
+
+    fn permission(_: OfferInstruction<'_>) -> Need {
+        Need::Permission(Permission::Offer)
     }
 
     fn authorise(instruction: OfferInstruction<'_>, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
@@ -81,6 +89,10 @@ impl Expiry for Rules {
     fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
         Ok(())
     }
+
+    fn end_reservation(execution: &mut Execution<'_, '_>, key: StateKey, _: HoldingKey) -> Result<(), Stop> {
+        if let StateKey::Offer(offer) = key { execution.offer_return(offer) } else { Ok(()) }
+    }
 }
 
 impl Expires for OfferState {
@@ -116,11 +128,14 @@ impl Execution<'_, '_> {
         maker.not_closed()?;
         check_form(offer)?;
         self.check_deadline(offer.until)?;
-        maker.may_act()?;
         for leg in &offer.give {
-            let holding = self.holding(offer.from, leg.asset)?.may_pay()?;
-            self.set_aside(holding, leg.amount)?;
+            self.reserve_for_payment(offer.from, leg.asset, leg.amount)?;
+            offer.to.map_or(Ok(()), |taker| self.check_future_payee(taker, leg.asset))?;
         }
+        for leg in &offer.want {
+            self.check_future_payee(offer.from, leg.asset)?;
+        }
+        offer.give.iter().chain(&offer.want).try_for_each(|leg| self.check_valid_at(leg.asset, self.now))?;
         let left = offer.give.iter().map(|leg| leg.amount).collect::<Vec<_>>();
         let state = OfferState {
             version: Version,
@@ -156,14 +171,14 @@ impl Execution<'_, '_> {
         taker.may_act()?;
         maker.may_be_taken_from(self.config)?;
         for leg in &paid {
-            let source = self.holding(by, leg.asset)?.may_pay()?;
-            let target = self.holding(from, leg.asset)?.may_receive()?;
-            self.hand_over(source, target, leg.amount)?;
+            self.check_usable(from, leg.asset)?;
+            self.pay((by, from), leg.asset, leg.amount)?;
         }
         for leg in &got {
-            let source = self.holding(from, leg.asset)?.may_be_taken_from(self.config)?;
-            let target = self.holding(by, leg.asset)?.may_receive()?;
-            self.hand_over_reserved(source, target, leg.amount)?;
+            self.holding(from, leg.asset)?.may_be_taken_from(self.config)?;
+            self.check_still_offered(from, leg.asset)?;
+            self.check_usable(by, leg.asset)?;
+            self.pay_reserved((from, by), leg.asset, leg.amount)?;
         }
         let left: Vec<Amount> =
             state.left.iter().zip(&got).filter_map(|(left, taken)| left.minus(taken.amount)).collect();
@@ -179,8 +194,7 @@ impl Execution<'_, '_> {
             return Err(RefusalReason::OfferOver(state.offer.until).into());
         }
         for (leg, left) in state.offer.give.iter().zip(&state.left) {
-            let holding = self.holding(state.offer.from, leg.asset)?;
-            self.release(holding, *left)?;
+            self.release_to(state.offer.from, leg.asset, *left)?;
         }
         self.concerned.push(state.offer.from);
         (state.left, state.taken) = (List::new(), None);

@@ -1,6 +1,7 @@
 //! Payments: transfers, splits, refunds and requirements, one a file.
 
 mod checks;
+mod history;
 mod refund;
 mod require;
 mod split;
@@ -9,11 +10,13 @@ mod transfer;
 use crate::checks::Rule;
 use crate::execution::expiry::Reservation;
 use crate::execution::expiry::is_over;
+use crate::execution::restricted::Need;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
-use crate::families::{Class, Expiry, Family, Nothing, Profile};
+use crate::families::{Class, Expiry, Family, HoldingKey, Profile};
 use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
+use syndic_types::families::restricted_key::Permission;
 use syndic_types::instruction::PaymentInstruction;
 use syndic_types::numbers::Timestamp;
 use syndic_types::receipt::Invariant;
@@ -28,8 +31,9 @@ impl Family for Rules {
     type Instruction<'a> = PaymentInstruction<'a>;
     type Expiry = Self;
     type Audit = checks::Auditor;
-    type History = Nothing;
+    type History = history::Replay;
     const INVARIANTS: &'static [(Invariant, Rule)] = &[(Invariant::RefundsAreBounded, checks::refunds_are_bounded)];
+    const USES_WORK_BUDGET: bool = false;
 
     fn profile(instruction: PaymentInstruction<'_>) -> Profile {
         // A payment can be refunded unit by unit, so only its first refund is sure of room.
@@ -41,6 +45,16 @@ impl Family for Rules {
             | PaymentInstruction::Require(_) => Class::Ordinary,
         };
         Profile { class, long_entry: None }
+    }
+
+    fn permission(instruction: PaymentInstruction<'_>) -> Need {
+        match instruction {
+            PaymentInstruction::Transfer(_) | PaymentInstruction::Split { .. } => {
+                Need::Permission(Permission::Transfer)
+            }
+            PaymentInstruction::Refund { .. } => Need::Permission(Permission::Refund),
+            PaymentInstruction::Require(_) => Need::OwnKeys,
+        }
     }
 
     fn authorise(instruction: PaymentInstruction<'_>, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
@@ -84,6 +98,10 @@ impl Expiry for Rules {
     }
 
     fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
+        Ok(())
+    }
+
+    fn end_reservation(_: &mut Execution<'_, '_>, _: StateKey, _: HoldingKey) -> Result<(), Stop> {
         Ok(())
     }
 }

@@ -1,18 +1,23 @@
 //! Returns and recalls.
 //!
 //! - the returns and refunds of a payment are together at most its amount, and numbered from 1 without a gap;
-//! - a return follows the freeze rules of a transfer, unless the payment is still refundable: then it is a refund;
+//! - a return follows the freeze rules of a refund. Before protocol 4 it follows those of a transfer, unless the payment is
+//!   still refundable;
 //! - a recall moves nothing and stores nothing.
 
-use super::{Audit, Class, Expiry, Family, Nothing, Profile};
+mod history;
+
+use super::{Audit, Class, Expiry, Family, HoldingKey, Profile};
 use crate::checks::{Rule, TransactionChange, Violation};
 use crate::execution::expiry::{Reservation, is_over};
+use crate::execution::restricted::Need;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
 use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
-use syndic_types::families::payment_return::{Action, Event, Instruction, Original, Refusal};
+use syndic_types::families::payment_return::{Action, Event, Instruction, Key, Original, Refusal, State};
+use syndic_types::families::restricted_key::Permission;
 use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::receipt::{EventKind, Invariant, RefusalReason};
 use syndic_types::state::{KeyPrefix, StateKey, StateValue};
@@ -23,11 +28,18 @@ impl Family for Rules {
     type Instruction<'a> = &'a Instruction;
     type Expiry = Self;
     type Audit = Auditor;
-    type History = Nothing;
+    type History = history::Replay;
     const INVARIANTS: &'static [(Invariant, Rule)] = &[(Invariant::FamilyRulesHold, returns_are_bounded)];
+    const USES_WORK_BUDGET: bool = false;
 
-    fn profile(_: &Instruction) -> Profile {
-        Profile { class: Class::Ordinary, long_entry: None }
+    fn profile(instruction: &Instruction) -> Profile {
+        let is_first =
+            matches!(instruction.action, Action::Return { sequence: 1, .. } | Action::ReturnPart { sequence: 1, .. });
+        Profile { class: if is_first { Class::Corrects } else { Class::Ordinary }, long_entry: None }
+    }
+
+    fn permission(_: &Instruction) -> Need {
+        Need::Permission(Permission::Refund)
     }
 
     fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
@@ -44,9 +56,22 @@ impl Family for Rules {
         if is_over(until, now) {
             return Err(refused(Refusal::TooLate(until)));
         }
+        // The event of either form is that of a return, which released clients can read.
+        let (key, action) = match *action {
+            Action::ReturnPart { part, amount, sequence } => {
+                (Key::of_part(original, part), Action::Return { amount, sequence })
+            }
+            Action::Return { .. } | Action::Recall => (original.key(), *action),
+        };
+        // A recall names no part, so the returns of another payment between the same accounts say nothing about it.
+        let is_other = |state: &State| action == Action::Recall && state.amount != original.amount;
+        let is_lenient = execution.config.returns_are_refunds;
+        let recorded = execution.returned(key)?.filter(|state| !is_lenient || !is_other(state));
         let refundable = execution.overlay.payment(id)?.copied().filter(|state| !is_over(state.until, now));
-        let (amount, returned, last) = match (refundable, execution.returned(original.key())?) {
-            (Some(state), _) if (state.from, state.to, state.asset) != (payer, payee, asset) => {
+        let (amount, returned, last) = match (refundable, recorded) {
+            (Some(state), _)
+                if (state.from, state.to, state.asset) != (payer, payee, asset) || key != original.key() =>
+            {
                 return Err(refused(Refusal::Differs));
             }
             (Some(state), _) => (state.amount, state.refunded, state.sequence),
@@ -57,8 +82,8 @@ impl Family for Rules {
             return Err(refused(Refusal::Differs));
         }
         let left = amount.minus(returned).filter(|left| !left.is_zero()).ok_or(refused(Refusal::Returned))?;
-        match *action {
-            Action::Recall => execution.concerned.push(payee),
+        match action {
+            Action::Recall | Action::ReturnPart { .. } => execution.concerned.push(payee),
             Action::Return { sequence, .. } if (1..=last).contains(&sequence) => {
                 return Err(refused(Refusal::Repeated(sequence)));
             }
@@ -70,11 +95,16 @@ impl Family for Rules {
                 execution.refund(id, back, sequence)?
             }
             Action::Return { amount: back, sequence } => {
-                execution.pay((payee, payer), asset, back)?;
-                execution.put_returned(original.key(), amount, returned.saturating_add(back.get()), sequence)?;
+                if execution.config.returns_are_refunds {
+                    execution.standing(payee)?.not_closed()?;
+                    execution.reimburse((payee, payer), asset, back)?;
+                } else {
+                    execution.pay((payee, payer), asset, back)?;
+                }
+                execution.put_returned(key, amount, returned.saturating_add(back.get()), sequence)?;
             }
         }
-        execution.emit(EventKind::PaymentReturn(Event { payment: id, payer, payee, action: *action }));
+        execution.emit(EventKind::PaymentReturn(Event { payment: id, payer, payee, action }));
         Ok(())
     }
 }
@@ -96,6 +126,10 @@ impl Expiry for Rules {
     }
 
     fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
+        Ok(())
+    }
+
+    fn end_reservation(_: &mut Execution<'_, '_>, _: StateKey, _: HoldingKey) -> Result<(), Stop> {
         Ok(())
     }
 }

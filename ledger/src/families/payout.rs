@@ -8,11 +8,14 @@
 
 mod checks;
 mod chunk;
+mod history;
 
-use super::{Class, Expiry, Family, Nothing, Profile};
+use super::{Class, Expiry, Family, HoldingKey, Profile};
 use crate::checks::Rule;
+use crate::execution::authority::keys_digest;
 use crate::execution::expiry::{self, Expires, Reservation, is_over};
-use crate::execution::signers::{Signers, keys_digest};
+use crate::execution::restricted::Need;
+use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop, not_zero};
 use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
@@ -35,8 +38,9 @@ impl Family for Rules {
     type Instruction<'a> = &'a Instruction;
     type Expiry = Self;
     type Audit = checks::Auditor;
-    type History = Nothing;
+    type History = history::Replay;
     const INVARIANTS: &'static [(Invariant, Rule)] = &[(Invariant::FamilyRulesHold, checks::payouts_keep_their_totals)];
+    const USES_WORK_BUDGET: bool = false;
 
     fn profile(instruction: &Instruction) -> Profile {
         let class = match instruction {
@@ -47,6 +51,10 @@ impl Family for Rules {
             Instruction::Open(_) | Instruction::Chunk(_) => Class::Ordinary,
         };
         Profile { class, long_entry: None }
+    }
+
+    fn permission(_: &Instruction) -> Need {
+        Need::OwnKeys
     }
 
     fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
@@ -120,6 +128,10 @@ impl Expiry for Rules {
             _ => Ok(()),
         }
     }
+
+    fn end_reservation(execution: &mut Execution<'_, '_>, key: StateKey, _: HoldingKey) -> Result<(), Stop> {
+        if let StateKey::Payout(Key::Payout(id)) = key { execution.payout_cancel(id) } else { Ok(()) }
+    }
 }
 
 impl Expires for Payout {
@@ -164,8 +176,9 @@ impl Execution<'_, '_> {
             not_zero(*amount)?;
             if reserves {
                 self.check_unrestricted(*asset)?;
-                let holding = self.holding(*payer, *asset)?.may_pay()?;
-                self.set_aside(holding, *amount)?;
+                self.reserve_for_payment(*payer, *asset, *amount)?;
+                // A committed payout is paid whatever has expired since.
+                self.check_points_last(*payer, *asset, *amount, header.until)?;
             }
         }
         let payout = Payout {
@@ -191,8 +204,7 @@ impl Execution<'_, '_> {
             Status::Committed | Status::Completed => return Err(refused(Refusal::Final)),
         }
         for (asset, amount) in &payout.reserved {
-            let holding = self.holding(id.payer, *asset)?;
-            self.release(holding, *amount)?;
+            self.release_to(id.payer, *asset, *amount)?;
         }
         self.concerned.push(id.payer);
         self.put_status(id, Payout { reserved: List::new(), ..payout }, Status::Cancelled)

@@ -3,12 +3,16 @@
 //! - an author records a hash once; nothing is deleted, a later record can only supersede an earlier one;
 //! - a record proves that its author knew the document then, not that it is true, nor that nobody knew it before.
 
+mod history;
+
 use crate::checks::Rule;
+use crate::execution::restricted::Need;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Standing, Stop};
 use crate::families::{Class, Family, Nothing, Profile};
 use crate::state::Unreadable;
 use syndic_types::codec::{Text, Version};
+use syndic_types::families::restricted_key::Permission;
 use syndic_types::instruction::RecordInstruction;
 use syndic_types::instruction::{Actor, DocumentHash};
 use syndic_types::receipt::Invariant;
@@ -21,11 +25,16 @@ impl Family for Rules {
     type Instruction<'a> = RecordInstruction<'a>;
     type Expiry = Nothing;
     type Audit = Nothing;
-    type History = Nothing;
+    type History = history::Replay;
     const INVARIANTS: &'static [(Invariant, Rule)] = &[];
+    const USES_WORK_BUDGET: bool = false;
 
     fn profile(_: RecordInstruction<'_>) -> Profile {
         Profile { class: Class::Ordinary, long_entry: None }
+    }
+
+    fn permission(_: RecordInstruction<'_>) -> Need {
+        Need::Permission(Permission::Record)
     }
 
     fn authorise(instruction: RecordInstruction<'_>, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {

@@ -8,13 +8,14 @@ mod checks;
 use crate::checks::Rule;
 use crate::execution::expiry::{self, is_over};
 use crate::execution::expiry::{Expires, Reservation};
-use crate::execution::not_zero;
+use crate::execution::restricted::Need;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
-use crate::families::{Class, Expiry, Family, Profile};
+use crate::families::{Class, Expiry, Family, HoldingKey, Profile};
 use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::codec::Version;
+use syndic_types::families::restricted_key::Permission;
 use syndic_types::instruction::PaymentId;
 use syndic_types::instruction::RequestInstruction;
 use syndic_types::numbers::Amount;
@@ -33,9 +34,19 @@ impl Family for Rules {
     type Audit = checks::Auditor;
     type History = checks::Replay;
     const INVARIANTS: &'static [(Invariant, Rule)] = &[(Invariant::RequestsAreKept, checks::requests_are_kept)];
+    const USES_WORK_BUDGET: bool = false;
 
     fn profile(_: RequestInstruction<'_>) -> Profile {
         Profile { class: Class::Ordinary, long_entry: None }
+    }
+
+    fn permission(instruction: RequestInstruction<'_>) -> Need {
+        match instruction {
+            RequestInstruction::RequestPay { .. } => Need::Permission(Permission::Transfer),
+            RequestInstruction::RequestCreate(_) | RequestInstruction::RequestCancel { .. } => {
+                Need::Permission(Permission::Request)
+            }
+        }
     }
 
     fn authorise(instruction: RequestInstruction<'_>, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
@@ -74,6 +85,10 @@ impl Expiry for Rules {
     }
 
     fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
+        Ok(())
+    }
+
+    fn end_reservation(_: &mut Execution<'_, '_>, _: StateKey, _: HoldingKey) -> Result<(), Stop> {
         Ok(())
     }
 }
@@ -150,12 +165,7 @@ impl Execution<'_, '_> {
         if let Some(amount) = state.request.amount.filter(|wanted| *wanted != amount) {
             return Err(RefusalReason::RequestAmount { amount }.into());
         }
-        not_zero(amount)?;
-        payer.may_act()?;
-        payee.may_receive()?;
-        let source = self.holding(by, state.request.asset)?.may_pay()?;
-        let target = self.holding(state.request.to, state.request.asset)?.may_receive()?;
-        self.hand_over(source, target, amount)?;
+        self.pay((by, state.request.to), state.request.asset, amount)?;
         state.paid = state.paid.saturating_add(1);
         state.last = Some((by, self.now));
         self.put_request(id, state)

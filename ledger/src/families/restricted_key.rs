@@ -3,11 +3,15 @@
 //! - a key never spends more in a day than its limits;
 //! - a key can be revoked also while its account is frozen or the state is full.
 
-use super::{Class, Expiry, Family, Nothing, Profile};
+mod history;
+
+use super::{Class, Expiry, Family, HoldingKey, Nothing, Profile};
 use crate::checks::{Rule, TransactionChange};
+use crate::execution::authority::keys_digest;
 use crate::execution::expiry::{self, Reservation, is_over};
+use crate::execution::restricted::Need;
 use crate::execution::restricted::stored;
-use crate::execution::signers::{Signers, keys_digest};
+use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
 use crate::state::{Overlay, Unreadable};
 use syndic_types::account::{AccountId, KeySet};
@@ -24,8 +28,9 @@ impl Family for Rules {
     type Instruction<'a> = &'a Instruction;
     type Expiry = Self;
     type Audit = Nothing;
-    type History = Nothing;
+    type History = history::Replay;
     const INVARIANTS: &'static [(Invariant, Rule)] = &[(Invariant::FamilyRulesHold, limits_are_kept)];
+    const USES_WORK_BUDGET: bool = false;
 
     fn profile(instruction: &Instruction) -> Profile {
         let class = match instruction {
@@ -33,6 +38,10 @@ impl Family for Rules {
             Instruction::Revoke(_) => Class::Releases,
         };
         Profile { class, long_entry: None }
+    }
+
+    fn permission(_: &Instruction) -> Need {
+        Need::OwnKeys
     }
 
     fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
@@ -100,6 +109,10 @@ impl Expiry for Rules {
     }
 
     fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
+        Ok(())
+    }
+
+    fn end_reservation(_: &mut Execution<'_, '_>, _: StateKey, _: HoldingKey) -> Result<(), Stop> {
         Ok(())
     }
 }

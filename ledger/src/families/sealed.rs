@@ -1,11 +1,15 @@
 //! Sealed fields: keys are stored, and a note only has to stand in the right place.
 
+mod history;
+
 use super::{Class, Family, Nothing, Profile};
 use crate::checks::Rule;
+use crate::execution::restricted::Need;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
 use crate::state::Unreadable;
 use syndic_types::codec::Version;
+use syndic_types::families::restricted_key::Permission;
 use syndic_types::families::sealed::{Event, Instruction, Key, Refusal, State};
 use syndic_types::instruction::Instruction as Any;
 use syndic_types::receipt::{EventKind, Invariant, RefusalReason};
@@ -17,11 +21,19 @@ impl Family for Rules {
     type Instruction<'a> = &'a Instruction;
     type Expiry = Nothing;
     type Audit = Nothing;
-    type History = Nothing;
+    type History = history::Replay;
     const INVARIANTS: &'static [(Invariant, Rule)] = &[];
+    const USES_WORK_BUDGET: bool = false;
 
     fn profile(_: &Instruction) -> Profile {
         Profile { class: Class::Ordinary, long_entry: None }
+    }
+
+    fn permission(instruction: &Instruction) -> Need {
+        match instruction {
+            Instruction::Attach { .. } => Need::Permission(Permission::Transfer),
+            Instruction::Register { .. } => Need::OwnKeys,
+        }
     }
 
     fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {

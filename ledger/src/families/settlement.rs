@@ -1,15 +1,19 @@
 //! Clearings, their members and their queues.
 //!
 //! - only a debtor enters an obligation, directly or by a tariff or voucher setting that it signed;
-//! - an obligation reserves nothing. It stays queued until a cycle settles it or its creditor waives it.
+//! - an obligation reserves nothing. It stays queued until a cycle settles it, its creditor waives it, or
+//!   one of the two is removed and the other closes out.
 
 mod checks;
+mod close_out;
 pub(crate) mod cycle;
+mod history;
 mod retail;
 
-use super::{Class, Expiry, Family, Nothing, Profile};
+use super::{Class, Expiry, Family, HoldingKey, Profile};
 use crate::checks::Rule;
 use crate::execution::expiry::Reservation;
+use crate::execution::restricted::Need;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop, listed};
 use crate::state::{Overlay, Unreadable};
@@ -36,31 +40,40 @@ impl Family for Rules {
     type Instruction<'a> = &'a Instruction;
     type Expiry = Self;
     type Audit = checks::Auditor;
-    type History = Nothing;
+    type History = history::Replay;
     const INVARIANTS: &'static [(Invariant, Rule)] = &[(Invariant::FamilyRulesHold, checks::cycles_balance)];
+    const USES_WORK_BUDGET: bool = true;
 
     fn profile(instruction: &Instruction) -> Profile {
         let ends = matches!(
             instruction,
             Instruction::Close { .. }
                 | Instruction::Waive { .. }
+                | Instruction::CloseOut { .. }
                 | Instruction::Leave { .. }
                 | Instruction::EndTariff { .. }
         );
         Profile { class: if ends { Class::Releases } else { Class::Ordinary }, long_entry: None }
     }
 
+    fn permission(_: &Instruction) -> Need {
+        Need::OwnKeys
+    }
+
     fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         match *instruction {
             Instruction::Open { currency, .. } => signers.issuer_of(currency),
             Instruction::Join { account, .. } => {
-                signers.institution(account.institution).and_then(|()| signers.account(account))
+                signers.administrator_of(account.institution).and_then(|()| signers.account(account))
             }
-            Instruction::Leave { institution: by, .. } | Instruction::EndTariff { by, .. } => signers.institution(by),
+            Instruction::Leave { institution: by, .. } | Instruction::EndTariff { by, .. } => {
+                signers.administrator_of(by)
+            }
             Instruction::Owe { currency, debtor: member, .. }
             | Instruction::Reprioritise { currency, debtor: member, .. }
             | Instruction::Waive { currency, creditor: member, .. }
             | Instruction::Limit { currency, by: member, .. }
+            | Instruction::CloseOut { currency, by: member, .. }
             | Instruction::Voucher { currency, by: member, .. } => {
                 match clearing(signers.overlay, currency)?.map(|clearing| clearing.account_of(member)) {
                     Some(Some(account)) => signers.account(account),
@@ -97,6 +110,7 @@ impl Family for Rules {
                 });
                 execution.put_settlement(Key::Member(currency, by), Some(State::Member(member)))
             }
+            Instruction::CloseOut { currency, by, defaulter } => execution.close_out(currency, by, defaulter),
             Instruction::Close { currency, cycle } => execution.close_cycle(currency, cycle),
             Instruction::Voucher { currency, by, voucher, is_cleared } => {
                 execution.clear_voucher(currency, by, voucher, is_cleared)
@@ -353,6 +367,10 @@ impl Expiry for Rules {
     }
 
     fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
+        Ok(())
+    }
+
+    fn end_reservation(_: &mut Execution<'_, '_>, _: StateKey, _: HoldingKey) -> Result<(), Stop> {
         Ok(())
     }
 }

@@ -4,9 +4,13 @@
 //! - a payment that fails leaves an event and is not tried again, so it can't debit the payer by surprise later;
 //! - an order ends with its last date, or when one of its accounts is closed.
 
-use super::{Class, Expiry, Family, Nothing, Profile};
+mod history;
+
+use super::{Class, Expiry, Family, HoldingKey, Nothing, Profile};
 use crate::checks::{Rule, TransactionChange};
+use crate::execution::authority::forget_consent;
 use crate::execution::expiry::Reservation;
+use crate::execution::restricted::Need;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop, attempted};
 use crate::state::{Overlay, Unreadable};
@@ -27,17 +31,22 @@ impl Family for Rules {
     type Instruction<'a> = &'a Instruction;
     type Expiry = Self;
     type Audit = Nothing;
-    type History = Nothing;
+    type History = history::Replay;
     const INVARIANTS: &'static [(Invariant, Rule)] = &[(Invariant::FamilyRulesHold, dates_only_advance)];
+    const USES_WORK_BUDGET: bool = false;
 
     fn profile(instruction: &Instruction) -> Profile {
         let class = if instruction.action == Action::Cancel { Class::Releases } else { Class::Ordinary };
         Profile { class, long_entry: None }
     }
 
+    fn permission(_: &Instruction) -> Need {
+        Need::OwnKeys
+    }
+
     fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         match instruction.action {
-            Action::Create(_) | Action::Cancel => signers.account(instruction.order.payer),
+            Action::Create(_) | Action::Cancel | Action::Resume => signers.account(instruction.order.payer),
             Action::Run(..) => Ok(()),
         }
     }
@@ -49,11 +58,19 @@ impl Family for Rules {
             (Action::Create(terms), None) => (Some(Change::Created), Some(create(execution, id, terms)?)),
             (Action::Create(_), Some(_)) => return Err(refused(Refusal::Exists)),
             (Action::Cancel, Some(_)) => (None, None),
+            (Action::Resume, Some(state)) => {
+                execution.standing(id.payer)?.not_closed()?.may_act()?;
+                execution.confirm_consent(id.payer, StateKey::StandingOrder(id.key()))?;
+                (None, Some(state))
+            }
             (Action::Run(number, terms), Some(state)) if *terms == state.terms => run(execution, state, *number)?,
-            (Action::Cancel | Action::Run(..), _) => return Err(refused(Refusal::Unknown)),
+            (Action::Cancel | Action::Resume | Action::Run(..), _) => return Err(refused(Refusal::Unknown)),
         };
         for change in change.into_iter().chain(after.is_none().then_some(Change::Ended)) {
             execution.emit(EventKind::StandingOrder(Event { order: id.clone(), change }));
+        }
+        if after.is_none() {
+            forget_consent(execution.overlay, id.payer, StateKey::StandingOrder(id.key()))?;
         }
         let value = after.map(|state| StateValue::StandingOrder(Box::new(state)));
         Ok(execution.overlay.set(StateKey::StandingOrder(id.key()), value)?)
@@ -70,6 +87,7 @@ fn create(execution: &mut Execution<'_, '_>, id: &StandingOrderId, terms: &Terms
         && terms.count != Some(0)
         && execution.now.since(terms.first) < DAY
         && terms.utc_offset.unsigned_abs() <= UTC_OFFSET_MAX.unsigned_abs();
+    execution.confirm_consent(id.payer, StateKey::StandingOrder(id.key()))?;
     let state = State { version: Version, id: id.clone(), terms: terms.clone(), next: 1, failed: 0 };
     if is_valid { Ok(state) } else { Err(refused(Refusal::Malformed)) }
 }
@@ -84,7 +102,8 @@ fn run(
     if number != state.next || execution.now < due {
         return Err(refused(Refusal::NotDue(state.next, due)));
     }
-    let change = match attempted(execution.pay((state.id.payer, payee), asset, amount))? {
+    let consent = execution.check_not_suspended(state.id.payer, StateKey::StandingOrder(state.id.key()));
+    let change = match attempted(consent.and_then(|()| execution.pay((state.id.payer, payee), asset, amount)))? {
         Ok(()) => Change::Paid(number),
         Err(failure) => Change::Failed(number, failure),
     };
@@ -109,6 +128,10 @@ impl Expiry for Rules {
     }
 
     fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
+        Ok(())
+    }
+
+    fn end_reservation(_: &mut Execution<'_, '_>, _: StateKey, _: HoldingKey) -> Result<(), Stop> {
         Ok(())
     }
 }

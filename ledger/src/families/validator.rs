@@ -2,8 +2,10 @@
 
 mod accuse;
 mod candidacy;
+mod history;
 
 use crate::checks::Rule;
+use crate::execution::restricted::Need;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
 use crate::families::{Class, Family, Nothing, Profile};
@@ -21,11 +23,16 @@ impl Family for Rules {
     type Instruction<'a> = ValidatorInstruction<'a>;
     type Expiry = Nothing;
     type Audit = Nothing;
-    type History = Nothing;
+    type History = history::Replay;
     const INVARIANTS: &'static [(Invariant, Rule)] = &[];
+    const USES_WORK_BUDGET: bool = false;
 
     fn profile(_: ValidatorInstruction<'_>) -> Profile {
         Profile { class: Class::Governance, long_entry: None }
+    }
+
+    fn permission(_: ValidatorInstruction<'_>) -> Need {
+        Need::OwnKeys
     }
 
     fn authorise(instruction: ValidatorInstruction<'_>, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {

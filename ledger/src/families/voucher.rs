@@ -18,18 +18,20 @@ use crate::checks::Rule;
 use crate::execution::expiry::{self, is_over};
 use crate::execution::expiry::{Expires, Reservation};
 use crate::execution::not_zero;
+use crate::execution::restricted::Need;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
-use crate::families::{Class, Expiry, Family, Profile};
+use crate::families::{Class, Expiry, Family, HoldingKey, Profile};
 use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::asset::{AssetCode, AssetKind};
 use syndic_types::codec::{List, Text, Version};
+use syndic_types::families::restricted_key::Permission;
 use syndic_types::instruction::Instruction;
 use syndic_types::instruction::VoucherInstruction;
 use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::receipt::Invariant;
-use syndic_types::receipt::{Change, KeyFault, Place, RefusalReason};
+use syndic_types::receipt::{KeyFault, RefusalReason};
 use syndic_types::state::KeyPrefix;
 use syndic_types::state::{AssetState, EndingKey, StateKey, StateValue};
 use syndic_types::voucher::{
@@ -53,6 +55,7 @@ impl Family for Rules {
         (Invariant::VouchersAreCounted, vouchers_are_counted::holds),
         (Invariant::SalesAreBounded, sales_are_bounded::holds),
     ];
+    const USES_WORK_BUDGET: bool = false;
 
     fn profile(instruction: VoucherInstruction<'_>) -> Profile {
         let class = match instruction {
@@ -62,6 +65,17 @@ impl Family for Rules {
             | VoucherInstruction::VoucherAccept { .. } => Class::Ordinary,
         };
         Profile { class, long_entry: None }
+    }
+
+    fn permission(instruction: VoucherInstruction<'_>) -> Need {
+        match instruction {
+            VoucherInstruction::VoucherShow { .. } | VoucherInstruction::VoucherWithdraw { .. } => {
+                Need::Permission(Permission::Present)
+            }
+            VoucherInstruction::VoucherAccept { .. } => Need::Permission(Permission::Redeem),
+            VoucherInstruction::VoucherReverse { .. } => Need::Permission(Permission::Reverse),
+            VoucherInstruction::VoucherTerms { asset, .. } => Need::Campaign(*asset),
+        }
     }
 
     fn authorise(instruction: VoucherInstruction<'_>, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
@@ -128,6 +142,10 @@ impl Expiry for Rules {
 
     fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
         Ok(())
+    }
+
+    fn end_reservation(execution: &mut Execution<'_, '_>, key: StateKey, _: HoldingKey) -> Result<(), Stop> {
+        if let StateKey::Shown(code) = key { execution.voucher_withdraw(code) } else { Ok(()) }
     }
 }
 
@@ -204,9 +222,7 @@ impl Execution<'_, '_> {
             return Err(RefusalReason::TimeTooFar { time: until, latest }.into());
         }
         code.check_registrable().map_err(|_| RefusalReason::BadKeys(KeyFault::Unusable))?;
-        holder.may_act()?;
-        let holding = self.holding(from, asset)?.may_pay()?;
-        self.reserve(holding, amount)?;
+        self.reserve_for_redemption(from, asset, amount)?;
         self.change_shown(from, asset, |shown| shown.saturating_add(amount.get()))?;
         let state = ShownState { version: Version, asset, amount, from, until, shown: Shown::Open };
         self.put_shown(code, state)
@@ -254,19 +270,15 @@ impl Execution<'_, '_> {
         holder.may_act()?;
         fund.may_act()?;
         merchant.may_receive()?;
-        let voucher = self.holding(state.from, state.asset)?.may_pay()?;
-        let source = self.holding(terms.fund, terms.currency)?.may_pay()?;
-        let target = self.holding(by, terms.currency)?.may_receive()?;
+        self.holding(state.from, state.asset)?.may_pay()?;
+        self.holding(terms.fund, terms.currency)?.may_pay()?;
+        self.holding(by, terms.currency)?.may_receive()?;
         let units = if terms.worth == Worth::Balance { paid } else { ONE };
-        self.use_up(voucher, units)?;
-        self.spend_reserved(voucher, units)?;
-        self.change_supply(state.asset, |supply| supply.minus(units), Change::Credit(units))?;
+        self.burn_reserved(state.asset, state.from, units)?;
         if by != terms.fund && !self.clear_redemption(state.asset, (terms.fund, by), terms.currency, paid)? {
-            self.debit(source, paid)?;
-            self.credit(target, paid)?;
+            self.reimburse((terms.fund, by), terms.currency, paid)?;
         }
-        let voucher = self.holding(state.from, state.asset)?;
-        self.release(voucher, state.amount.saturating_sub(units.get()))?;
+        self.release_to(state.from, state.asset, state.amount.saturating_sub(units.get()))?;
         if let Some(sale) = sale {
             let paid = sale.paid.saturating_add(paid.get());
             self.put_sale(by, number, SaleState { currency: terms.currency, paid, ..sale })?;
@@ -294,17 +306,11 @@ impl Execution<'_, '_> {
         self.standing(terms.fund)?.not_closed()?;
         self.standing(state.from)?.not_closed()?;
         merchant.may_act()?;
-        let source = self.holding(redemption.by, terms.currency)?.may_pay()?;
-        let target = self.holding(terms.fund, terms.currency)?;
+        self.holding(redemption.by, terms.currency)?.may_pay()?;
         if redemption.by != terms.fund {
-            self.debit(source, redemption.paid)?;
-            self.credit(target, redemption.paid)?;
+            self.reimburse((redemption.by, terms.fund), terms.currency, redemption.paid)?;
         }
-        // It goes home, whatever is frozen, and lands frozen.
-        let units = redemption.units;
-        self.change_supply(state.asset, |supply| supply.plus(units), Change::Debit(units))?;
-        let holding = self.holding(state.from, state.asset)?;
-        self.credit(holding, units)?;
+        self.restore(state.asset, state.from, redemption.units)?;
         self.take_from_sale(&redemption, terms)?;
         if !is_over(terms.until, self.now) {
             let reversed = |holder: &mut VoucherHolderState| holder.redeemed = holder.redeemed.saturating_sub(1);
@@ -321,8 +327,7 @@ impl Execution<'_, '_> {
         if state.shown != Shown::Open {
             return Err(RefusalReason::CodeOver(state.until).into());
         }
-        let holding = self.holding(state.from, state.asset)?;
-        self.release(holding, state.amount)?;
+        self.release_to(state.from, state.asset, state.amount)?;
         self.change_shown(state.from, state.asset, |shown| shown.saturating_sub(state.amount.get()))?;
         self.concerned.push(state.from);
         state.shown = Shown::Withdrawn;
@@ -416,21 +421,6 @@ impl Execution<'_, '_> {
 
     fn check_window(&self, terms: &VoucherTerms) -> Result<(), RefusalReason> {
         self.check_validity(terms.from, terms.until)
-    }
-
-    fn change_supply(
-        &mut self,
-        asset: AssetCode,
-        change: impl FnOnce(Amount) -> Option<Amount>,
-        posted: Change,
-    ) -> Result<(), Stop> {
-        let state = self.existing_asset(asset)?.clone();
-        let exceeded = RefusalReason::SupplyExceeded { asset, max: state.supply_max.unwrap_or(Amount::MAX) };
-        let supply = change(state.supply).filter(|supply| state.supply_max.is_none_or(|max| *supply <= max));
-        let supply = supply.ok_or(exceeded)?;
-        self.overlay.set(StateKey::Asset(asset), Some(StateValue::Asset(AssetState { supply, ..state })))?;
-        self.post(Place::Issue, asset, posted, supply);
-        Ok(())
     }
 }
 

@@ -53,6 +53,12 @@ pub(super) fn change_of(text: &str) -> Change {
         ["reserve", code, issuer] => {
             Change::ReserveAssetCode { asset: code.parse().unwrap(), issuer: issuer.parse().ok() }
         }
+        ["succeed", code, successor] => {
+            Change::Succeed { institution: institution(code), successor: institution(successor) }
+        }
+        ["assign", code, owner] => {
+            Change::AssignBankCode { code: code.parse().unwrap(), institution: institution(owner) }
+        }
         ["bare", code] => {
             let Change::Admit(admission) = change_of(&format!("admit:{code}:0")) else { unreachable!() };
             Change::Admit(Box::new(Admission { node_key: None, candidate: None, ..*admission }))

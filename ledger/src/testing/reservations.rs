@@ -1,5 +1,6 @@
 //! Gifts, offers, auctions, vouchers and requests in the language of the tests.
 
+use super::shared::currency_of;
 use super::{START, account, amount, asset, key};
 use std::collections::BTreeMap;
 use syndic_types::account::KeySet;
@@ -70,8 +71,9 @@ pub(super) fn instruction(values: &BTreeMap<StateKey, StateValue>, words: &[&str
             Instruction::AuctionBid { auction: auction_id(values), by: account(by), amount: amount(units) }
         }
         ["settle"] => Instruction::AuctionSettle { auction: auction_id(values) },
-        ["terms", code, worth, "from", fund, "at", merchants, "until", offset] => {
-            let terms = Box::new(voucher_terms(worth, fund, merchants, offset));
+        ["terms", code, worth, "from", fund, "at", merchants, "until", offset, ..] => {
+            let (_, currency) = currency_of(words);
+            let terms = Box::new(VoucherTerms { currency, ..voucher_terms(worth, fund, merchants, offset) });
             Instruction::VoucherTerms { asset: asset(code), terms }
         }
         ["present", from, code, shown, "until", offset] => present(from, "1", code, shown, offset),

@@ -2,19 +2,22 @@
 //! state quota, so they can span days and thousands of accounts.
 //!
 //! Steps are separated by `|` or a line break. A step must be applied, unless `=> CODE` names its refusal, or `=> TEXT`
-//! what it shows. ` ~ TEXT` at its end requires that text in the debug form of its receipt. There are three more steps:
+//! what it shows. ` ~ TEXT` at its end requires that text in the debug form of its receipt. There are more steps:
 //!
 //! - `show CZK of A B` prints holdings, as `70+30` if 70 are available and 30 reserved;
 //! - `show due` prints when nodes would next send something, in milliseconds after the start;
-//! - `also a,b` adds keys to those that sign by default.
+//! - `also a,b` adds keys to those that sign by default;
+//! - `wait 3d` sets the time, and `nodes` sends what nodes would send then;
+//! - `quit A` abandons all that A has available, and closes it;
+//! - `room 640` sets the state quota.
 
-use super::{START, Script, World, account, asset, key};
+use super::{START, Script, World, account, after, asset, key};
 use crate::checks::{Rule, TransactionChange};
 use crate::state::Touched;
 use crate::{Effects, Reservation, audit, reservation};
 use syndic_types::genesis::Parameters;
 use syndic_types::numbers::Timestamp;
-use syndic_types::receipt::Receipt;
+use syndic_types::receipt::{Change, Outcome, Place, Receipt};
 use syndic_types::state::{StateKey, StateValue};
 
 impl Script {
@@ -67,8 +70,72 @@ impl World {
                 self.more_signers.extend(names.split(',').map(key));
                 "applied".into()
             }
+            ["protocol", _] => {
+                self.step(step);
+                "applied".into()
+            }
+            ["wait", time] => {
+                self.now = after(time).get();
+                "applied".into()
+            }
+            ["nodes"] => {
+                self.run_nodes();
+                "applied".into()
+            }
+            ["room", entries] => {
+                let Some(StateValue::Parameters(state)) = self.values.get_mut(&StateKey::Parameters) else { panic!() };
+                state.parameters.state_entries_max = entries.parse().unwrap();
+                "applied".into()
+            }
+            ["quit", name] => {
+                let abandon = |(key, value): (&StateKey, &StateValue)| match (key, value) {
+                    (StateKey::Holding(owner, code), StateValue::Holding(own))
+                        if *owner == account(name) && !own.available.is_zero() =>
+                    {
+                        Some(format!("abandon {code} {name}; "))
+                    }
+                    _ => None,
+                };
+                let abandoned: String = self.values.iter().filter_map(abandon).collect();
+                self.step(&format!("{abandoned}close {name}"))
+            }
             _ => self.step(step),
         }
+    }
+
+    /// Runs steps that may be refused, and gives what the first refused one printed.
+    pub(crate) fn attempt(&mut self, steps: &str) -> Option<String> {
+        let mut first = None;
+        for step in steps.split('|').map(str::trim).filter(|step| !step.is_empty()) {
+            let printed = self.scenario_step(step);
+            if first.is_none() && !printed.starts_with("applied") {
+                first = Some(format!("`{step}` gave {printed}"));
+            }
+        }
+        first
+    }
+
+    /// All that was ever credited to an account in an asset. Unlike a balance, it includes units that were burned later.
+    pub(crate) fn credited(&self, name: &str, code: &str) -> u64 {
+        let mut sum = 0;
+        for receipt in &self.receipts {
+            let Outcome::Applied { postings } = &receipt.outcome else { continue };
+            for posting in postings {
+                if let Change::Credit(units) = posting.change
+                    && posting.place == Place::Account(account(name))
+                    && posting.asset == asset(code)
+                {
+                    sum += units.get();
+                }
+            }
+        }
+        sum
+    }
+
+    /// The accounts and assets of which something is reserved.
+    pub(crate) fn reserved_holdings(&self) -> Vec<StateKey> {
+        let reserves = |value: &StateValue| matches!(value, StateValue::Holding(own) if !own.held.is_zero());
+        self.values.iter().filter(|(_, value)| reserves(value)).map(|(key, _)| *key).collect()
     }
 
     /// Runs several transactions in one batch of one block.

@@ -3,9 +3,10 @@
 //! - `account D1` opens an account with the key of A; `multisig A a,b,c` gives it keys of which two must sign;
 //! - `currency EUR BK` creates a currency; `remit A B 5 CZK ID` pays with an end-to-end id;
 //! - `hold A B 5CZK` reserves for 30 days; `charge A B 5` captures it, and `unhold A B` releases it;
+//!   a hold takes `grow` (for `raise A B 9`) and `revocable` (for `unhold A B payer`); `defer A B 5` captures after a pause;
 //! - `attest BK TOPIC 5`; `identify A LEVEL DOCUMENTS EXPIRY` and `unidentify A` record and revoke a customer check;
 //! - `declare GEM` takes `security`, `list`, `pause`, `claw`, `kyc` (level 2), `expiring` (at the end of the next day)
-//!   and `redeemable` (for 10 minor units of CZK, from the second day on);
+//!   and `redeemable` (for 10 minor units of CZK or `in EUR`, from the second day on);
 //! - `allow GEM A`, `disallow GEM A`, `pause GEM` and `resume GEM` use the powers;
 //! - `campaign A pause CZK` and `campaign A resume CZK` stop and allow the claims of A's gifts.
 
@@ -23,6 +24,19 @@ use syndic_types::numbers::Amount;
 pub(crate) fn money(text: &str) -> (AssetCode, Amount) {
     let (units, code) = text.split_at(text.find(|letter: char| letter.is_ascii_uppercase()).unwrap());
     (asset(code), amount(units))
+}
+
+/// The word that follows a name.
+pub(crate) fn option<'a>(words: &[&'a str], name: &str) -> Option<&'a str> {
+    words.iter().position(|word| *word == name).map(|place| words[place + 1])
+}
+
+/// The words before `in GEM` and that asset, or all of them and CZK.
+pub(super) fn currency_of<'a, 'b>(words: &'a [&'b str]) -> (&'a [&'b str], AssetCode) {
+    match *words {
+        [ref rest @ .., "in", code] => (rest, asset(code)),
+        _ => (words, asset("CZK")),
+    }
 }
 
 pub(super) fn instruction(words: &[&str]) -> Option<Instruction> {
@@ -44,14 +58,14 @@ pub(super) fn instruction(words: &[&str]) -> Option<Instruction> {
         ["remit", from, to, units, code, id] => {
             Instruction::Transfer(Transfer { end_to_end_id: id.parse().ok(), ..transfer(from, to, units, code) })
         }
-        ["hold", payer, payee, sum] => {
+        ["hold", payer, payee, sum, ..] => {
             let (asset, amount) = money(sum);
             let terms = hold::Terms {
                 asset,
                 expires: after("30d"),
                 multiple_captures: false,
-                allow_increase: false,
-                payer_may_release: false,
+                allow_increase: has("grow"),
+                payer_may_release: has("revocable"),
                 remittance: "deposit".parse().unwrap(),
             };
             on_hold(payer, payee, hold::Action::Reserve { amount, terms })
@@ -60,6 +74,11 @@ pub(super) fn instruction(words: &[&str]) -> Option<Instruction> {
             on_hold(payer, payee, hold::Action::Capture { sequence: 1, amount: amount(units), is_final: true })
         }
         ["unhold", payer, payee] => on_hold(payer, payee, hold::Action::Release { by: hold::Party::Payee }),
+        ["unhold", payer, payee, "payer"] => on_hold(payer, payee, hold::Action::Release { by: hold::Party::Payer }),
+        ["raise", payer, payee, total] => on_hold(payer, payee, hold::Action::Increase { total: amount(total) }),
+        ["defer", payer, payee, units] => {
+            on_hold(payer, payee, hold::Action::Defer { sequence: 1, amount: amount(units) })
+        }
         ["campaign", by, "pause", code] => campaign::Instruction::Pause { by: account(by), asset: asset(code) }.into(),
         ["campaign", by, "resume", code] => {
             campaign::Instruction::Resume { by: account(by), asset: asset(code) }.into()
@@ -77,7 +96,7 @@ pub(super) fn instruction(words: &[&str]) -> Option<Instruction> {
         .into(),
         ["unidentify", name] => kyc::Instruction::Revoke { account: account(name) }.into(),
         ["declare", code, ..] => {
-            let right = policy::Redemption { currency: asset("CZK"), price: amount("10"), from: after("1d") };
+            let right = policy::Redemption { currency: currency_of(words).1, price: amount("10"), from: after("1d") };
             let terms = policy::Terms {
                 redemption: has("redeemable").then_some(right),
                 is_security: has("security"),

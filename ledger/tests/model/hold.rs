@@ -292,5 +292,6 @@ fn the_programs_reach_every_refusal_of_holds() {
         (0..400).flat_map(|_| run(&any_program().new_tree(&mut runner).unwrap().current())).collect();
     let missed: Vec<_> =
         hold::Refusal::codes().into_iter().map(|kind| kind.code).filter(|code| !reached.contains(code)).collect();
-    assert_eq!(missed, ["hold_reference_empty"], "only that is left to the tests beside the code");
+    let expected = ["hold_reference_empty", "hold_asset_not_paused", "capture_deferred"];
+    assert_eq!(missed, expected, "only these are left to the tests beside the code");
 }

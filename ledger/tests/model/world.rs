@@ -101,7 +101,8 @@ pub(crate) fn genesis(start: u64) -> Genesis {
         version: Version,
         name: "model".parse().unwrap(),
         created: Timestamp::new(start),
-        parameters: Parameters { order_retention: RETENTION, ..Parameters::DEFAULT },
+        // The reference models have the rules of protocol 3.
+        parameters: Parameters { order_retention: RETENTION, protocol: 3, ..Parameters::DEFAULT },
         institutions: List::try_from(vec![
             institution("BK", key_set(2, &[101, 102])),
             institution("YZ", key_set(1, &[100])),

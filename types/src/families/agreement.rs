@@ -5,6 +5,7 @@
 use super::Described;
 use super::approval::{PARTIES_MAX, Parties, Signatures, Status, Title};
 use super::attestation::Topic;
+use super::declared::{Declared, PaymentKind, Purpose, Referenced, Visibility};
 use super::payment::{Failure, ORDER_ID_BYTES_MAX};
 use crate::account::{AccountId, KEYS_MAX};
 use crate::asset::AssetCode;
@@ -56,7 +57,7 @@ pub enum Condition {
     Approved { by: Parties, at_least: u8 },
     /// An institution has attested a value within these bounds (inclusive), after the first signature.
     Attested { institution: InstitutionCode, topic: Topic, min: u64, max: u64 },
-    /// Transfers with this end-to-end id have added up to the payment, after the last signature.
+    /// Payments with this end-to-end id have added up to the payment, after the last signature. Before protocol 4, only transfers count.
     Paid { payment: Payment, end_to_end_id: Text<ORDER_ID_BYTES_MAX> },
     /// The earlier clause with this number, from 1, was performed.
     Performed { clause: u8 },
@@ -167,7 +168,7 @@ pub fn sha256(preimage: &[u8; 32]) -> Digest {
 pub enum Instruction {
     /// Some keys of a party sign the terms. The first signature creates the draft.
     Sign { terms: Terms, party: AccountId, keys: List<PublicKey, KEYS_MAX> },
-    /// One key of a party withdraws a draft.
+    /// One key of an account withdraws a draft or, from protocol 4 on, its consent to cancel.
     Withdraw { agreement: Digest, party: AccountId },
     /// An account approves a clause.
     Approve { agreement: Digest, clause: u8, by: AccountId },
@@ -179,6 +180,8 @@ pub enum Instruction {
     Cancel { agreement: Digest, by: AccountId },
     /// Decides the clauses that are due. No party signs: nodes send it.
     Run { agreement: Digest },
+    /// The only payee of the open clauses, who pays nothing in them, ends the agreement alone. The funds go back.
+    Refund { agreement: Digest, by: AccountId },
 }
 
 impl Instruction {
@@ -191,6 +194,7 @@ impl Instruction {
             | Self::Reveal { agreement, .. }
             | Self::Divide { agreement, .. }
             | Self::Cancel { agreement, .. }
+            | Self::Refund { agreement, .. }
             | Self::Run { agreement } => *agreement,
         }
     }
@@ -198,11 +202,21 @@ impl Instruction {
 
 impl Described for Instruction {
     fn since(&self) -> u32 {
-        3
+        if let Self::Refund { .. } = self { 4 } else { 3 }
     }
 
     fn steps(&self) -> usize {
         CLAUSES_MAX * PAYMENTS_MAX
+    }
+}
+
+impl<'a> Declared<'a> for &'a Instruction {
+    fn visibility(self) -> Visibility {
+        Visibility::AllParties
+    }
+
+    fn purpose(self) -> Option<Purpose<'a>> {
+        Some(Purpose::stored(PaymentKind::Agreement, Referenced::Agreement(self.agreement())))
     }
 }
 
@@ -213,6 +227,12 @@ pub enum Key {
     Agreement(Digest),
     /// A payment that an agreement waits for: its payer, and the hash of its payee, asset and end-to-end id.
     Expected(AccountId, Digest),
+    /// Present while the parties of the agreement or contract with this id are counted under [`Key::Party`].
+    Counted(Digest),
+    /// The number of active agreements and contracts to which an account is a party.
+    Party(AccountId),
+    /// The arbiter's division of a clause, while a pause delays its payments.
+    Award(Digest, u8),
 }
 
 impl Key {
@@ -300,6 +320,12 @@ pub enum State {
     Agreement(Box<Agreement>),
     /// Of [`Key::Expected`].
     Expected(Expected),
+    /// Of [`Key::Counted`]: the parties.
+    Counted(Parties),
+    /// Of [`Key::Party`]; zero is not stored.
+    Party(u64),
+    /// Of [`Key::Award`], in basis points.
+    Award(u16),
 }
 
 /// What is wrong with terms.
@@ -359,24 +385,39 @@ pub enum Refusal {
     AttestedBefore,
     /// Another agreement waits for the same payment.
     PaymentExpected,
+    /// Rounding would change what one side of an exchange gets for its payment.
+    UnevenDivision,
+    /// This account is not the only payee of the open clauses.
+    NotOnlyPayee(AccountId),
+    /// An account can't be closed while it is a party to this many active agreements and contracts.
+    Party(u64),
 }
 
 refusals! { Refusal, _money;
-    Malformed(fault) => "agreement_malformed", Permanent, "invalid agreement: {fault}";
-    Unknown => "no_agreement", Transient, "there is no such agreement";
-    NoRole(account) => "agreement_no_role", Permanent, "the agreement does not name {account} for this step";
-    Repeated => "agreement_step_repeated", Permanent, "this signature, approval, secret or cancellation is already recorded";
-    NoDraft => "agreement_already_signed", Permanent, "all parties have already signed the agreement";
-    NotActive => "agreement_not_signed", Transient, "not all parties have signed the agreement yet";
-    Ended => "agreement_ended", Permanent, "the agreement has ended";
-    ClauseClosed(clause) => "agreement_clause_closed", Permanent,
+    Malformed(fault) => "agreement_malformed", Permanent, Public, "invalid agreement: {fault}";
+    Unknown => "no_agreement", Transient, Public, "there is no such agreement";
+    NoRole(account) => "agreement_no_role", Permanent, Public, "the agreement does not name {account} for this step";
+    Repeated => "agreement_step_repeated", Permanent, Public, "this signature, approval, secret or cancellation is already recorded";
+    NoDraft => "agreement_already_signed", Permanent, Public,
+        "all parties have already signed the agreement; only a consent to cancel can still be withdrawn";
+    NotActive => "agreement_not_signed", Transient, Public, "not all parties have signed the agreement yet";
+    Ended => "agreement_ended", Permanent, Public, "the agreement has ended";
+    ClauseClosed(clause) => "agreement_clause_closed", Permanent, Public,
         "clause {clause} does not exist, is already decided, or is past its deadline";
-    WrongPreimage => "agreement_wrong_secret", Permanent, "the secret matches no open clause of the agreement";
-    NotDue(due) => "agreement_not_due", Transient, "no clause of the agreement is due before {due}", due = utc(*due);
-    AttestedBefore => "agreement_attested_before", Permanent,
+    WrongPreimage => "agreement_wrong_secret", Permanent, Public, "the secret matches no open clause of the agreement";
+    NotDue(due) => "agreement_not_due", Transient, Public,
+        "no clause of the agreement can be decided now; the next is due, or a blocked one is tried again, at {due}", due = utc(*due);
+    AttestedBefore => "agreement_attested_before", Permanent, Public,
         "an attestation that the agreement waits for is already published; use a new topic";
-    PaymentExpected => "agreement_payment_expected", Transient,
+    PaymentExpected => "agreement_payment_expected", Transient, Public,
         "another agreement or clause waits for a payment between the same accounts with the same end-to-end id";
+    UnevenDivision => "agreement_division_uneven", Permanent, Public,
+        "the clause is an exchange, and this share would leave one side with less than its part: choose a share that divides every payment";
+    NotOnlyPayee(account) => "agreement_not_only_payee", Transient, Public,
+        "{account} is not the only payee of the open clauses, so all parties and payees must agree to cancel";
+    Party(count) => "account_has_agreements", Transient,
+        Unscoped("the account cannot be closed: it is a party to an active agreement or contract"),
+        "the account cannot be closed: it is a party to {count} active agreement(s) or contract(s)";
 }
 
 /// What happened to an agreement.

@@ -1,9 +1,15 @@
 //! Aliases: the BIC of an institution, and the IBAN or domestic number of an account.
 //!
-//! An alias is registered per institution, so no member can take one away from another. One that several institutions claim
-//! is ambiguous, and clients do not resolve it without a BIC.
+//! An alias is registered per institution. From protocol 4 on, a bank code belongs to its first registrant unless governance
+//! assigns it, and only that institution registers numbers under it. An alias that several institutions claim is ambiguous,
+//! and clients do not resolve it without a BIC.
+
+mod bank_code;
+
+pub use bank_code::bank_codes;
 
 use super::Described;
+use super::declared::{Declared, Purpose, Visibility};
 use crate::codec::{Decode, Encode, List, Text};
 use crate::families::refusal::refusals;
 use crate::hash::{self, Context, Digest};
@@ -80,6 +86,16 @@ impl Described for Instruction {
     }
 }
 
+impl<'a> Declared<'a> for &'a Instruction {
+    fn visibility(self) -> Visibility {
+        Visibility::Bilateral
+    }
+
+    fn purpose(self) -> Option<Purpose<'a>> {
+        None
+    }
+}
+
 /// The hash under which the state keeps an alias.
 pub fn digest(alias: &Alias) -> Digest {
     hash::hash_of(Context::Name, &("alias", alias))
@@ -92,6 +108,8 @@ pub enum Key {
     Alias(Digest, InstitutionCode),
     /// The aliases of an account or institution.
     Owner(Actor),
+    /// The institution to which governance has assigned a bank code.
+    BankCode(Digest),
 }
 
 /// The state values. A later format is a further variant.
@@ -101,6 +119,8 @@ pub enum State {
     Alias(Actor),
     /// The aliases of an owner, oldest first; an empty list is not stored.
     Owner(List<Alias, ALIASES_MAX>),
+    /// The owner of a bank code.
+    BankCode(InstitutionCode),
 }
 
 /// Why an instruction about an alias is refused.
@@ -114,14 +134,18 @@ pub enum Refusal {
     TooMany,
     /// The owner does not have it.
     Unknown,
+    /// The alias is, or lies under, a bank code of this institution.
+    ForeignBankCode(InstitutionCode),
 }
 
 refusals! { Refusal, _money;
-    Malformed => "alias_malformed", Permanent,
+    Malformed => "alias_malformed", Permanent, Public,
         "an alias has 1 to 34 capital letters, digits, `-`, `/` and `.`, and a number has no leading zeros";
-    Taken(owner) => "alias_taken", Transient, "the alias already names {owner}";
-    TooMany => "too_many_aliases", Transient, "an account or institution can have at most 8 aliases";
-    Unknown => "no_alias", Transient, "the account or institution does not have this alias";
+    Taken(owner) => "alias_taken", Transient, Public, "the alias already names {owner}";
+    TooMany => "too_many_aliases", Transient, Public, "an account or institution can have at most 8 aliases";
+    Unknown => "no_alias", Transient, Public, "the account or institution does not have this alias";
+    ForeignBankCode(owner) => "foreign_bank_code", Transient, Public,
+        "the bank code belongs to institution {owner}; only a proposal can assign it to another";
 }
 
 /// There are none.

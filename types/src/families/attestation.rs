@@ -1,6 +1,7 @@
 //! Attestations: an institution states a fact once, such as a delivery or a rate. Agreements and contracts can wait for it.
 
 use super::Described;
+use super::declared::{Declared, Purpose, Visibility};
 use crate::codec::{Decode, Encode, Text, Version};
 use crate::families::record::TOPIC_BYTES_MAX;
 use crate::families::refusal::refusals;
@@ -26,6 +27,16 @@ impl Described for Instruction {
 
     fn steps(&self) -> usize {
         2
+    }
+}
+
+impl<'a> Declared<'a> for &'a Instruction {
+    fn visibility(self) -> Visibility {
+        Visibility::Bilateral
+    }
+
+    fn purpose(self) -> Option<Purpose<'a>> {
+        None
     }
 }
 
@@ -65,8 +76,8 @@ pub enum Refusal {
 }
 
 refusals! { Refusal, _money;
-    NoTopic => "attestation_topic_empty", Permanent, "an attestation needs a topic";
-    Exists(value) => "attestation_exists", Permanent,
+    NoTopic => "attestation_topic_empty", Permanent, Public, "an attestation needs a topic";
+    Exists(value) => "attestation_exists", Permanent, Public,
         "the institution has already attested this topic, with the value {value}; an attestation cannot be changed";
 }
 

@@ -1,6 +1,7 @@
 //! Campaigns: an account pauses the claims of its gifts in one asset, without taking back links that are already printed.
 
 use super::Described;
+use super::declared::{Declared, Purpose, Visibility};
 use crate::account::AccountId;
 use crate::asset::AssetCode;
 use crate::codec::{Decode, Encode, Version};
@@ -28,6 +29,16 @@ impl Described for Instruction {
     }
 }
 
+impl<'a> Declared<'a> for &'a Instruction {
+    fn visibility(self) -> Visibility {
+        Visibility::Bilateral
+    }
+
+    fn purpose(self) -> Option<Purpose<'a>> {
+        None
+    }
+}
+
 /// The state key of a pause: the account and the asset.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub struct Key(pub AccountId, pub AssetCode);
@@ -51,8 +62,8 @@ pub enum Refusal {
 }
 
 refusals! { Refusal, _money;
-    Paused(since) => "campaign_paused", Transient, "the sender paused this campaign at {since}", since = utc(*since);
-    NotPaused => "campaign_not_paused", Transient, "the campaign is not paused";
+    Paused(since) => "campaign_paused", Transient, Public, "the sender paused this campaign at {since}", since = utc(*since);
+    NotPaused => "campaign_not_paused", Transient, Public, "the campaign is not paused";
 }
 
 /// An event.

@@ -3,6 +3,7 @@
 use super::Described;
 use super::approval::{PARTIES_MAX, Parties, Signatures, Status, Title};
 use super::attestation::Topic;
+use super::declared::{Declared, PaymentKind, Purpose, Referenced, Visibility};
 use super::payment::{Failure as PaymentFailure, ORDER_ID_BYTES_MAX};
 use crate::account::{AccountId, KEYS_MAX};
 use crate::asset::AssetCode;
@@ -36,7 +37,7 @@ pub const NAME_BYTES_MAX: usize = 32;
 pub const RUNS_PER_DAY: u32 = 1_440;
 /// After so many of those, changes of its inputs wait for the next day. Outsiders can cause them, and must not stop its timer.
 pub const INPUT_RUNS_PER_DAY: u32 = RUNS_PER_DAY / 2;
-/// After so many failures in a row a contract no longer runs by itself, until a call succeeds.
+/// After so many failures in a row a contract is stalled. Before protocol 4 it then no longer runs by itself, until a call succeeds.
 pub const FAILURES_MAX: u8 = 5;
 
 /// The name of a parameter, method or log entry.
@@ -155,7 +156,7 @@ pub enum Instruction {
     Upload { by: InstitutionCode, code: Code },
     /// Some keys of a party sign the terms. The first signature creates the draft, and the last one starts the code.
     Sign { terms: Terms, party: AccountId, keys: List<PublicKey, KEYS_MAX> },
-    /// One key of a party withdraws a draft.
+    /// One key of a party withdraws a draft or, from protocol 4 on, its consent to cancel.
     Withdraw { contract: Digest, party: AccountId },
     /// An account runs the code.
     Call { contract: Digest, call: Call },
@@ -174,6 +175,24 @@ impl Described for Instruction {
 
     fn steps(&self) -> usize {
         if let Self::Call { .. } = self { 8 } else { DEPOSITS_MAX }
+    }
+}
+
+impl<'a> Declared<'a> for &'a Instruction {
+    fn visibility(self) -> Visibility {
+        Visibility::AllParties
+    }
+
+    fn purpose(self) -> Option<Purpose<'a>> {
+        let contract = match self {
+            Instruction::Sign { terms, .. } => terms.id(),
+            Instruction::Call { contract, .. } | Instruction::Run { contract } => *contract,
+            Instruction::Upload { .. }
+            | Instruction::Withdraw { .. }
+            | Instruction::Cancel { .. }
+            | Instruction::Stop { .. } => return None,
+        };
+        Some(Purpose::stored(PaymentKind::Contract, Referenced::Contract(contract)))
     }
 }
 
@@ -309,20 +328,20 @@ pub enum Refusal {
 }
 
 refusals! { Refusal, _money;
-    InvalidCode => "contract_code_invalid", Permanent, "the module is not a valid contract; `syndic contract check` says why";
-    CodeExists => "contract_code_exists", Permanent, "this module is already uploaded";
-    NoCode => "no_contract_code", Transient, "no institution has uploaded the contract's module";
-    Malformed => "contract_malformed", Permanent,
+    InvalidCode => "contract_code_invalid", Permanent, Public, "the module is not a valid contract; `syndic contract check` says why";
+    CodeExists => "contract_code_exists", Permanent, Public, "this module is already uploaded";
+    NoCode => "no_contract_code", Transient, Public, "no institution has uploaded the contract's module";
+    Malformed => "contract_malformed", Permanent, Public,
         "a contract needs distinct parties and parameter names, signing that ends by its end, 1 to 1,000,000 units of fuel, at most one cap per party and asset, and no cap or balance of an account that is not a party";
-    Unknown => "no_contract", Transient, "there is no such contract";
-    NoParty => "contract_no_party", Permanent, "only a party to the contract can do this, and only a party's institution can stop it";
-    Repeated => "contract_step_repeated", Permanent, "this signature or cancellation is already recorded";
-    NoDraft => "contract_already_signed", Permanent, "all parties have already signed the contract";
-    NotActive => "contract_not_signed", Transient, "not all parties have signed the contract yet";
-    Ended => "contract_ended", Permanent, "the contract has ended";
-    NotDue => "contract_not_due", Transient, "the contract's timer has not expired, and none of its inputs has changed";
-    DepositsFull => "contract_deposits_full", Transient, "the contract already holds 128 deposits";
-    Failed(failure, fuel) => "contract_failed", Transient, "the contract failed after {fuel} units of fuel: {failure}";
+    Unknown => "no_contract", Transient, Public, "there is no such contract";
+    NoParty => "contract_no_party", Permanent, Public, "only a party to the contract can do this, and only a party's institution can stop it";
+    Repeated => "contract_step_repeated", Permanent, Public, "this signature or cancellation is already recorded";
+    NoDraft => "contract_already_signed", Permanent, Public, "all parties have already signed the contract";
+    NotActive => "contract_not_signed", Transient, Public, "not all parties have signed the contract yet";
+    Ended => "contract_ended", Permanent, Public, "the contract has ended";
+    NotDue => "contract_not_due", Transient, Public, "the contract's timer has not expired, and none of its inputs has changed";
+    DepositsFull => "contract_deposits_full", Transient, Public, "the contract already holds 128 deposits";
+    Failed(failure, fuel) => "contract_failed", Transient, Public, "the contract failed after {fuel} units of fuel: {failure}";
 }
 
 /// What happened to a contract.
@@ -334,7 +353,7 @@ pub enum Change {
     Activated,
     /// The account agreed to end it.
     CancelRequested,
-    /// It failed too often, and no longer runs by itself.
+    /// It failed five times in a row.
     Stalled,
     /// Its code or its time ended it.
     Completed,

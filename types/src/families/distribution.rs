@@ -1,6 +1,7 @@
 //! Distributions: dividends, coupons and the redemption of a security, paid to all who hold it at a record date.
 
 use super::Described;
+use super::declared::{Declared, PaymentKind, Purpose, Visibility, given};
 use super::payment::{Failure, ORDER_ID_BYTES_MAX};
 use crate::account::AccountId;
 use crate::asset::AssetCode;
@@ -49,21 +50,46 @@ impl Terms {
 pub enum Instruction {
     /// Announces a distribution, and reserves what its first date needs. The issuer and the payer sign.
     Announce { asset: AssetCode, terms: Terms },
-    /// The issuer cancels the dates whose payment has not begun.
+    /// The issuer or, from protocol 4 on, the payer cancels the dates whose payment has not begun.
     Cancel { asset: AssetCode },
     /// Pays the next holders. No party signs: nodes send it. It repeats the reference for the holders' statements.
     Pay { asset: AssetCode, reference: Text<ORDER_ID_BYTES_MAX> },
+    /// The payer sets the most that it pays on each date, and on the last. Without this, the limits are what the supply at the
+    /// announcement needs. It is refused if the next date needs more.
+    Limit { asset: AssetCode, per_date: Amount, last_date: Amount },
+    /// Has each date paid `delay` milliseconds after its record date. It directly follows the announcement.
+    Defer { asset: AssetCode, delay: u64 },
 }
 
 impl Described for Instruction {
     fn since(&self) -> u32 {
-        3
+        if let Self::Limit { .. } | Self::Defer { .. } = self { 4 } else { 3 }
     }
 
     fn steps(&self) -> usize {
         match self {
-            Self::Announce { .. } | Self::Cancel { .. } => 2,
+            Self::Announce { .. } | Self::Cancel { .. } | Self::Limit { .. } | Self::Defer { .. } => 2,
             Self::Pay { .. } => 1024,
+        }
+    }
+}
+
+impl<'a> Declared<'a> for &'a Instruction {
+    fn visibility(self) -> Visibility {
+        Visibility::Bilateral
+    }
+
+    fn purpose(self) -> Option<Purpose<'a>> {
+        match self {
+            Instruction::Pay { asset, reference } => Some(Purpose {
+                end_to_end_id: given(reference),
+                remittance: Some(format!("distribution of {asset}").into()),
+                ..Purpose::of(PaymentKind::Distribution)
+            }),
+            Instruction::Announce { .. }
+            | Instruction::Cancel { .. }
+            | Instruction::Limit { .. }
+            | Instruction::Defer { .. } => None,
         }
     }
 }
@@ -129,19 +155,27 @@ pub enum Refusal {
     NotLast,
     /// The security's policy allows no such redemption.
     NotRedeemable(AssetCode),
+    /// The next date needs this much, which is more than the payer has signed for.
+    OverLimit(AssetCode, Amount),
+    /// The delay does not follow the announcement, or reaches the next record date.
+    BadDelay,
 }
 
-refusals! { Refusal, _money;
-    Malformed => "distribution_malformed", Permanent,
+refusals! { Refusal, money;
+    Malformed => "distribution_malformed", Permanent, Public,
         "a distribution needs a currency, at least one date, and an amount or a principal that fits 64 bits in all; a total cannot go with a principal";
-    NoSecurity(asset) => "no_security", Permanent, "{asset} is not a security";
-    Exists => "distribution_exists", Transient, "the security already has a distribution that has not ended";
-    Unknown => "no_distribution", Transient, "the security has no such distribution";
-    NotDue(due) => "distribution_not_due", Transient, "the next record date is {due}", due = utc(*due);
-    InProgress => "distribution_in_progress", Transient, "holders are being paid, so the distribution cannot be cancelled now";
-    NotLast => "distribution_not_last", Permanent, "the payment of a distribution must be the last instruction of its transaction";
-    NotRedeemable(asset) => "security_not_redeemable", Permanent,
+    NoSecurity(asset) => "no_security", Permanent, Public, "{asset} is not a security";
+    Exists => "distribution_exists", Transient, Public, "the security already has a distribution that has not ended";
+    Unknown => "no_distribution", Transient, Public, "the security has no such distribution";
+    NotDue(due) => "distribution_not_due", Transient, Public, "the next record date is {due}", due = utc(*due);
+    InProgress => "distribution_in_progress", Transient, Public, "holders are being paid, so the distribution cannot be cancelled now";
+    NotLast => "distribution_not_last", Permanent, Public, "the payment of a distribution must be the last instruction of its transaction";
+    NotRedeemable(asset) => "security_not_redeemable", Permanent, Public,
         "the rules of {asset} allow no redemption in this currency, at this price and on this date";
+    OverLimit(currency, needed) => "distribution_over_limit", Transient, Public,
+        "the next date needs {needed}, which is more than the payer has signed for", needed = money.of(*needed, *currency);
+    BadDelay => "distribution_delay_malformed", Permanent, Public,
+        "a payment date must directly follow the announcement, and lie before the next record date";
 }
 
 /// An event.
@@ -151,7 +185,7 @@ pub enum Event {
     Announced { asset: AssetCode, payer: AccountId, record_date: Timestamp },
     /// The payer could not pay at the record date.
     Unfunded { asset: AssetCode, payer: AccountId, record_date: Timestamp },
-    /// A holder could not be paid. The amount stays with the payer.
+    /// A holder could not be paid. From protocol 4 on, the amount stays reserved until it is claimed.
     Unpaid {
         asset: AssetCode,
         payer: AccountId,

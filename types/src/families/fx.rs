@@ -3,6 +3,7 @@
 //! Rounding always favours the provider, so no round trip gains a unit.
 
 use super::Described;
+use super::declared::{Declared, PaymentKind, Purpose, Visibility, optional};
 use super::payment::{ORDER_ID_BYTES_MAX, REMITTANCE_BYTES_MAX};
 use crate::account::AccountId;
 use crate::asset::AssetCode;
@@ -108,6 +109,23 @@ impl Described for Instruction {
     }
 }
 
+impl<'a> Declared<'a> for &'a Instruction {
+    fn visibility(self) -> Visibility {
+        Visibility::AllParties
+    }
+
+    fn purpose(self) -> Option<Purpose<'a>> {
+        match self {
+            Instruction::Pay { end_to_end_id, remittance, .. } => Some(Purpose {
+                end_to_end_id: optional(end_to_end_id),
+                remittance: optional(remittance),
+                ..Purpose::of(PaymentKind::Conversion)
+            }),
+            Instruction::Quote { .. } | Instruction::Withdraw { .. } => None,
+        }
+    }
+}
+
 /// The state key of a quote: the asset that the provider gets, the one that it pays, and the provider.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub struct Key(pub AssetCode, pub AssetCode, pub AccountId);
@@ -137,13 +155,13 @@ pub enum Refusal {
 }
 
 refusals! { Refusal, money;
-    Malformed => "fx_malformed", Permanent,
+    Malformed => "fx_malformed", Permanent, Public,
         "a quote needs two different assets, a rate, a limit and a fee below 100 %, and a payment needs a provider and must not return to an asset";
-    NoQuote(provider, from, to) => "no_quote", Transient, "{provider} has no valid quote from {from} to {to}";
-    OverLimit(provider, asset, left) => "quote_limit_exceeded", Transient,
+    NoQuote(provider, from, to) => "no_quote", Transient, Public, "{provider} has no valid quote from {from} to {to}";
+    OverLimit(provider, asset, left) => "quote_limit_exceeded", Transient, Public,
         "the quote of {provider} covers only {left} more", left = money.of(*left, *asset);
-    NoAmount => "fx_amount_out_of_range", Transient, "the amount does not cover the fees, or is too large to convert";
-    RateWorse(from, paid, to, received) => "fx_rate_worse", Transient,
+    NoAmount => "fx_amount_out_of_range", Transient, Public, "the amount does not cover the fees, or is too large to convert";
+    RateWorse(from, paid, to, received) => "fx_rate_worse", Transient, Public,
         "at the present quotes {paid} buys {received}, which is worse than the rate that the payer accepts",
         paid = money.of(*paid, *from), received = money.of(*received, *to);
 }

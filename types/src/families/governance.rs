@@ -1,10 +1,12 @@
 //! Governance: what institutions decide together about the consortium, as changes that take effect all at once when enough
 //! stake approves them.
 
+use super::alias::Alias;
 use crate::account::KeySet;
 use crate::asset::AssetCode;
 use crate::codec::{Decode, Encode, Text, Version};
 use crate::genesis::{Candidate, Parameters};
+use crate::hash::Digest;
 use crate::institution::InstitutionCode;
 use crate::numbers::{Timestamp, Weight};
 use crate::schema::Schema;
@@ -99,6 +101,20 @@ pub enum Change {
         /// The institution.
         issuer: Option<InstitutionCode>,
     },
+    /// Another institution administers the accounts and assets of a removed one.
+    Succeed {
+        /// The removed institution.
+        institution: InstitutionCode,
+        /// The institution whose operator keys sign in its place.
+        successor: InstitutionCode,
+    },
+    /// A bank code or BIC belongs to one institution, whoever registered it first.
+    AssignBankCode {
+        /// The code, in the normal form of an alias.
+        code: Alias,
+        /// The institution.
+        institution: InstitutionCode,
+    },
 }
 
 impl Change {
@@ -111,6 +127,8 @@ impl Change {
             | Self::Remove { institution }
             | Self::SetStake { institution, .. }
             | Self::SetNodeKey { institution, .. }
+            | Self::Succeed { institution, .. }
+            | Self::AssignBankCode { institution, .. }
             | Self::SetOperatorKeys { institution, .. } => Some(*institution),
             Self::ReserveAssetCode { issuer, .. } => *issuer,
             Self::SetParameters(_) | Self::UpdateParameters { .. } => None,
@@ -129,6 +147,7 @@ impl Change {
             | Self::SetOperatorKeys { .. }
             | Self::SetParameters(_) => 1,
             Self::UpdateParameters { .. } | Self::ReserveAssetCode { .. } => 3,
+            Self::Succeed { .. } | Self::AssignBankCode { .. } => 4,
         }
     }
 }
@@ -153,6 +172,10 @@ pub enum Setting {
     AssetCode(AssetCode),
     /// The evidence of equivocation against an institution.
     Offence(InstitutionCode),
+    /// The successor of a removed institution.
+    Successor(InstitutionCode),
+    /// The owner of the bank code with this hash.
+    BankCode(Digest),
 }
 
 /// When a setting last changed.

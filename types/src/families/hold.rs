@@ -3,6 +3,7 @@
 //! A hold is named by its payer, its payee and a reference that the two choose, so either of them can name it before it exists.
 
 use super::Described;
+use super::declared::{Declared, PaymentKind, Purpose, Referenced, Visibility, given};
 use super::payment::REMITTANCE_BYTES_MAX;
 use crate::account::AccountId;
 use crate::asset::AssetCode;
@@ -32,6 +33,11 @@ impl HoldId {
     /// Its state key.
     pub fn key(&self) -> Key {
         Key::Hold(self.payer, hash::hash_of(Context::Name, &("hold", self)))
+    }
+
+    /// The state key of its deferred capture.
+    pub fn deferred_key(&self) -> Key {
+        Key::Deferred(self.payer, hash::hash_of(Context::Name, &("hold", self)))
     }
 }
 
@@ -99,20 +105,43 @@ pub enum Action {
         /// Whose keys sign.
         by: Party,
     },
-    /// What is left of an expired hold returns to the payer. No party signs: nodes send it.
+    /// Makes a deferred capture, or returns what is left of an expired hold to the payer. No party signs: nodes send it.
     Expire,
+    /// While the asset is paused, the payee asks for a final capture. Nodes make it when the pause ends, even after the expiry.
+    Defer {
+        /// Its number among the captures of the hold, so that a repeat is recognised.
+        sequence: u32,
+        /// How much.
+        amount: Amount,
+    },
 }
 
 impl Described for Instruction {
     fn since(&self) -> u32 {
-        3
+        if let Action::Defer { .. } = self.action { 4 } else { 3 }
     }
 
     fn steps(&self) -> usize {
         match self.action {
             // Beside the holdings: the hold, its expiry, and the payee's count.
             Action::Reserve { .. } | Action::Capture { .. } | Action::Release { .. } | Action::Expire => 2,
-            Action::Increase { .. } => 1,
+            Action::Increase { .. } | Action::Defer { .. } => 1,
+        }
+    }
+}
+
+impl<'a> Declared<'a> for &'a Instruction {
+    fn visibility(self) -> Visibility {
+        Visibility::Bilateral
+    }
+
+    fn purpose(self) -> Option<Purpose<'a>> {
+        match self.action {
+            Action::Capture { .. } | Action::Expire => Some(Purpose {
+                end_to_end_id: given(&self.hold.reference),
+                ..Purpose::stored(PaymentKind::Hold, Referenced::Hold(self.hold.key()))
+            }),
+            Action::Reserve { .. } | Action::Increase { .. } | Action::Release { .. } | Action::Defer { .. } => None,
         }
     }
 }
@@ -124,6 +153,8 @@ pub enum Key {
     Hold(AccountId, Digest),
     /// The number of open holds in favour of an account.
     Incoming(AccountId),
+    /// The deferred capture of a hold, with the same fields as [`Key::Hold`].
+    Deferred(AccountId, Digest),
 }
 
 /// The state values. A later format is a further variant.
@@ -135,6 +166,8 @@ pub enum State {
     Fence(Fence),
     /// The number of open holds in favour of an account; zero is not stored.
     Incoming(u64),
+    /// A final capture that waits for the end of a pause: the hold, its asset, and the amount.
+    Deferred(HoldId, AssetCode, Amount),
 }
 
 /// A hold.
@@ -226,29 +259,37 @@ pub enum Refusal {
     TotalNotHigher(AssetCode, Amount),
     /// An account can't be closed with this many open holds in its favour.
     Incoming(u64),
+    /// The asset is not paused, so there is no reason to defer a capture.
+    NotPaused,
+    /// The payee has deferred a capture.
+    CaptureDeferred,
 }
 
 refusals! { Refusal, money;
-    NoReference => "hold_reference_empty", Permanent, "a hold needs a reference";
-    Unknown => "no_hold", Transient, "no hold has this payer, payee and reference";
-    Exists(first) => "hold_exists", Permanent, "the hold was already reserved, by transaction {first}";
-    ReleasedBefore(at) => "released_before", Permanent,
+    NoReference => "hold_reference_empty", Permanent, Public, "a hold needs a reference";
+    Unknown => "no_hold", Transient, Public, "no hold has this payer, payee and reference";
+    Exists(first) => "hold_exists", Permanent, Public, "the hold was already reserved, by transaction {first}";
+    ReleasedBefore(at) => "released_before", Permanent, Public,
         "the hold was released at {at}, before it was reserved: use a new reference", at = utc(*at);
-    Captured => "hold_captured", Permanent, "the hold is closed: its final capture was made";
-    Released => "hold_released", Permanent, "the hold was already released";
-    Expired(at) => "hold_expired", Permanent, "the hold expired at {at}", at = utc(*at);
-    NotExpired(at) => "hold_not_expired", Transient, "the hold does not expire until {at}", at = utc(*at);
-    PayeeReleases(at) => "hold_payee_releases", Transient,
+    Captured => "hold_captured", Permanent, Public, "the hold is closed: its final capture was made";
+    Released => "hold_released", Permanent, Public, "the hold was already released";
+    Expired(at) => "hold_expired", Permanent, Public, "the hold expired at {at}", at = utc(*at);
+    NotExpired(at) => "hold_not_expired", Transient, Public, "the hold does not expire until {at}", at = utc(*at);
+    PayeeReleases(at) => "hold_payee_releases", Transient, Public,
         "only the payee can release this hold before it expires at {at}", at = utc(*at);
-    CaptureRepeated(sequence) => "capture_repeated", Permanent, "capture {sequence} of the hold was already made";
-    CaptureMissing(sequence) => "capture_out_of_order", Transient, "the next capture of the hold must be number {sequence}";
-    CaptureExceeds(asset, left) => "capture_exceeds_hold", Transient,
+    CaptureRepeated(sequence) => "capture_repeated", Permanent, Public, "capture {sequence} of the hold was already made";
+    CaptureMissing(sequence) => "capture_out_of_order", Transient, Public, "the next capture of the hold must be number {sequence}";
+    CaptureExceeds(asset, left) => "capture_exceeds_hold", Transient, Public,
         "the capture exceeds the {left} that the hold still reserves", left = money.of(*left, *asset);
-    FixedAmount => "hold_not_increasable", Permanent, "the terms of the hold allow no increase";
-    TotalNotHigher(asset, total) => "hold_total_not_higher", Permanent,
+    FixedAmount => "hold_not_increasable", Permanent, Public, "the terms of the hold allow no increase";
+    TotalNotHigher(asset, total) => "hold_total_not_higher", Permanent, Public,
         "the total of the hold is already {total}", total = money.of(*total, *asset);
     Incoming(count) => "account_has_incoming_holds", Transient,
+        Unscoped("the account cannot be closed: holds in its favour are open"),
         "the account cannot be closed: it is the payee of {count} open hold(s)";
+    NotPaused => "hold_asset_not_paused", Transient, Public, "the asset is not paused: capture the hold now";
+    CaptureDeferred => "capture_deferred", Transient, Public,
+        "the payee has already asked for a final capture, which is made when the pause of the asset ends";
 }
 
 /// What happened to a hold.

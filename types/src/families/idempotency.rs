@@ -2,6 +2,7 @@
 //! transaction with that key while it remembers it.
 
 use super::Described;
+use super::declared::{Declared, Purpose, Visibility};
 use crate::codec::{Decode, Encode, Text, Version};
 use crate::families::refusal::refusals;
 use crate::hash::{self, Context, Digest};
@@ -31,6 +32,16 @@ impl Described for Instruction {
 
     fn steps(&self) -> usize {
         1
+    }
+}
+
+impl<'a> Declared<'a> for &'a Instruction {
+    fn visibility(self) -> Visibility {
+        Visibility::Bilateral
+    }
+
+    fn purpose(self) -> Option<Purpose<'a>> {
+        None
     }
 }
 
@@ -70,11 +81,11 @@ pub enum Refusal {
 }
 
 refusals! { Refusal, _money;
-    Repeated(first) => "idempotency_key_repeated", Permanent,
+    Repeated(first) => "idempotency_key_repeated", Permanent, Public,
         "transaction {first} already applied these instructions with this idempotency key";
-    Conflict(first) => "idempotency_key_conflict", Permanent,
+    Conflict(first) => "idempotency_key_conflict", Permanent, Public,
         "transaction {first} already used this idempotency key, for other instructions";
-    Malformed => "idempotency_key_malformed", Permanent,
+    Malformed => "idempotency_key_malformed", Permanent, Public,
         "an idempotency key must not be empty, and must occur once in its transaction";
 }
 

@@ -1,6 +1,7 @@
 //! Key recovery: an institution replaces the lost keys of one of its accounts, after a delay in which the holder can object.
 
 use super::Described;
+use super::declared::{Declared, Purpose, Visibility};
 use crate::account::{AccountId, KeySet};
 use crate::codec::{Decode, Encode, Version};
 use crate::families::refusal::refusals;
@@ -54,6 +55,16 @@ impl Described for Instruction {
     }
 }
 
+impl<'a> Declared<'a> for &'a Instruction {
+    fn visibility(self) -> Visibility {
+        Visibility::Bilateral
+    }
+
+    fn purpose(self) -> Option<Purpose<'a>> {
+        None
+    }
+}
+
 /// An account has at most one recovery.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub struct Key(pub AccountId);
@@ -92,12 +103,12 @@ pub enum Refusal {
 }
 
 refusals! { Refusal, _money;
-    Unknown(account) => "no_key_recovery", Transient, "no key recovery is pending for account {account}";
-    Pending(account) => "key_recovery_pending", Transient, "a key recovery is already pending for account {account}";
-    Delay => "key_recovery_delay", Permanent, "the delay of a key recovery must be 3 to 90 days";
-    TooEarly(effective) => "key_recovery_too_early", Transient,
+    Unknown(account) => "no_key_recovery", Transient, Public, "no key recovery is pending for account {account}";
+    Pending(account) => "key_recovery_pending", Transient, Public, "a key recovery is already pending for account {account}";
+    Delay => "key_recovery_delay", Permanent, Public, "the delay of a key recovery must be 3 to 90 days";
+    TooEarly(effective) => "key_recovery_too_early", Transient, Public,
         "the key recovery cannot be completed before {effective}", effective = utc(*effective);
-    NewKeysMissing => "key_recovery_unsigned", Permanent,
+    NewKeysMissing => "key_recovery_unsigned", Permanent, Public,
         "not authorised: the new keys must sign to complete a key recovery";
 }
 

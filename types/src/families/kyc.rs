@@ -2,6 +2,7 @@
 //! documents is on the ledger.
 
 use super::Described;
+use super::declared::{Declared, Purpose, Visibility};
 use crate::account::AccountId;
 use crate::codec::{Decode, Encode, Version};
 use crate::families::refusal::refusals;
@@ -31,6 +32,16 @@ impl Described for Instruction {
 
     fn steps(&self) -> usize {
         2
+    }
+}
+
+impl<'a> Declared<'a> for &'a Instruction {
+    fn visibility(self) -> Visibility {
+        Visibility::Bilateral
+    }
+
+    fn purpose(self) -> Option<Purpose<'a>> {
+        None
     }
 }
 
@@ -97,11 +108,11 @@ pub enum Refusal {
 }
 
 refusals! { Refusal, _money;
-    Malformed => "kyc_malformed", Permanent, "a customer check needs a level of at least 1, and a consent needs two different accounts";
-    NoCheck(account) => "no_kyc_check", Transient, "account {account} has no valid customer check of its own";
-    NoConsent => "no_kyc_consent", Transient, "the customer has given no consent, or it has expired";
-    OtherDocuments => "kyc_documents_differ", Transient, "the documents do not match the hash of the customer check";
-    LevelTooLow(account, level) => "kyc_level_too_low", Transient,
+    Malformed => "kyc_malformed", Permanent, Public, "a customer check needs a level of at least 1, and a consent needs two different accounts";
+    NoCheck(account) => "no_kyc_check", Transient, Public, "account {account} has no valid customer check of its own";
+    NoConsent => "no_kyc_consent", Transient, Public, "the customer has given no consent, or it has expired";
+    OtherDocuments => "kyc_documents_differ", Transient, Public, "the documents do not match the hash of the customer check";
+    LevelTooLow(account, level) => "kyc_level_too_low", Transient, Public,
         "account {account} needs a valid customer check of level {level} or higher";
 }
 

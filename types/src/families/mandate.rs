@@ -5,12 +5,14 @@ mod refusal;
 pub use refusal::Refusal;
 
 use super::Described;
+use super::declared::{Declared, PaymentKind, Purpose, Visibility, optional};
 use super::payment::{ORDER_ID_BYTES_MAX, Order, REASON_BYTES_MAX, REMITTANCE_BYTES_MAX};
 use crate::account::AccountId;
 use crate::asset::AssetCode;
 use crate::calendar::{DAY, Period, Series};
 use crate::codec::{Decode, Encode, List, Text, Version};
 use crate::hash::{self, Context, Digest};
+use crate::ids::Actor;
 use crate::ids::PaymentId;
 use crate::numbers::{Amount, Timestamp};
 use crate::schema::Schema;
@@ -228,6 +230,41 @@ impl Described for Instruction {
             Self::Mandate(_, Action::Grant(terms, _)) => terms.payees.len().saturating_add(2),
             Self::Mandate(..) => 3,
             Self::Ceiling { .. } | Self::Guarantee { .. } => 1,
+        }
+    }
+}
+
+impl<'a> Declared<'a> for &'a Instruction {
+    fn visibility(self) -> Visibility {
+        match self {
+            Instruction::Mandate(id, _) => {
+                Visibility::Only(vec![Actor::Account(id.payer), Actor::Account(id.creditor)])
+            }
+            Instruction::Ceiling { .. } | Instruction::Guarantee { .. } => Visibility::Bilateral,
+        }
+    }
+
+    fn purpose(self) -> Option<Purpose<'a>> {
+        let Instruction::Mandate(id, action) = self else { return None };
+        let of = |kind| Purpose { mandate: Some(id.reference.as_str()), ..Purpose::of(kind) };
+        match action {
+            Action::Collect(collect) => Some(Purpose {
+                order: Some(&collect.order),
+                end_to_end_id: optional(&collect.end_to_end_id),
+                remittance: optional(&collect.remittance),
+                ..of(PaymentKind::DirectDebit)
+            }),
+            Action::Refund(payment) => {
+                Some(Purpose { original: Some((*payment, None)), ..of(PaymentKind::DirectDebitRefund) })
+            }
+            Action::Grant(..)
+            | Action::Amend(_)
+            | Action::Announce(..)
+            | Action::Refuse(_)
+            | Action::Pause
+            | Action::Resume
+            | Action::Revoke
+            | Action::Surrender => None,
         }
     }
 }

@@ -142,6 +142,7 @@ pub struct Transfer {
 
 /// Why a payment failed in a transaction that was applied all the same: a line of a payout, or a date of a standing order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
+#[parties(by_hand)]
 pub enum Failure {
     /// This account does not exist.
     NoAccount(AccountId),
@@ -155,7 +156,7 @@ pub enum Failure {
     OrderRepeated(TransactionId),
     /// The all-or-nothing payout of this transaction may still pay the order.
     OrderPending(TransactionId),
-    /// The payment is to the payer itself, of nothing, or beyond a voucher's transfer limit.
+    /// Another rule forbids it, such as a pause, an allow-list, an expiry, a suspended consent or a voucher's transfer limit.
     NotAllowed,
 }
 

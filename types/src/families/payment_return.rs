@@ -4,6 +4,7 @@
 //! before they accept it; the ledger bounds the sum of the returns.
 
 use super::Described;
+use super::declared::{Declared, PaymentKind, Purpose, Visibility, given, optional};
 use super::payment::{ORDER_ID_BYTES_MAX, REASON_BYTES_MAX};
 use crate::account::AccountId;
 use crate::asset::AssetCode;
@@ -69,15 +70,45 @@ pub enum Action {
     },
     /// The payer asks the payee to return it. Nothing moves.
     Recall,
+    /// The same as `Return`, for one of several payments that an instruction made between the same accounts in the same asset.
+    ReturnPart {
+        /// The payment's index among those of its instruction, from 0.
+        part: u16,
+        /// How much.
+        amount: Amount,
+        /// The returns of a payment are numbered from 1, so that a repeat is recognised.
+        sequence: u32,
+    },
 }
 
 impl Described for Instruction {
     fn since(&self) -> u32 {
-        3
+        if let Action::ReturnPart { .. } = self.action { 4 } else { 3 }
     }
 
     fn steps(&self) -> usize {
         2
+    }
+}
+
+impl<'a> Declared<'a> for &'a Instruction {
+    fn visibility(self) -> Visibility {
+        Visibility::Bilateral
+    }
+
+    fn purpose(self) -> Option<Purpose<'a>> {
+        let part = match self.action {
+            Action::Return { .. } => None,
+            Action::ReturnPart { part, .. } => Some(part),
+            Action::Recall => return None,
+        };
+        Some(Purpose {
+            end_to_end_id: optional(&self.original.end_to_end_id),
+            remittance: given(&self.reason),
+            original: Some((self.original.id, part)),
+            reason_code: Some(self.code.as_str()).filter(|code| !code.is_empty()),
+            ..Purpose::of(PaymentKind::Return)
+        })
     }
 }
 
@@ -89,6 +120,11 @@ impl Key {
     /// That of a payment.
     pub fn of(id: PaymentId, payer: AccountId, payee: AccountId, asset: AssetCode) -> Self {
         Self(hash::hash_of(Context::Name, &("return", id, payer, payee, asset)))
+    }
+
+    /// That of a payment whose returns name its part.
+    pub fn of_part(original: &Original, part: u16) -> Self {
+        Self(hash::hash_of(Context::Name, &("return of a part", original.key(), part)))
     }
 }
 
@@ -125,13 +161,13 @@ pub enum Refusal {
 }
 
 refusals! { Refusal, money;
-    TooLate(until) => "return_too_late", Permanent, "the payment could be returned until {until}", until = utc(*until);
-    Differs => "return_original_differs", Transient, "the payment is not as the instruction describes it";
-    Returned => "already_returned", Permanent, "the payment was already returned in full";
-    Sequence(next) => "return_sequence", Transient,
+    TooLate(until) => "return_too_late", Permanent, Public, "the payment could be returned until {until}", until = utc(*until);
+    Differs => "return_original_differs", Transient, Public, "the payment is not as the instruction describes it";
+    Returned => "already_returned", Permanent, Public, "the payment was already returned in full";
+    Sequence(next) => "return_sequence", Transient, Public,
         "a return is missing before this one: the next return of the payment is number {next}";
-    Repeated(number) => "return_repeated", Permanent, "return {number} of this payment was already made";
-    Exceeds(asset, left) => "return_exceeds_payment", Permanent,
+    Repeated(number) => "return_repeated", Permanent, Public, "return {number} of this payment was already made";
+    Exceeds(asset, left) => "return_exceeds_payment", Permanent, Public,
         "the return exceeds the {left} that is left of the payment", left = money.of(*left, *asset);
 }
 

@@ -4,6 +4,7 @@
 //! its own postings and its own [`PaymentId`].
 
 use super::Described;
+use super::declared::{Declared, PaymentKind, Purpose, Visibility, optional};
 use super::payment::{Failure, ORDER_ID_BYTES_MAX, Order, REMITTANCE_BYTES_MAX, RUN_LABEL_BYTES_MAX};
 use crate::account::AccountId;
 use crate::asset::AssetCode;
@@ -157,6 +158,24 @@ impl Described for Instruction {
     }
 }
 
+impl<'a> Declared<'a> for &'a Instruction {
+    fn visibility(self) -> Visibility {
+        Visibility::Bilateral
+    }
+
+    fn purpose(self) -> Option<Purpose<'a>> {
+        match self {
+            Instruction::Line(line) => Some(Purpose {
+                order: Some(&line.order),
+                end_to_end_id: optional(&line.end_to_end_id),
+                remittance: optional(&line.remittance),
+                ..Purpose::of(PaymentKind::Payout)
+            }),
+            Instruction::Open(_) | Instruction::Chunk(_) | Instruction::Cancel(_) => None,
+        }
+    }
+}
+
 /// The state keys.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub enum Key {
@@ -292,23 +311,24 @@ pub enum Refusal {
 }
 
 refusals! { Refusal, _money;
-    HeaderMalformed => "payout_malformed", Permanent,
+    HeaderMalformed => "payout_malformed", Permanent, Public,
         "a payout needs at least one line, one total per asset in ascending order, and a window that is not empty and, if it is all or nothing, at most a day";
-    Unknown => "no_payout", Transient, "there is no such payout";
-    ChunkMalformed => "payout_chunk_malformed", Permanent,
+    Unknown => "no_payout", Transient, Public, "there is no such payout";
+    ChunkMalformed => "payout_chunk_malformed", Permanent, Public,
         "the transaction must be one chunk followed by all of its lines, with a step that fits the payout's mode";
-    NotSigned => "payout_lines_not_signed", Permanent, "the lines are not those that the payer signed";
-    ChunkRepeated(first) => "payout_chunk_repeated", Permanent, "the chunk was already accepted, in transaction {first}";
-    NotYet(from) => "payout_not_yet_valid", Transient, "the payout cannot run before {from}", from = utc(*from);
-    Expired(at) => "payout_expired", Permanent, "the payout expired at {at}", at = utc(*at);
-    Cancelled => "payout_cancelled", Permanent, "the payout was cancelled";
-    KeysChanged => "payout_keys_changed", Transient, "the payer's keys have changed since the payout was signed";
-    TotalsDiffer => "payout_totals_differ", Permanent, "the lines do not add up to the totals that the payer signed";
-    NotCommitted => "payout_not_committed", Transient, "the payout is all or nothing, and not every chunk is staged yet";
-    Final => "payout_final", Permanent, "the payout is committed or completed, so it cannot be cancelled";
-    OrderPending(by) => "order_pending", Transient,
+    NotSigned => "payout_lines_not_signed", Permanent, Public, "the lines are not those that the payer signed";
+    ChunkRepeated(first) => "payout_chunk_repeated", Permanent, Public, "the chunk was already accepted, in transaction {first}";
+    NotYet(from) => "payout_not_yet_valid", Transient, Public, "the payout cannot run before {from}", from = utc(*from);
+    Expired(at) => "payout_expired", Permanent, Public, "the payout expired at {at}", at = utc(*at);
+    Cancelled => "payout_cancelled", Permanent, Public, "the payout was cancelled";
+    KeysChanged => "payout_keys_changed", Transient, Public, "the payer's keys have changed since the payout was signed";
+    TotalsDiffer => "payout_totals_differ", Permanent, Public, "the lines do not add up to the totals that the payer signed";
+    NotCommitted => "payout_not_committed", Transient, Public, "the payout is all or nothing, and not every chunk is staged yet";
+    Final => "payout_final", Permanent, Public, "the payout is committed or completed, so it cannot be cancelled";
+    OrderPending(by) => "order_pending", Transient, Public,
         "the order is part of the all-or-nothing payout of transaction {by}, which is not finished";
     Incoming(count) => "account_has_incoming_payouts", Transient,
+        Unscoped("the account cannot be closed: payout lines in its favour are staged"),
         "the account cannot be closed: it is the payee of {count} staged payout line(s)";
 }
 

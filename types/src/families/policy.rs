@@ -3,11 +3,12 @@
 //! A policy is declared in the transaction that creates its asset. A power can be given up later, but never gained.
 
 use super::Described;
+use super::declared::{Declared, PaymentKind, Purpose, Visibility};
 use super::payment::REASON_BYTES_MAX;
 use crate::account::AccountId;
 use crate::asset::AssetCode;
 use crate::calendar::{Period, Series};
-use crate::codec::{Decode, Encode, List, Text, Version};
+use crate::codec::{Bytes, Decode, Encode, List, Text, Version};
 use crate::families::refusal::refusals;
 use crate::institution::InstitutionCode;
 use crate::numbers::{Amount, Timestamp};
@@ -19,6 +20,11 @@ pub const PERIODS_MAX: u8 = 36;
 pub const LOTS_MAX: usize = PERIODS_MAX as usize + 2;
 /// The holders on one page of a security's register.
 pub const PAGE_HOLDERS: usize = 64;
+
+/// The most attesters that an issuer can trust.
+pub const ATTESTERS_MAX: usize = 64;
+/// The longest encoded state key of a reservation, in bytes.
+pub const ENTRY_BYTES_MAX: usize = 128;
 
 /// When points expire.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
@@ -90,7 +96,7 @@ impl std::fmt::Display for Power {
     }
 }
 
-/// An instruction. The issuer's operator keys sign all but the last.
+/// An instruction. The issuer's operator keys sign, except where noted.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Instruction {
     /// Sets the rules of the asset that the instruction before it creates.
@@ -105,15 +111,46 @@ pub enum Instruction {
     Renounce { asset: AssetCode, power: Power },
     /// Burns a holder's expired points. No party signs: nodes send it.
     Expire { asset: AssetCode, account: AccountId },
+    /// Ends a reservation of an account's units, so that a claw-back later in the transaction reaches them. `entry` is the
+    /// encoded state key of the hold, offer, agreement or other entry that reserves them.
+    EndReservation { asset: AssetCode, account: AccountId, entry: Bytes<ENTRY_BYTES_MAX> },
+    /// Burns an account's available units, even frozen ones, so that the account can be closed later in the transaction. The
+    /// account's keys sign.
+    Abandon { asset: AssetCode, account: AccountId },
+    /// Sets the institutions whose customer checks count for the asset. The first list must be set together with the policy,
+    /// unless the asset has an allow-list.
+    Trust { asset: AssetCode, attesters: List<InstitutionCode, ATTESTERS_MAX> },
 }
 
 impl Described for Instruction {
     fn since(&self) -> u32 {
-        3
+        if let Self::EndReservation { .. } | Self::Abandon { .. } | Self::Trust { .. } = self { 4 } else { 3 }
     }
 
     fn steps(&self) -> usize {
-        2
+        // Ending an agreement or a contract releases all that it reserves.
+        if let Self::EndReservation { .. } = self { 128 } else { 2 }
+    }
+}
+
+impl<'a> Declared<'a> for &'a Instruction {
+    fn visibility(self) -> Visibility {
+        Visibility::Bilateral
+    }
+
+    fn purpose(self) -> Option<Purpose<'a>> {
+        let (kind, remittance) = match self {
+            Instruction::ClawBack { reason, .. } => (PaymentKind::ClawBack, format!("claw-back: {reason}").into()),
+            Instruction::Expire { .. } => (PaymentKind::Burn, "expired".into()),
+            Instruction::Abandon { .. } => (PaymentKind::Burn, "abandoned".into()),
+            Instruction::Declare { .. }
+            | Instruction::Allow { .. }
+            | Instruction::Pause { .. }
+            | Instruction::Renounce { .. }
+            | Instruction::EndReservation { .. }
+            | Instruction::Trust { .. } => return None,
+        };
+        Some(Purpose { remittance: Some(remittance), ..Purpose::of(kind) })
     }
 }
 
@@ -126,6 +163,8 @@ pub enum Key {
     Holder(AssetCode, AccountId),
     /// A page of a security's register, from 0.
     Page(AssetCode, u32),
+    /// The institutions whose customer checks count for an asset.
+    Attesters(AssetCode),
 }
 
 /// The record date of a distribution that is announced or being paid.
@@ -186,6 +225,8 @@ pub enum State {
     Holder(Holder),
     /// Of [`Key::Page`].
     Page(List<AccountId, PAGE_HOLDERS>),
+    /// Of [`Key::Attesters`].
+    Attesters(List<InstitutionCode, ATTESTERS_MAX>),
 }
 
 /// Why an instruction is refused.
@@ -207,20 +248,43 @@ pub enum Refusal {
     NothingExpired,
     /// This account has expired points, which a new reservation would pass on.
     HoldsExpired(AssetCode, AccountId),
+    /// The entry reserves none of the account's units.
+    NoReservation,
+    /// The claw-back or the closure that the instruction prepares does not follow it.
+    Misplaced,
+    /// The list of attesters is empty, or the asset can't have one.
+    BadAttesters,
+    /// The issuer does not trust the institution that checked this account.
+    AttesterNotTrusted(AssetCode, AccountId),
+    /// The units that would be delivered have expired.
+    DeliveryExpired(AssetCode),
+    /// This account could not redeem the voucher that it would receive.
+    DeliveryUnusable(AssetCode, AccountId),
 }
 
 refusals! { Refusal, _money;
-    Malformed => "policy_malformed", Permanent,
+    Malformed => "policy_malformed", Permanent, Public,
         "a policy must directly follow the creation of its asset, which cannot be a voucher; only points can expire, within 36 periods, and only a security can be redeemed";
-    NoPower(asset, power) => "policy_no_power", Permanent, "the issuer of {asset} does not have the {power} power";
-    NotAllowed(asset, account) => "holder_not_allowed", Transient, "account {account} is not on the allow-list of {asset}";
-    Paused(asset) => "asset_paused", Transient, "the issuer has paused all transfers of {asset}";
-    Redeemed(asset) => "asset_redeemed", Transient, "{asset} has reached its redemption date and cannot be transferred";
-    Restricted(asset) => "asset_restricted", Permanent,
+    NoPower(asset, power) => "policy_no_power", Permanent, Public, "the issuer of {asset} does not have the {power} power";
+    NotAllowed(asset, account) => "holder_not_allowed", Transient, Public, "account {account} is not on the allow-list of {asset}";
+    Paused(asset) => "asset_paused", Transient, Public, "the issuer has paused all transfers of {asset}";
+    Redeemed(asset) => "asset_redeemed", Transient, Public, "{asset} has reached its redemption date and cannot be transferred";
+    Restricted(asset) => "asset_restricted", Permanent, Public,
         "{asset} has transfer restrictions, so it cannot be used in an auction or an all-or-nothing payout";
-    NothingExpired => "no_expired_points", Transient, "the account has no expired points that are not reserved";
-    HoldsExpired(asset, account) => "points_expired", Transient,
+    NothingExpired => "no_expired_points", Transient, Public, "the account has no expired points that are not reserved";
+    HoldsExpired(asset, account) => "points_expired", Transient, Public,
         "account {account} cannot reserve {asset} until its expired points are released and burned";
+    NoReservation => "no_reservation", Transient, Public, "this entry reserves none of the account's units of the asset";
+    Misplaced => "policy_instruction_misplaced", Permanent, Public,
+        "a reservation can be ended only before a claw-back from its account, and a holding abandoned only before its account is closed, in the same transaction";
+    BadAttesters => "attesters_malformed", Permanent, Public,
+        "trusted attesters need an asset that requires a customer check, and at least one institution; without an allow-list, the first ones must be set when the asset is created";
+    AttesterNotTrusted(asset, account) => "attester_not_trusted", Transient, Public,
+        "the issuer of {asset} does not accept the customer check of account {account}, which another institution made";
+    DeliveryExpired(asset) => "delivery_expired", Transient, Public,
+        "the units of {asset} have expired, or expire before they would be delivered";
+    DeliveryUnusable(asset, account) => "delivery_unusable", Transient, Public,
+        "account {account} could not redeem {asset}: the budget or the limit for one holder is used up";
 }
 
 /// An event.

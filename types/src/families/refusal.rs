@@ -1,5 +1,6 @@
-//! How a family declares its refusals: the code, the permanence and the message of each stand together.
+//! How a family declares its refusals: the code, the permanence, the privacy and the message of each stand together.
 
+use crate::account::AccountId;
 use crate::asset::AssetCode;
 use crate::numbers::Amount;
 
@@ -10,6 +11,18 @@ pub enum Permanence {
     Transient,
     /// They can't: the cause lies in the transaction, or in something that never changes back.
     Permanent,
+}
+
+/// Who may read the values of a refusal. Internal to Syndic's crates.
+#[doc(hidden)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Privacy {
+    /// Any caller that learns of the refusal.
+    Public,
+    /// Only a caller whose scope has this account. Others get the text instead.
+    Private(AccountId, &'static str),
+    /// Only a caller whose scope is unlimited. Others get the text instead.
+    Unscoped(&'static str),
 }
 
 /// One kind of refusal.
@@ -58,12 +71,13 @@ impl<'a> Money<'a> {
     }
 }
 
-/// Gives an enum of refusals `codes`, `code`, `is_transient` and `message`, from one row for each variant. Through
+/// Gives an enum of refusals `codes`, `code`, `is_transient`, `privacy` and `message`, from one row for each variant. Through
 /// `with_families!` it also covers the variants of the added families.
 macro_rules! refusals {
     (
         [$($released:tt)*] [$($Added:ident $added:ident),*] $Name:ident, $money:ident;
         $($Kind:ident $(($($value:tt)*))? $({ $($field:tt)* })? => $code:literal, $permanence:ident,
+            $privacy:ident $(($($private:tt)*))?,
             $template:literal $(, $argument:ident = $text:expr)*;)*
     ) => {
         impl $Name {
@@ -88,6 +102,17 @@ macro_rules! refusals {
                 match self {
                     $(Self::$Kind { .. } => matches!(Permanence::$permanence, Permanence::Transient),)*
                     $(Self::$Added(refusal) => refusal.is_transient(),)*
+                }
+            }
+
+            /// Who may read its values. Internal to Syndic's crates.
+            #[doc(hidden)]
+            #[allow(unused_variables, reason = "a row binds its values for its message")]
+            pub const fn privacy(&self) -> $crate::families::refusal::Privacy {
+                use $crate::families::refusal::Privacy;
+                match self {
+                    $(Self::$Kind $(($($value)*))? $({ $($field)* })? => Privacy::$privacy $(($($private)*))?,)*
+                    $(Self::$Added(refusal) => refusal.privacy(),)*
                 }
             }
 

@@ -2,6 +2,7 @@
 //! day and until an expiry.
 
 use super::Described;
+use super::declared::{Declared, Purpose, Visibility};
 use crate::asset::{ASSET_CODE_LENGTH_MAX, AssetCode};
 use crate::codec::{Decode, Encode, List, Text, Version};
 use crate::families::refusal::refusals;
@@ -97,6 +98,16 @@ impl Described for Instruction {
     }
 }
 
+impl<'a> Declared<'a> for &'a Instruction {
+    fn visibility(self) -> Visibility {
+        Visibility::Bilateral
+    }
+
+    fn purpose(self) -> Option<Purpose<'a>> {
+        None
+    }
+}
+
 /// Names a restricted key.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub struct Key {
@@ -157,17 +168,17 @@ pub enum Refusal {
 }
 
 refusals! { Refusal, money;
-    NotPermitted => "key_not_permitted", Transient,
+    NotPermitted => "key_not_permitted", Transient, Public,
         "not authorised: the restricted key is not permitted to sign this instruction";
-    Expired(until) => "key_expired", Transient,
+    Expired(until) => "key_expired", Transient, Public,
         "not authorised: the restricted key expired at {until}", until = utc(*until);
-    DailyLimit { asset, left, wanted } => "key_daily_limit", Transient,
+    DailyLimit { asset, left, wanted } => "key_daily_limit", Transient, Public,
         "daily limit exceeded: the restricted key can spend {left} more today (UTC), {wanted} required",
         left = money.of(*left, *asset), wanted = money.of(*wanted, *asset);
-    Malformed => "key_terms_malformed", Permanent,
+    Malformed => "key_terms_malformed", Permanent, Public,
         "invalid terms: a restricted key needs sorted permissions and limits without repeats; `campaign` is for \
          institutions and needs an asset prefix; an institution's key can otherwise have only `record`";
-    Unknown => "no_restricted_key", Transient, "the owner has no such restricted key";
+    Unknown => "no_restricted_key", Transient, Public, "the owner has no such restricted key";
 }
 
 /// There are none.

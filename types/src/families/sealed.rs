@@ -3,6 +3,7 @@
 //! The ledger checks nothing about a ciphertext.
 
 use super::Described;
+use super::declared::{Declared, Purpose, Visibility};
 use crate::account::AccountId;
 use crate::codec::{Bytes, Decode, Encode, List, Version};
 use crate::families::refusal::refusals;
@@ -55,6 +56,16 @@ impl Described for Instruction {
     }
 }
 
+impl<'a> Declared<'a> for &'a Instruction {
+    fn visibility(self) -> Visibility {
+        Visibility::Bilateral
+    }
+
+    fn purpose(self) -> Option<Purpose<'a>> {
+        None
+    }
+}
+
 /// The state key of an institution's keys.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub struct Key(pub InstitutionCode);
@@ -78,7 +89,7 @@ pub enum Refusal {
 }
 
 refusals! { Refusal, _money;
-    Misplaced => "sealed_note_misplaced", Permanent,
+    Misplaced => "sealed_note_misplaced", Permanent, Public,
         "a sealed note needs a reader, and must directly follow a transfer between the same accounts";
 }
 

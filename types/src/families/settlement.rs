@@ -1,11 +1,13 @@
 //! Clearing and settlement: institutions queue what they owe each other in a currency, and cycles settle it net.
 
 use super::Described;
+use super::declared::{Declared, PaymentKind, Purpose, Visibility};
 use super::payment::ORDER_ID_BYTES_MAX;
 use crate::account::AccountId;
 use crate::asset::AssetCode;
 use crate::codec::{Decode, Encode, List, Text, Version};
 use crate::families::refusal::refusals;
+use crate::ids::Actor;
 use crate::ids::TransactionId;
 use crate::institution::InstitutionCode;
 use crate::numbers::{Amount, Timestamp};
@@ -84,15 +86,65 @@ pub enum Instruction {
     EndTariff { by: InstitutionCode, from_asset: AssetCode, to_asset: AssetCode },
     /// A holder converts points at a tariff, and gets at least `receive`. The holder signs.
     Convert { account: AccountId, from_asset: AssetCode, to_asset: AssetCode, amount: Amount, receive: Amount },
+    /// A member sets off its obligations with a removed member, and pays its net debt. Then the defaulter's available funds go
+    /// to all its net creditors in proportion, and what each is still owed stays queued as one obligation.
+    CloseOut { currency: AssetCode, by: InstitutionCode, defaulter: InstitutionCode },
 }
 
 impl Described for Instruction {
     fn since(&self) -> u32 {
-        3
+        if let Self::CloseOut { .. } = self { 4 } else { 3 }
     }
 
     fn steps(&self) -> usize {
-        if let Self::Close { .. } = self { 1024 } else { 4 }
+        if let Self::Close { .. } | Self::CloseOut { .. } = self { 1024 } else { 4 }
+    }
+}
+
+impl<'a> Declared<'a> for &'a Instruction {
+    fn visibility(self) -> Visibility {
+        match *self {
+            // A list of obligations is its debtor's, whoever is owed.
+            Instruction::Owe { debtor: member, .. } | Instruction::Limit { by: member, .. } => {
+                Visibility::Only(vec![Actor::Institution(member)])
+            }
+            Instruction::Open { .. }
+            | Instruction::Join { .. }
+            | Instruction::Leave { .. }
+            | Instruction::Reprioritise { .. }
+            | Instruction::Waive { .. }
+            | Instruction::Voucher { .. }
+            | Instruction::Tariff { .. }
+            | Instruction::EndTariff { .. }
+            | Instruction::Close { .. }
+            | Instruction::Convert { .. }
+            | Instruction::CloseOut { .. } => Visibility::AllParties,
+        }
+    }
+
+    fn purpose(self) -> Option<Purpose<'a>> {
+        match self {
+            Instruction::Close { currency, cycle } => Some(Purpose {
+                end_to_end_id: Some(format!("{currency}-cycle-{cycle}").into()),
+                remittance: Some("net settlement".into()),
+                ..Purpose::of(PaymentKind::Settlement)
+            }),
+            Instruction::CloseOut { defaulter, .. } => Some(Purpose {
+                remittance: Some(format!("close-out of {defaulter}").into()),
+                ..Purpose::of(PaymentKind::Settlement)
+            }),
+            Instruction::Convert { .. } => Some(Purpose::of(PaymentKind::Conversion)),
+            Instruction::Open { .. }
+            | Instruction::Join { .. }
+            | Instruction::Leave { .. }
+            | Instruction::Reprioritise { .. }
+            | Instruction::Waive { .. }
+            | Instruction::Voucher { .. }
+            | Instruction::Tariff { .. }
+            | Instruction::EndTariff { .. }
+            | Instruction::Owe { .. }
+            | Instruction::Limit { .. } => None,
+        }
     }
 }
 
@@ -268,25 +320,29 @@ pub enum Refusal {
     OffTariff(AssetCode, Amount),
     /// The first member's debt would exceed the credit line that the second has granted it.
     OverCreditLine(InstitutionCode, InstitutionCode),
+    /// A close-out would change nothing.
+    NothingToCloseOut,
 }
 
 refusals! { Refusal, money;
-    Malformed => "settlement_malformed", Permanent,
+    Malformed => "settlement_malformed", Permanent, Public,
         "invalid settlement instruction: it needs a currency, cycles of 1 second to 400 days, two different members, positive amounts, and assets of the right kind and issuer; a close must be the last instruction";
-    NoClearing(currency) => "no_clearing", Transient, "the issuer of {currency} has not opened a clearing";
-    NoMember(institution) => "no_clearing_member", Transient, "institution {institution} is not a member of the clearing";
-    TooManyMembers => "clearing_full", Transient, "the clearing already has 64 members";
-    StillOwing => "clearing_obligations_open", Transient, "obligations of or to the member are still queued";
-    QueueFull(most) => "settlement_queue_full", Transient,
+    NoClearing(currency) => "no_clearing", Transient, Public, "the issuer of {currency} has not opened a clearing";
+    NoMember(institution) => "no_clearing_member", Transient, Public, "institution {institution} is not a member of the clearing";
+    TooManyMembers => "clearing_full", Transient, Public, "the clearing already has 64 members";
+    StillOwing => "clearing_obligations_open", Transient, Public, "obligations of or to the member are still queued";
+    QueueFull(most) => "settlement_queue_full", Transient, Public,
         "the debtor's queue is full: it holds at most {most} obligations, with a sum of 58 bits; retry after the next cycle";
-    NoObligation(number) => "no_obligation", Transient, "obligation {number} is not queued between these members";
-    NotDue(cycle, cutoff) => "settlement_not_due", Transient, "the open cycle is number {cycle}, and closes {when}",
+    NoObligation(number) => "no_obligation", Transient, Public, "obligation {number} is not queued between these members";
+    NotDue(cycle, cutoff) => "settlement_not_due", Transient, Public, "the open cycle is number {cycle}, and closes {when}",
         when = cutoff.map_or_else(|| "once an obligation is queued".to_owned(), |time| format!("at {}", utc(time)));
-    NoTariff(from, to) => "no_tariff", Transient, "the issuers have no tariff from {from} to {to}";
-    OffTariff(asset, block) => "tariff_not_met", Transient,
+    NoTariff(from, to) => "no_tariff", Transient, Public, "the issuers have no tariff from {from} to {to}";
+    OffTariff(asset, block) => "tariff_not_met", Transient, Public,
         "the amount is not a multiple of {block}, or the tariff gives less than the holder accepts", block = money.of(*block, *asset);
-    OverCreditLine(debtor, creditor) => "credit_line_exceeded", Transient,
+    OverCreditLine(debtor, creditor) => "credit_line_exceeded", Transient, Public,
         "{debtor} would owe {creditor} more than the credit line that {creditor} has granted it";
+    NothingToCloseOut => "nothing_to_close_out", Transient, Public,
+        "the member has nothing to set off, and the defaulter has no funds that can be paid to its creditors";
 }
 
 /// An event.

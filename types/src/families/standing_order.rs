@@ -1,6 +1,7 @@
 //! Standing orders: a payment that the payer signs once, and that nodes submit on each of its dates.
 
 use super::Described;
+use super::declared::{Declared, PaymentKind, Purpose, Visibility, given};
 use super::payment::{Failure, ORDER_ID_BYTES_MAX, REMITTANCE_BYTES_MAX};
 use crate::account::AccountId;
 use crate::asset::AssetCode;
@@ -76,15 +77,34 @@ pub enum Action {
     /// Makes the payment with this number, which is due. No party signs: nodes send it. It repeats the terms, so that the
     /// history explains the payment after the order has ended.
     Run(u32, Terms),
+    /// The payer confirms an order that it has suspended. Dates that passed meanwhile are not made up for.
+    Resume,
 }
 
 impl Described for Instruction {
     fn since(&self) -> u32 {
-        3
+        if let Action::Resume = self.action { 4 } else { 3 }
     }
 
     fn steps(&self) -> usize {
         2
+    }
+}
+
+impl<'a> Declared<'a> for &'a Instruction {
+    fn visibility(self) -> Visibility {
+        Visibility::Bilateral
+    }
+
+    fn purpose(self) -> Option<Purpose<'a>> {
+        match &self.action {
+            Action::Run(_, terms) => Some(Purpose {
+                end_to_end_id: given(&self.order.reference),
+                remittance: given(&terms.remittance),
+                ..Purpose::of(PaymentKind::StandingOrder)
+            }),
+            Action::Create(_) | Action::Cancel | Action::Resume => None,
+        }
     }
 }
 
@@ -121,11 +141,11 @@ pub enum Refusal {
 }
 
 refusals! { Refusal, _money;
-    Malformed => "standing_order_malformed", Permanent,
+    Malformed => "standing_order_malformed", Permanent, Public,
         "a standing order needs a reference, at least one date, a first date at most a day ago, and a UTC offset within 14 hours";
-    Exists => "standing_order_exists", Transient, "the payer already has a standing order with this reference";
-    Unknown => "no_standing_order", Transient, "the payer has no such standing order, or it has ended";
-    NotDue(number, at) => "standing_order_not_due", Transient,
+    Exists => "standing_order_exists", Transient, Public, "the payer already has a standing order with this reference";
+    Unknown => "no_standing_order", Transient, Public, "the payer has no such standing order, or it has ended";
+    NotDue(number, at) => "standing_order_not_due", Transient, Public,
         "the next payment of the standing order is number {number}, due at {at}", at = utc(*at);
 }
 

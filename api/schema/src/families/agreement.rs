@@ -5,23 +5,22 @@ use crate::lookup::{Details, Lookup};
 use crate::mirror::{Written, mirror, mirrored_family};
 use crate::number::Whole;
 use crate::payment_failure::PaymentFailure;
-use crate::text::{AccountText, DigestText, HexText, PublicKeyText, given};
+use crate::text::{AccountText, DigestText, HexText, PublicKeyText};
 use syndic_api_schema_derive::json;
 use syndic_types::families::refusal::Money;
-use syndic_types::state::{StateKey, StateValue};
 mod terms;
 
 pub use terms::{AgreementClause, AgreementCondition, AgreementPayment, AgreementTerms, Wording};
 
 use super::approval::{PartySignature, Stage};
-use syndic_types::families::agreement::{self as own, Change, Event, Instruction, Key, Outcome, Refusal, State};
+use syndic_types::families::agreement::{self as own, Change, Event, Instruction, Outcome, Refusal};
 use syndic_types::numbers::{Amount, Timestamp};
 
 /// Lists agreements ([`super::approval::SignedTermsQuery`], [`AgreementPage`]).
 pub const AGREEMENTS: &str = "/v1/agreements";
 
 mirror! {
-    /// The instructions. They need protocol 3.
+    /// The instructions. They need protocol 3, except where noted.
     enum InstructionJson = Instruction {
         /// Some keys of a party sign the terms. The first signature creates the draft, and the last reserves the funds.
         #[schema(examples(json!({
@@ -39,7 +38,7 @@ mirror! {
             /// The keys of the party that sign now. Each must also sign the transaction.
             keys: Vec<PublicKeyText>,
         }
-        /// Withdraws a draft. Any one key of a party signs.
+        /// Withdraws a draft or, from protocol 4 on, the account's consent to cancel. Any one key of the account signs.
         #[schema(examples(json!({
             "kind": "agreement-withdraw", "agreement":
             "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1", "party": "AB11-1001"
@@ -75,7 +74,8 @@ mirror! {
             /// The secret: 32 bytes.
             preimage: HexText,
         }
-        /// Has a share of a clause's payments made, and the rest released.
+        /// Has a share of a clause's payments made, and the rest released. From protocol 4 on, a division during a pause is
+        /// recorded, and paid when the pause ends.
         #[schema(examples(json!({
             "kind": "agreement-divide", "agreement":
             "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1", "clause": 1, "by": "AB11-1001",
@@ -109,6 +109,18 @@ mirror! {
         "agreement-run" Run {
             /// The id of the agreement.
             agreement: DigestText,
+        }
+        /// Ends the agreement, and returns the reserved funds to their payers. The only payee of the open clauses signs. Needs
+        /// protocol 4.
+        #[schema(examples(json!({
+            "kind": "agreement-refund", "agreement":
+            "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1", "by": "CD23-2002"
+        })))]
+        "agreement-refund" Refund {
+            /// The id of the agreement.
+            agreement: DigestText,
+            /// The payee, who signs.
+            by: AccountText,
         }
     }
 }
@@ -193,7 +205,7 @@ impl FamilyJson for InstructionJson {
                 format!("{party} signs agreement {}: {}", terms.id(), sentences.join(" ").trim_end_matches('.'))
             }
             Instruction::Withdraw { agreement, party } => {
-                format!("{party} withdraws the draft of agreement {agreement}")
+                format!("{party} withdraws the draft of agreement {agreement}, or its consent to cancel it")
             }
             Instruction::Approve { agreement, clause, by } => {
                 format!("{by} approves clause {clause} of agreement {agreement}")
@@ -205,21 +217,14 @@ impl FamilyJson for InstructionJson {
             }
             Instruction::Cancel { agreement, by } => format!("{by} agrees to end agreement {agreement}"),
             Instruction::Run { agreement } => format!("decide the clauses of agreement {agreement} that are due"),
+            Instruction::Refund { agreement, by } => {
+                format!("{by} gives up all open payments of agreement {agreement}, whose funds return to their payers")
+            }
         }
     }
 
-    fn details(instruction: &Instruction, state: Lookup<'_>) -> Details {
-        let Some(StateValue::Agreement(found)) = state.0(&StateKey::Agreement(Key::Agreement(instruction.agreement())))
-        else {
-            return Details::default();
-        };
-        let State::Agreement(found) = *found else { return Details::default() };
-        let end_to_end_id = given(&found.terms.reference).map(|text| text.to_string());
-        Details {
-            end_to_end_id,
-            remittance: given(&found.terms.title).map(|text| text.to_string()),
-            ..Details::default()
-        }
+    fn details(_: &Instruction, _: Lookup<'_>) -> Details {
+        Details::default()
     }
 }
 

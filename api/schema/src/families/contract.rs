@@ -4,10 +4,9 @@ use crate::families::FamilyJson;
 use crate::lookup::{Details, Lookup};
 use crate::mirror::{Written, mirror, mirrored_family};
 use crate::number::Whole;
-use crate::text::{AccountText, AssetText, DigestText, HexText, InstitutionText, PublicKeyText, given};
+use crate::text::{AccountText, AssetText, DigestText, HexText, InstitutionText, PublicKeyText};
 use syndic_api_schema_derive::json;
 use syndic_types::families::refusal::Money;
-use syndic_types::state::{StateKey, StateValue};
 mod terms;
 
 pub use terms::{ContractCap, ContractInput, ContractParameter, ContractTerms, sentences};
@@ -15,8 +14,7 @@ pub use terms::{ContractCap, ContractInput, ContractParameter, ContractTerms, se
 use super::approval::{PartySignature, Stage};
 use crate::text::{Format, texts};
 use syndic_types::families::contract::{
-    self as own, Call, Change, Deposit, Event, Failure, Instruction, Key, Log, NAME_BYTES_MAX, Name, Refusal, State,
-    code_hash,
+    self as own, Call, Change, Deposit, Event, Failure, Instruction, Log, NAME_BYTES_MAX, Name, Refusal, code_hash,
 };
 use syndic_types::numbers::Timestamp;
 
@@ -89,7 +87,7 @@ mirror! {
             /// The keys of the party that sign now. Each must also sign the transaction.
             keys: Vec<PublicKeyText>,
         }
-        /// Withdraws a draft. Any one key of a party signs.
+        /// Withdraws a draft or, from protocol 4 on, the party's consent to cancel. Any one key of a party signs.
         #[schema(examples(json!({
             "kind": "contract-withdraw", "contract":
             "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1", "party": "AB11-1001"
@@ -229,7 +227,9 @@ impl FamilyJson for InstructionJson {
                 let sentences = sentences(terms, money, &|account| account.to_string());
                 format!("{party} signs contract {}: {}", terms.id(), sentences.join(" ").trim_end_matches('.'))
             }
-            Instruction::Withdraw { contract, party } => format!("{party} withdraws the draft of contract {contract}"),
+            Instruction::Withdraw { contract, party } => {
+                format!("{party} withdraws the draft of contract {contract}, or its consent to cancel it")
+            }
             Instruction::Call { contract, call: Call { by, method, arguments, subject, deposit } } => {
                 let mut text = format!("{by} calls {method:?} of contract {contract}");
                 text.extend((!arguments.is_empty()).then(|| format!(" with {arguments:?}")));
@@ -248,22 +248,8 @@ impl FamilyJson for InstructionJson {
         }
     }
 
-    fn details(instruction: &Instruction, state: Lookup<'_>) -> Details {
-        let id = match instruction {
-            Instruction::Sign { terms, .. } => terms.id(),
-            Instruction::Call { contract, .. } | Instruction::Run { contract } => *contract,
-            _ => return Details::default(),
-        };
-        let Some(StateValue::Contract(found)) = state.0(&StateKey::Contract(Key::Contract(id))) else {
-            return Details::default();
-        };
-        let State::Contract(found) = *found else { return Details::default() };
-        let end_to_end_id = given(&found.terms.reference).map(|text| text.to_string());
-        Details {
-            end_to_end_id,
-            remittance: given(&found.terms.title).map(|text| text.to_string()),
-            ..Details::default()
-        }
+    fn details(_: &Instruction, _: Lookup<'_>) -> Details {
+        Details::default()
     }
 }
 

@@ -5,10 +5,12 @@ use crate::lookup::{Details, Lookup};
 use crate::mirror::{mirror, mirrored_family};
 use crate::number::Whole;
 use crate::payment_failure::PaymentFailure;
-use crate::text::{AccountText, AssetText, IdText, PeriodText, given};
+use crate::text::{AccountText, AssetText, IdText, PeriodText};
 use syndic_api_schema_derive::json;
-use syndic_types::families::distribution::{Event, Instruction, Refusal, State, Terms};
+use syndic_types::families::distribution::{Event, Instruction, Key, Refusal, State, Terms};
 use syndic_types::families::refusal::Money;
+use syndic_types::numbers::Amount;
+use syndic_types::state::{StateKey, StateValue};
 use syndic_types::time_text::utc;
 
 /// Returns the distribution of a security ([`DistributionQuery`], [`Distribution`]).
@@ -39,7 +41,7 @@ mirror! {
 }
 
 mirror! {
-    /// The instructions. They need protocol 3.
+    /// The instructions. They need protocol 3, except where noted.
     enum InstructionJson = Instruction {
         /// Announces a dividend, coupons or a redemption. The issuer and the payer sign.
         #[schema(examples(json!({
@@ -53,7 +55,7 @@ mirror! {
             /// The terms.
             terms: DistributionTerms,
         }
-        /// Cancels the dates whose payment has not begun. The issuer signs.
+        /// Cancels the dates whose payment has not begun. The issuer or, from protocol 4 on, the payer signs.
         #[schema(examples(json!({
             "kind": "distribution-cancel", "asset": "BOND30"
         })))]
@@ -70,6 +72,29 @@ mirror! {
             asset: AssetText,
             /// The reference of the terms.
             reference: IdText,
+        }
+        /// Sets the most that the payer pays on each date. It is refused if the next date needs more. The payer signs. Needs
+        /// protocol 4.
+        #[schema(examples(json!({
+            "kind": "distribution-limit", "asset": "BOND30", "per_date": "250000", "last_date": "10250000"
+        })))]
+        "distribution-limit" Limit {
+            /// The asset.
+            asset: AssetText,
+            /// The most for each date but the last, in minor units of the distribution's currency.
+            per_date: Whole,
+            /// The most for the last date, including the principal.
+            last_date: Whole,
+        }
+        /// Has each date paid some time after its record date. It directly follows the announcement. Needs protocol 4.
+        #[schema(examples(json!({
+            "kind": "distribution-defer", "asset": "BOND30", "delay": "172800000"
+        })))]
+        "distribution-defer" Defer {
+            /// The asset.
+            asset: AssetText,
+            /// The delay, in milliseconds. With several dates it must be shorter than the period.
+            delay: Whole,
         }
     }
 }
@@ -95,7 +120,7 @@ mirror! { out
             /// The record date, in milliseconds since 1970.
             record_date: Whole,
         }
-        /// A holder could not be paid. The amount stays with the payer.
+        /// A holder could not be paid. The amount stays with the payer; from protocol 4 on, it is reserved for the holder.
         "distribution-unpaid" Unpaid {
             /// The asset.
             asset: AssetText,
@@ -163,13 +188,33 @@ impl FamilyJson for InstructionJson {
             Instruction::Announce { asset, terms } => terms_text(*asset, terms, money),
             Instruction::Cancel { asset } => format!("cancel the remaining distributions of {asset}"),
             Instruction::Pay { asset, .. } => format!("pay the holders of {asset}"),
+            Instruction::Limit { asset, per_date, last_date } => {
+                // Before the announcement is executed, the state does not know the currency.
+                let text = |amount: &Amount| match money.pays_in {
+                    Some(currency) => money.of(*amount, currency),
+                    None => format!("{} minor units of the currency", amount.get()),
+                };
+                format!(
+                    "the payer of the distribution of {asset} pays at most {} on the last date, and at most {} on each earlier one",
+                    text(last_date),
+                    text(per_date)
+                )
+            }
+            Instruction::Defer { asset, delay } => {
+                let whole = [(86_400_000, "d"), (3_600_000, "h"), (60_000, "min"), (1000, "s")];
+                let (length, unit) =
+                    whole.into_iter().find(|(length, _)| delay.is_multiple_of(*length)).unwrap_or((1, "ms"));
+                format!("the holders of {asset} are paid {} {unit} after each record date", delay / length)
+            }
         }
     }
 
-    fn details(instruction: &Instruction, _: Lookup<'_>) -> Details {
-        let Instruction::Pay { asset, reference } = instruction else { return Details::default() };
-        let end_to_end_id = given(reference).map(|text| text.to_string());
-        Details { end_to_end_id, remittance: Some(format!("distribution of {asset}")), ..Details::default() }
+    fn details(instruction: &Instruction, state: Lookup<'_>) -> Details {
+        let Instruction::Limit { asset, .. } = instruction else { return Details::default() };
+        let Some(StateValue::Distribution(found)) = state.0(&StateKey::Distribution(Key(*asset))) else {
+            return Details::default();
+        };
+        Details { pays_in: Some(found.terms.currency), ..Details::default() }
     }
 }
 

@@ -7,12 +7,13 @@ use crate::mirror::{mirror, mirrored_family};
 use crate::number::Whole;
 use crate::text::{AccountText, AssetText, IdText, RemittanceText};
 use syndic_api_schema_derive::json;
+use syndic_types::asset::AssetCode;
 use syndic_types::families::fx::{Event, Hop, Instruction, Quote, Refusal};
 use syndic_types::families::refusal::Money;
 use syndic_types::numbers::Amount;
 use syndic_types::time_text::utc;
 
-/// Lists quotes ([`QuotesQuery`], [`QuotePage`]).
+/// Lists quotes ([`QuotesQuery`] or [`ProviderQuotesQuery`], [`QuotePage`]).
 pub const QUOTES: &str = "/v1/quotes";
 
 mirror! {
@@ -134,20 +135,28 @@ mirror! { out
     }
 }
 
+/// The rate, fees, limit and expiry of a quote in words. Internal to Syndic's crates.
+#[doc(hidden)]
+pub fn quote_text(from_asset: AssetCode, to_asset: AssetCode, quote: &Quote, money: &Money<'_>) -> String {
+    format!(
+        "{} for {}, less a fee of {} % and {}, for up to {} until {}",
+        money.of(Amount::new(quote.gives), to_asset),
+        money.of(Amount::new(quote.takes), from_asset),
+        Amount::new(quote.fee_basis_points.into()).to_decimal(2),
+        money.of(quote.fee, from_asset),
+        money.of(quote.limit, to_asset),
+        utc(quote.expires)
+    )
+}
+
 impl FamilyJson for InstructionJson {
     mirrored_family!();
 
     fn describe(instruction: &Instruction, money: &Money<'_>) -> String {
         match instruction {
-            Instruction::Quote { provider, from_asset, to_asset, quote } => format!(
-                "{provider} quotes {} for {}, less a fee of {} % and {}, for up to {} until {}",
-                money.of(Amount::new(quote.gives), *to_asset),
-                money.of(Amount::new(quote.takes), *from_asset),
-                Amount::new(quote.fee_basis_points.into()).to_decimal(2),
-                money.of(quote.fee, *from_asset),
-                money.of(quote.limit, *to_asset),
-                utc(quote.expires)
-            ),
+            Instruction::Quote { provider, from_asset, to_asset, quote } => {
+                format!("{provider} quotes {}", quote_text(*from_asset, *to_asset, quote, money))
+            }
             Instruction::Withdraw { provider, from_asset, to_asset } => {
                 format!("{provider} withdraws its quote from {from_asset} to {to_asset}")
             }
@@ -161,10 +170,8 @@ impl FamilyJson for InstructionJson {
         }
     }
 
-    fn details(instruction: &Instruction, _: Lookup<'_>) -> Details {
-        let Instruction::Pay { end_to_end_id, remittance, .. } = instruction else { return Details::default() };
-        let end_to_end_id = end_to_end_id.as_ref().map(ToString::to_string);
-        Details { end_to_end_id, remittance: remittance.as_ref().map(ToString::to_string), ..Details::default() }
+    fn details(_: &Instruction, _: Lookup<'_>) -> Details {
+        Details::default()
     }
 }
 
@@ -173,6 +180,17 @@ impl FamilyJson for InstructionJson {
 pub struct QuotesQuery {
     /// Only those that take this asset.
     pub from_asset: Option<AssetText>,
+    /// The `next` of the page before.
+    pub after: Option<String>,
+}
+
+/// Which quotes to list: [`QuotesQuery`], with a provider.
+#[json(query)]
+pub struct ProviderQuotesQuery {
+    /// Only those that take this asset.
+    pub from_asset: Option<AssetText>,
+    /// Only those of this provider. If it is in the caller's scope, quotes that cannot be used now are listed too.
+    pub provider: Option<AccountText>,
     /// The `next` of the page before.
     pub after: Option<String>,
 }

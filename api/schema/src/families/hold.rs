@@ -126,7 +126,8 @@ pub enum InstructionJson {
         /// The party that signs.
         by: HoldParty,
     },
-    /// Returns the rest of an expired hold to its payer. Any key may sign; nodes send it by themselves.
+    /// Makes a deferred capture, or returns the rest of an expired hold to its payer. Any key may sign; nodes send it by
+    /// themselves.
     #[serde(rename = "hold-expire")]
     #[schema(examples(json!({
         "kind": "hold-expire", "payer": "AB11-1001", "payee": "CD23-2002", "reference": "order-117"
@@ -138,6 +139,25 @@ pub enum InstructionJson {
         payee: AccountText,
         /// The reference that names the hold between these two.
         reference: HoldReference,
+    },
+    /// Asks for a final capture while the asset is paused. Nodes make it when the pause ends, even after the hold has expired.
+    /// The payee signs. Needs protocol 4.
+    #[serde(rename = "hold-defer")]
+    #[schema(examples(json!({
+        "kind": "hold-defer", "payer": "AB11-1001", "payee": "CD23-2002", "reference": "order-117",
+        "sequence": 1, "amount": "2500"
+    })))]
+    Defer {
+        /// The account whose funds are reserved.
+        payer: AccountText,
+        /// The account that can capture them.
+        payee: AccountText,
+        /// The reference that names the hold between these two.
+        reference: HoldReference,
+        /// The number of this capture, from 1. Each number is paid once.
+        sequence: u32,
+        /// The amount, in minor units.
+        amount: Whole,
     },
 }
 
@@ -200,6 +220,7 @@ impl FamilyJson for InstructionJson {
         | Self::Increase { payer, payee, reference, .. }
         | Self::Capture { payer, payee, reference, .. }
         | Self::Release { payer, payee, reference, .. }
+        | Self::Defer { payer, payee, reference, .. }
         | Self::Expire { payer, payee, reference }) = self;
         let action = match self.clone() {
             Self::Reserve {
@@ -224,6 +245,7 @@ impl FamilyJson for InstructionJson {
             Self::Release { by: HoldParty::Payer, .. } => Action::Release { by: Party::Payer },
             Self::Release { by: HoldParty::Payee, .. } => Action::Release { by: Party::Payee },
             Self::Expire { .. } => Action::Expire,
+            Self::Defer { sequence, amount, .. } => Action::Defer { sequence, amount: Amount::new(amount.0) },
         };
         Ok(Instruction { hold: HoldId { payer: payer.0, payee: payee.0, reference: reference.0.clone() }, action })
     }
@@ -250,6 +272,9 @@ impl FamilyJson for InstructionJson {
             Action::Release { by: Party::Payer } => Self::Release { payer, payee, reference, by: HoldParty::Payer },
             Action::Release { by: Party::Payee } => Self::Release { payer, payee, reference, by: HoldParty::Payee },
             Action::Expire => Self::Expire { payer, payee, reference },
+            Action::Defer { sequence, amount } => {
+                Self::Defer { payer, payee, reference, sequence, amount: Whole(amount.get()) }
+            }
         }
     }
 
@@ -299,27 +324,22 @@ impl FamilyJson for InstructionJson {
             }
             Action::Release { by: Party::Payer } => format!("the payer releases {hold}"),
             Action::Release { by: Party::Payee } => format!("the payee releases {hold}"),
-            Action::Expire => format!("release the expired {hold}"),
+            Action::Expire => format!("release the expired {hold}, or make its deferred capture if it has one"),
+            Action::Defer { sequence, amount } => {
+                format!(
+                    "capture {} of {hold} (capture {sequence}) when the pause of its asset ends, and release the rest",
+                    money.paid(*amount)
+                )
+            }
         }
     }
 
     fn details(instruction: &Instruction, state: Lookup<'_>) -> Details {
-        let terms = match state.0(&StateKey::Hold(instruction.hold.key())) {
-            Some(StateValue::Hold(state)) => {
-                if let State::Hold(hold) = *state {
-                    Some(hold.terms)
-                } else {
-                    None
-                }
-            }
-            _ => None,
+        let Some(StateValue::Hold(stored)) = state.0(&StateKey::Hold(instruction.hold.key())) else {
+            return Details::default();
         };
-        Details {
-            pays_in: terms.as_ref().map(|terms| terms.asset),
-            end_to_end_id: Some(instruction.hold.reference.to_string()),
-            remittance: terms.as_ref().and_then(remittance_of).map(|text| text.0.to_string()),
-            ..Details::default()
-        }
+        let pays_in = if let State::Hold(hold) = *stored { Some(hold.terms.asset) } else { None };
+        Details { pays_in, ..Details::default() }
     }
 
     fn first_transaction(refusal: &Refusal) -> Option<TransactionId> {
@@ -432,13 +452,25 @@ pub struct Hold {
     pub last_capture_amount: Option<Whole>,
 }
 
+/// The answer of [`HOLD`]: a hold, and its deferred capture. Internal to Syndic's crates.
+#[doc(hidden)]
+#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+pub struct HoldDetails {
+    /// The hold.
+    #[serde(flatten)]
+    pub hold: Hold,
+    /// The amount of the final capture that waits for the end of a pause, in minor units.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub deferred_capture: Option<Whole>,
+}
+
 impl Hold {
     /// The hold or fence of a state entry.
     pub fn of(state: &State) -> Option<Self> {
         let (id, created, hold): (_, _, Option<&hold::Hold>) = match state {
             State::Hold(hold) => (&hold.id, hold.created, Some(hold)),
             State::Fence(fence) => (&fence.id, fence.created, None),
-            State::Incoming(_) => return None,
+            State::Incoming(_) | State::Deferred(..) => return None,
         };
         let ((payer, payee, reference), terms) = (parts(id), hold.map(|hold| &hold.terms));
         let amount = |read: fn(&hold::Hold) -> Amount| Whole(hold.map(read).unwrap_or_default().get());

@@ -219,8 +219,8 @@ impl FamilyJson for InstructionJson {
 
     fn details(instruction: &Instruction, state: Lookup<'_>) -> Details {
         let Instruction::Mandate(id, action) = instruction else { return Details::default() };
-        if let Action::Collect(Collect { asset, order, end_to_end_id, remittance, .. }) = action {
-            return Details::of_order(*asset, order, end_to_end_id.as_ref(), remittance.as_ref());
+        if let Action::Collect(Collect { asset, .. }) = action {
+            return Details { pays_in: Some(*asset), ..Details::default() };
         }
         let Some(StateValue::Mandate(stored)) = state.0(&StateKey::Mandate(id.key())) else {
             return Details::default();

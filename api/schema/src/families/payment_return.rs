@@ -74,6 +74,28 @@ pub enum InstructionJson {
         /// Why, in words.
         reason: Option<ReasonText>,
     },
+    /// Gives back some or all of one of several payments that an instruction made between the same accounts in the same asset.
+    /// Its payee signs. Needs protocol 4.
+    #[serde(rename = "payment-return-part")]
+    #[schema(examples(json!({"kind": "payment-return-part", "part": 1, "amount": "2500", "sequence": 1, "original": {
+        "payment": format!("{}:0", "7a".repeat(32)), "payer": "AB11-1001", "payee": "CD23-2002", "asset": "EUR",
+        "amount": "2500", "time": "1798761600000"
+    }})))]
+    Part {
+        /// The payment.
+        original: OriginalPayment,
+        /// The payment's index among those of its instruction, from 0: the number after the dot in its id.
+        part: u16,
+        /// How much to give back, in minor units.
+        amount: Whole,
+        /// The number of this return among the payment's returns, from 1.
+        #[schema(minimum = 1)]
+        sequence: u32,
+        /// Why, as a code.
+        code: Option<ReasonCode>,
+        /// Why, in words.
+        reason: Option<ReasonText>,
+    },
 }
 
 /// The events.
@@ -111,7 +133,9 @@ impl FamilyJson for InstructionJson {
     type EventJson = EventJson;
 
     fn read(&self) -> Result<Instruction, FieldError> {
-        let (Self::Send { original, code, reason, .. } | Self::Recall { original, code, reason }) = self.clone();
+        let (Self::Send { original, code, reason, .. }
+        | Self::Part { original, code, reason, .. }
+        | Self::Recall { original, code, reason }) = self.clone();
         Ok(Instruction {
             original: Original {
                 id: original.payment.0,
@@ -125,6 +149,9 @@ impl FamilyJson for InstructionJson {
             action: match self {
                 Self::Send { amount, sequence, .. } => {
                     Action::Return { amount: Amount::new(amount.0), sequence: *sequence }
+                }
+                Self::Part { part, amount, sequence, .. } => {
+                    Action::ReturnPart { part: *part, amount: Amount::new(amount.0), sequence: *sequence }
                 }
                 Self::Recall { .. } => Action::Recall,
             },
@@ -148,6 +175,9 @@ impl FamilyJson for InstructionJson {
             Action::Return { amount, sequence } => {
                 Self::Send { original, amount: Whole(amount.get()), sequence, code, reason }
             }
+            Action::ReturnPart { part, amount, sequence } => {
+                Self::Part { original, part, amount: Whole(amount.get()), sequence, code, reason }
+            }
             Action::Recall => Self::Recall { original, code, reason },
         }
     }
@@ -155,7 +185,7 @@ impl FamilyJson for InstructionJson {
     fn event(event: &Event) -> Option<EventJson> {
         let (payment, payer, payee) = (PaymentText(event.payment), AccountText(event.payer), AccountText(event.payee));
         Some(match event.action {
-            Action::Return { amount, sequence } => {
+            Action::Return { amount, sequence } | Action::ReturnPart { amount, sequence, .. } => {
                 EventJson::PaymentReturned { payment, payer, payee, amount: Whole(amount.get()), sequence }
             }
             Action::Recall => EventJson::PaymentRecalled { payment, payer, payee },
@@ -170,19 +200,17 @@ impl FamilyJson for InstructionJson {
             Action::Return { amount, .. } => {
                 format!("{payee} returns {} of payment {id} to {payer}{why}", money.of(*amount, *asset))
             }
+            Action::ReturnPart { part, amount, .. } => {
+                format!("{payee} returns {} of payment {id}.{part} to {payer}{why}", money.of(*amount, *asset))
+            }
             Action::Recall => {
                 format!("{payer} asks {payee} to return payment {id} of {}{why}", money.of(*amount, *asset))
             }
         }
     }
 
-    fn details(Instruction { original, reason, .. }: &Instruction, _: Lookup<'_>) -> Details {
-        Details {
-            pays_in: Some(original.asset),
-            end_to_end_id: original.end_to_end_id.as_ref().map(ToString::to_string),
-            remittance: given(reason).map(|reason| reason.to_string()),
-            ..Details::default()
-        }
+    fn details(instruction: &Instruction, _: Lookup<'_>) -> Details {
+        Details { pays_in: Some(instruction.original.asset), ..Details::default() }
     }
 
     fn first_transaction(_: &Refusal) -> Option<TransactionId> {

@@ -331,7 +331,7 @@ impl FamilyJson for InstructionJson {
 
     fn details(instruction: &Instruction, _: Lookup<'_>) -> Details {
         let Instruction::Line(line) = instruction else { return Details::default() };
-        Details::of_order(line.asset, &line.order, line.end_to_end_id.as_ref(), line.remittance.as_ref())
+        Details { pays_in: Some(line.asset), ..Details::default() }
     }
 
     fn first_transaction(refusal: &Refusal) -> Option<TransactionId> {

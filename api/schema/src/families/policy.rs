@@ -1,16 +1,26 @@
 //! Asset policies as JSON.
 
+use super::approval::joined;
 use crate::families::FamilyJson;
 use crate::lookup::{Details, Lookup};
 use crate::mirror::{mirror, mirrored_family};
 use crate::number::Whole;
-use crate::text::{AccountText, AssetText, InstitutionText, PeriodText, ReasonText};
+use crate::text::{AccountText, AssetText, HexText, InstitutionText, PeriodText, ReasonText};
 use syndic_api_schema_derive::json;
-use syndic_types::families::policy::{Event, Instruction, Policy, Power, Redemption, Refusal, Terms, Validity};
+use syndic_types::codec;
+use syndic_types::families::policy::{
+    ENTRY_BYTES_MAX, Event, Instruction, Policy, Power, Redemption, Refusal, Terms, Validity,
+};
 use syndic_types::families::refusal::Money;
+use syndic_types::families::{agreement, contract, distribution, entitlement, firm_quote, hold, payout};
+use syndic_types::state::StateKey;
 
 /// Returns what an asset's policy records of one account ([`HolderQuery`], [`Holder`]).
 pub const HOLDERS: &str = "/v1/holders";
+/// Lists the entries that reserve an account's units of an asset ([`ReservationsQuery`], [`ReservationPage`]).
+pub const RESERVATIONS: &str = "/v1/reserved-units";
+/// Returns the institutions whose customer checks count for an asset ([`AttestersQuery`], [`Attesters`]).
+pub const ATTESTERS: &str = "/v1/attesters";
 
 mirror! {
     /// When points expire.
@@ -69,7 +79,7 @@ mirror! {
 }
 
 mirror! {
-    /// The instructions. They need protocol 3.
+    /// The instructions. They need protocol 3, except where noted.
     enum InstructionJson = Instruction {
         /// Sets the rules of the asset that the instruction before it creates. The issuer signs.
         #[schema(examples(json!({
@@ -140,6 +150,40 @@ mirror! {
             asset: AssetText,
             /// The account.
             account: AccountText,
+        }
+        /// Ends a reservation of an account's units. A claw-back from that account must follow in the same transaction. The
+        /// issuer signs. Needs protocol 4.
+        #[schema(examples(json!({
+            "kind": "policy-end-reservation", "asset": "BOND30", "account": "AB11-1001", "entry": "a1a1a1a1"
+        })))]
+        "policy-end-reservation" EndReservation {
+            /// The asset.
+            asset: AssetText,
+            /// The account.
+            account: AccountText,
+            /// The entry that reserves the units, as `GET /v1/reserved-units` gives it.
+            entry: HexText,
+        }
+        /// Burns all available units of an account, even frozen ones, without payment. The account must be closed later in the
+        /// same transaction. The holder signs. Needs protocol 4.
+        #[schema(examples(json!({
+            "kind": "policy-abandon", "asset": "MILES", "account": "AB11-1001"
+        })))]
+        "policy-abandon" Abandon {
+            /// The asset.
+            asset: AssetText,
+            /// The account.
+            account: AccountText,
+        }
+        /// Sets the institutions whose customer checks count for the asset. The issuer signs. Needs protocol 4.
+        #[schema(examples(json!({
+            "kind": "policy-trust", "asset": "BOND30", "attesters": ["AB", "CD"]
+        })))]
+        "policy-trust" Trust {
+            /// The asset.
+            asset: AssetText,
+            /// From 1 to 64 institutions.
+            attesters: Vec<InstitutionText>,
         }
     }
 }
@@ -220,6 +264,27 @@ pub fn rules(terms: &Terms, money: &Money<'_>) -> Vec<String> {
     all
 }
 
+/// What an entry that reserves units is called, as far as its key tells. Internal to Syndic's crates.
+#[doc(hidden)]
+pub fn entry_name(key: &StateKey) -> String {
+    match key {
+        StateKey::Gift(gift) => format!("gift {gift}"),
+        StateKey::Offer(offer) => format!("offer {offer}"),
+        StateKey::Auction(auction) => format!("auction {auction}"),
+        StateKey::Hold(hold::Key::Hold(payer, digest)) => format!("hold {digest} of {payer}"),
+        StateKey::Payout(payout::Key::Payout(id)) => format!("payout {}", id.opened),
+        StateKey::Agreement(agreement::Key::Agreement(id)) => format!("agreement {id}"),
+        StateKey::Contract(contract::Key::Contract(id)) => format!("contract {id}"),
+        StateKey::Distribution(distribution::Key(asset)) => format!("the distribution of {asset}"),
+        StateKey::Entitlement(entitlement::Key::Principal(asset)) => format!("the unpaid principal of {asset}"),
+        StateKey::Entitlement(entitlement::Key::Claim(holder, digest)) => format!("claim {digest} of {holder}"),
+        StateKey::FirmQuote(firm_quote::Key(from, to, provider)) => {
+            format!("the firm quote of {provider} from {from} to {to}")
+        }
+        _ => format!("entry {}", hex::encode(codec::encode(key))),
+    }
+}
+
 impl FamilyJson for InstructionJson {
     mirrored_family!();
 
@@ -241,16 +306,22 @@ impl FamilyJson for InstructionJson {
                 format!("the issuer of {asset} gives up the {power} power for good")
             }
             Instruction::Expire { asset, account } => format!("burn the expired {asset} of {account}"),
+            Instruction::EndReservation { asset, account, entry } => {
+                let key = codec::decode::<StateKey>(entry, ENTRY_BYTES_MAX).ok();
+                let name = key.map_or_else(|| format!("entry {}", hex::encode(&**entry)), |key| entry_name(&key));
+                format!("the issuer ends {name}, which reserves {asset} of {account}, to claw the units back")
+            }
+            Instruction::Abandon { asset, account } => {
+                format!("{account} gives up all its available {asset}, which is burned without payment")
+            }
+            Instruction::Trust { asset, attesters } => {
+                format!("only customer checks by {} count for {asset}", joined(attesters.iter(), "and"))
+            }
         }
     }
 
-    fn details(instruction: &Instruction, _: Lookup<'_>) -> Details {
-        let remittance = match instruction {
-            Instruction::ClawBack { reason, .. } => Some(format!("claw-back: {reason}")),
-            Instruction::Expire { .. } => Some("expired".to_owned()),
-            _ => None,
-        };
-        Details { remittance, ..Details::default() }
+    fn details(_: &Instruction, _: Lookup<'_>) -> Details {
+        Details::default()
     }
 }
 
@@ -291,4 +362,52 @@ pub struct Holder {
     pub is_allowed: bool,
     /// Its points by their expiry, the earliest first.
     pub lots: Vec<PointLot>,
+}
+
+/// Whose reserved units to list.
+#[json(query)]
+pub struct ReservationsQuery {
+    /// The account.
+    pub account: AccountText,
+    /// The asset.
+    pub asset: AssetText,
+    /// The `next` of the previous page.
+    pub after: Option<String>,
+    /// The page size.
+    pub limit: Option<u32>,
+}
+
+/// Units that one entry reserves.
+#[json]
+pub struct ReservedUnits {
+    /// The entry's encoded state key in hexadecimal digits, for `policy-end-reservation`.
+    pub entry: String,
+    /// A description for people, such as `offer ID`.
+    pub name: String,
+    /// The amount, in minor units.
+    pub amount: Whole,
+}
+
+/// A page of reserved units.
+#[json]
+#[schema(as = ReservedUnitsPage)]
+pub struct ReservationPage {
+    /// The entries. A page can be empty although more follow.
+    pub reservations: Vec<ReservedUnits>,
+    /// Pass it as `after` for the next page. Absent on the last page.
+    pub next: Option<String>,
+}
+
+/// The asset to ask about.
+#[json(query)]
+pub struct AttestersQuery {
+    /// The asset.
+    pub asset: AssetText,
+}
+
+/// Whose customer checks count for an asset.
+#[json]
+pub struct Attesters {
+    /// The institutions that the issuer trusts. Absent if the checks of all institutions count.
+    pub attesters: Option<Vec<String>>,
 }

@@ -71,7 +71,7 @@ mirror! { out
 }
 
 mirror! {
-    /// The instructions. They need protocol 3.
+    /// The instructions. They need protocol 3, except where noted.
     enum InstructionJson = Instruction {
         /// Opens the clearing of a currency, or changes its cut-offs. The issuer signs.
         #[schema(examples(json!({
@@ -230,6 +230,19 @@ mirror! {
             /// The least that the holder accepts, in minor units.
             receive: Whole,
         }
+        /// Sets off a member's obligations with a removed one. The member pays its net debt, and all net creditors share the
+        /// defaulter's available funds. The rest stays owed. The member's settlement account signs. Needs protocol 4.
+        #[schema(examples(json!({
+            "kind": "settlement-close-out", "currency": "EUR", "by": "AB", "defaulter": "CD"
+        })))]
+        "settlement-close-out" CloseOut {
+            /// The currency.
+            currency: AssetText,
+            /// The member.
+            by: InstitutionText,
+            /// The removed member.
+            defaulter: InstitutionText,
+        }
     }
 }
 
@@ -345,15 +358,14 @@ impl FamilyJson for InstructionJson {
                 money.of(*amount, *from_asset),
                 money.of(*receive, *to_asset)
             ),
+            Instruction::CloseOut { currency, by, defaulter } => format!(
+                "{by} sets off its {currency} obligations with the removed {defaulter} and pays any net debt; all net \
+                 creditors share the available funds of {defaulter}, and the rest stays owed"
+            ),
         }
     }
 
-    fn details(instruction: &Instruction, _: Lookup<'_>) -> Details {
-        let Instruction::Close { currency, cycle } = instruction else { return Details::default() };
-        Details {
-            end_to_end_id: Some(format!("{currency}-cycle-{cycle}")),
-            remittance: Some("net settlement".to_owned()),
-            ..Details::default()
-        }
+    fn details(_: &Instruction, _: Lookup<'_>) -> Details {
+        Details::default()
     }
 }

@@ -112,6 +112,16 @@ pub enum InstructionJson {
         /// The terms, as they were signed.
         terms: StandingOrderTerms,
     },
+    /// Confirms a standing order that the payer has suspended. Dates that passed meanwhile are not paid. The payer signs.
+    /// Needs protocol 4.
+    #[serde(rename = "standing-order-resume")]
+    #[schema(examples(json!({"kind": "standing-order-resume", "payer": "AB11-1001", "reference": "rent"})))]
+    Resume {
+        /// The account that pays.
+        payer: AccountText,
+        /// The payer's reference for the standing order.
+        reference: IdText,
+    },
 }
 
 /// What an event of a standing order says.
@@ -158,6 +168,7 @@ impl FamilyJson for InstructionJson {
         let (payer, reference, action) = match self {
             Self::Create { payer, reference, terms } => (payer, reference, Action::Create(terms.into())),
             Self::Cancel { payer, reference } => (payer, reference, Action::Cancel),
+            Self::Resume { payer, reference } => (payer, reference, Action::Resume),
             Self::Run { payer, reference, sequence, terms } => (payer, reference, Action::Run(*sequence, terms.into())),
         };
         Ok(Instruction { order: StandingOrderId { payer: payer.0, reference: reference.0.clone() }, action })
@@ -168,6 +179,7 @@ impl FamilyJson for InstructionJson {
         match action {
             Action::Create(terms) => Self::Create { payer, reference, terms: terms.into() },
             Action::Cancel => Self::Cancel { payer, reference },
+            Action::Resume => Self::Resume { payer, reference },
             Action::Run(sequence, terms) => Self::Run { payer, reference, sequence: *sequence, terms: terms.into() },
         }
     }
@@ -193,6 +205,7 @@ impl FamilyJson for InstructionJson {
                 count.map_or_else(|| "until it is cancelled".to_owned(), |count| format!("{count} time(s)"))
             ),
             Action::Cancel => format!("cancel standing order {reference:?} of {payer}"),
+            Action::Resume => format!("{payer} resumes the payments of its suspended standing order {reference:?}"),
             Action::Run(number, Terms { payee, asset, amount, .. }) => {
                 format!(
                     "payment {number} of standing order {reference:?}: {} from {payer} to {payee}",
@@ -202,14 +215,9 @@ impl FamilyJson for InstructionJson {
         }
     }
 
-    fn details(Instruction { order, action }: &Instruction, _: Lookup<'_>) -> Details {
-        let Action::Run(_, terms) = action else { return Details::default() };
-        Details {
-            pays_in: Some(terms.asset),
-            end_to_end_id: Some(order.reference.to_string()),
-            remittance: given(&terms.remittance).map(|text| text.to_string()),
-            ..Details::default()
-        }
+    fn details(instruction: &Instruction, _: Lookup<'_>) -> Details {
+        let Action::Run(_, terms) = &instruction.action else { return Details::default() };
+        Details { pays_in: Some(terms.asset), ..Details::default() }
     }
 
     fn first_transaction(_: &Refusal) -> Option<TransactionId> {

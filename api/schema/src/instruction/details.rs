@@ -11,17 +11,20 @@ use syndic_types::state::{StateKey, StateValue};
 
 /// What is known of the payments that an instruction makes.
 pub fn details(instruction: &Instruction, state: Lookup<'_>) -> Details {
-    let text = |text: &str| (!text.is_empty()).then(|| text.to_owned());
+    let references = state.references(instruction);
+    Details {
+        order: references.order.map(|order| (order.run.to_string(), order.id.to_string())),
+        end_to_end_id: references.end_to_end_id,
+        remittance: references.remittance,
+        ..assets(instruction, state)
+    }
+}
+
+/// The assets that an instruction pays and buys.
+fn assets(instruction: &Instruction, state: Lookup<'_>) -> Details {
     let paying = |asset: AssetCode| Details { pays_in: Some(asset), ..Details::default() };
     let named = match instruction {
-        Instruction::Transfer(transfer) => {
-            return Details {
-                order: transfer.order.as_ref().map(|order| (order.run.to_string(), order.id.to_string())),
-                end_to_end_id: transfer.end_to_end_id.as_ref().map(ToString::to_string),
-                remittance: transfer.remittance.as_ref().map(ToString::to_string),
-                ..paying(transfer.asset)
-            };
-        }
+        Instruction::Transfer(transfer) => return paying(transfer.asset),
         Instruction::Split { asset, .. } => return paying(*asset),
         Instruction::Refund { payment, .. } => StateKey::Payment(*payment),
         Instruction::OfferTake { offer, .. } => StateKey::Offer(*offer),
@@ -36,27 +39,18 @@ pub fn details(instruction: &Instruction, state: Lookup<'_>) -> Details {
         },
         _ => return families::details(instruction, state).unwrap_or_default(),
     };
-    let found = match state.0(&named) {
+    match state.0(&named) {
         Some(StateValue::Payment(payment)) => paying(payment.asset),
         Some(StateValue::Offer(state)) => {
             let [pays_in, receives_in] =
                 [&state.offer.want, &state.offer.give].map(|legs| legs.first().map(|leg| leg.asset));
-            Details { pays_in, receives_in, remittance: text(state.offer.note.as_str()), ..Details::default() }
+            Details { pays_in, receives_in, ..Details::default() }
         }
         Some(StateValue::Auction(state)) => paying(state.auction.least.asset),
-        Some(StateValue::Request(state)) => Details {
-            end_to_end_id: text(state.request.reference.as_str()),
-            remittance: text(state.request.note.as_str()),
-            ..paying(state.request.asset)
-        },
-        Some(StateValue::Gift(gift)) => Details { remittance: text(gift.note.as_str()), ..paying(gift.asset) },
+        Some(StateValue::Request(state)) => paying(state.request.asset),
+        Some(StateValue::Gift(gift)) => paying(gift.asset),
         Some(StateValue::VoucherTerms(state)) => paying(state.terms.currency),
         _ => Details::default(),
-    };
-    match instruction {
-        Instruction::Refund { reason, .. } => Details { remittance: text(reason.as_str()), ..found },
-        Instruction::VoucherAccept { sale, .. } => Details { end_to_end_id: text(sale.as_str()), ..found },
-        _ => found,
     }
 }
 
@@ -67,7 +61,7 @@ fn with_money(
 ) -> String {
     let decimals_of = |asset| state.decimals(asset);
     let mut money = Money::new(&decimals_of);
-    let details = instruction.map(|instruction| details(instruction, state)).unwrap_or_default();
+    let details = instruction.map(|instruction| assets(instruction, state)).unwrap_or_default();
     (money.pays_in, money.receives_in) = (details.pays_in, details.receives_in);
     write(&money)
 }

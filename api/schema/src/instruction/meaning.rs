@@ -235,6 +235,10 @@ pub fn change_meaning(change: &Change) -> String {
             format!("reserve the asset code {asset} for {issuer}")
         }
         Change::ReserveAssetCode { asset, issuer: None } => format!("lift the reservation of the asset code {asset}"),
+        Change::Succeed { institution, successor } => {
+            format!("let {successor} administer the accounts and assets of the removed {institution}")
+        }
+        Change::AssignBankCode { code, institution } => format!("assign the bank code {code} to {institution}"),
     }
 }
 

@@ -73,7 +73,11 @@ impl<'a> History<'a> {
             Change::SetStake { stake, .. } => (Some(*stake), None),
             Change::Reinstate { .. } => (None, Some(true)),
             Change::Suspend { .. } | Change::Remove { .. } => (None, Some(false)),
-            Change::SetNodeKey { .. } | Change::SetOperatorKeys { .. } | Change::ReserveAssetCode { .. } => return,
+            Change::SetNodeKey { .. }
+            | Change::SetOperatorKeys { .. }
+            | Change::ReserveAssetCode { .. }
+            | Change::Succeed { .. }
+            | Change::AssignBankCode { .. } => return,
         };
         let Some(code) = change.institution() else { return };
         self.stakes.entry(code).or_default().extend(stake.map(|stake| (when, stake)));

@@ -24,10 +24,10 @@ const PUBLIC_URL: &str = "https://bank.example/ledger";
 /// How the balance of account 2 begins, in minor units and with decimals. No caller without that account may see it.
 const SECRET: &str = "9007199254";
 
-struct Doors {
-    world: World,
+pub(super) struct Doors {
+    pub(super) world: World,
     config: Config,
-    api: Router,
+    pub(super) api: Router,
     public: Router,
     metrics: Router,
     grpc: Router,
@@ -42,6 +42,10 @@ impl Doors {
         accounts[1].keys = KeySet::single(key(8).public());
         accounts.push(syndic_types::genesis::GenesisAccount { account: account(3), ..accounts[0].clone() });
         genesis.accounts = List::try_from(accounts).unwrap();
+        Self::of(genesis, settings).await
+    }
+
+    pub(super) async fn of(genesis: Genesis, settings: &str) -> Self {
         let (world, directory) = (World::of(genesis).await, tempfile::tempdir().unwrap());
         let text = format!("institution = 'AA'\npublic = '127.0.0.1:1'\npublic_url = '{PUBLIC_URL}'\n{settings}");
         let config = Config::parse(&directory.path().join("node.toml"), &text).unwrap();
@@ -55,7 +59,7 @@ impl Doors {
     }
 
     /// A new token, as the value of an `Authorization` header.
-    fn token(&self, role: Role, scope: &str, change: impl FnOnce(&mut Credential)) -> String {
+    pub(super) fn token(&self, role: Role, scope: &str, change: impl FnOnce(&mut Credential)) -> String {
         let token = format!("syndic_{}", hex::encode(syndic_node_core::process::entropy::bytes::<32>().unwrap()));
         let mut credential = Credential {
             name: format!("{role}-{}", &token[7..11]),
@@ -100,7 +104,7 @@ async fn open(router: &Router, path: &str, headers: &[(&str, &str)], body: Optio
 }
 
 /// The status and the body; of an event stream, what it has now.
-async fn ask(router: &Router, authorization: &str, path: &str, body: Option<&Value>) -> (u16, String) {
+pub(super) async fn ask(router: &Router, authorization: &str, path: &str, body: Option<&Value>) -> (u16, String) {
     let response = open(router, path, &[("authorization", authorization)], body).await;
     let (status, is_stream) = (response.status().as_u16(), crate::server::connection_limit::is_endless(&response));
     if matches!(status, 401 | 403 | 429) {
@@ -165,7 +169,7 @@ const OF_AN_ACCOUNT: &str = "/v1/accounts/{account} /v1/accounts/{account}/balan
     /v1/accounts/{account}/orders /v1/accounts/{account}/key-recovery /v1/restricted-keys /v1/orders \
     /v1/requests /v1/holds/lookup /v1/events /v1/bookings /v1/aliases /v1/payouts /v1/standing-orders \
     /v1/agreements /v1/contracts /v1/contracts/records /v1/holders /v1/kyc /v1/mandates /v1/redemptions \
-    /v1/campaigns /v1/reservations";
+    /v1/campaigns /v1/reservations /v1/payments /v1/claims /v1/consents /v1/reserved-units";
 const PUBLIC: &str = "/v1/status /v1/transactions /v1/transactions/prepare /v1/transactions/{transaction} /v1/assets \
     /v1/assets/{asset} /v1/proofs/steps /v1/gifts/{gift} /v1/offers /v1/offers/{offer} /v1/vouchers /v1/vouchers/{asset} \
     /v1/requests/{request} /v1/shown/{code} /v1/auctions /v1/auctions/{auction} /v1/sealing-keys /v1/wallets/{key} \
@@ -175,7 +179,7 @@ const FOR_ANY_CREDENTIAL: &str = "/v1/accounts /v1/blocks /v1/blocks/{height} /v
     /v1/transactions/batch /v1/transactions/query /v1/validators /v1/accounts/query /v1/aliases/query \
     /v1/collections/query /v1/proofs/transactions /v1/proofs/line /v1/attestations /v1/contracts/modules /v1/settlement \
     /v1/settlement/obligations /v1/settlement/reports /v1/settlement/tariffs /v1/quotes /v1/distributions \
-    /v1/assets/{asset}/holders";
+    /v1/assets/{asset}/holders /v1/distributions/funding /v1/attesters /v1/successors /v1/quote-status";
 
 #[tokio::test]
 async fn every_route_refuses_a_missing_wrong_expired_or_revoked_credential() {

@@ -2,7 +2,7 @@
 
 use crate::checks::{TransactionChange, Violation};
 use crate::families::Audit;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::families::agreement::{Agreement, Key, Outcome, Payment, State};
@@ -60,7 +60,10 @@ pub(super) fn clauses_are_decided_once(change: &TransactionChange<'_>) -> bool {
 }
 
 #[derive(Default)]
-pub(crate) struct Auditor;
+pub(crate) struct Auditor {
+    /// For each account, its stored count less the agreements and contracts that count it.
+    parties: BTreeMap<AccountId, i128>,
+}
 
 impl Audit for Auditor {
     fn reserved(value: &StateValue, each: &mut impl FnMut(AccountId, AssetCode, Amount)) {
@@ -81,6 +84,17 @@ impl Audit for Auditor {
     }
 
     fn take(&mut self, key: &StateKey, value: &StateValue, found: &mut Vec<Violation>) {
+        let mut add = |party: &AccountId, count: i128| {
+            let surplus = self.parties.entry(*party).or_default();
+            *surplus = surplus.saturating_add(count);
+        };
+        if let (StateKey::Agreement(key), StateValue::Agreement(state)) = (key, value) {
+            match (key, &**state) {
+                (Key::Party(party), State::Party(count)) => add(party, i128::from(*count)),
+                (_, State::Counted(parties)) => parties.iter().for_each(|party| add(party, -1)),
+                _ => {}
+            }
+        }
         if let (StateKey::Agreement(Key::Agreement(id)), Some(state)) = (key, agreement_of(Some(value)))
             && (state.terms.id() != *id || !is_consistent(state))
         {
@@ -89,6 +103,7 @@ impl Audit for Auditor {
     }
 
     fn finish(self) -> Vec<Violation> {
-        Vec::new()
+        let wrong = self.parties.into_iter().filter(|(_, surplus)| *surplus != 0);
+        wrong.map(|(party, _)| Violation::Family(format!("the count of agreements of {party} is wrong"))).collect()
     }
 }

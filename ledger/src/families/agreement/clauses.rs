@@ -3,15 +3,16 @@
 //! - each condition has a time from which it holds. A clause is performed if that is before its deadline, however late the
 //!   instruction comes that finds it;
 //! - the payments of a branch are made together or not at all;
-//! - a clause always ends: if its payments stay blocked, its funds go back.
+//! - a clause always ends: if its payments stay blocked, its funds go back. A pause only delays them, for up to the retention.
 
 use super::{Open, check_role, expected, refused};
 use crate::execution::expiry::{self, Expires, is_over};
 use crate::execution::{Execution, Stop, attempted, listed};
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_types::account::AccountId;
+use syndic_types::asset::AssetCode;
 use syndic_types::calendar::DAY;
-use syndic_types::codec::Version;
+use syndic_types::codec::{List, Version};
 use syndic_types::families::agreement::{
     Change, Clause, Condition, Event, Expected, Key, Outcome, Payment, Progress, Refusal, State, sha256,
 };
@@ -28,8 +29,33 @@ const RETRY_MIN: u64 = 10_000;
 const GRACE: u64 = 3 * DAY;
 const BASIS_POINTS: u16 = 10_000;
 
+/// Whether several accounts pay, so that each payment is the price of another.
+fn is_exchange(payments: &[Payment]) -> bool {
+    payments.iter().any(|payment| payments.first().is_some_and(|first| first.from != payment.from))
+}
+
+/// A share of each payment of a clause, rounded down, without those that come to nothing.
+fn shares(clause: &Clause, basis_points: u16) -> Vec<Payment> {
+    let share = |payment: &Payment| {
+        let share =
+            u128::from(payment.amount.get()).saturating_mul(basis_points.into()).div_euclid(BASIS_POINTS.into());
+        u64::try_from(share)
+            .ok()
+            .filter(|share| *share > 0)
+            .map(|share| Payment { amount: Amount::new(share), ..*payment })
+    };
+    clause.then.iter().filter_map(share).collect()
+}
+
+/// Whether a share of a payment is at least one unit, and loses at most one basis point of the payment to rounding.
+fn divides(payment: &Payment, basis_points: u16) -> bool {
+    let (amount, whole) = (u128::from(payment.amount.get()), u128::from(BASIS_POINTS));
+    let share = amount.saturating_mul(basis_points.into());
+    share == 0 || share >= whole && share.rem_euclid(whole) <= amount
+}
+
 impl Execution<'_, '_> {
-    /// Counts a transfer for the agreement that waits for it, if one does.
+    /// Counts a payment for the agreement that waits for it, if one does.
     pub(crate) fn count_expected(&mut self, key: Key, amount: Amount) -> Result<(), Stop> {
         let Some(&State::Expected(Expected { left, met: None, .. })) = self.overlay.agreement(key)? else {
             return Ok(());
@@ -44,6 +70,9 @@ impl Execution<'_, '_> {
         let mut reserved = clause.reserved();
         self.add_work(payments.len());
         for &Payment { from, to, asset, amount } in payments {
+            if is_exchange(payments) {
+                self.check_valid_at(asset, self.now)?;
+            }
             self.pay_reserved((from, to), asset, amount)?;
             reserved.entry((from, asset)).and_modify(|left| *left = left.saturating_sub(amount.get()));
         }
@@ -80,6 +109,12 @@ impl Open<'_, '_, '_> {
             for ((payer, asset), amount) in clause.reserved() {
                 self.execution.reserve_for_payment(payer, asset, amount)?;
             }
+            for payment in clause.payments() {
+                self.execution.check_future_payee(payment.to, payment.asset)?;
+            }
+            for payments in [&clause.then, &clause.otherwise].into_iter().filter(|payments| is_exchange(payments)) {
+                payments.iter().try_for_each(|payment| self.execution.check_usable(payment.to, payment.asset))?;
+            }
             for condition in clause.conditions() {
                 let (Some(key), Condition::Paid { payment, .. }) = (expected(condition), condition) else { continue };
                 if self.execution.overlay.agreement(key)?.is_some()
@@ -93,6 +128,7 @@ impl Open<'_, '_, '_> {
             self.execution
                 .put_agreement_entry(key, Some(State::Expected(Expected { version: Version, left, met: None })))?;
         }
+        self.execution.bind_parties(self.id, &self.state.terms.parties)?;
         self.state.status = Status::Active;
         self.report(Change::Activated, None, None);
         Ok(())
@@ -150,6 +186,10 @@ impl Open<'_, '_, '_> {
         failure: Option<Failure>,
     ) {
         self.change_progress(number, |progress| (progress.outcome, progress.met) = (decision, met));
+        // A consent that was given before a payment was earned must not undo it.
+        if decision == Outcome::Blocked && self.execution.config.cancellation_can_be_withdrawn {
+            self.state.cancelled_by = List::new();
+        }
         let payments = clause.payments().flat_map(|payment| [payment.from, payment.to]);
         let accounts: BTreeSet<AccountId> = payments.chain(self.state.terms.parties.iter().copied()).collect();
         self.execution.concerned.extend(&accounts);
@@ -167,15 +207,18 @@ impl Open<'_, '_, '_> {
         for number in self.numbers() {
             let Some((clause, progress)) = self.open_clause(number) else { continue };
             let (met, is_late) = (self.met_from(&clause, &progress)?, is_over(clause.deadline, now));
-            let (payments, outcome) = match met {
-                Some(time) if is_over(time, now) => (&clause.then, Outcome::Performed),
-                None if is_late => (&clause.otherwise, Outcome::Lapsed),
+            let award = if progress.outcome == Outcome::Blocked { self.award(number)? } else { None };
+            let divided = award.map(|basis_points| shares(&clause, basis_points));
+            let (payments, outcome) = match (met, &divided) {
+                (_, Some(shares)) => (shares.as_slice(), Outcome::Divided),
+                (Some(time), _) if is_over(time, now) => (&*clause.then, Outcome::Performed),
+                (None, _) if is_late => (&*clause.otherwise, Outcome::Lapsed),
                 _ => {
                     next.push(met.unwrap_or(clause.deadline));
                     continue;
                 }
             };
-            let last_chance = clause.deadline.saturating_add(if met.is_some() { 0 } else { GRACE });
+            let last_chance = clause.deadline.saturating_add(self.patience(payments, met.is_some())?);
             match attempted(self.execution.attempt(|execution| execution.perform(&clause, payments)))? {
                 Ok(()) => self.decide((number, &clause), outcome, met, None),
                 Err(failure) if is_over(last_chance, now) => {
@@ -198,6 +241,21 @@ impl Open<'_, '_, '_> {
         Ok(())
     }
 
+    /// For how long after their deadline blocked payments are tried, in milliseconds.
+    fn patience(&mut self, payments: &[Payment], is_met: bool) -> Result<u64, Stop> {
+        let usual = if is_met { 0 } else { GRACE };
+        Ok(if self.waits_for_pause(payments)? { usual.max(self.execution.parameters.order_retention) } else { usual })
+    }
+
+    fn waits_for_pause(&mut self, payments: &[Payment]) -> Result<bool, Stop> {
+        for payment in payments {
+            if self.execution.config.pauses_only_delay && self.execution.is_paused(payment.asset)? {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+
     pub(super) fn divide(&mut self, number: u8, by: AccountId, basis_points: u16) -> Result<(), Stop> {
         let (clause, progress) = self.live_clause(number)?;
         check_role(clause.arbiter == Some(by), by)?;
@@ -212,17 +270,52 @@ impl Open<'_, '_, '_> {
         {
             return Err(refused(Refusal::ClauseClosed(number)));
         }
-        let share = |payment: &Payment| {
-            let share =
-                u128::from(payment.amount.get()).saturating_mul(basis_points.into()).div_euclid(BASIS_POINTS.into());
-            u64::try_from(share)
-                .ok()
-                .filter(|share| *share > 0)
-                .map(|share| Payment { amount: Amount::new(share), ..*payment })
-        };
-        self.execution.perform(&clause, &clause.then.iter().filter_map(share).collect::<Vec<_>>())?;
-        self.decide((number, &clause), Outcome::Divided, progress.met, None);
-        Ok(())
+        let is_uneven = is_exchange(&clause.then) && !clause.then.iter().all(|payment| divides(payment, basis_points));
+        if is_uneven && self.execution.config.exchanges_deliver {
+            return Err(refused(Refusal::UnevenDivision));
+        }
+        let payments = shares(&clause, basis_points);
+        if !self.waits_for_pause(&payments)? {
+            self.execution.perform(&clause, &payments)?;
+            self.decide((number, &clause), Outcome::Divided, progress.met, None);
+            return Ok(());
+        }
+        let met = progress.met.or(Some(self.execution.now));
+        self.decide((number, &clause), Outcome::Blocked, met, Some(Failure::NotAllowed));
+        self.execution.put_agreement_entry(Key::Award(self.id, number), Some(State::Award(basis_points)))
+    }
+
+    /// The basis points of a division that a pause has delayed.
+    fn award(&mut self, number: u8) -> Result<Option<u16>, Stop> {
+        let stored = self.execution.overlay.agreement(Key::Award(self.id, number))?;
+        Ok(if let Some(State::Award(basis_points)) = stored { Some(*basis_points) } else { None })
+    }
+
+    /// Ends the agreement for the only account that it would still pay.
+    pub(super) fn refund(&mut self, by: AccountId) -> Result<(), Stop> {
+        let open: Vec<_> = self.numbers().filter_map(|number| self.open_clause(number)).collect();
+        let payees: BTreeSet<_> =
+            open.iter().flat_map(|(clause, _)| clause.payments()).map(|payment| payment.to).collect();
+        if payees != BTreeSet::from([by]) {
+            return Err(refused(Refusal::NotOnlyPayee(by)));
+        }
+        self.execution.standing(by)?.not_closed()?.may_act()?;
+        self.report(Change::CancelRequested, Some(by), None);
+        self.return_all()
+    }
+
+    /// Gives back all funds of the clauses that reserve some of a holding.
+    pub(super) fn return_reserving(&mut self, holding: (AccountId, AssetCode)) -> Result<(), Stop> {
+        for number in self.numbers() {
+            let found = self.open_clause(number).filter(|(clause, _)| clause.reserved().contains_key(&holding));
+            let Some((clause, progress)) = found else { continue };
+            self.execution.perform(&clause, &[])?;
+            self.decide((number, &clause), Outcome::Returned, progress.met, Some(Failure::NotAllowed));
+        }
+        match self.state.clauses.iter().any(|progress| progress.outcome.is_open()) {
+            true => Ok(()),
+            false => self.end(Status::Completed, Change::Completed),
+        }
     }
 
     /// Ends the agreement early.
@@ -239,6 +332,10 @@ impl Open<'_, '_, '_> {
         for key in self.state.terms.clauses.iter().flat_map(Clause::conditions).filter_map(expected) {
             self.execution.put_agreement_entry(key, None)?;
         }
+        for (number, _) in (1..).zip(&self.state.terms.clauses).filter(|(_, clause)| clause.arbiter.is_some()) {
+            self.execution.overlay.remove(StateKey::Agreement(Key::Award(self.id, number)))?;
+        }
+        self.execution.free_parties(self.id)?;
         self.state.status = status;
         self.report(change, None, None);
         let Execution { overlay, now, .. } = self.execution;

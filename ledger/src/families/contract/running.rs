@@ -1,22 +1,27 @@
 //! Running a contract's code, and carrying out its commands: all of them, or none.
 //!
 //! - a call that fails is refused;
-//! - a run that nodes start is applied even if it fails. It is tried again after 1, 4, 16 and 64 seconds, and then stalls.
+//! - a run that nodes start is applied even if it fails. It is tried again after 1, 4, 16 and 64 seconds, and then stalls;
+//! - from protocol 4 on, a stalled contract is still tried, at most an hour apart, and a run that succeeds need not wait.
 
 use super::{Open, key_of, refused};
 use crate::execution::expiry::{self, is_over};
 use crate::execution::{Stop, attempted, listed, not_zero};
 use crate::state::Unreadable;
+use std::collections::BTreeSet;
 use syndic_contract::abi::{Command, Context, Trigger};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::calendar::DAY;
 use syndic_types::codec::{Bytes, List};
 use syndic_types::families::approval::Status;
+use syndic_types::families::contract::Contract;
 use syndic_types::families::contract::{
     Call, Change, Deposit, Event, FAILURES_MAX, Failure, INPUT_RUNS_PER_DAY, Key, LOGS_MAX, Log, RECORD_BYTES_MAX,
     RUNS_PER_DAY, Refusal, Spent, State,
 };
+use syndic_types::families::payment::Failure as PaymentFailure;
+use syndic_types::families::policy;
 use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::receipt::EventKind;
 use syndic_types::state::{EndingKey, StateKey, StateValue};
@@ -25,6 +30,26 @@ use syndic_types::state::{EndingKey, StateKey, StateValue};
 const FUEL_PER_STEP: u32 = 2_000;
 /// A timer expires no sooner than this after it was set, in milliseconds.
 const TIMER_MIN: u64 = 1_000;
+
+/// The longest wait of a stalled contract, in milliseconds.
+const RETRY_MAX: u64 = expiry::HOUR_MILLISECONDS;
+
+/// The assets that a contract can pay.
+fn assets(contract: &Contract) -> BTreeSet<AssetCode> {
+    let deposited = contract.deposits.iter().map(|(_, deposit)| deposit.asset);
+    contract.terms.caps.iter().map(|cap| cap.asset).chain(deposited).collect()
+}
+
+/// The entries whose change may let a blocked payment through: first the assets' policies, then those of the parties.
+pub(super) fn obstacles(contract: &Contract) -> Vec<StateKey> {
+    let assets = assets(contract);
+    let policies = assets.iter().map(|asset| StateKey::Policy(policy::Key::Policy(*asset)));
+    let parties =
+        contract.terms.parties.iter().flat_map(|party| {
+            assets.iter().flat_map(|asset| expiry::payee_watches(*party, *asset).into_iter().skip(1))
+        });
+    policies.chain(parties).take(expiry::WATCHES_MAX).collect()
+}
 
 /// Why commands were not carried out.
 enum Fault {
@@ -80,8 +105,11 @@ impl Open<'_, '_, '_> {
         let (retry, was_limited) = (self.state.retry.take(), self.state.runs_today >= INPUT_RUNS_PER_DAY);
         self.begin_day();
         let is_limited = self.state.runs_today >= INPUT_RUNS_PER_DAY;
+        let is_early = retry.is_some_and(|time| !is_over(time, now));
+        let keeps_trying = self.execution.config.pauses_only_delay;
+        let may_be_early = keeps_trying && self.state.failures >= FAILURES_MAX && self.state.runs_today < RUNS_PER_DAY;
         let trigger = match retry {
-            Some(time) if !is_over(time, now) => return Err(refused(Refusal::NotDue)),
+            Some(_) if is_early && !may_be_early => return Err(refused(Refusal::NotDue)),
             _ if self.state.timer.is_some_and(|time| is_over(time, now)) => Trigger::Timer,
             _ if !is_limited && self.inputs()? != *self.state.seen => Trigger::Input,
             // The input has changed back since the run that failed.
@@ -98,15 +126,38 @@ impl Open<'_, '_, '_> {
             self.state.failures = 0;
             return Ok(());
         };
+        if is_early {
+            return Err(refused(Refusal::Failed(failure, fuel)));
+        }
         self.tell(None, fuel, List::new(), Some(failure));
-        self.state.retry =
-            Some(now.saturating_add(4u64.saturating_pow(self.state.failures.into()).saturating_mul(1_000)));
+        let wait = 4u64.saturating_pow(self.state.failures.into()).saturating_mul(1_000).min(RETRY_MAX);
         self.state.failures = self.state.failures.saturating_add(1);
-        if self.state.failures >= FAILURES_MAX {
-            self.state.retry = Some(self.state.terms.until);
+        let gives_up = !keeps_trying && self.state.failures >= FAILURES_MAX;
+        self.state.retry = Some(if gives_up { self.state.terms.until } else { now.saturating_add(wait) });
+        if gives_up || self.state.failures == FAILURES_MAX {
             self.report(Change::Stalled, None);
         }
         Ok(())
+    }
+
+    /// Ends a contract whose last run failed, after one more try. It is refused while a pause blocks that run's payments, for
+    /// at most the retention.
+    pub(super) fn run_last(&mut self) -> Result<(), Stop> {
+        let until = self.state.terms.until;
+        let trigger = match self.state.timer {
+            Some(time) if time < until => Some(Trigger::Timer),
+            _ => (self.inputs()? != *self.state.seen).then_some(Trigger::Input),
+        };
+        let outcome = trigger.map(|trigger| self.run(trigger)).transpose()?;
+        let may_wait = !is_over(until.saturating_add(self.execution.parameters.order_retention), self.execution.now);
+        if let (Some(Err((failure @ Failure::Payment(PaymentFailure::NotAllowed), fuel))), true) = (outcome, may_wait) {
+            for asset in assets(&self.state) {
+                if self.execution.is_paused(asset)? {
+                    return Err(refused(Refusal::Failed(failure, fuel)));
+                }
+            }
+        }
+        if self.state.status == Status::Active { self.end(Status::Completed, None) } else { Ok(()) }
     }
 
     fn begin_day(&mut self) {
@@ -133,11 +184,14 @@ impl Open<'_, '_, '_> {
     }
 
     fn inputs(&mut self) -> Result<Vec<Option<u64>>, Unreadable> {
-        let (now, overlay) = (self.execution.now, &mut *self.execution.overlay);
+        let (now, end, overlay) = (self.execution.now, self.state.terms.until, &mut *self.execution.overlay);
         let read = |key| {
             Ok(match overlay.get(key)? {
                 Some(StateValue::Holding(holding)) => Some(holding.available.get().saturating_add(holding.held.get())),
-                Some(StateValue::Attestation(found)) => (!is_over(found.until, now)).then_some(found.value),
+                // The last run can come after the end, but what was published since decides nothing.
+                Some(StateValue::Attestation(found)) => {
+                    (found.published < end && !is_over(found.until, now)).then_some(found.value)
+                }
                 _ => matches!(key, StateKey::Holding(..)).then_some(0),
             })
         };

@@ -1,37 +1,9 @@
 use super::*;
-use crate::testing::{Script, World, account, after, amount, asset, check_recorded, money};
-use syndic_types::calendar::Period;
-use syndic_types::instruction::Instruction as Any;
+use crate::testing::families::distribution::verbs;
+use crate::testing::{Script, World, amount, check_recorded};
 
-/// C pays the holders of SHR. `announce 5CZK 20000` pays 5 for each unit with that record date, and takes `total`,
-/// `dates 3` (a day apart) and `principal 10`. `distribute` is what nodes send, and `call off` cancels.
 const SCRIPT: Script = Script { protocol: 3, verbs };
 const SHARES: &str = "create SHR BK 0; declare SHR security redeemable; mint 3 SHR A; mint 4 SHR B";
-
-fn verbs(words: &[&str]) -> Option<Any> {
-    let option = |name| words.iter().position(|word| *word == name).map(|place| words[place + 1]);
-    let (asset, reference) = (asset("SHR"), if words.contains(&"other") { "other" } else { "r" }.parse().unwrap());
-    let instruction = match *words {
-        ["announce", sum, first, ..] => {
-            let terms = Terms {
-                payer: account("C"),
-                currency: money(sum).0,
-                amount: money(sum).1,
-                is_total: words.contains(&"total"),
-                first: after(first),
-                period: Period::Day,
-                count: option("dates").map_or(1, |count| count.parse().unwrap()),
-                principal: option("principal").map(amount),
-                reference,
-            };
-            Instruction::Announce { asset, terms }
-        }
-        ["distribute", ..] => Instruction::Pay { asset, reference },
-        ["call", "off"] => Instruction::Cancel { asset },
-        _ => return None,
-    };
-    Some(instruction.into())
-}
 
 #[test]
 fn a_dividend_goes_to_those_who_hold_just_before_the_record_date() {

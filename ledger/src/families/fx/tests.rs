@@ -1,53 +1,12 @@
 use super::*;
-use crate::execution::listed;
 use crate::state::StateRead;
-use crate::testing::{Script, account, after, amount, asset, check_recorded, invariant_holds, money};
+use crate::testing::families::fx::verbs;
+use crate::testing::{Script, account, after, asset, check_recorded, invariant_holds};
 use proptest::prelude::*;
 use proptest::test_runner::{RngAlgorithm, TestRng, TestRunner};
-use syndic_types::instruction::Instruction as Any;
 
-/// `quote B 25CZK 1EUR` takes `fee 2`, `share 100` (basis points) and `limit 5`, and expires at +50000.
-/// `send A C 50CZK 2EUR B:EUR` fixes what A pays, and `deliver` what C gets; each last word is a provider and what it
-/// pays.
 const SCRIPT: Script = Script { protocol: 3, verbs };
 const FUNDS: &str = "open D; currency EUR BK; currency USD BK; mint 100 EUR B; mint 100 USD B; mint 100 USD D";
-
-fn verbs(words: &[&str]) -> Option<Any> {
-    let option = |name, default| words.iter().position(|word| *word == name).map_or(default, |place| words[place + 1]);
-    let instruction = match *words {
-        ["quote", provider, takes, gives, ..] => {
-            let ((from_asset, takes), (to_asset, gives)) = (money(takes), money(gives));
-            let quote = Quote {
-                takes: takes.get(),
-                gives: gives.get(),
-                fee_basis_points: option("share", "0").parse().unwrap(),
-                fee: amount(option("fee", "0")),
-                limit: amount(option("limit", "max")),
-                expires: after("50000"),
-            };
-            Instruction::Quote { provider: account(provider), from_asset, to_asset, quote }
-        }
-        ["unquote", provider, from, to] => {
-            Instruction::Withdraw { provider: account(provider), from_asset: asset(from), to_asset: asset(to) }
-        }
-        [verb @ ("send" | "deliver"), from, to, pay, receive, ref route @ ..] => {
-            let hops = route.iter().map(|hop| hop.split_once(':').unwrap());
-            Instruction::Pay {
-                from: account(from),
-                to: account(to),
-                asset: money(pay).0,
-                route: listed(hops.map(|(provider, code)| Hop { provider: account(provider), asset: asset(code) })),
-                pay: money(pay).1,
-                receive: money(receive).1,
-                is_receive_exact: verb == "deliver",
-                end_to_end_id: None,
-                remittance: None,
-            }
-        }
-        _ => return None,
-    };
-    Some(instruction.into())
-}
 
 #[test]
 fn a_payment_follows_the_quote_after_fees_and_the_payers_worst_rate() {

@@ -2,9 +2,12 @@
 //! it is made, and again when it takes effect.
 
 use crate::execution::{Execution, Stop};
+use crate::families::alias::assigned;
 use syndic_types::account::{KeySet, KeySetError};
 use syndic_types::asset::AssetCode;
 use syndic_types::codec::{List, Version};
+use syndic_types::families::alias::{self, Alias};
+use syndic_types::families::authority;
 use syndic_types::genesis::Parameters;
 use syndic_types::governance::{Admission, Change};
 use syndic_types::governance::{AssetCodeState, Setting};
@@ -34,6 +37,8 @@ impl Execution<'_, '_> {
                 self.other_parameters(&present.updated(from, to, |_, _, _| {}).ok_or(RefusalReason::ParameterRefused)?)
             }
             Change::ReserveAssetCode { asset, issuer } => self.reserve_asset_code(*asset, *issuer),
+            Change::Succeed { institution, successor } => self.succession(*institution, *successor),
+            Change::AssignBankCode { code, institution } => self.assign_bank_code(code, *institution),
             Change::Suspend { institution } => self.member(*institution, |member| {
                 if member.status != InstitutionStatus::Active {
                     return Err(RefusalReason::InstitutionInactive(*institution));
@@ -77,6 +82,37 @@ impl Execution<'_, '_> {
                 })
             }
         }
+    }
+
+    fn check_member_is_active(&mut self, code: InstitutionCode) -> Result<(), Stop> {
+        match self.overlay.institution(code)?.ok_or(RefusalReason::NoInstitution(code))?.status {
+            InstitutionStatus::Active => Ok(()),
+            InstitutionStatus::Suspended | InstitutionStatus::Removed => {
+                Err(RefusalReason::InstitutionInactive(code).into())
+            }
+        }
+    }
+
+    /// The caller checks that the institution is removed, which an earlier change of the proposal may do.
+    fn succession(&mut self, institution: InstitutionCode, successor: InstitutionCode) -> Result<Writes, Stop> {
+        self.check_member_is_active(successor)?;
+        let (key, state) = (authority::Key::Successor(institution), authority::State::Successor(successor));
+        if institution == successor || self.overlay.authority(key)? == Some(&state) {
+            return Err(RefusalReason::NoChange.into());
+        }
+        Ok(vec![(StateKey::Authority(key), StateValue::Authority(Box::new(state)))])
+    }
+
+    fn assign_bank_code(&mut self, code: &Alias, institution: InstitutionCode) -> Result<Writes, Stop> {
+        if alias::normalised(code.as_str()).as_ref() != Some(code) {
+            return Err(RefusalReason::Alias(alias::Refusal::Malformed).into());
+        }
+        self.check_member_is_active(institution)?;
+        if assigned(self.overlay, code)? == Some(institution) {
+            return Err(RefusalReason::NoChange.into());
+        }
+        let (key, state) = (alias::Key::BankCode(alias::digest(code)), alias::State::BankCode(institution));
+        Ok(vec![(StateKey::Alias(key), StateValue::Alias(Box::new(state)))])
     }
 
     fn reserve_asset_code(&mut self, asset: AssetCode, issuer: Option<InstitutionCode>) -> Result<Writes, Stop> {

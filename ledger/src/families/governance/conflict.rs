@@ -4,6 +4,7 @@
 
 use crate::execution::{Execution, Stop};
 use syndic_types::codec::{List, Version};
+use syndic_types::families::alias;
 use syndic_types::governance::{CHANGES_MAX, Change, LastChangeState, ProposalNumber, Setting};
 use syndic_types::state::{StateKey, StateValue};
 
@@ -18,6 +19,8 @@ pub(super) fn setting_of(change: &Change) -> Option<Setting> {
         Change::SetNodeKey { institution, .. } => Some(Setting::NodeKey(*institution)),
         Change::SetOperatorKeys { institution, .. } => Some(Setting::OperatorKeys(*institution)),
         Change::ReserveAssetCode { asset, .. } => Some(Setting::AssetCode(*asset)),
+        Change::Succeed { institution, .. } => Some(Setting::Successor(*institution)),
+        Change::AssignBankCode { code, .. } => Some(Setting::BankCode(alias::digest(code))),
         Change::SetParameters(_) | Change::UpdateParameters { .. } => None,
     }
 }

@@ -3,6 +3,7 @@
 #![allow(clippy::arithmetic_side_effects, reason = "128 bits hold the sum of far more amounts than a receipt has")]
 
 use crate::checks::TransactionChange;
+use syndic_types::families::{alias, authority};
 use syndic_types::state::{InstitutionState, InstitutionStatus, ProposalOutcome, StateValue};
 
 pub(crate) fn holds(change: &TransactionChange<'_>) -> bool {
@@ -23,6 +24,8 @@ pub(crate) fn holds(change: &TransactionChange<'_>) -> bool {
             before.proposals <= after.proposals && (is_decided || before.institutions == after.institutions)
         }
         (Some(StateValue::Parameters(_)), Some(StateValue::Parameters(_))) => is_decided,
+        (_, Some(StateValue::Authority(state))) if matches!(**state, authority::State::Successor(_)) => is_decided,
+        (_, Some(StateValue::Alias(state))) if matches!(**state, alias::State::BankCode(_)) => is_decided,
         (None, Some(StateValue::Institution(_))) | (_, Some(StateValue::AssetCode(_))) => is_decided,
         (
             Some(

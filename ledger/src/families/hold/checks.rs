@@ -1,13 +1,12 @@
 //! The invariant and the audits of holds. They call nothing that execution uses.
 #![allow(clippy::arithmetic_side_effects, reason = "128 bits hold the sum of far more amounts than a receipt has")]
 
-use crate::checks::{HistoryViolation, TransactionChange, Violation};
-use crate::families::{Audit, Clock, History};
-use std::collections::{BTreeMap, BTreeSet};
+use crate::checks::{TransactionChange, Violation};
+use crate::families::Audit;
+use std::collections::BTreeMap;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
-use syndic_types::families::hold::{Action, Hold, HoldId, Key, State, Status, Terms};
-use syndic_types::instruction::{Instruction, PaymentId};
+use syndic_types::families::hold::{Hold, HoldId, Key, State, Status};
 use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::receipt::{Change, Place};
 use syndic_types::state::{StateKey, StateValue};
@@ -39,7 +38,15 @@ fn is_consistent(hold: &Hold) -> bool {
     hold.captured <= hold.total && (hold.terms.multiple_captures || hold.captures <= 1)
 }
 
-/// A hold keeps its terms and is captured within its total and before it expires; what was captured was credited to the payee;
+/// The amount of the capture that was deferred before the transaction.
+fn deferred(change: &TransactionChange<'_>, id: &HoldId) -> Option<i128> {
+    change.touched.iter().find_map(|touched| match state_of(touched.before)? {
+        State::Deferred(own, _, amount) if own == id => Some(amount.get().into()),
+        _ => None,
+    })
+}
+
+/// A hold keeps its terms, and is captured within its total, and before it expires unless the capture was deferred; what was captured was credited to the payee;
 /// a closed hold and a fence stay as they are while they are retained; the count of each payee follows its open holds.
 pub(super) fn holds_keep_their_terms(change: &TransactionChange<'_>) -> bool {
     let (mut payees, mut due) = (BTreeMap::new(), BTreeMap::<(AccountId, AssetCode), i128>::new());
@@ -73,7 +80,9 @@ pub(super) fn holds_keep_their_terms(change: &TransactionChange<'_>) -> bool {
             let may_grow = before.terms.allow_increase && before.total <= after.total;
             (&before.id, &before.terms) == (&after.id, &after.terms) && (before.total == after.total || may_grow)
         });
-        if !keeps_terms || !is_consistent(after) || captured < 0 || captured > 0 && change.now >= after.terms.expires {
+        let is_late =
+            captured > 0 && change.now >= after.terms.expires && deferred(change, &after.id) != Some(captured);
+        if !keeps_terms || !is_consistent(after) || captured < 0 || is_late {
             return false;
         }
         *due.entry((after.id.payee, after.terms.asset)).or_default() += captured;
@@ -116,75 +125,5 @@ impl Audit for Auditor {
         wrong
             .map(|(payee, _)| Violation::Family(format!("the count of open holds in favour of {payee} is wrong")))
             .collect()
-    }
-}
-
-/// A hold as its instructions made it.
-#[derive(Debug)]
-struct Replayed {
-    terms: Terms,
-    total: u64,
-    captured: u64,
-    is_open: bool,
-}
-
-/// The audit of the history.
-#[derive(Debug, Default)]
-pub(crate) struct Replay {
-    holds: BTreeMap<HoldId, Replayed>,
-    /// The closed ones, by their expiry.
-    closed: BTreeSet<(Timestamp, HoldId)>,
-}
-
-impl History for Replay {
-    fn begin_block(&mut self, clock: Clock) {
-        while self.closed.first().is_some_and(|(end, _)| !is_retained(*end, clock.now, clock.retention))
-            && let Some((_, id)) = self.closed.pop_first()
-        {
-            self.holds.remove(&id);
-        }
-    }
-
-    fn replay(&mut self, _: PaymentId, instruction: &Instruction, _: Clock) {
-        let Instruction::Hold(instruction) = instruction else { return };
-        let id = &instruction.hold;
-        if let Action::Reserve { amount, terms } = &instruction.action {
-            let hold = Replayed { terms: terms.clone(), total: amount.get(), captured: 0, is_open: true };
-            if let Some(replaced) = self.holds.insert(id.clone(), hold) {
-                self.closed.remove(&(replaced.terms.expires, id.clone()));
-            }
-        }
-        // A release of an unknown hold is a fence, which moves nothing.
-        let Some(hold) = self.holds.get_mut(id) else { return };
-        match instruction.action {
-            Action::Reserve { .. } => {}
-            Action::Increase { total } => hold.total = total.get(),
-            Action::Capture { amount, is_final, .. } => {
-                hold.captured = hold.captured.saturating_add(amount.get());
-                let can_go_on = hold.captured < hold.total || hold.terms.allow_increase;
-                hold.is_open = !is_final && hold.terms.multiple_captures && can_go_on;
-            }
-            Action::Release { .. } | Action::Expire => hold.is_open = false,
-        }
-        if !hold.is_open {
-            self.closed.insert((hold.terms.expires, id.clone()));
-        }
-    }
-
-    fn compare(&mut self, _: &StateKey, value: &StateValue, clock: Clock) -> Option<HistoryViolation> {
-        let Some(State::Hold(hold)) = state_of(Some(value)) else { return None };
-        let stored = (&hold.terms, hold.total.get(), hold.captured.get(), hold.status == Status::Open);
-        let is_right = match self.holds.remove(&hold.id) {
-            Some(replayed) => stored == (&replayed.terms, replayed.total, replayed.captured, replayed.is_open),
-            // The state deletes it a while after it is forgotten.
-            None => hold.status != Status::Open && !is_retained(hold.terms.expires, clock.now, clock.retention),
-        };
-        (!is_right).then(|| HistoryViolation::EntryDiffers(name(&hold.id)))
-    }
-
-    fn missing(self) -> Vec<HistoryViolation> {
-        // A closed one may have been replaced by a fence in the block that closed it, long after its expiry.
-        let open = self.holds.iter().filter(|(_, hold)| hold.is_open);
-        open.map(|(id, _)| HistoryViolation::EntryDiffers(name(id))).collect()
     }
 }

@@ -6,7 +6,6 @@
 
 use super::refused;
 use crate::execution::expiry::{self, is_over};
-use crate::execution::holding::Holding;
 use crate::execution::{Execution, Stop};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
@@ -109,40 +108,33 @@ impl Execution<'_, '_> {
             self.returned(key)?.map_or((Amount::ZERO, 0), |state| (state.returned, state.sequence));
         let left = amount.minus(returned).filter(|left| !left.is_zero()).ok_or(refused(Refusal::NoRefund))?;
         self.standing(id.payer)?.not_closed()?;
-        let (source, change) = match self.refunding(id.creditor, asset, left)? {
-            Some(source) => (source, Change::Refunded(asset, left, payment)),
-            None => {
-                let (account, source) = self.draw_guarantee(id, asset, left)?;
-                (source, Change::Guaranteed(asset, left, payment, account))
-            }
+        let (source, change) = if self.can_refund(id.creditor, asset, left)? {
+            (id.creditor, Change::Refunded(asset, left, payment))
+        } else {
+            let account = self.draw_guarantee(id, asset, left)?;
+            (account, Change::Guaranteed(asset, left, payment, account))
         };
-        let target = self.holding(id.payer, asset)?;
-        self.pass_back(source, id.payer, left)?;
-        self.debit(source, left)?;
-        self.credit(target, left)?;
+        self.reimburse((source, id.payer), asset, left)?;
         self.put_returned(key, amount, amount, sequence.saturating_add(1))?;
         self.put_mandate_entry(Key::Collection(payment), None)?;
         Ok(change)
     }
 
-    /// Counts a refund against the creditor's guarantee, and gives the account and the holding that pay it.
-    fn draw_guarantee(
-        &mut self,
-        id: &MandateId,
-        asset: AssetCode,
-        amount: Amount,
-    ) -> Result<(AccountId, Holding), Stop> {
+    /// Counts a refund against the creditor's guarantee, and gives the account that pays it.
+    fn draw_guarantee(&mut self, id: &MandateId, asset: AssetCode, amount: Amount) -> Result<AccountId, Stop> {
         let (key, unfunded) = (Key::Guarantee(id.creditor, asset), || refused(Refusal::RefundUnfunded(id.creditor)));
         let Some(&State::Guarantee(account, left)) = self.overlay.mandate(key)? else { return Err(unfunded()) };
         let left = left.minus(amount).filter(|_| account != id.payer).ok_or_else(unfunded)?;
-        let source = self.refunding(account, asset, amount)?.ok_or_else(unfunded)?;
+        if !self.can_refund(account, asset, amount)? {
+            return Err(unfunded());
+        }
         self.put_mandate_entry(key, (!left.is_zero()).then_some(State::Guarantee(account, left)))?;
-        Ok((account, source))
+        Ok(account)
     }
 
-    /// An account's holding, if it is not frozen and covers a refund.
-    fn refunding(&mut self, account: AccountId, asset: AssetCode, amount: Amount) -> Result<Option<Holding>, Stop> {
+    /// Whether an account's holding is not frozen, and covers a refund.
+    fn can_refund(&mut self, account: AccountId, asset: AssetCode, amount: Amount) -> Result<bool, Stop> {
         let may_act = self.standing(account)?.may_act().is_ok();
-        Ok(self.holding(account, asset)?.may_pay().ok().filter(|holding| may_act && holding.state.available >= amount))
+        Ok(self.holding(account, asset)?.may_pay().is_ok_and(|holding| may_act && holding.state.available >= amount))
     }
 }

@@ -24,16 +24,13 @@ impl Execution<'_, '_> {
         payer.not_closed()?;
         not_zero(amount)?;
         payee.may_act()?;
-        let source = self.holding(state.to, state.asset)?.may_pay()?;
-        let target = self.holding(state.from, state.asset)?;
+        self.holding(state.to, state.asset)?.may_pay()?;
         // Never below zero: no refund exceeds what is left.
         let left = state.amount.saturating_sub(state.refunded.get());
         if amount > left {
             return Err(RefusalReason::RefundExceeds { left, wanted: amount }.into());
         }
-        self.pass_back(source, state.from, amount)?;
-        self.debit(source, amount)?;
-        self.credit(target, amount)?;
+        self.reimburse((state.to, state.from), state.asset, amount)?;
         let refunded = state.refunded.saturating_add(amount.get());
         if self.config.refunds_count_as_returns {
             self.put_returned(Key::of(payment, state.from, state.to, state.asset), state.amount, refunded, sequence)?;

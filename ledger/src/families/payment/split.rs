@@ -34,27 +34,7 @@ impl Execution<'_, '_> {
         }
         not_zero(amount)?;
         let amounts = divide(amount, parts)?;
-        payer.may_act()?;
-        payees.iter().try_for_each(|payee| payee.may_receive().map(drop))?;
-        let source = self.holding(from, asset)?.may_pay()?;
-        for part in parts {
-            self.holding(part.to, asset)?.may_receive()?;
-        }
-        if source.state.available < amount {
-            return Err(source.short(amount).into());
-        }
-        let mut left = source;
-        for (part, units) in parts.iter().zip(&amounts) {
-            self.pass_on(left, part.to, *units, false)?;
-            left.state.available = left.state.available.saturating_sub(units.get());
-        }
-        self.debit(source, amount)?;
-        for (part, amount) in parts.iter().zip(amounts) {
-            // Read anew each time: two parts may name the same payee.
-            let target = self.holding(part.to, asset)?;
-            self.credit(target, amount)?;
-        }
-        Ok(())
+        self.pay_many(from, asset, &parts.iter().map(|part| part.to).zip(amounts).collect::<Vec<_>>())
     }
 }
 

@@ -33,13 +33,10 @@ impl Execution<'_, '_> {
         if let Some(time) = transfer.refundable_until {
             self.check_deadline(time)?;
         }
-        payer.may_act()?;
-        payee.may_receive()?;
-        let source = self.holding(from, asset)?.may_pay()?;
-        let target = self.holding(to, asset)?.may_receive()?;
-        let amount = moved(transfer.amount, source)?;
-        self.hand_over(source, target, amount)?;
-        if let Some(id) = &transfer.end_to_end_id {
+        let route = self.route(payer, payee, asset)?;
+        let amount = moved(transfer.amount, route.source())?;
+        self.pay_along(route, amount)?;
+        if let Some(id) = transfer.end_to_end_id.as_ref().filter(|_| !self.config.every_payment_counts_as_paid) {
             self.count_expected(agreement::Key::expected(from, to, asset, id.as_str()), amount)?;
         }
         if let Some(order) = order {

@@ -1,8 +1,8 @@
 //! One chunk of a payout: its proof, and the three steps that its lines can take.
 
 use super::{refused, stored};
+use crate::execution::authority::keys_digest;
 use crate::execution::expiry::{self, is_over};
-use crate::execution::signers::keys_digest;
 use crate::execution::{Execution, Stop, attempted};
 use syndic_types::account::AccountId;
 use syndic_types::codec::List;
@@ -163,9 +163,7 @@ impl Execution<'_, '_> {
         payout.reserved = subtract(&payout.reserved, lines).ok_or(refused(Refusal::TotalsDiffer))?;
         let mut paid = Vec::new();
         self.each_line(lines, |execution, line, order| {
-            let source = execution.holding(line.payer, line.asset)?.may_receive()?;
-            let target = execution.holding(line.payee, line.asset)?;
-            execution.hand_over_reserved(source, target, line.amount)?;
+            execution.pay_committed((line.payer, line.payee), line.asset, line.amount)?;
             execution.put_order(line.payer, order)?;
             paid.push((execution.instruction, order));
             execution.unstage(chunk, line, order)

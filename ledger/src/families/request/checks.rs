@@ -9,6 +9,7 @@ use syndic_types::asset::AssetCode;
 use syndic_types::instruction::{Instruction, PaymentId};
 use syndic_types::numbers::Amount;
 use syndic_types::numbers::Timestamp;
+use syndic_types::receipt::Event;
 use syndic_types::request::{PaymentRequest, RequestState};
 use syndic_types::state::{StateKey, StateValue};
 
@@ -73,7 +74,7 @@ impl History for Replay {
         }
     }
 
-    fn replay(&mut self, id: PaymentId, instruction: &Instruction, clock: Clock) {
+    fn replay(&mut self, id: PaymentId, instruction: &Instruction, _: &[Event], clock: Clock) {
         match instruction {
             Instruction::RequestCreate(request) => {
                 self.requests.insert(id, (PaymentRequest::clone(request), 0, false));

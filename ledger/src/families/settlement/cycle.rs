@@ -5,6 +5,7 @@
 
 use super::{change_bilateral, check_form, refused};
 use crate::context::BlockContext;
+use crate::execution::authority::administrator;
 use crate::execution::expiry::is_over;
 use crate::execution::{Execution, Stop, listed};
 use crate::netting::{self, Participant};
@@ -21,7 +22,6 @@ use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::{Amount, Epoch, Timestamp};
 use syndic_types::protocol::PROTOCOL_NEWEST;
 use syndic_types::receipt::{EventKind, RefusalReason};
-use syndic_types::state::InstitutionStatus;
 use syndic_types::transaction::TransactionId;
 
 /// A member at a cut-off.
@@ -84,8 +84,9 @@ pub fn settlement_preview(
 }
 
 impl Execution<'_, '_> {
+    /// Refuses a member that is suspended, or removed without a successor.
     pub(super) fn check_active(&mut self, code: InstitutionCode) -> Result<(), Stop> {
-        match self.overlay.institution(code)?.is_some_and(|state| state.status == InstitutionStatus::Active) {
+        match administrator(self.overlay, code)?.is_some() {
             true => Ok(()),
             false => Err(RefusalReason::InstitutionInactive(code).into()),
         }

@@ -116,8 +116,8 @@ impl Execution<'_, '_> {
         if self.policy(from)?.is_some_and(|policy| policy.is_paused) {
             return Err(RefusalReason::Policy(syndic_types::families::policy::Refusal::Paused(from)).into());
         }
-        self.asset_burn(from, account, amount)?;
-        self.asset_mint(to, account, received)?;
+        self.burn(from, account, amount)?;
+        self.mint(to, account, received)?;
         self.owe_on_credit(currency, issuers, price, from)
     }
 }

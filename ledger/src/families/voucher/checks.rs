@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use syndic_types::asset::AssetCode;
 use syndic_types::instruction::{Instruction, PaymentId};
 use syndic_types::numbers::Timestamp;
+use syndic_types::receipt::Event;
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::voucher::{ShownCode, VoucherTerms};
 
@@ -50,7 +51,7 @@ impl History for Replay {
         }
     }
 
-    fn replay(&mut self, _: PaymentId, instruction: &Instruction, clock: Clock) {
+    fn replay(&mut self, _: PaymentId, instruction: &Instruction, _: &[Event], clock: Clock) {
         match instruction {
             Instruction::VoucherTerms { asset, terms } => {
                 self.kinds.insert(*asset, (VoucherTerms::clone(terms), 0));

@@ -355,6 +355,7 @@ impl Model {
             }
             Instruction::Cancel { by, .. } => self.cancel_agreement(&mut own, by)?,
             Instruction::Run { .. } => {}
+            Instruction::Refund { .. } => unreachable!("the model is of protocol 3"),
         }
         if own.status == Status::Active {
             self.decide(&mut own);

@@ -50,7 +50,7 @@ pub(super) fn genesis(retention: u64) -> Genesis {
     genesis
 }
 
-fn model_of(genesis: &Genesis) -> Model {
+pub(super) fn model_of(genesis: &Genesis) -> Model {
     let mut model = Model { now: START, retention: genesis.parameters.order_retention, ..Model::default() };
     for &GenesisAsset { asset, issuer, kind, decimals, .. } in &genesis.assets {
         model.assets.insert(asset, book::Asset { issuer, kind, decimals, policy: Default::default() });

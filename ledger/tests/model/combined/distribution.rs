@@ -145,6 +145,7 @@ impl Model {
                 refuse_if(self.now < own.record_date, "distribution_not_due")?;
                 self.distribute(asset, own)
             }
+            Instruction::Limit { .. } | Instruction::Defer { .. } => unreachable!("the model is of protocol 3"),
         }
     }
 }

@@ -105,6 +105,7 @@ impl Model {
                 | agreement::Instruction::Divide { by, .. }
                 | agreement::Instruction::Cancel { by, .. } => holder(by),
                 agreement::Instruction::Reveal { .. } | agreement::Instruction::Run { .. } => return vec![],
+                agreement::Instruction::Refund { .. } => unreachable!("the model is of protocol 3"),
             },
             Any::Alias(own) => operator(&registers::alias_signer(own)),
             Any::Attestation(own) => {
@@ -125,6 +126,9 @@ impl Model {
                 }
                 distribution::Instruction::Cancel { asset } => issuer(asset),
                 distribution::Instruction::Pay { .. } => return vec![],
+                distribution::Instruction::Limit { .. } | distribution::Instruction::Defer { .. } => {
+                    unreachable!("the model is of protocol 3")
+                }
             },
             Any::Fx(own) => match &**own {
                 fx::Instruction::Quote { provider, .. } | fx::Instruction::Withdraw { provider, .. } => {
@@ -169,6 +173,7 @@ impl Model {
             Any::PaymentReturn(own) => match own.action {
                 families::payment_return::Action::Return { .. } => holder(&own.original.payee),
                 families::payment_return::Action::Recall => holder(&own.original.payer),
+                families::payment_return::Action::ReturnPart { .. } => unreachable!("the model is of protocol 3"),
             },
             Any::Payout(own) => match &**own {
                 payout::Instruction::Open(header) => holder(&header.payer),
@@ -185,6 +190,9 @@ impl Model {
                 | policy::Instruction::ClawBack { asset, .. }
                 | policy::Instruction::Renounce { asset, .. } => issuer(asset),
                 policy::Instruction::Expire { .. } => return vec![],
+                policy::Instruction::EndReservation { .. }
+                | policy::Instruction::Abandon { .. }
+                | policy::Instruction::Trust { .. } => unreachable!("the model is of protocol 3"),
             },
             Any::RestrictedKey(own) => {
                 let (restricted_key::Instruction::Grant(key, _) | restricted_key::Instruction::Revoke(key)) = &**own;
@@ -211,6 +219,7 @@ impl Model {
                 }
                 settlement::Instruction::Convert { account, .. } => holder(account),
                 settlement::Instruction::Close { .. } => return vec![],
+                settlement::Instruction::CloseOut { .. } => unreachable!("the model is of protocol 3"),
             },
             Any::StandingOrder(own) => match own.action {
                 families::standing_order::Action::Run(..) => return vec![],

@@ -18,6 +18,23 @@ macro_rules! kinds {
                 $($pattern => Some($name),)*
                 // Only unit tests cover this one.
                 Family::Campaign(_) => None,
+                // The checkers of the guarantees cover what protocol 4 adds.
+                Family::Authority(_) | Family::Entitlement(_) | Family::FirmQuote(_)
+                | Family::Agreement(agreement::Instruction::Refund { .. })
+                | Family::Distribution(distribution::Instruction::Limit { .. })
+                | Family::Distribution(distribution::Instruction::Defer { .. })
+                | Family::PaymentReturn(payment_return::Instruction {
+                    action: payment_return::Action::ReturnPart { .. }, ..
+                })
+                | Family::Policy(
+                    policy::Instruction::EndReservation { .. }
+                    | policy::Instruction::Abandon { .. }
+                    | policy::Instruction::Trust { .. }
+                )
+                | Family::Settlement(settlement::Instruction::CloseOut { .. })
+                | Family::StandingOrder(standing_order::Instruction {
+                    action: standing_order::Action::Resume, ..
+                }) => None,
                 // The models beside this one cover these.
                 Family::Account(_) | Family::Asset(_) | Family::Auction(_) | Family::Gift(_) | Family::Governance(_)
                 | Family::Hold(_) | Family::Offer(_) | Family::Payment(_) | Family::Record(_) | Family::Request(_)

@@ -112,6 +112,7 @@ impl Model {
                 refuse_if(is_malformed, "standing_order_malformed")?;
                 self.payments.standing.insert(name, (Rc::new(terms.clone()), 1));
             }
+            Action::Resume => unreachable!("the model is of protocol 3"),
             Action::Cancel => _ = stored.ok_or("no_standing_order")?,
             Action::Run(number, repeated) => {
                 let (terms, next) = stored.filter(|(terms, _)| **terms == *repeated).ok_or("no_standing_order")?;

@@ -111,6 +111,9 @@ impl Model {
                 refuse_if(count == 0, "no_expired_points")?;
                 self.take_oldest(account, asset, count);
             }
+            Instruction::EndReservation { .. } | Instruction::Abandon { .. } | Instruction::Trust { .. } => {
+                unreachable!("the model is of protocol 3")
+            }
         }
         Ok(())
     }

@@ -8,10 +8,10 @@ use syndic_ledger::Reservation;
 const STEPS: u64 = 400;
 
 /// Makes the instructions of a transaction.
-type Generator = fn(&Dice, &Model) -> Vec<Any>;
+pub(super) type Generator = fn(&Dice, &Model) -> Vec<Any>;
 
 /// The families with many kinds and states come more often.
-const GENERATORS: [Generator; 21] = [
+pub(super) const GENERATORS: [Generator; 21] = [
     agreement::any,
     agreement::any,
     agreement::any,
@@ -41,32 +41,33 @@ fn send(chain: &mut Chain<'_>, all: Vec<Any>) -> bool {
     chain.send(all, signers)
 }
 
-fn release(open: Reservation) -> Vec<Any> {
+pub(super) fn release(open: Reservation) -> Vec<Any> {
     [open.release].into_iter().chain(open.followed_by).collect()
 }
 
 /// Nodes send what is due, and what an entry that it watches may have made due.
-fn is_sent(open: &Reservation, now: u64) -> bool {
+pub(super) fn is_sent(open: &Reservation, now: u64) -> bool {
     open.until.get() <= now || !open.watches.is_empty()
 }
 
-fn set_up(dice: &Dice, chain: &mut Chain<'_>) {
+/// Creates and hands out the assets, and opens a clearing. `send` says whether a transaction was applied.
+pub(super) fn set_up(dice: &Dice, mut send: impl FnMut(Vec<Any>) -> bool) {
     let holders = [0, 1, 3, 4, 6, 7].map(account);
-    assert!(send(chain, vec![settlement::voucher_terms()]));
+    assert!(send(vec![settlement::voucher_terms()]));
     for account in holders {
-        send(chain, vec![registers::attest(dice, account)]);
+        send(vec![registers::attest(dice, account)]);
     }
     for number in [CHF, PTS, MILES, BOND] {
-        assert!(send(chain, policy::create(dice, number)));
+        assert!(send(policy::create(dice, number)));
         let asset = asset(number);
         let allow = |account| families::policy::Instruction::Allow { asset, account, is_allowed: true }.into();
-        send(chain, holders.map(allow).to_vec());
+        send(holders.map(allow).to_vec());
         for to in holders {
-            send(chain, vec![Any::AssetMint { asset, to, amount: Amount::new(dice.below(90)) }]);
+            send(vec![Any::AssetMint { asset, to, amount: Amount::new(dice.below(90)) }]);
         }
     }
     for instruction in settlement::set_up(dice) {
-        send(chain, vec![instruction]);
+        send(vec![instruction]);
     }
 }
 
@@ -114,7 +115,7 @@ pub(super) fn run(seed: u64, tally: &mut Tally) -> u64 {
     let dice = &Dice::new(seed);
     let genesis = genesis(dice.mostly(400 * DAY, 30, 3 * HOUR));
     let mut chain = Chain::new(&genesis, tally);
-    set_up(dice, &mut chain);
+    set_up(dice, |all| send(&mut chain, all));
     let favourites = [(); 3].map(|()| dice.pick(&GENERATORS));
     let (haste, diligence, mut count) = (dice.pick(&[0, 3, 10, 40]), dice.pick(&[3, 15, 25]), 0);
     for _ in 0..STEPS {

@@ -140,7 +140,7 @@ impl Wording<'_> {
                 format!("institution {institution} attests {topic:?} with {values}")
             }
             Condition::Paid { payment, end_to_end_id } => {
-                format!("{} by transfer with the end-to-end id {end_to_end_id:?}", self.payments(&[*payment]))
+                format!("{} with the end-to-end id {end_to_end_id:?}", self.payments(&[*payment]))
             }
             Condition::Performed { clause } => format!("clause {clause} is performed"),
         }

@@ -33,7 +33,7 @@ pub struct MandatesQuery {
 pub enum MandateStatus {
     /// It can, within its terms.
     Active,
-    /// The payer has paused it.
+    /// The payer has paused it, or has suspended all its consents and not confirmed this one.
     Paused,
     /// The payer or the creditor ended it.
     Revoked,

@@ -6,7 +6,9 @@ use syndic_ledger::{reservation, reservation_prefixes};
 use syndic_storage::{ChainStore, StatePrefix, StorageError};
 use syndic_types::account::AccountId;
 use syndic_types::families::refusal::Money;
+use syndic_types::families::{agreement, hold};
 use syndic_types::instruction::Instruction;
+use syndic_types::numbers::Timestamp;
 use syndic_types::receipt::RefusalReason;
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::time_text::utc;
@@ -23,7 +25,12 @@ pub(super) fn with_open_items(mut error: SubmitError, transaction: &Transaction,
         && let Some(Instruction::AccountClose { account }) =
             transaction.instructions.get(usize::from(refusal.instruction))
         // Only these refusals come after the signer check, so an unauthorised caller never sees the list.
-        && matches!(refusal.reason, RefusalReason::AccountNotEmpty { .. } | RefusalReason::Hold(_))
+        && matches!(
+            refusal.reason,
+            RefusalReason::AccountNotEmpty { .. }
+                | RefusalReason::Hold(_)
+                | RefusalReason::Agreement(agreement::Refusal::Party(_))
+        )
         && let Ok(mut items) = open_items(store, *account)
         && !items.is_empty()
     {
@@ -48,8 +55,18 @@ fn open_items(store: &ChainStore, account: AccountId) -> Result<Vec<String>, Sto
     for prefix in reservation_prefixes() {
         for entry in snapshot.scan(StatePrefix::Of(prefix), None)?.take(READ_MAX) {
             let (key, value) = entry?;
+            // Its hold is listed.
+            if matches!(key, StateKey::Hold(hold::Key::Deferred(..))) {
+                continue;
+            }
             let open = reservation(&key, &value).filter(|open| open.owner == account || open.others.contains(&account));
-            items.extend(open.map(|open| format!("{} until {}", open.name, utc(open.until))));
+            items.extend(open.map(|open| {
+                if open.until == Timestamp::MAX {
+                    open.name
+                } else {
+                    format!("{} until {}", open.name, utc(open.until))
+                }
+            }));
             if items.len() > LISTED_MAX {
                 return Ok(items);
             }

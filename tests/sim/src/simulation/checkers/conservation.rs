@@ -96,6 +96,7 @@ impl Books {
                 hold.left = if *is_final || !hold.multiple_captures { 0 } else { hold.left - amount };
             }
             Action::Release { .. } | Action::Expire => hold.left = 0,
+            Action::Defer { .. } => return Err(format!("{id:?} has a deferred capture, but no asset is ever paused")),
         }
         self.holds.insert(id.clone(), hold);
         Ok(())

@@ -1,0 +1,39 @@
+//! The ledger's own use of the payment record: counting payments towards the `paid` conditions of agreements.
+
+use super::{Execution, Stop};
+use syndic_types::families::agreement::Key;
+use syndic_types::instruction::Instruction;
+use syndic_types::payment_record::{Payment, References};
+use syndic_types::receipt::Posting;
+
+impl Execution<'_, '_> {
+    /// Counts the payments of the postings from an index on.
+    pub(crate) fn count_payments(&mut self, first_posting: usize) -> Result<(), Stop> {
+        let (postings, instructions) = (self.postings.get(first_posting..).unwrap_or_default(), self.instructions);
+        let may_have_id = |posting: &Posting| {
+            let purpose = instructions.get(usize::from(posting.instruction)).and_then(Instruction::purpose);
+            purpose.is_some_and(|purpose| {
+                purpose.end_to_end_id.is_some() || purpose.order.is_some() || purpose.referenced.is_some()
+            })
+        };
+        let mut firsts = postings.chunk_by(|one, next| one.instruction == next.instruction).filter_map(<[_]>::first);
+        if !self.config.every_payment_counts_as_paid || !firsts.any(may_have_id) {
+            return Ok(());
+        }
+        let (overlay, mut is_unreadable) = (&mut *self.overlay, false);
+        let mut read = |key| overlay.get(key).inspect_err(|_| is_unreadable = true).ok().flatten().cloned();
+        let payments = Payment::all_of(self.transaction, postings, instructions, &mut read);
+        if is_unreadable {
+            return Err(Stop::Unreadable);
+        }
+        for payment in payments.iter().filter(|payment| !payment.kind.is_reversal()) {
+            // Statements show the order id as the reference of a payment that has no end-to-end id.
+            let References { end_to_end_id, order, .. } = &payment.references;
+            let id = end_to_end_id.as_deref().or(order.as_ref().map(|order| order.id.as_str()));
+            if let (Some(from), Some(to), Some(id)) = (payment.originator, payment.beneficiary, id) {
+                self.count_expected(Key::expected(from, to, payment.asset, id), payment.amount)?;
+            }
+        }
+        Ok(())
+    }
+}

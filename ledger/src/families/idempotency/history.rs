@@ -1,0 +1,35 @@
+//! The replay of idempotency keys: the transaction that claimed each.
+
+use crate::families::replay::Fact::Known;
+use crate::families::replay::{Applied, Entries, Fact, Rebuild};
+use syndic_types::families::idempotency::{Instruction, Key};
+use syndic_types::instruction::Instruction as Any;
+use syndic_types::numbers::Timestamp;
+use syndic_types::state::{StateKey, StateValue};
+use syndic_types::transaction::TransactionId;
+
+pub(crate) type Replay = Entries<Facts>;
+
+#[derive(Debug, PartialEq)]
+pub(crate) struct Facts {
+    transaction: TransactionId,
+    until: Fact<Timestamp>,
+}
+
+impl Rebuild for Facts {
+    fn replay(entries: &mut Replay, applied: Applied<'_>) {
+        let Any::Idempotency(instruction) = applied.instruction else { return };
+        let Instruction::Claim { by, key } = &**instruction;
+        let until = applied.now.map(|now| now.saturating_add(applied.retention));
+        entries.put(StateKey::Idempotency(Key::of(*by, key)), Self { transaction: applied.id.transaction, until });
+    }
+
+    fn stored(_: &StateKey, value: &StateValue) -> Option<Self> {
+        let StateValue::Idempotency(state) = value else { return None };
+        Some(Self { transaction: state.transaction, until: Known(state.until) })
+    }
+
+    fn until(&self, _: u64) -> Timestamp {
+        self.until.after(0)
+    }
+}

@@ -1,0 +1,99 @@
+//! The replay of payouts: their headers and status, and the transaction that staged or paid each chunk.
+
+use crate::families::replay::Fact::Known;
+use crate::families::replay::{Applied, Entries, Fact, Rebuild, TWO_HOURS, digest};
+use syndic_types::families::payout::{Change, Chunk, Header, Instruction, Key, Mode, PayoutId, State, Status, Step};
+use syndic_types::hash::Digest;
+use syndic_types::instruction::Instruction as Any;
+use syndic_types::numbers::Timestamp;
+use syndic_types::receipt::EventKind;
+use syndic_types::state::{StateKey, StateValue};
+use syndic_types::transaction::TransactionId;
+
+pub(crate) type Replay = Entries<Facts>;
+
+#[derive(Debug, PartialEq)]
+pub(crate) enum Facts {
+    Payout(Payout),
+    Staged(TransactionId),
+    Done(TransactionId, Fact<Timestamp>),
+}
+
+#[derive(Debug, PartialEq)]
+pub(crate) struct Payout {
+    header: Digest,
+    mode: Mode,
+    until: Timestamp,
+    /// How many chunks were accepted.
+    chunks: u32,
+    status: Status,
+}
+
+fn opened(header: &Header) -> Payout {
+    Payout { header: digest(header), mode: header.mode, until: header.until, chunks: 0, status: Status::Open }
+}
+
+fn change(entries: &mut Replay, id: PayoutId, change: impl FnOnce(&mut Payout)) {
+    entries.change(StateKey::Payout(Key::Payout(id)), |facts| {
+        if let Facts::Payout(payout) = facts {
+            change(payout);
+        }
+    });
+}
+
+fn take_chunk(entries: &mut Replay, chunk: &Chunk, applied: Applied<'_>) {
+    let is_discarded =
+        applied.events().any(|event| matches!(event, EventKind::Payout(own) if own.change == Change::Discarded));
+    let facts = match chunk.step {
+        Step::Stage => Facts::Staged(applied.id.transaction),
+        Step::Pay | Step::Settle => Facts::Done(applied.id.transaction, applied.now),
+    };
+    let key = Key::Chunk(chunk.payout.opened, chunk.path.position);
+    entries.set(StateKey::Payout(key), (!is_discarded).then_some(facts));
+    if chunk.step != Step::Settle {
+        change(entries, chunk.payout, |payout| payout.chunks = payout.chunks.saturating_add(1));
+    }
+}
+
+impl Rebuild for Facts {
+    fn replay(entries: &mut Replay, applied: Applied<'_>) {
+        if let Any::Payout(instruction) = applied.instruction {
+            match &**instruction {
+                Instruction::Open(header) => {
+                    let id = PayoutId { payer: header.payer, opened: applied.id };
+                    entries.put(StateKey::Payout(Key::Payout(id)), Self::Payout(opened(header)));
+                }
+                Instruction::Chunk(chunk) => take_chunk(entries, chunk, applied),
+                Instruction::Line(_) | Instruction::Cancel(_) => {}
+            }
+        }
+        for event in applied.events() {
+            if let EventKind::Payout(event) = event
+                && let Change::Status(status) = event.change
+            {
+                change(entries, event.payout, |payout| payout.status = status);
+            }
+        }
+    }
+
+    fn stored(_: &StateKey, value: &StateValue) -> Option<Self> {
+        let StateValue::Payout(state) = value else { return None };
+        match &**state {
+            State::Payout(payout) => {
+                Some(Self::Payout(Payout { chunks: payout.chunks, status: payout.status, ..opened(&payout.header) }))
+            }
+            State::Staged(staged) => Some(Self::Staged(staged.transaction)),
+            State::Done(done) => Some(Self::Done(done.transaction, Known(done.time))),
+            State::Claim(_) | State::Incoming(_) => None,
+        }
+    }
+
+    fn until(&self, retention: u64) -> Timestamp {
+        match self {
+            Self::Payout(Payout { mode: Mode::AllOrNothing, status: Status::Open | Status::Committed, .. })
+            | Self::Staged(_) => Timestamp::MAX,
+            Self::Payout(payout) => payout.until.saturating_add(retention.max(TWO_HOURS)),
+            Self::Done(_, time) => time.after(retention),
+        }
+    }
+}

@@ -1,0 +1,7 @@
+//! The verbs of families that their own tests and the combined ones share.
+
+pub(crate) mod agreement;
+pub(crate) mod contract;
+pub(crate) mod distribution;
+pub(crate) mod fx;
+pub(crate) mod settlement;
