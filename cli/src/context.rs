@@ -196,6 +196,17 @@ pub(crate) async fn pages_url(client: &Client, given: Option<&str>) -> String {
     url.as_deref().unwrap_or_else(|| client.node()).trim_end_matches('/').to_owned()
 }
 
+/// Whether the rules of protocol 4 are in force.
+pub(crate) async fn has_protocol_4(client: &Client) -> Result<bool, Failure> {
+    Ok(client.status().await?.protocol.in_force >= 4)
+}
+
+/// The failure of an option that the network does not have yet.
+pub(crate) fn needs_protocol_4(option: &str) -> Failure {
+    Failure::usage(format!("{option} needs protocol 4, which is not in force on this network; nothing was sent"))
+        .hint(format!("run the command without {option}"))
+}
+
 /// Takes an amount on the command line; what it means is known when the decimals of its asset are.
 pub(crate) fn amount_text(text: &str) -> Result<String, String> {
     if text.starts_with('-') {

@@ -20,7 +20,7 @@ pub const REASONS: &[(&str, &[&str])] = &[
         "MD01",
         &["no_mandate", "mandate_revoked", "mandate_expired", "mandate_dormant", "mandate_used", "mandate_other_payee"],
     ),
-    ("MS02", &["collection_refused", "mandate_paused"]),
+    ("MS02", &["collection_refused", "mandate_paused", "consent_suspended"]),
     ("SL01", &["mandate_count_limit", "collection_too_soon", "collection_not_announced"]),
 ];
 

@@ -1,5 +1,8 @@
 //! `syndic account`: open, change and look at accounts.
 
+mod closing;
+pub(super) mod consents;
+
 use crate::context::{AssetBook, GlobalArguments};
 use crate::submission::acting::{SigningArguments, act, parse};
 use crate::terminal::failure::Failure;
@@ -11,6 +14,7 @@ use syndic_client::api::routes;
 use syndic_client::time_text::utc;
 use syndic_types::account::{AccountId, AccountNumber, FreezeGrade, KeySet, WeightedKey};
 use syndic_types::codec::List;
+use syndic_types::families::authority;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::Instruction;
 use syndic_types::numbers::Timestamp;
@@ -47,12 +51,27 @@ pub(crate) enum Account {
         #[arg(long, default_value_t = 100)]
         limit: u32,
     },
-    /// Replace an account's keys; its current keys sign
+    /// Replace an account's keys; its current keys sign. Restricted keys end; mandates, standing orders and quotes stay
+    /// unless they are suspended
     SetKeys {
         /// Account id
         account: String,
         #[command(flatten)]
         holder: Holder,
+        #[command(flatten)]
+        suspension: consents::Suspension,
+        #[command(flatten)]
+        signing: SigningArguments,
+    },
+    /// List the mandates, standing orders and quotes by which an account can be debited later
+    Consents {
+        /// Account id
+        account: AccountId,
+    },
+    /// Suspend all mandates, standing orders and quotes of an account until each is confirmed; its keys sign. Needs protocol 4
+    SuspendConsents {
+        /// Account id
+        account: AccountId,
         #[command(flatten)]
         signing: SigningArguments,
     },
@@ -80,6 +99,8 @@ pub(crate) enum Account {
     Close {
         /// Account id
         account: String,
+        #[command(flatten)]
+        remainder: closing::Remainder,
         #[command(flatten)]
         signing: SigningArguments,
     },
@@ -141,8 +162,19 @@ pub(crate) async fn run(global: &GlobalArguments, command: &Account) -> Result<(
             let account = new_account(account)?;
             (Instruction::AccountOpen { account, keys: holder.keys()?, label: parse("label", label)? }, signing)
         }
-        Account::SetKeys { account, holder, signing } => {
-            (Instruction::AccountSetKeys { account: parse("account", account)?, keys: holder.keys()? }, signing)
+        Account::SetKeys { account, holder, suspension, signing } => {
+            let (account, keys) = (parse::<AccountId>("account", account)?, holder.keys()?);
+            let mut instructions: Vec<Instruction> = Vec::new();
+            // First, while the keys that sign are still the account's.
+            if suspension.decide(&client, account, !signing.is_repeat()).await? {
+                instructions.push(authority::Instruction::Suspend { account }.into());
+            }
+            instructions.push(Instruction::AccountSetKeys { account, keys });
+            return act(global, &client, signing, &AssetBook::default(), instructions).await;
+        }
+        Account::Consents { account } => return consents::list(global, &client, *account).await,
+        Account::SuspendConsents { account, signing } => {
+            (Instruction::from(authority::Instruction::Suspend { account: *account }), signing)
         }
         Account::Freeze { account, grade, reason, signing } => (
             Instruction::AccountFreeze {
@@ -155,8 +187,8 @@ pub(crate) async fn run(global: &GlobalArguments, command: &Account) -> Result<(
         Account::Unfreeze { account, signing } => {
             (Instruction::AccountUnfreeze { account: parse("account", account)? }, signing)
         }
-        Account::Close { account, signing } => {
-            (Instruction::AccountClose { account: parse("account", account)? }, signing)
+        Account::Close { account, remainder, signing } => {
+            return remainder.close(global, &client, parse("account", account)?, signing).await;
         }
         Account::Label { account, label, signing } => {
             (Instruction::AccountLabel { account: parse("account", account)?, label: parse("label", label)? }, signing)

@@ -1,5 +1,6 @@
 //! `syndic agreement`: terms that the parties sign over days, and that the ledger then carries out by itself.
 
+mod extending;
 mod file;
 mod simulating;
 
@@ -16,7 +17,7 @@ use file::File;
 use serde_json::json;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
-use syndic_client::api::families::agreement::{AGREEMENTS, Agreement, AgreementPage, Wording};
+use syndic_client::api::families::agreement::{AGREEMENTS, Agreement, AgreementPage, ClauseOutcome, Wording};
 use syndic_client::api::families::approval::Stage;
 use syndic_client::api::mirror::Read;
 use syndic_client::api::text::AccountText;
@@ -46,7 +47,7 @@ pub(crate) enum AgreementCommand {
     },
     /// Sign for a party with one or more of its keys. The last signature reserves the funds
     Sign(SignArguments),
-    /// Withdraw a draft; any one key of a party signs
+    /// Withdraw a draft or, from protocol 4 on, a consent to cancel; any one key of the account signs
     Withdraw(Step),
     /// Approve a clause
     Approve {
@@ -78,8 +79,20 @@ pub(crate) enum AgreementCommand {
         #[arg(long, default_value_t = 1)]
         clause: u8,
     },
-    /// Agree to end an agreement. It ends when all parties and payees have
+    /// Agree to end an agreement. It ends when all parties and payees have. From protocol 4 on, `syndic agreement withdraw`
+    /// takes the consent back
     Cancel(Step),
+    /// As the only payee of the open clauses, end an agreement alone and release its funds. Needs protocol 4
+    Refund(Step),
+    /// Replace an escrow by the same one with a later deadline, which has a new id; its payer and its payee sign
+    Extend(extending::Extend),
+    /// Decide the clauses that are due, as nodes do by themselves; any key signs
+    Run {
+        /// Id of the agreement
+        id: Digest,
+        #[command(flatten)]
+        signing: SigningArguments,
+    },
     /// Show an agreement or an escrow
     Show {
         /// Id of the agreement
@@ -170,6 +183,9 @@ pub(crate) async fn run(global: &GlobalArguments, command: &AgreementCommand) ->
             (signing, Instruction::Withdraw { agreement: id, party: by })
         }
         AgreementCommand::Cancel(Step { id, by, ref signing }) => (signing, Instruction::Cancel { agreement: id, by }),
+        AgreementCommand::Refund(Step { id, by, ref signing }) => (signing, Instruction::Refund { agreement: id, by }),
+        AgreementCommand::Run { id, ref signing } => (signing, Instruction::Run { agreement: id }),
+        AgreementCommand::Extend(ref extend) => return extend.run(global).await,
         AgreementCommand::Approve { step: Step { id, by, ref signing }, clause } => {
             (signing, Instruction::Approve { agreement: id, clause, by })
         }
@@ -184,7 +200,13 @@ pub(crate) async fn run(global: &GlobalArguments, command: &AgreementCommand) ->
         }
     };
     let (client, signing) = (global.client()?, SigningArguments { is_idempotent: true, ..signing.clone() });
-    act(global, &client, &signing, &AssetBook::load(&client).await?, vec![instruction.into()]).await
+    act(global, &client, &signing, &AssetBook::load(&client).await?, vec![instruction.into()]).await?;
+    if let AgreementCommand::Cancel(Step { id, by, .. }) = *command
+        && find(&client, id).await.is_ok_and(|(found, _)| found.status == Stage::Active)
+    {
+        signed_terms::note_consent_to_cancel(&client, "agreement", id, by).await;
+    }
+    Ok(())
 }
 
 /// Terms show their times to the second, so they have no finer ones.
@@ -265,6 +287,14 @@ async fn show(global: &GlobalArguments, id: Digest) -> Result<(), Failure> {
             format!("; approved by {}", accounts(&clause.approvals))
         };
         lines.push(format!("Clause {number} {}{approvals}.", decision_text(clause.outcome)));
+    }
+    if found.clauses.iter().any(|clause| matches!(clause.outcome, ClauseOutcome::Blocked)) {
+        lines.push(
+            "A clause is blocked while its payment cannot be made, for example because an asset is paused or has expired, or \
+             an account is frozen, closed or not eligible. Nodes retry it until its time runs out; from protocol 4 on, a \
+             pause extends that time."
+                .to_owned(),
+        );
     }
     lines.extend(found.preimages.iter().map(|secret| format!("Revealed secret: {}", secret.0)));
     lines.extend(

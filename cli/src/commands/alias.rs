@@ -17,6 +17,7 @@ use syndic_client::client::Client;
 use syndic_client::signer::Signer;
 use syndic_client::submission::{VALIDITY_DEFAULT, fresh_reference};
 use syndic_types::families::alias::{Action, Instruction, normalised};
+use syndic_types::instruction::Actor;
 use syndic_types::transaction::INSTRUCTIONS_MAX;
 
 /// The commands.
@@ -76,7 +77,13 @@ pub(crate) async fn run(global: &GlobalArguments, command: &AliasCommand) -> Res
 
 async fn show(global: &GlobalArguments, client: &Client, name: &str) -> Result<(), Failure> {
     let found: AliasOwners = client.query(ALIASES_QUERY, &Aliases { aliases: vec![name.to_owned()] }).await?;
-    let (owners, mut aliases) = (found.owners.concat(), Vec::new());
+    // A BIC can have the form of an institution code, so only the code of an existing institution wins over an alias.
+    let is_direct = match parse_actor(name) {
+        Ok(Actor::Account(_)) => true,
+        Ok(Actor::Institution(_)) => client.institutions().await?.institutions.iter().any(|each| each.code == name),
+        Err(_) => false,
+    };
+    let (owners, mut aliases) = (if is_direct { Vec::new() } else { found.owners.concat() }, Vec::new());
     if owners.is_empty() && parse_actor(name).is_ok() {
         aliases = client.fetch::<Aliases>(ALIASES, &AliasesQuery { owner: name.to_owned() }).await?.aliases;
     }

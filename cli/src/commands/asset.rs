@@ -1,16 +1,19 @@
 //! `syndic asset`: create, mint, burn and look at assets.
 
+mod claw_back;
 mod policy;
 
 use super::account::Grade;
-use crate::context::{AssetBook, GlobalArguments, amount_text};
+use crate::context::{AssetBook, GlobalArguments, amount_text, has_protocol_4};
 use crate::submission::acting::{SigningArguments, act, parse};
 use crate::terminal::failure::Failure;
 use crate::terminal::showing::{table, text};
 use clap::{Subcommand, ValueEnum};
+use serde::Serialize;
 use syndic_client::api::asset;
-use syndic_client::api::families::policy::rules;
+use syndic_client::api::families::policy::{ATTESTERS, Attesters, AttestersQuery, rules};
 use syndic_client::api::mirror::Read;
+use syndic_client::api::text::AssetText;
 use syndic_types::asset::{AssetKind, DECIMALS_MAX, Power, Powers};
 use syndic_types::instruction::Instruction;
 use syndic_types::numbers::Amount;
@@ -108,6 +111,15 @@ pub(crate) enum Kind {
     Security,
 }
 
+/// An asset, with the institutions whose customer checks count for it if its issuer has chosen them.
+#[derive(Serialize)]
+struct Shown<'a> {
+    #[serde(flatten)]
+    asset: &'a asset::Asset,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    attesters: Option<Vec<String>>,
+}
+
 pub(crate) async fn run(global: &GlobalArguments, command: &Asset) -> Result<(), Failure> {
     let client = global.client()?;
     let mut book = AssetBook::default();
@@ -127,7 +139,14 @@ pub(crate) async fn run(global: &GlobalArguments, command: &Asset) -> Result<(),
                         .map(|rule| format!(" - {rule}")),
                 );
             }
-            global.answer(&found, || lines.join("\n"));
+            let mut attesters = None;
+            if found.policy.is_some() && has_protocol_4(&client).await? {
+                let query = AttestersQuery { asset: AssetText(parse("asset", asset)?) };
+                attesters = client.fetch::<Attesters>(ATTESTERS, &query).await?.attesters;
+            }
+            lines
+                .extend(attesters.iter().map(|codes| format!(" - only customer checks by {} count", codes.join(", "))));
+            global.answer(&Shown { asset: &found, attesters }, || lines.join("\n"));
             return Ok(());
         }
         Asset::List => {
@@ -144,7 +163,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &Asset) -> Result<(),
                 &client,
                 signing,
                 &book,
-                std::iter::once(created).chain(declared.map(Into::into)).collect(),
+                std::iter::once(created).chain(declared.into_iter().map(Into::into)).collect(),
             )
             .await;
         }

@@ -5,7 +5,7 @@ mod project;
 mod testing;
 
 use super::agreement::whole_second;
-use crate::context::{AssetBook, GlobalArguments};
+use crate::context::{AssetBook, GlobalArguments, has_protocol_4};
 use crate::submission::acting::{SigningArguments, act, with_reference};
 use crate::submission::outcomes::word;
 use crate::terminal::failure::Failure;
@@ -13,10 +13,11 @@ use crate::terminal::showing::{table, text};
 use crate::terms::signed_terms::{self, SignArguments, stage_text};
 use crate::terms::terms_file::{self, Names, bounded, fault};
 use clap::{Args, Subcommand};
-use file::{File, read_module};
+use file::File;
 use serde_json::json;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
+use syndic_client::api::families::approval::Stage;
 use syndic_client::api::families::contract::{
     CONTRACTS, Contract, ContractModule, ContractPage, ContractRecord, MODULES, ModuleQuery, RECORDS, RecordQuery,
     sentences,
@@ -26,7 +27,7 @@ use syndic_client::api::text::{AccountText, DigestText};
 use syndic_client::client::Client;
 use syndic_client::time_text::utc;
 use syndic_types::account::AccountId;
-use syndic_types::families::contract::{Call, Code, Deposit, Instruction, Name, Terms, code_hash};
+use syndic_types::families::contract::{Call, Code, Deposit, FAILURES_MAX, Instruction, Name, Terms, code_hash};
 use syndic_types::hash::Digest;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::Timestamp;
@@ -68,9 +69,17 @@ pub(crate) enum ContractCommand {
     Sign(SignArguments),
     /// Call a contract
     Call(Box<CallArguments>),
-    /// Withdraw a draft; any one key of a party signs
+    /// Run a contract whose timer or inputs are due, or retry a stalled one, as nodes do by themselves; any key signs
+    Run {
+        /// Id of the contract
+        id: Digest,
+        #[command(flatten)]
+        signing: SigningArguments,
+    },
+    /// Withdraw a draft or, from protocol 4 on, a consent to cancel; any one key of a party signs
     Withdraw(Step),
-    /// Agree to end a contract. It ends when all parties have
+    /// Agree to end a contract. It ends when all parties have. From protocol 4 on, `syndic contract withdraw` takes the consent
+    /// back
     Cancel(Step),
     /// End a contract at once, as under a legal order; the operator key of a party's institution signs
     Stop {
@@ -145,8 +154,8 @@ impl Project {
     fn code(&self) -> Result<Code, Failure> {
         let path = terms_path(&self.path);
         match path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("toml")) {
-            true => terms_file::read::<File>(&path)?.0.code(&path),
-            false => read_module(&path),
+            true => project::module_of(&terms_file::read::<File>(&path)?.0, &path),
+            false => project::module(&path, &path),
         }
     }
 }
@@ -207,6 +216,7 @@ async fn with_node(global: &GlobalArguments, command: &ContractCommand) -> Resul
         ContractCommand::Cancel(Step { id, party, ref signing }) => {
             (signing, Instruction::Cancel { contract: id, party })
         }
+        ContractCommand::Run { id, ref signing } => (signing, Instruction::Run { contract: id }),
         ContractCommand::Stop { id, by, ref signing } => (signing, Instruction::Stop { contract: id, by }),
         ContractCommand::New { .. }
         | ContractCommand::Build(_)
@@ -215,7 +225,13 @@ async fn with_node(global: &GlobalArguments, command: &ContractCommand) -> Resul
     };
     let signing =
         SigningArguments { is_idempotent: !matches!(instruction, Instruction::Call { .. }), ..signing.clone() };
-    act(global, client, &signing, book, vec![instruction.into()]).await
+    act(global, client, &signing, book, vec![instruction.into()]).await?;
+    if let ContractCommand::Cancel(Step { id, party, .. }) = *command
+        && find(client, id).await.is_ok_and(|(found, _)| found.status == Stage::Active)
+    {
+        signed_terms::note_consent_to_cancel(client, "contract", id, party).await;
+    }
+    Ok(())
 }
 
 async fn all(client: &Client, filter: (Option<Digest>, Option<AccountId>)) -> Result<Vec<Contract>, Failure> {
@@ -243,7 +259,7 @@ async fn sign(
     let accounts = file.as_ref().map(|file| file.accounts.clone()).unwrap_or_default();
     let names = Names { accounts: &accounts, book, now: whole_second(signing.begun()) };
     let terms = match file {
-        Ok(file) => file.terms(&names, &file.code(path)?).map_err(|reason| fault(path, reason))?,
+        Ok(file) => file.terms(&names, &project::module_of(&file, path)?).map_err(|reason| fault(path, reason))?,
         Err(id) => find(client, id).await?.1,
     };
     let party = names.account(&sign.party).map_err(|reason| Failure::usage(format!("--as: {reason}")))?;
@@ -276,13 +292,24 @@ async fn show(
         format!("It holds a deposit of {} of {}.", book.text(own.amount.0, own.asset.0.as_str()), own.account.0)
     }));
     lines.extend(found.timer.map(|time| format!("Its timer expires at {}.", utc(Timestamp::new(time.0)))));
-    lines.extend(found.retry.map(|time| {
-        format!(
-            "It has failed {} time(s) in a row, and does not run by itself before {}.",
-            found.failures,
-            utc(Timestamp::new(time.0))
-        )
-    }));
+    if let Some(retry) = found.retry.filter(|_| found.status == Stage::Active) {
+        let (failures, retry) = (found.failures, utc(Timestamp::new(retry.0)));
+        lines.push(if failures == 0 {
+            format!("It has run too often today, and does not run by itself before {retry}.")
+        } else if failures < FAILURES_MAX {
+            format!("It has failed {failures} time(s) in a row, and nodes try it again at {retry}.")
+        } else if has_protocol_4(client).await? {
+            format!(
+                "It is stalled: it has failed {failures} time(s) in a row. Nodes try it again by {retry}, and `syndic contract run {id}` tries it now."
+            )
+        } else {
+            format!(
+                "It is stalled: it has failed {failures} time(s) in a row. Before protocol 4 it runs by itself again only after a call succeeds, or when it ends at {retry}."
+            )
+        });
+    }
+    let consents: Vec<String> = found.cancelled_by.iter().map(|account| account.0.to_string()).collect();
+    lines.extend((!consents.is_empty()).then(|| format!("Agreed to end it: {}.", consents.join(", "))));
     lines.extend((!found.store.0.0.is_empty()).then(|| format!("Its store: {}", found.store.0)));
     let mut answer = json!(found);
     if let Some(account) = record {

@@ -1,26 +1,37 @@
 //! `syndic fx`: quotes, and payments from one currency into another.
 
+mod repeating;
+mod routing;
+
 use super::agreement::basis_points;
 use crate::context::{AssetBook, GlobalArguments, amount_text};
 use crate::submission::acting::{SigningArguments, act, parse, with_reference};
 use crate::terminal::failure::Failure;
+use crate::terminal::output;
 use crate::terminal::showing::{table, text};
 use clap::{Args, Subcommand};
+use routing::{Funds, Paying};
 use serde_json::json;
-use syndic_client::api::families::fx::{ListedQuote, QUOTES, QuotePage};
+use std::cmp::Reverse;
+use syndic_client::api::families::firm_quote::{QUOTE_STATUS, QuoteStatus, QuoteStatusQuery};
+use syndic_client::api::families::fx::{ListedQuote, ProviderQuotesQuery, QUOTES, QuotePage};
 use syndic_client::api::mirror::Read;
 use syndic_client::api::number::Whole;
-use syndic_client::api::text::AssetText;
+use syndic_client::api::text::{AccountText, AssetText};
 use syndic_client::client::Client;
 use syndic_client::time_text::{duration, utc};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
-use syndic_types::codec::List;
+use syndic_types::families::firm_quote;
 use syndic_types::families::fx::{Hop, Instruction, Quote, amounts};
 use syndic_types::numbers::{Amount, Timestamp};
 
 /// The most digits of a rate after its decimal point.
 const RATE_DIGITS_MAX: usize = 9;
+
+/// Why a node leaves a valid quote out of its list.
+const UNUSABLE: &str = "a quote is unusable if its provider has no funds, is frozen or closed, has suspended it or may not \
+                        hold the asset, or if an asset is paused";
 
 /// The commands.
 #[derive(Debug, Subcommand)]
@@ -43,16 +54,24 @@ pub(crate) enum FxCommand {
         /// Fee for each payment, in the asset that the provider gets
         #[arg(long, value_name = "AMOUNT", default_value = "0", value_parser = amount_text)]
         fee: String,
+        /// Reserve the limit, so that payers can rely on the quote. It cannot be changed or cancelled before it expires or is
+        /// used up. Needs protocol 4
+        #[arg(long)]
+        firm: bool,
     },
     /// Cancel a quote; the provider signs
     #[command(visible_alias = "withdraw")]
     Cancel(Pair),
-    /// List the quotes
+    /// List the quotes that can be used
     #[command(visible_alias = "quotes")]
-    List,
-    /// Find the best route for an amount, directly or through one other currency
+    List {
+        /// List this provider's quotes; its own credential also sees those that cannot be used now, marked as unusable
+        #[arg(long, value_name = "ACCOUNT")]
+        provider: Option<AccountId>,
+    },
+    /// Find the best route whose providers can pay an amount, directly or through one other currency
     Price(Exchange),
-    /// Pay by the best route, all legs or none; the payer signs
+    /// Pay by the best route that can be paid within the worst rate, all legs or none; the payer signs
     Pay {
         #[command(flatten)]
         exchange: Exchange,
@@ -114,6 +133,8 @@ pub(crate) struct Exchange {
 struct Route {
     assets: (AssetCode, AssetCode),
     hops: Vec<Hop>,
+    /// What the provider of each hop pays.
+    outputs: Vec<Amount>,
     paid: Amount,
     received: Amount,
 }
@@ -145,17 +166,11 @@ async fn quotes(client: &Client) -> Result<Vec<ListedQuote>, Failure> {
 }
 
 impl Exchange {
-    /// The route that costs least or gives most, without the quotes of some accounts.
-    async fn best(&self, client: &Client, book: &AssetBook, without: &[AccountId]) -> Result<Route, Failure> {
-        let (amount, (from, to)) = (
-            book.amount(&self.amount, self.asset.as_str())?,
-            (self.paying.unwrap_or(self.asset), self.into.unwrap_or(self.asset)),
-        );
+    /// The routes, without the quotes of some accounts. Those that cost least or give most come first.
+    async fn routes(&self, client: &Client, book: &AssetBook, without: &[AccountId]) -> Result<Vec<Route>, Failure> {
+        let (amount, (from, to)) = (book.amount(&self.amount, self.asset.as_str())?, self.assets());
         let mut all = quotes(client).await?;
-        all.retain(|each| {
-            !without.contains(&each.provider.0)
-                && (self.provider.is_empty() || self.provider.contains(&each.provider.0))
-        });
+        all.retain(|each| self.provider.is_empty() || self.provider.contains(&each.provider.0));
         let between =
             |from, to| all.iter().filter(move |each: &&ListedQuote| (each.from_asset.0, each.to_asset.0) == (from, to));
         let firsts =
@@ -167,7 +182,14 @@ impl Exchange {
             let amounts = amounts(&quotes, amount, self.paying.is_some())?;
             let hops = listed.iter().map(|each| Hop { provider: each.provider.0, asset: each.to_asset.0 }).collect();
             let fits = quotes.iter().zip(amounts.iter().skip(1)).all(|(quote, output)| *output <= quote.limit);
-            fits.then_some(Route { assets: (from, to), hops, paid: *amounts.first()?, received: *amounts.last()? })
+            let outputs = amounts.iter().skip(1).copied().collect();
+            fits.then_some(Route {
+                assets: (from, to),
+                hops,
+                outputs,
+                paid: *amounts.first()?,
+                received: *amounts.last()?,
+            })
         };
         let routes = between(from, to)
             .filter(|_| self.via.is_none())
@@ -175,15 +197,55 @@ impl Exchange {
             .chain(indirect)
             .filter(|_| from != to)
             .filter_map(route);
-        routes.min_by_key(|route| (route.paid, std::cmp::Reverse(route.received))).ok_or_else(|| {
-            Failure::usage(format!("no quote covers this amount from {from} to {to}"))
-                .code("no_quote")
-                .hint("`syndic fx list` lists the quotes with their fees and limits")
-        })
+        let mut routes: Vec<Route> = routes.collect();
+        routes.sort_by_key(Route::rank);
+        let party = |route: &Route| route.hops.iter().map(|hop| hop.provider).find(|each| without.contains(each));
+        let best_party = routes.first().and_then(party);
+        routes.retain(|route| party(route).is_none());
+        if !routes.is_empty() {
+            return Ok(routes);
+        }
+        if let Some(party) = best_party {
+            let error = format!("{party} quotes for this payment, but a provider cannot also be its payer or payee");
+            return Err(Failure::usage(error).code("no_quote").hint("pay with `syndic pay`, or use another provider"));
+        }
+        // The list leaves out a quote that no payment could use.
+        for provider in self.provider.iter().copied().filter(|_| self.via.is_none()) {
+            let query = QuoteStatusQuery {
+                from_asset: AssetText(from),
+                to_asset: AssetText(to),
+                provider: AccountText(provider),
+            };
+            let is_listed = between(from, to).any(|each| each.provider.0 == provider);
+            if !is_listed && client.fetch::<QuoteStatus>(QUOTE_STATUS, &query).await.is_ok() {
+                let error = format!("the quote of {provider} from {from} to {to} is unfunded or blocked");
+                return Err(Failure::usage(error)
+                    .code("no_quote")
+                    .hint(format_args!("{UNUSABLE}; use another provider")));
+            }
+        }
+        Err(self.no_quote())
+    }
+
+    /// The asset that the payer pays, and the one that the payee gets.
+    fn assets(&self) -> (AssetCode, AssetCode) {
+        (self.paying.unwrap_or(self.asset), self.into.unwrap_or(self.asset))
+    }
+
+    fn no_quote(&self) -> Failure {
+        let (from, to) = self.assets();
+        Failure::usage(format!("no usable quote covers this amount from {from} to {to}")).code("no_quote").hint(
+            "`syndic fx list` lists the quotes with their fees and limits, except unfunded or blocked ones; --provider and --via restrict the choice",
+        )
     }
 }
 
 impl Route {
+    /// Lower is better for the payer.
+    const fn rank(&self) -> (Amount, Reverse<Amount>) {
+        (self.paid, Reverse(self.received))
+    }
+
     /// The most that is paid and the least that is received, at the worst rate that the payer accepts.
     fn bounds(&self, (takes, gives): (u64, u64), is_receive_exact: bool) -> (Amount, Amount) {
         let amount = |units: u128| Amount::new(u64::try_from(units).unwrap_or(u64::MAX).max(1));
@@ -198,9 +260,14 @@ pub(crate) async fn run(global: &GlobalArguments, command: &FxCommand) -> Result
     let client = global.client()?;
     let book = AssetBook::load(&client).await?;
     let (signing, instruction) = match command {
-        FxCommand::List => return list(global, &client, &book).await,
+        FxCommand::List { provider } => return list(global, &client, &book, *provider).await,
         FxCommand::Price(exchange) => {
-            let Route { assets: (from, to), hops, paid, received } = exchange.best(&client, &book, &[]).await?;
+            let routes = exchange.routes(&client, &book, &[]).await?;
+            let (best, is_funded) = Funds::new(&client).preferred(&routes).await.ok_or_else(|| exchange.no_quote())?;
+            if !is_funded {
+                output::note("warning: no route is known to be funded, so a payment at this price may be refused");
+            }
+            let &Route { assets: (from, to), ref hops, paid, received, .. } = best;
             let (rate, hops) = (rate_text(&book, (paid.get(), received.get()), (from, to)), hops.iter());
             let route: Vec<_> = hops
                 .clone()
@@ -223,7 +290,15 @@ pub(crate) async fn run(global: &GlobalArguments, command: &FxCommand) -> Result
         FxCommand::Cancel(Pair { gets, pays, provider, signing }) => {
             (signing.clone(), Instruction::Withdraw { provider: *provider, from_asset: *gets, to_asset: *pays })
         }
-        FxCommand::Quote { pair: Pair { gets, pays, provider, signing }, rate, limit, lasts, fee_percent, fee } => {
+        FxCommand::Quote {
+            pair: Pair { gets, pays, provider, signing },
+            rate,
+            limit,
+            lasts,
+            fee_percent,
+            fee,
+            firm,
+        } => {
             if gets == pays {
                 return Err(Failure::usage("a quote needs two different assets"));
             }
@@ -236,48 +311,53 @@ pub(crate) async fn run(global: &GlobalArguments, command: &FxCommand) -> Result
                 limit: book.amount(limit, pays.as_str())?,
                 expires: signing.begun().saturating_add(*lasts),
             };
+            if *firm {
+                let publish =
+                    firm_quote::Instruction::Publish { provider: *provider, from_asset: *gets, to_asset: *pays, quote };
+                return act(global, &client, &signing, &book, vec![publish.into()]).await;
+            }
             (signing, Instruction::Quote { provider: *provider, from_asset: *gets, to_asset: *pays, quote })
         }
         FxCommand::Pay { exchange, from, to, worst_rate, end_to_end_id, remittance, signing } => {
-            let route = exchange.best(&client, &book, &[*from, *to]).await.map_err(|failure| {
-                if signing.idempotency_key.is_none() && !signing.is_repeat() {
-                    return failure;
-                }
-                failure.hint(format_args!(
-                    "nothing was sent now, but an earlier attempt may have paid: check `syndic history {from}` before you pay in another way"
-                ))
-            })?;
-            let is_receive_exact = exchange.paying.is_some();
-            let worst = worst_rate.as_ref().map(|rate| ratio(&book, rate, route.assets)).transpose()?;
-            let (pay, receive) =
-                worst.map_or((route.paid, route.received), |worst| route.bounds(worst, is_receive_exact));
-            let instruction = Instruction::Pay {
+            let paying = Paying {
+                exchange,
                 from: *from,
                 to: *to,
-                asset: route.assets.0,
-                route: List::try_from(route.hops).map_err(Failure::usage)?,
-                pay,
-                receive,
-                is_receive_exact,
+                worst: worst_rate.as_ref().map(|rate| ratio(&book, rate, exchange.assets())).transpose()?,
                 end_to_end_id: end_to_end_id.as_ref().map(|id| parse("--end-to-end-id", id)).transpose()?,
                 remittance: remittance.as_ref().map(|given| parse("--remittance", given)).transpose()?,
             };
-            (signing.clone(), instruction)
+            return paying.run((global, &client, &book), signing).await;
         }
     };
     act(global, &client, &signing, &book, vec![instruction.into()]).await
 }
 
-async fn list(global: &GlobalArguments, client: &Client, book: &AssetBook) -> Result<(), Failure> {
-    let page = QuotePage { quotes: quotes(client).await?, next: None };
+async fn list(
+    global: &GlobalArguments,
+    client: &Client,
+    book: &AssetBook,
+    provider: Option<AccountId>,
+) -> Result<(), Failure> {
+    let query = ProviderQuotesQuery { from_asset: None, provider: provider.map(AccountText), after: None };
+    let page: QuotePage = client.pages(QUOTES, &query).all().await?;
+    // The list of all providers has only usable quotes.
+    let usable = if provider.is_some() && !global.json { Some(quotes(client).await?) } else { None };
+    let key = |each: &ListedQuote| (each.provider.0, each.from_asset.0, each.to_asset.0);
     global.answer(&page, || {
         let mut rows = table(["from", "to", "rate", "fee", "limit left", "expires", "provider"]);
+        let mut legend = String::new();
         for ListedQuote { provider, from_asset: AssetText(from), to_asset: AssetText(to), quote } in &page.quotes {
             let share = format!("{} %", Amount::new(quote.fee_basis_points.into()).to_decimal(2));
             let fixed = (quote.fee.0 > 0).then(|| format!(" + {}", book.text(quote.fee.0, from.as_str())));
             let fee = share + &fixed.unwrap_or_default();
             let (rate, limit) =
                 (rate_text(book, (quote.takes.0, quote.gives.0), (*from, *to)), book.text(quote.limit.0, to.as_str()));
+            let mut name = provider.0.to_string();
+            if usable.as_ref().is_some_and(|all| all.iter().all(|each| key(each) != (provider.0, *from, *to))) {
+                name.push_str(" (unusable)");
+                legend = format!("\n{UNUSABLE}");
+            }
             rows.add_row([
                 from.to_string(),
                 to.to_string(),
@@ -285,10 +365,10 @@ async fn list(global: &GlobalArguments, client: &Client, book: &AssetBook) -> Re
                 fee,
                 limit,
                 utc(Timestamp::new(quote.expires.0)),
-                provider.0.to_string(),
+                name,
             ]);
         }
-        if page.quotes.is_empty() { "no quotes".to_owned() } else { text(&rows) }
+        if page.quotes.is_empty() { "no quotes".to_owned() } else { text(&rows) + &legend }
     });
     Ok(())
 }

@@ -10,13 +10,13 @@ use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::showing::{table, text};
 use clap::{Args, Subcommand, ValueEnum};
 use serde::Serialize;
-use syndic_client::api::families::hold::{HOLD, HOLDS, Hold, HoldPage, HoldQuery, HoldStatus, HoldsQuery};
+use syndic_client::api::families::hold::{HOLD, HOLDS, Hold, HoldDetails, HoldPage, HoldQuery, HoldStatus, HoldsQuery};
 use syndic_client::api::problem::ProblemKind;
 use syndic_client::api::text::AccountText;
 use syndic_client::client::{Client, ClientError};
 use syndic_client::time_text::{self, utc};
 use syndic_types::families::hold::{Action, HoldId, Instruction, Party, Terms};
-use syndic_types::numbers::Timestamp;
+use syndic_types::numbers::{Amount, Timestamp};
 
 /// The commands.
 #[derive(Debug, Subcommand)]
@@ -113,6 +113,10 @@ pub(crate) struct Capture {
     /// Return the rest to the payer, although the hold allows more captures
     #[arg(long = "final")]
     is_final: bool,
+    /// While the asset is paused, ask for a final capture that nodes make when the pause ends, even after the hold has
+    /// expired. Needs protocol 4
+    #[arg(long)]
+    after_pause: bool,
     #[command(flatten)]
     signing: SigningArguments,
 }
@@ -181,8 +185,8 @@ pub(crate) async fn run(global: &GlobalArguments, command: &HoldCommand) -> Resu
             Ok(())
         }
         HoldCommand::Show(name) => {
-            let hold: Hold = work.client.fetch(HOLD, &HoldQuery::from(&name.id()?)).await?;
-            global.answer(&hold, || work.describe(&hold));
+            let found: HoldDetails = work.client.fetch(HOLD, &HoldQuery::from(&name.id()?)).await?;
+            global.answer(&found, || work.describe_details(&found));
             Ok(())
         }
         HoldCommand::List(list) => work.list(list).await,
@@ -260,7 +264,7 @@ impl Work<'_> {
     async fn capture(&self, capture: &Capture) -> Result<(), Failure> {
         let (id, hold, asset) = self.reserved(&capture.name).await?;
         let asked = capture.amount.as_ref().map(|text| self.book.amount(text, &asset)).transpose()?;
-        let amount = asked.unwrap_or(syndic_types::numbers::Amount::new(hold.remaining.0));
+        let amount = asked.unwrap_or(Amount::new(hold.remaining.0));
         let (sequence, is_final) = (capture.sequence, capture.is_final);
         // Only the last capture can be compared: for an earlier one the ledger's refusal stands.
         let is_done = |hold: &Hold| {
@@ -270,8 +274,40 @@ impl Work<'_> {
             };
             hold.captures == sequence && is_same && (!is_final || hold.status == HoldStatus::Captured)
         };
+        if capture.after_pause {
+            if self.report_deferred(&id, sequence, amount).await? {
+                return Ok(());
+            }
+            let action = Action::Defer { sequence, amount };
+            let outcome = self.once(id.clone(), action, &capture.signing, "capture_repeated", is_done).await;
+            // A copy of this command may have won the race.
+            let is_deferred =
+                outcome.as_ref().is_err_and(|failure| failure.code.as_deref() == Some("capture_deferred"));
+            if is_deferred && self.report_deferred(&id, sequence, amount).await? {
+                return Ok(());
+            }
+            return outcome.map_err(|failure| {
+                failure.hint_for("capture_deferred", "`syndic hold show` prints the capture that is recorded")
+            });
+        }
         self.once(id, Action::Capture { sequence, amount, is_final }, &capture.signing, "capture_repeated", is_done)
             .await
+            .map_err(|failure| {
+                failure.hint_for("asset_paused", "from protocol 4 on, add --after-pause to be paid when the pause ends")
+            })
+    }
+
+    /// Whether this very capture is already deferred. If so, it says so.
+    async fn report_deferred(&self, id: &HoldId, sequence: u32, amount: Amount) -> Result<bool, Failure> {
+        let found: HoldDetails = self.client.fetch(HOLD, &HoldQuery::from(id)).await?;
+        let is_recorded = found.deferred_capture.is_some_and(|deferred| deferred.0 == amount.get())
+            && found.hold.captures.checked_add(1) == Some(sequence);
+        if is_recorded {
+            let words = format!("already recorded, not recorded again: {}", self.describe_details(&found));
+            let answer = AlreadyDone { state: "applied", code: "capture_deferred", hold: found.hold };
+            self.global.answer_done(&answer, || words);
+        }
+        Ok(is_recorded)
     }
 
     /// Sends an instruction unless the hold shows that it was carried out, before or by a copy that won the race.
@@ -298,6 +334,16 @@ impl Work<'_> {
         let answer = AlreadyDone { state: "applied", code, hold };
         self.global.answer_done(&answer, || format!("already done, not done again: {}", self.describe(&answer.hold)));
         Ok(())
+    }
+
+    fn describe_details(&self, found: &HoldDetails) -> String {
+        let deferral = found.deferred_capture.map(|amount| {
+            let amount = self.book.text(amount.0, &asset_of(&found.hold));
+            format!(
+                "\na final capture of {amount} is deferred: nodes make it when the pause ends, even after the expiry"
+            )
+        });
+        format!("{}{}", self.describe(&found.hold), deferral.unwrap_or_default())
     }
 
     fn describe(&self, hold: &Hold) -> String {

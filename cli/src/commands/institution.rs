@@ -4,15 +4,17 @@
 //! - another vote key is not registered just before an epoch ends: its node could not say any more that it is ready, and the
 //!   validator would have no seat in the next.
 
-use crate::context::{AssetBook, GlobalArguments};
+use crate::context::{AssetBook, GlobalArguments, has_protocol_4};
 use crate::submission::acting::{SigningArguments, act, parse};
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use crate::terminal::showing::{table, text};
 use clap::{Args, Subcommand};
+use serde::Serialize;
 use std::path::PathBuf;
 use std::time::Duration;
 use syndic_client::api::election::{ElectionQuery, TrialElection};
+use syndic_client::api::families::authority::{SUCCESSORS, Successors};
 use syndic_client::api::institution::{Institution, InstitutionStatus};
 use syndic_client::client::Client;
 use syndic_client::genesis_file::InstitutionEntry;
@@ -77,6 +79,15 @@ pub(crate) struct Stand {
     signing: SigningArguments,
 }
 
+/// An institution, with its successor if it has been removed and has one.
+#[derive(Serialize)]
+struct Shown<'a> {
+    #[serde(flatten)]
+    institution: &'a Institution,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    successor: Option<&'a str>,
+}
+
 pub(crate) async fn run(global: &GlobalArguments, command: &InstitutionCommand) -> Result<(), Failure> {
     let client = global.client()?;
     match command {
@@ -102,7 +113,14 @@ pub(crate) async fn run(global: &GlobalArguments, command: &InstitutionCommand) 
             let code = parse::<InstitutionCode>("institution", institution)?.to_string();
             let found = client.institutions().await?.institutions.into_iter().find(|other| other.code == code);
             let found = found.ok_or_else(|| Failure::usage(format!("there is no institution {code}")))?;
-            global.answer(&found, || describe(&found));
+            let (is_removed, mut successor) = (found.status == InstitutionStatus::Removed, None);
+            if is_removed && has_protocol_4(&client).await? {
+                let all = client.fetch::<Successors>(SUCCESSORS, &()).await?.successors;
+                successor = all.into_iter().find(|each| each.institution == code).map(|each| each.successor);
+            }
+            let successor = successor.as_deref();
+            let line = is_removed.then(|| format!("\nsuccessor      {}", successor.unwrap_or("none")));
+            global.answer(&Shown { institution: &found, successor }, || describe(&found) + &line.unwrap_or_default());
             Ok(())
         }
         InstitutionCommand::Sponsor { institution, accounts, signing } => {

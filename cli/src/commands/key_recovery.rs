@@ -1,14 +1,17 @@
 //! `syndic key-recovery`: an institution replaces a customer's lost keys, unless the customer objects.
 
 use super::account::Holder;
+use super::account::consents::Suspension;
 use crate::context::{AssetBook, GlobalArguments};
-use crate::submission::acting::{SigningArguments, act};
+use crate::submission::acting::{Signed, SigningArguments, act, act_signed};
 use crate::terminal::failure::Failure;
 use clap::{Args, Subcommand};
 use syndic_client::api::families::key_recovery::{KEY_RECOVERY, KeyRecovery};
 use syndic_client::api::routes::path;
+use syndic_client::client::Client;
 use syndic_client::time_text::{duration, utc};
 use syndic_types::account::AccountId;
+use syndic_types::families::authority;
 use syndic_types::families::key_recovery::{Action, Instruction};
 use syndic_types::numbers::Timestamp;
 
@@ -30,8 +33,14 @@ pub(crate) enum KeyRecoveryCommand {
     /// Cancel a recovery; the institution's operator key signs
     #[command(visible_alias = "withdraw")]
     Cancel(Step),
-    /// Replace the keys once the delay has passed; the new keys sign
-    Complete(Step),
+    /// Replace the keys once the delay has passed; the new keys sign. Restricted keys end; mandates, standing orders and
+    /// quotes stay unless they are suspended
+    Complete {
+        #[command(flatten)]
+        step: Step,
+        #[command(flatten)]
+        suspension: Suspension,
+    },
     /// Show an account's pending recovery
     Show {
         /// Account id
@@ -55,7 +64,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &KeyRecoveryCommand) 
         }
         KeyRecoveryCommand::Object(step) => (step, Action::Object),
         KeyRecoveryCommand::Cancel(step) => (step, Action::Withdraw),
-        KeyRecoveryCommand::Complete(step) => (step, Action::Complete),
+        KeyRecoveryCommand::Complete { step, suspension } => return complete(global, &client, step, suspension).await,
         KeyRecoveryCommand::Show { account } => {
             let pending: KeyRecovery = client.fetch(&path(KEY_RECOVERY, &account.to_string()), &()).await?;
             global.answer(&pending, || {
@@ -73,4 +82,31 @@ pub(crate) async fn run(global: &GlobalArguments, command: &KeyRecoveryCommand) 
     };
     let instruction = Instruction { account: step.account, action }.into();
     act(global, &client, &step.signing, &AssetBook::default(), vec![instruction]).await
+}
+
+/// The new keys can suspend the account's consents only once they are its keys, so that takes a second transaction.
+async fn complete(
+    global: &GlobalArguments,
+    client: &Client,
+    step: &Step,
+    suspension: &Suspension,
+) -> Result<(), Failure> {
+    let (account, signing, book) = (step.account, &step.signing, AssetBook::default());
+    let by_hand = format!("run `syndic account suspend-consents {account}` with the new keys");
+    if suspension.suspend_consents && signing.unsigned.is_some() {
+        return Err(Failure::usage("--suspend-consents takes a second transaction, so it cannot go with --unsigned")
+            .hint(format!("complete the recovery first, and then {by_hand}")));
+    }
+    let suspends = suspension.decide(client, account, signing.unsigned.is_none()).await?;
+    let signed = Signed { signing, keys: signing.keys()?, secret: None };
+    act_signed(global, client, &signed, &book, vec![Instruction { account, action: Action::Complete }.into()]).await?;
+    if !suspends {
+        return Ok(());
+    }
+    let second = SigningArguments { reference: None, idempotency_key: None, is_idempotent: true, ..signing.clone() };
+    let signed = Signed { signing: &second, keys: signed.keys, secret: None };
+    let suspend = authority::Instruction::Suspend { account }.into();
+    act_signed(&global.quiet(), client, &signed, &book, vec![suspend]).await.map(drop).map_err(|failure| {
+        failure.hint(format!("the keys are replaced, but the consents may still be in force: {by_hand}")).answered()
+    })
 }

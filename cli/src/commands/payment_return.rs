@@ -1,22 +1,31 @@
 //! `syndic return` and `syndic recall`: give any payment back, or ask for that.
 
+use super::payments::records;
 use crate::back_office::bookings;
 use crate::context::{AssetBook, GlobalArguments, amount_text};
 use crate::signing::signing_key::SigningKey;
 use crate::submission::acting::{SigningArguments, act, parse};
 use crate::terminal::failure::Failure;
+use crate::terminal::output;
 use clap::Args;
 use syndic_client::api::booking::{Booking, BookingsQuery};
-use syndic_client::api::text::DigestText;
+use syndic_client::api::number::Whole;
+use syndic_client::api::payment_record::{PAYMENTS, PaymentPage};
+use syndic_client::api::text::{AccountText, DigestText};
 use syndic_client::client::Client;
 use syndic_types::account::AccountId;
 use syndic_types::families::payment_return::{Action, Instruction, Original};
 use syndic_types::instruction::PaymentId;
+use syndic_types::numbers::Amount;
+use syndic_types::payment_record::PaymentRecordId;
+
+/// The protocol from which a return can name a part.
+const PARTS_SINCE: u32 = 4;
 
 /// A payment, and why it should go back.
 #[derive(Debug, Args)]
 pub(crate) struct Reasoned {
-    /// The payment: its transaction id, and a colon and its instruction index if that has several. `syndic payments` finds it
+    /// The payment, as TRANSACTION, TRANSACTION:INDEX or TRANSACTION:INDEX.PART. `syndic payments` finds it
     pub(crate) payment: String,
     /// Payee, if the instruction paid several
     #[arg(long, value_name = "ACCOUNT")]
@@ -36,7 +45,7 @@ pub(crate) struct Reasoned {
 pub(crate) struct Return {
     #[command(flatten)]
     pub(crate) reasoned: Reasoned,
-    /// Amount to return [default: all of it]
+    /// Amount to return [default: all that is left]
     #[arg(allow_negative_numbers = true, value_parser = amount_text)]
     pub(crate) amount: Option<String>,
     /// Number of this return among the payment's returns and refunds; the ledger uses it to detect duplicates
@@ -49,75 +58,223 @@ fn reason_code(text: &str) -> Result<String, &'static str> {
     is_code.then(|| text.to_ascii_uppercase()).ok_or("expected four letters or digits, such as AC04")
 }
 
-impl Reasoned {
-    /// The one payment that is meant. Among several, the keys may tell which payee asks.
-    async fn original(&self, client: &Client) -> Result<Original, Failure> {
-        let (id, mut found): (PaymentId, Vec<Original>) = (parse("payment", &self.payment)?, Vec::new());
-        let is_meant = |original: &Original| {
-            (!self.payment.contains(':') || original.id == id) && self.payee.is_none_or(|payee| payee == original.payee)
+/// A payment that can be returned.
+#[derive(Clone)]
+struct Candidate {
+    original: Original,
+    /// Its part; none if the node lacks the transaction's content.
+    part: Option<u16>,
+    is_repeat: bool,
+}
+
+impl Candidate {
+    fn describe(&self, book: &AssetBook) -> String {
+        let Original { id, payer, payee, asset, amount, .. } = &self.original;
+        let part = self.part.map(|part| format!(".{part}")).unwrap_or_default();
+        format!("{id}{part} ({} from {payer} to {payee})", book.text(amount.get(), asset.as_str()))
+    }
+
+    /// What the returns in the node's history leave of it. If they leave nothing it is the whole amount, so that the ledger
+    /// says why it refuses.
+    async fn rest(&self, client: &Client) -> Result<Amount, Failure> {
+        let Original { id, payer, payee, asset, amount, time, .. } = self.original;
+        let query = BookingsQuery {
+            account: Some(AccountText(payee)),
+            counterparty: Some(AccountText(payer)),
+            from: Some(Whole(time.get())),
+            ..BookingsQuery::default()
         };
-        let take = |booking: Booking| {
-            found.extend(booking.original().filter(is_meant));
-            true
-        };
-        bookings::each(
-            client,
-            BookingsQuery { transaction: Some(DigestText(id.transaction.0)), ..BookingsQuery::default() },
-            take,
-        )
-        .await?;
-        let count = found.len();
-        if count > 1 {
-            let keys: Vec<String> =
-                self.signing.keys()?.iter().map(SigningKey::public).map(|key| key.to_string()).collect();
-            let mut own = Vec::new();
-            for original in found {
-                let payee = client.account(&original.payee.to_string()).await;
-                own.extend(
-                    payee.is_ok_and(|payee| payee.keys.iter().any(|each| keys.contains(&each.key))).then_some(original),
-                );
+        // This waits until the node has built its search index.
+        bookings::each(client, query.clone(), |_| false).await?;
+        let part = self.part.filter(|_| self.is_repeat).map(|part| format!(".{part}")).unwrap_or_default();
+        let (name, mut rest) = (Some(format!("{id}{part}")), amount);
+        for record in records(client, query).await? {
+            if record.returns == name && record.asset.0 == asset && record.originator == Some(AccountText(payee)) {
+                rest = rest.saturating_sub(record.amount.0);
             }
-            found = own;
         }
-        match (found.pop().filter(|_| found.is_empty()), count) {
-            (Some(original), _) => Ok(original),
-            (None, 0) => Err(Failure::usage(format!("this node knows no payment {}", self.payment))
-                .hint("`syndic payments` finds a payment's id")),
-            (None, _) => Err(Failure::usage(format!("{} made {count} payments", self.payment))
-                .hint("use `syndic return TRANSACTION:INDEX` with the id that `syndic payments` shows")),
+        Ok(if rest.is_zero() { amount } else { rest })
+    }
+}
+
+/// Of several payments that one instruction made between the same accounts in the same asset, the only one of exactly this
+/// amount. Whichever was meant, the same account gets the same amount back.
+fn only_one_of<'a>(found: &'a [Candidate], amount: &str, book: &AssetBook) -> Option<&'a Candidate> {
+    let first = &found.first()?.original;
+    let amount = book.amount(amount, first.asset.as_str()).ok()?;
+    let mut whole = found.iter().filter(|each| each.original.amount == amount);
+    let one = whole.next()?;
+    (whole.next().is_none() && found.iter().all(|each| each.original.key() == first.key())).then_some(one)
+}
+
+impl Reasoned {
+    /// The payments of the transaction that can be returned, and those of them that the arguments may mean.
+    async fn candidates(&self, client: &Client) -> Result<(Vec<Candidate>, Vec<Candidate>), Failure> {
+        let (id, part) = if self.payment.contains('.') {
+            let id: PaymentRecordId = parse("payment", &self.payment)?;
+            (id.instruction, Some(id.part))
+        } else {
+            (parse::<PaymentId>("payment", &self.payment)?, None)
+        };
+        let is_named = |instruction: PaymentId, own_part: Option<u16>, payee: Option<AccountId>| {
+            (!self.payment.contains(':') || instruction == id)
+                && (part.is_none() || part == own_part)
+                && (self.payee.is_none() || self.payee == payee)
+        };
+        let query = BookingsQuery { transaction: Some(DigestText(id.transaction.0)), ..BookingsQuery::default() };
+        // A page never ends within a transaction.
+        let page: PaymentPage = client.fetch(PAYMENTS, &query).await?;
+        let (mut all, mut is_any_named) = (Vec::<Candidate>::new(), false);
+        for record in &page.payments {
+            let Some(own) = record.record_id() else { continue };
+            is_any_named |= is_named(own.instruction, Some(own.part), record.beneficiary.as_ref().map(|payee| payee.0));
+            let (part, is_repeat) = (Some(own.part), record.is_repeat);
+            all.extend(record.original().map(|original| Candidate { original, part, is_repeat }));
+        }
+        if !page.incomplete.is_empty() {
+            // The node accepts the return of a booking only if its receipt leaves no doubt who paid whom.
+            let take = |booking: Booking| {
+                all.extend(booking.original().map(|original| Candidate { original, part: None, is_repeat: false }));
+                true
+            };
+            bookings::each(client, query, take).await?;
+        }
+        let mut meant = all.clone();
+        meant.retain(|each| is_named(each.original.id, each.part, Some(each.original.payee)));
+        if !meant.is_empty() {
+            Ok((all, meant))
+        } else if is_any_named {
+            Err(Failure::usage(format!(
+                "{} cannot be returned: it is issuance, a claw-back, net settlement or a payment to its own originator",
+                self.payment
+            ))
+            .hint("make a new payment instead"))
+        } else if page.incomplete.is_empty() {
+            Err(Failure::usage(format!("this node knows no payment {}", self.payment))
+                .hint("`syndic payments` finds a payment's id"))
+        } else {
+            Err(Failure::usage(format!("this node lacks the content of {}", self.payment))
+                .hint("use --node to choose a node that retains the full history"))
         }
     }
 
-    async fn act(
+    /// The one payment that is meant. Among several, the keys may tell whose it is, and the amount which it is.
+    async fn choose(
         &self,
-        global: &GlobalArguments,
-        action: impl FnOnce(&Original, &AssetBook) -> Result<Action, Failure>,
-    ) -> Result<(), Failure> {
+        client: &Client,
+        book: &AssetBook,
+        mut found: Vec<Candidate>,
+        returning: Option<&Return>,
+    ) -> Result<Candidate, Failure> {
+        if let [one] = found.as_slice() {
+            return Ok(one.clone());
+        }
+        let count = found.len();
+        let keys: Vec<String> =
+            self.signing.keys()?.iter().map(SigningKey::public).map(|key| key.to_string()).collect();
+        let mut own = Vec::new();
+        for candidate in &found {
+            let signer = if returning.is_some() { candidate.original.payee } else { candidate.original.payer };
+            let signer = client.account(&signer.to_string()).await;
+            if signer.is_ok_and(|signer| signer.keys.iter().any(|each| keys.contains(&each.key))) {
+                own.push(candidate.clone());
+            }
+        }
+        if !own.is_empty() {
+            found = own;
+        }
+        let chosen = match found.as_slice() {
+            [one] => Some(one),
+            several => returning.and_then(|command| only_one_of(several, command.amount.as_deref()?, book)),
+        };
+        let Some(chosen) = chosen else {
+            let list: Vec<String> = found.iter().map(|each| each.describe(book)).collect();
+            return Err(Failure::usage(format!("{} made {count} payments: {}", self.payment, list.join(", ")))
+                .hint("repeat the command with the id of the payment that you mean"));
+        };
+        output::note(format_args!(
+            "note:  {} made {count} payments; this is about {}",
+            self.payment,
+            chosen.describe(book)
+        ));
+        Ok(chosen.clone())
+    }
+
+    /// Returns the payment, or recalls it if there is no command to return it.
+    async fn act(&self, global: &GlobalArguments, returning: Option<&Return>) -> Result<(), Failure> {
         let client = global.client()?;
-        let (book, original) = (AssetBook::load(&client).await?, self.original(&client).await?);
-        let action = action(&original, &book)?;
+        let (book, (all, meant)) = (AssetBook::load(&client).await?, self.candidates(&client).await?);
+        let chosen = self.choose(&client, &book, meant, returning).await?;
+        let action = match returning {
+            Some(command) => command.action(&client, &book, &chosen, &all).await?,
+            None => Action::Recall,
+        };
+        let mut reason = self.reason.clone();
+        // A recall has no field for the part, so only its reason can tell the payee which of several is meant.
+        let has_twin = all.iter().filter(|each| each.original.key() == chosen.original.key()).count() > 1;
+        if let Some(part) = chosen.part.filter(|_| has_twin && returning.is_none()) {
+            let name = format!("payment {}.{part}", chosen.original.id);
+            if reason.is_empty() {
+                reason = name;
+            } else {
+                output::note(format_args!(
+                    "note:  this recalls {name}; the payee sees the part only if --reason names it"
+                ));
+            }
+        }
         let instruction = Instruction {
-            original,
+            original: chosen.original,
             action,
             code: parse("--code", &self.code)?,
-            reason: parse("--reason", &self.reason)?,
+            reason: parse("--reason", &reason)?,
         };
         let signing = SigningArguments { is_idempotent: action != Action::Recall, ..self.signing.clone() };
-        act(global, &client, &signing, &book, vec![instruction.into()]).await
+        act(global, &client, &signing, &book, vec![instruction.into()]).await.map_err(|failure| {
+            failure
+                .hint_for("return_repeated", "to return more of this payment, give the next number with --sequence")
+                .hint_for("return_exceeds_payment", "give the amount after the payment: `syndic return PAYMENT AMOUNT`")
+        })
+    }
+}
+
+impl Return {
+    async fn action(
+        &self,
+        client: &Client,
+        book: &AssetBook,
+        chosen: &Candidate,
+        all: &[Candidate],
+    ) -> Result<Action, Failure> {
+        let (original, sequence) = (&chosen.original, self.sequence);
+        let amount = match &self.amount {
+            Some(amount) => book.amount(amount, original.asset.as_str())?,
+            None if sequence > 1 => chosen.rest(client).await?,
+            None => original.amount,
+        };
+        let Some(part) = chosen.part.filter(|_| chosen.is_repeat) else {
+            return Ok(Action::Return { amount, sequence });
+        };
+        if client.status().await?.protocol.in_force >= PARTS_SINCE {
+            return Ok(Action::ReturnPart { part, amount, sequence });
+        }
+        // Without its part, only its amount tells the payment from the others.
+        let twins =
+            all.iter().filter(|each| each.original.key() == original.key() && each.original.amount == original.amount);
+        if twins.count() == 1 {
+            return Ok(Action::Return { amount, sequence });
+        }
+        Err(Failure::usage(format!(
+            "{} has an identical twin, so its return needs protocol {PARTS_SINCE}",
+            chosen.describe(book)
+        ))
+        .hint("give the amount back with a new payment, or wait until the network is upgraded"))
     }
 }
 
 pub(crate) async fn send(global: &GlobalArguments, command: &Return) -> Result<(), Failure> {
-    let action = |original: &Original, book: &AssetBook| {
-        let amount = command
-            .amount
-            .as_ref()
-            .map_or(Ok(original.amount), |amount| book.amount(amount, original.asset.as_str()))?;
-        Ok(Action::Return { amount, sequence: command.sequence })
-    };
-    command.reasoned.act(global, action).await
+    command.reasoned.act(global, Some(command)).await
 }
 
 pub(crate) async fn recall(global: &GlobalArguments, command: &Reasoned) -> Result<(), Failure> {
-    command.act(global, |_, _| Ok(Action::Recall)).await
+    command.act(global, None).await
 }

@@ -9,12 +9,13 @@ use crate::terminal::showing::{table, text};
 use clap::{Args, Subcommand};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
-use syndic_client::api::governance::{Proposal, ProposalStatus, Tally, TrialRequest};
+use syndic_client::api::governance::{ChangeKind, Proposal, ProposalStatus, Tally, TrialRequest};
 use syndic_client::client::{Client, ClientError};
 use syndic_client::genesis_file::InstitutionEntry;
 use syndic_client::time_text;
 use syndic_types::account::{KeySet, WeightedKey};
 use syndic_types::codec::List;
+use syndic_types::families::alias::normalised;
 use syndic_types::genesis::Parameters;
 use syndic_types::governance::{Change, ProposalNumber};
 use syndic_types::institution::InstitutionCode;
@@ -61,6 +62,13 @@ pub(crate) struct New {
     /// Remove an institution permanently
     #[arg(long, value_name = "CODE")]
     remove: Vec<String>,
+    /// Name the successor that administers a removed institution's accounts and assets, such as XY=AB; it can go with
+    /// --remove. Needs protocol 4
+    #[arg(long, value_name = "REMOVED=SUCCESSOR")]
+    successor: Vec<String>,
+    /// Assign a bank code or BIC to an institution, whoever registered it first, such as 37040044=CD. Needs protocol 4
+    #[arg(long, value_name = "CODE=INSTITUTION")]
+    assign_bank_code: Vec<String>,
     /// Replace an institution's node key
     #[arg(long, value_name = "CODE=KEY")]
     node_key: Vec<String>,
@@ -195,6 +203,12 @@ fn describe(proposal: &Proposal) -> String {
     lines.extend(proposal.election.iter().map(|election| format!("if enacted, {}", election.summary())));
     lines.extend(proposal.warnings.iter().map(|warning| format!("warning: {warning}")));
     if is_open(proposal) {
+        let changes = proposal.all_changes.as_ref().unwrap_or(&proposal.changes);
+        let named = |kind: ChangeKind| {
+            changes.iter().filter(move |change| change.kind == kind).filter_map(|change| change.institution.as_deref())
+        };
+        let orphans = named(ChangeKind::Remove).filter(|code| named(ChangeKind::Succeed).all(|other| other != *code));
+        lines.extend(orphans.map(orphan_warning));
         let keys = "confirm any keys with their owners by phone, then vote";
         lines.push(format!("{keys}: syndic proposal vote {} --approve --by CODE --key FILE", proposal.number));
     }
@@ -204,6 +218,7 @@ fn describe(proposal: &Proposal) -> String {
 async fn propose(global: &GlobalArguments, client: &Client, new: &New) -> Result<(), Failure> {
     let by = parse::<InstitutionCode>("--by", &new.by)?;
     let changes = changes(client, new).await?;
+    warn_of_orphans(&changes);
     let trial = TrialRequest { by: by.to_string(), changes: changes.iter().map(Into::into).collect() };
     let changes = List::try_from(changes).map_err(|error| Failure::usage(format!("too many changes: {error}")))?;
     if !new.force {
@@ -227,6 +242,23 @@ async fn propose(global: &GlobalArguments, client: &Client, new: &New) -> Result
         ));
     }
     Ok(())
+}
+
+/// Warns of each institution that is removed without a successor.
+fn warn_of_orphans(changes: &[Change]) {
+    for change in changes {
+        let Change::Remove { institution: removed } = change else { continue };
+        if !changes.iter().any(|other| matches!(other, Change::Succeed { institution, .. } if institution == removed)) {
+            output::note(orphan_warning(removed.as_str()));
+        }
+    }
+}
+
+fn orphan_warning(removed: &str) -> String {
+    format!(
+        "warning: without a successor, nobody can unfreeze the accounts of {removed} or administer its assets; from protocol \
+         4 on, name one in this or a later proposal with --successor {removed}=CODE"
+    )
 }
 
 /// Says which proposal a transaction made, and what the others do with it.
@@ -305,6 +337,17 @@ async fn changes(client: &Client, new: &New) -> Result<Vec<Change>, Failure> {
     }
     for text in &new.reinstate {
         changes.push(Change::Reinstate { institution: code("--reinstate", text)? });
+    }
+    for text in &new.successor {
+        let (institution, successor) = pair("--successor", text)?;
+        changes.push(Change::Succeed { institution, successor: parse("--successor", successor)? });
+    }
+    for text in &new.assign_bank_code {
+        let fault =
+            || Failure::usage(format!("--assign-bank-code {text:?}: expected CODE=INSTITUTION, such as 37040044=CD"));
+        let (given, institution) = text.split_once('=').ok_or_else(fault)?;
+        let institution = parse("--assign-bank-code", institution)?;
+        changes.push(Change::AssignBankCode { code: normalised(given).ok_or_else(fault)?, institution });
     }
     changes.extend(stakes.into_iter().map(|(institution, stake)| Change::SetStake { institution, stake }));
     for text in &new.node_key {

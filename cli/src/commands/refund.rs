@@ -33,7 +33,8 @@ pub(crate) struct Refund {
 pub(crate) async fn run(global: &GlobalArguments, refund: &Refund) -> Result<(), Failure> {
     let client = global.client()?;
     let book = AssetBook::load(&client).await?;
-    let named: PaymentId = parse("transaction", &refund.transaction)?;
+    // A transfer is the only payment of its instruction, so its record id ends in `.0`.
+    let named: PaymentId = parse("transaction", refund.transaction.trim_end_matches(".0"))?;
     let (id, instruction) =
         (named.transaction, refund.instruction.or(refund.transaction.contains(':').then_some(named.instruction)));
     let payment = client.transaction(id, None, Duration::ZERO).await?;

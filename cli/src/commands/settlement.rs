@@ -1,5 +1,6 @@
 //! `syndic settlement`: obligations between institutions, and the cycles that settle them net.
 
+mod closing_out;
 mod file;
 mod simulating;
 mod views;
@@ -103,6 +104,20 @@ pub(crate) enum SettlementCommand {
         /// The creditor
         #[arg(long, value_name = "CODE")]
         to: InstitutionCode,
+    },
+    /// Set off a member's obligations with a removed one; the member's settlement account signs. It pays its net debt, and
+    /// all net creditors share the defaulter's available funds. The rest stays owed. Needs protocol 4
+    CloseOut {
+        /// Currency
+        currency: AssetCode,
+        /// The member
+        #[arg(long, value_name = "CODE")]
+        by: InstitutionCode,
+        /// The removed member
+        #[arg(long, value_name = "CODE")]
+        defaulter: InstitutionCode,
+        #[command(flatten)]
+        signing: SigningArguments,
     },
     /// Set both of a member's limits towards another; its settlement account signs
     Limit {
@@ -283,6 +298,9 @@ pub(crate) async fn run(global: &GlobalArguments, command: &SettlementCommand) -
         }
         Is::Waive { name: Name { currency, number, from, ref signing }, to } => {
             (signing, Instruction::Waive { currency, debtor: from, number, creditor: to })
+        }
+        Is::CloseOut { currency, by, defaulter, ref signing } => {
+            return view(currency).close_out(by, defaulter, signing).await;
         }
         Is::Limit { currency, by, counterparty, ref net_debit, ref credit_line, ref signing } => {
             let amount = |given: &String| book.amount(given, currency.as_str());

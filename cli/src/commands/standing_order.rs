@@ -1,11 +1,13 @@
 //! `syndic standing-order`: payments that the nodes make by themselves on their dates.
 
+use super::account::consents::note_suspended;
 use crate::back_office::bookings::Zone;
 use crate::context::{AssetBook, GlobalArguments, amount_text};
 use crate::submission::acting::{SigningArguments, act, parse, with_reference};
 use crate::terminal::failure::Failure;
 use crate::terminal::showing::{table, text};
 use clap::{Args, Subcommand};
+use syndic_client::api::families::authority::ConsentKind;
 use syndic_client::api::families::standing_order::{STANDING_ORDERS, StandingOrderPage, StandingOrdersQuery};
 use syndic_client::api::text::AccountText;
 use syndic_client::client::Client;
@@ -23,6 +25,8 @@ pub(crate) enum StandingOrderCommand {
     Create(Box<Create>),
     /// End a standing order; the payer signs
     Cancel(Box<Name>),
+    /// Confirm a suspended standing order, without making up for missed dates; the payer signs. Needs protocol 4
+    Resume(Box<Name>),
     /// List an account's standing orders
     List {
         /// Payer's account
@@ -84,6 +88,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &StandingOrderCommand
     let (name, signing, action) = match command {
         StandingOrderCommand::List { account } => return list(global, &client, &book, *account).await,
         StandingOrderCommand::Cancel(name) => (&**name, name.signing.clone(), Action::Cancel),
+        StandingOrderCommand::Resume(name) => (&**name, name.signing.clone(), Action::Resume),
         StandingOrderCommand::Create(create) => {
             let signing = with_reference(&create.name.signing)?;
             let first = create
@@ -131,5 +136,8 @@ async fn list(global: &GlobalArguments, client: &Client, book: &AssetBook, payer
         }
         if all.standing_orders.is_empty() { format!("{payer} has no standing orders") } else { text(&rows) }
     });
+    if !all.standing_orders.is_empty() {
+        note_suspended(client, payer, ConsentKind::StandingOrder, "standing-order resume").await;
+    }
     Ok(())
 }

@@ -220,7 +220,7 @@ pub(crate) async fn submit(
         postings: &status.postings,
         events: &status.events,
         milliseconds: Whole(milliseconds),
-        made: instructions.iter().find_map(Made::by),
+        made: Made::of(instructions),
         // That of an earlier transaction was derived from another reference.
         secret: secret.filter(|_| repeat.is_none()),
     };

@@ -20,7 +20,13 @@ pub(crate) enum Made {
 }
 
 impl Made {
-    pub(crate) fn by(instruction: &Instruction) -> Option<Self> {
+    /// An extension cancels one agreement and signs another, which is the one that it made.
+    pub(crate) fn of(instructions: &[Instruction]) -> Option<Self> {
+        let is_signature = |each: &&Instruction| matches!(each, Instruction::Agreement(own) if matches!(**own, own_agreement::Instruction::Sign { .. }));
+        instructions.iter().filter(is_signature).chain(instructions).find_map(Self::by)
+    }
+
+    fn by(instruction: &Instruction) -> Option<Self> {
         match instruction {
             Instruction::Agreement(own) => Some(Self::Agreement(DigestText(own.agreement()))),
             Instruction::Contract(own) => match &**own {

@@ -119,6 +119,16 @@ impl Failure {
         self
     }
 
+    /// Whether the node's dry run refused the transaction for one of these reasons, so that nothing was queued.
+    pub(crate) fn is_unsent_for(&self, codes: &[&str]) -> bool {
+        self.exit == Exit::Usage && self.code.as_deref().is_some_and(|code| codes.contains(&code))
+    }
+
+    /// The same, with a hint if this is its reason.
+    pub(crate) fn hint_for(self, code: &str, hint: impl fmt::Display) -> Self {
+        if self.code.as_deref() == Some(code) { self.hint(hint) } else { self }
+    }
+
     /// It as an object.
     pub(crate) fn object(&self) -> Report<'_> {
         Report {
@@ -144,6 +154,36 @@ impl Failure {
         }
         ExitCode::from(self.exit as u8)
     }
+}
+
+/// What helps against a refusal, whichever command met it.
+fn remedy(code: &str) -> Option<&'static str> {
+    Some(match code {
+        "account_has_agreements" => {
+            "`syndic agreement list ACCOUNT` and `syndic contract list ACCOUNT` list them; end them first"
+        }
+        "agreement_not_only_payee" => "each party and payee runs `syndic agreement cancel`",
+        "attester_not_trusted" => "`syndic asset show ASSET` lists the institutions whose customer checks count",
+        "capture_deferred" => "wait for the end of the pause; nodes then make the capture",
+        "claim_units_not_free" => "end the reservation, or ask the issuer to lift the freeze; nodes then pay the claim",
+        "consent_suspended" => {
+            "the account's holder confirms it with `syndic mandate resume`, `syndic standing-order resume` or `syndic fx quote`"
+        }
+        "delivery_expired" | "delivery_unusable" => {
+            "`syndic voucher terms` and `syndic asset holder` show the expiry and the limits"
+        }
+        "distribution_delay_malformed" => "choose a --payment-delay that is shorter than the interval of the dates",
+        "distribution_over_limit" => "raise --max-per-date or, for the last date, --max-last-date",
+        "foreign_bank_code" => {
+            "check the number. If the bank code is yours, propose `syndic proposal create --assign-bank-code CODE=INSTITUTION`"
+        }
+        "hold_asset_not_paused" => "run the command without --after-pause",
+        "institution_not_removed" => "members remove an institution with `syndic proposal create --remove CODE`",
+        "no_claim" => "`syndic distribution claims ACCOUNT` lists what is unpaid",
+        "principal_due" => "`syndic distribution claim` pays the principal and burns the units",
+        "quote_is_firm" => "wait until the quote expires or is used up",
+        _ => return None,
+    })
 }
 
 impl From<ClientError> for Failure {
@@ -191,7 +231,7 @@ impl From<SubmitError> for Failure {
                 let hint = match code {
                     ORDER_REPEATED => Some(NEW_ID_HINT.to_owned()),
                     UNAUTHORISED => Some("pass --key FILE once for each key that must sign".to_owned()),
-                    _ => problem.hint.clone(),
+                    _ => remedy(code).map(str::to_owned).or_else(|| problem.hint.clone()),
                 };
                 let payment_transaction = refusal.and_then(|refusal| refusal.payment_transaction.clone());
                 // That an order was paid is final, and nothing about the command is wrong.
@@ -241,6 +281,7 @@ mod tests {
         };
         check(ORDER_REPEATED, Exit::Refused, "would make a second payment");
         check(UNAUTHORISED, Exit::Usage, "each key that must sign");
+        check("foreign_bank_code", Exit::Usage, "--assign-bank-code");
         check("amount_zero", Exit::Usage, "correct it");
     }
 }

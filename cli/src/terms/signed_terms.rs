@@ -1,6 +1,6 @@
 //! What the commands of agreements and contracts share: finding them, and signing their terms knowingly.
 
-use crate::context::{AssetBook, GlobalArguments};
+use crate::context::{AssetBook, GlobalArguments, has_protocol_4};
 use crate::submission::acting::SigningArguments;
 use crate::submission::acting::{Signed, act_signed};
 use crate::submission::outcomes::word;
@@ -92,6 +92,17 @@ pub(crate) fn confirm(question: &str) -> Result<(), Failure> {
     let mut answer = String::new();
     std::io::stdin().read_line(&mut answer).map_err(Failure::usage)?;
     if matches!(answer.trim(), "yes" | "y") { Ok(()) } else { Err(Failure::usage("nothing was signed")) }
+}
+
+/// Tells an account whose consent has not ended an agreement or a contract yet what the consent means.
+pub(crate) async fn note_consent_to_cancel(client: &Client, noun: &str, id: Digest, account: AccountId) {
+    let withdrawal = match has_protocol_4(client).await {
+        Ok(false) => "Before protocol 4 it cannot be withdrawn".to_owned(),
+        _ => format!("Withdraw it with `syndic {noun} withdraw {id} --as {account}`"),
+    };
+    output::note(format_args!(
+        "note:  the {noun} stays active until the others agree, which they can do at any time while this consent stands. {withdrawal}"
+    ));
 }
 
 /// The stage in words, with the signatures of a draft.

@@ -108,6 +108,9 @@ impl Names<'_> {
     /// A name from `[accounts]`, or an account id.
     pub(crate) fn account(&self, name: &str) -> Result<AccountId, String> {
         match self.accounts.get(name) {
+            Some(id) if name.parse::<AccountId>().is_ok_and(|own| id.parse() != Ok(own)) => {
+                Err(format!("{name} is an account id, but [accounts] uses it as a name for {id}: choose another name"))
+            }
             Some(id) => value(&format!("the account of {name}"), id),
             None if name.contains('-') && name.starts_with(|first: char| first.is_ascii_uppercase()) => {
                 value("account", name)

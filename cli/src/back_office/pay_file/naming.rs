@@ -1,13 +1,18 @@
 //! From the way a file names an account to the account: its id, its number at a bank, an IBAN, or a domestic number.
 //!
-//! An alias that several institutions have registered, or that contradicts the row's bank, names nobody.
+//! An alias that several institutions have registered, that contradicts the row's bank, or that is also the number of another
+//! account at that bank, names nobody.
 
 use crate::terminal::failure::Failure;
 use iban::Iban;
 use std::cell::RefCell;
 use std::collections::{BTreeSet, HashMap};
+use syndic_client::api::account::{AccountsAnswer, AccountsRequest};
 use syndic_client::api::families::alias::{ALIASES_QUERY, ALIASES_QUERY_MAX, AliasOwners, Aliases};
 use syndic_client::api::instruction::parse_actor;
+use syndic_client::api::page::PAGE_LIMIT_MAX;
+use syndic_client::api::routes::ACCOUNTS_QUERY;
+use syndic_client::api::text::AccountText;
 use syndic_client::client::{Client, ClientError};
 use syndic_types::account::{AccountId, AccountIdError, AccountNumber};
 use syndic_types::families::alias::{Alias, is_bic, normalised};
@@ -26,6 +31,8 @@ pub(crate) enum Part {
 pub(crate) struct Directory {
     institutions: BTreeSet<InstitutionCode>,
     owners: HashMap<Alias, Vec<Actor>>,
+    /// Existing accounts whose number is an alias of another account at the same institution.
+    namesakes: BTreeSet<AccountId>,
     wanted: RefCell<BTreeSet<Alias>>,
 }
 
@@ -70,7 +77,25 @@ impl Directory {
                 self.add(alias.clone(), owners.iter().filter_map(|owner| parse_actor(owner).ok()));
             }
         }
+        self.fetch_namesakes(client).await?;
         Ok(!self.owners.is_empty())
+    }
+
+    /// Finds the accounts that an alias would shadow. One outside the credential's scope is not known to exist.
+    async fn fetch_namesakes(&mut self, client: &Client) -> Result<(), Failure> {
+        let registered = self.owners.iter().flat_map(|(alias, owners)| owners.iter().map(move |owner| (alias, owner)));
+        let possible: Vec<AccountId> = registered
+            .filter_map(
+                |(alias, owner)| if let Actor::Account(account) = owner { namesake(alias, *account) } else { None },
+            )
+            .collect();
+        for some in possible.chunks(PAGE_LIMIT_MAX as usize) {
+            let request = AccountsRequest { accounts: some.iter().copied().map(AccountText).collect() };
+            let answer: AccountsAnswer = client.query(ACCOUNTS_QUERY, &request).await?;
+            let unknown: BTreeSet<AccountId> = answer.missing.iter().chain(&answer.hidden).map(|each| each.0).collect();
+            self.namesakes.extend(some.iter().copied().filter(|account| !unknown.contains(account)));
+        }
+        Ok(())
     }
 
     pub(crate) fn add(&mut self, alias: Alias, owners: impl IntoIterator<Item = Actor>) {
@@ -145,7 +170,15 @@ impl Directory {
         let fitting: Vec<AccountId> =
             registered.clone().filter(|account| institution.is_none_or(|code| code == account.institution)).collect();
         let account = match (fitting.as_slice(), registered.clone().next()) {
-            ([one], _) => *one,
+            ([one], _) => {
+                let other = normalised(text).and_then(|alias| namesake(&alias, *one));
+                if let Some(other) = other.filter(|other| self.namesakes.contains(other)) {
+                    return Err(fault(format!(
+                        "{text:?} is both the number of {other} and an alias of {one}, so it is ambiguous: write the full account id"
+                    )));
+                }
+                *one
+            }
             ([first, second, ..], _) => {
                 return Err(fault(format!("{text:?} is registered for both {first} and {second}: name the bank too")));
             }
@@ -181,6 +214,12 @@ impl Directory {
     }
 }
 
+/// The other account at the owner's institution that an alias would name if it were read as an account number.
+fn namesake(alias: &Alias, owner: AccountId) -> Option<AccountId> {
+    let number = AccountNumber::parse(alias.as_str()).ok()?;
+    Some(AccountId { institution: owner.institution, number }).filter(|other| *other != owner)
+}
+
 /// An account id whose number has no leading zeros.
 fn without_padding(id: &str) -> String {
     let (code, number) = id.split_once('-').unwrap_or_default();
@@ -192,6 +231,17 @@ mod tests {
     use super::*;
 
     const IBAN: &str = "DE89 3704 0044 0532 0130 00";
+
+    #[test]
+    fn an_alias_never_shadows_the_number_of_an_existing_account() {
+        let account = |number: u64| AccountId { institution: "CD".parse().unwrap(), number: number.into() };
+        let mut directory = Directory::of(["CD".parse().unwrap()]);
+        directory.add(normalised("7").unwrap(), [Actor::Account(account(9))]);
+        assert_eq!(directory.account("CD", "7"), Ok(account(9)));
+        directory.namesakes.insert(account(7));
+        assert!(directory.account("CD", "007").unwrap_err().1.contains("ambiguous"));
+        assert_eq!(directory.account("CD", &account(7).to_string()), Ok(account(7)));
+    }
 
     #[test]
     fn an_alias_resolves_only_where_it_can_mean_one_account() {

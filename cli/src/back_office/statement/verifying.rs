@@ -5,9 +5,10 @@
 
 use super::{Anchor, BalanceEvidence, FORMAT, Section, Statement};
 use crate::back_office::bookings::{Entry, Zone};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use syndic_client::api::booking::{Booking, BookingKind, TransactionEvidence};
 use syndic_client::api::lookup::Lookup;
+use syndic_client::api::transaction::Direction;
 use syndic_types::account::AccountId;
 use syndic_types::asset::DECIMALS_MAX;
 use syndic_types::block::Block;
@@ -36,13 +37,19 @@ fn attested(proof: &str, block: &str, trusted: &ValidatorSet) -> Result<(Proof, 
     Ok((proof, block, validators))
 }
 
-/// The account's bookings in the evidence, in the order of the chain; and the payments whose references it does not prove.
-fn proven_bookings(
-    all: &[TransactionEvidence],
-    account: AccountId,
-    trusted: &ValidatorSet,
-) -> Result<(Vec<Booking>, BTreeSet<String>), String> {
+/// What the evidence says of an account.
+struct Booked {
+    /// Its bookings, in the order of the chain.
+    bookings: Vec<Booking>,
+    /// The payments whose references are not proven.
+    unproven: BTreeSet<String>,
+    /// The provider that credited each conversion, by payment and asset. Statements of release 0.2.0 name it as the counterparty.
+    providers: BTreeMap<(String, String), String>,
+}
+
+fn proven_bookings(all: &[TransactionEvidence], account: AccountId, trusted: &ValidatorSet) -> Result<Booked, String> {
     let (mut trusted, mut found, mut unproven) = (trusted.clone(), Vec::new(), BTreeSet::new());
+    let mut providers = BTreeMap::new();
     for evidence in all {
         let (proof, block, validators) = attested(&evidence.proof, &evidence.block, &trusted)?;
         trusted = validators;
@@ -54,8 +61,14 @@ fn proven_bookings(
             return Err(format!("the evidence has another content than transaction {}", receipt.transaction));
         }
         let instructions = content.as_ref().map(|content| &*content.instructions);
-        let bookings = Booking::all_of(&block, &receipt, instructions, |each| each == account, Lookup(&|_| None));
-        for booking in &bookings {
+        let bookings = Booking::with_legs(&block, &receipt, instructions, |each| each == account, Lookup(&|_| None));
+        for (booking, leg) in &bookings {
+            if booking.direction == Direction::Credit
+                && let Some(provider) = leg.from
+                && booking.counterparty.as_ref().is_some_and(|originator| originator.0 != provider)
+            {
+                providers.insert((booking.payment.0.to_string(), booking.asset.0.to_string()), provider.to_string());
+            }
             // These take their references from state entries.
             let instruction = instructions.and_then(|all| all.get(usize::from(booking.payment.0.instruction)));
             if matches!(booking.kind, BookingKind::Agreement | BookingKind::Contract | BookingKind::Other)
@@ -68,7 +81,8 @@ fn proven_bookings(
     }
     found.sort_by_key(|(place, _)| *place);
     found.dedup_by_key(|(place, _)| *place);
-    Ok((found.into_iter().flat_map(|(_, bookings)| bookings).collect(), unproven))
+    let bookings = found.into_iter().flat_map(|(_, bookings)| bookings).map(|(booking, _)| booking).collect();
+    Ok(Booked { bookings, unproven, providers })
 }
 
 struct Check<'a> {
@@ -77,6 +91,7 @@ struct Check<'a> {
     period: std::ops::Range<u64>,
     bookings: Vec<Booking>,
     unproven: BTreeSet<String>,
+    providers: BTreeMap<(String, String), String>,
     trusted: &'a ValidatorSet,
     genesis: Option<&'a Genesis>,
 }
@@ -98,13 +113,14 @@ pub(crate) fn verify(
     }
     let zone: Zone = timezone.parse()?;
     let [first, last] = [from, to].map(|day| day.parse().map_err(|_| format!("{day:?} is not a date")));
-    let (bookings, unproven) = proven_bookings(&evidence.transactions, account.0, trusted)?;
+    let Booked { bookings, unproven, providers } = proven_bookings(&evidence.transactions, account.0, trusted)?;
     let check = Check {
         account: account.0,
         period: zone.start(first?).0..zone.end(last?).0,
         zone,
         bookings,
         unproven,
+        providers,
         trusted,
         genesis,
     };
@@ -169,6 +185,11 @@ impl Check<'_> {
     fn compare(&self, claimed: &Section, mut proven: Section) -> Result<(), String> {
         let asset = claimed.asset.0;
         for (number, (claimed, proven)) in (1..).zip(claimed.entries.iter().zip(&mut proven.entries)) {
+            if proven.direction == Direction::Credit
+                && self.providers.get(&(proven.payment.clone(), proven.asset.clone())) == Some(&claimed.counterparty)
+            {
+                proven.counterparty.clone_from(&claimed.counterparty);
+            }
             if self.unproven.contains(&proven.payment) {
                 let Entry { time, account, direction, amount, asset, balance, counterparty, payment, block, .. } =
                     proven.clone();

@@ -1,8 +1,9 @@
 //! The options and commands of `syndic asset` that concern an asset's policy.
 
 use super::Kind;
-use crate::context::{AssetBook, GlobalArguments, amount_text};
-use crate::submission::acting::{SigningArguments, act, parse};
+use super::claw_back::ClawBack;
+use crate::context::{AssetBook, GlobalArguments};
+use crate::submission::acting::{SigningArguments, act};
 use crate::terminal::failure::Failure;
 use crate::terms::terms_file::money_parts;
 use clap::{Args, Subcommand, ValueEnum};
@@ -14,7 +15,9 @@ use syndic_client::time_text::utc;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::calendar::Period;
+use syndic_types::codec::List;
 use syndic_types::families::policy::{Instruction, PERIODS_MAX, Power, Redemption, Terms, Validity};
+use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::Timestamp;
 
 /// The rules of a new asset. They need protocol 3.
@@ -32,6 +35,9 @@ pub(crate) struct Rules {
     /// Only accounts with a customer check of this level can receive it
     #[arg(long, value_name = "LEVEL", value_parser = clap::value_parser!(u8).range(1..))]
     kyc_level: Option<u8>,
+    /// Only customer checks that these institutions made count. Needs protocol 4 [default: those of any institution]
+    #[arg(long, value_name = "CODE", value_delimiter = ',', requires = "kyc_level")]
+    trust: Vec<InstitutionCode>,
     /// For points: expire so many whole periods after the one in which they are minted, in UTC
     #[arg(long, value_name = "PERIODS", value_parser = clap::value_parser!(u8).range(..=i64::from(PERIODS_MAX)))]
     expire_after: Option<u8>,
@@ -47,13 +53,8 @@ pub(crate) struct Rules {
 }
 
 impl Rules {
-    /// The instruction that declares them, unless there are none.
-    pub(super) fn declare(
-        &self,
-        asset: AssetCode,
-        kind: Kind,
-        book: &AssetBook,
-    ) -> Result<Option<Instruction>, Failure> {
+    /// The instructions that declare them.
+    pub(super) fn declare(&self, asset: AssetCode, kind: Kind, book: &AssetBook) -> Result<Vec<Instruction>, Failure> {
         let is_security = matches!(kind, Kind::Security);
         if self.expire_after.is_some() && !matches!(kind, Kind::Points) {
             return Err(Failure::usage("--expire-after needs --kind points"));
@@ -80,8 +81,22 @@ impl Rules {
             validity: self.expire_after.map(|periods| Validity { period: self.expiry_period, periods, utc_offset: 0 }),
             redemption: self.redeemable_at.as_ref().map(redemption).transpose()?,
         };
-        Ok((terms != Terms::default()).then_some(Instruction::Declare { asset, terms }))
+        let mut instructions =
+            Vec::from_iter((terms != Terms::default()).then_some(Instruction::Declare { asset, terms }));
+        if !self.trust.is_empty() {
+            instructions.push(trust(asset, &self.trust)?);
+        }
+        Ok(instructions)
     }
+}
+
+fn trust(asset: AssetCode, given: &[InstitutionCode]) -> Result<Instruction, Failure> {
+    let mut codes = given.to_vec();
+    codes.sort_unstable();
+    codes.dedup();
+    let attesters =
+        List::try_from(codes).map_err(|reason| Failure::usage(format!("trusted institutions: {reason}")))?;
+    Ok(Instruction::Trust { asset, attesters })
 }
 
 /// The commands.
@@ -110,22 +125,16 @@ pub(crate) enum PolicyCommand {
         #[command(flatten)]
         signing: SigningArguments,
     },
-    /// Move a holder's available units to another account; the issuer's operator key signs
-    ClawBack {
+    /// Move a holder's units to another account; the issuer's operator key signs. From protocol 4 on, it ends reservations
+    /// if the available units do not suffice
+    ClawBack(Box<ClawBack>),
+    /// Set the institutions whose customer checks count for an asset; the issuer's operator key signs. Needs protocol 4
+    Trust {
         /// Asset code
         asset: AssetCode,
-        /// Amount to take
-        #[arg(allow_negative_numbers = true, value_parser = amount_text)]
-        amount: String,
-        /// The holder
-        #[arg(long, value_name = "ACCOUNT")]
-        from: AccountId,
-        /// The account that gets the units
-        #[arg(long, value_name = "ACCOUNT")]
-        to: AccountId,
-        /// Why; shown to the holder
-        #[arg(long, value_name = "TEXT")]
-        reason: String,
+        /// Up to 64 institutions, in place of the earlier ones
+        #[arg(required = true, value_name = "CODE", value_delimiter = ',')]
+        institutions: Vec<InstitutionCode>,
         #[command(flatten)]
         signing: SigningArguments,
     },
@@ -187,16 +196,8 @@ pub(super) async fn run(global: &GlobalArguments, client: &Client, command: &Pol
         PolicyCommand::Pause { asset, lift, ref signing } => {
             (signing, vec![Instruction::Pause { asset, is_paused: !lift }])
         }
-        PolicyCommand::ClawBack { asset, ref amount, from, to, ref reason, ref signing } => (
-            signing,
-            vec![Instruction::ClawBack {
-                asset,
-                from,
-                to,
-                amount: book.amount(amount, asset.as_str())?,
-                reason: parse("--reason", reason)?,
-            }],
-        ),
+        PolicyCommand::ClawBack(ref own) => return own.run(global, client, &book).await,
+        PolicyCommand::Trust { asset, ref institutions, ref signing } => (signing, vec![trust(asset, institutions)?]),
         PolicyCommand::Renounce { asset, power, ref signing } => {
             let power = match power {
                 PowerName::AllowList => Power::AllowList,

@@ -151,11 +151,7 @@ impl CapFile {
 }
 
 impl File {
-    /// Its module, whose path counts from the file's directory.
-    pub(super) fn code(&self, path: &Path) -> Result<Code, Failure> {
-        read_module(&self.module_path(path))
-    }
-
+    /// The path of its module, which counts from the file's directory.
     pub(super) fn module_path(&self, path: &Path) -> PathBuf {
         path.with_file_name("").join(&self.module)
     }

@@ -1,14 +1,16 @@
-//! `syndic contract new` and `build`: a Rust project with a copy of the SDK, and its compilation.
+//! `syndic contract new` and `build`: a Rust project with a copy of the SDK, its compilation, and whether its module is up to date.
 
 use super::file::{File, read_module};
 use crate::context::GlobalArguments;
 use crate::terminal::failure::Failure;
+use crate::terminal::output;
 use crate::terms::terms_file::{self, fault};
 use clap::ValueEnum;
 use serde_json::json;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
-use syndic_types::families::contract::code_hash;
+use std::time::SystemTime;
+use syndic_types::families::contract::{Code, code_hash};
 
 const TARGET: &str = "wasm32-unknown-unknown";
 /// A small stack keeps a module within one page of memory. `scripts/build-contracts` has the same flags.
@@ -55,11 +57,55 @@ macro_rules! example {
     };
 }
 
-pub(super) fn new(global: &GlobalArguments, directory: &Path, example: Example) -> Result<(), Failure> {
-    let (name, source, terms, compiled) = match example {
-        Example::StampCard => example!("stamp-card"),
-        Example::GroupPurchase => example!("group-purchase"),
+impl Example {
+    /// Its name, source, terms and module.
+    fn files(self) -> (&'static str, &'static str, &'static str, &'static [u8]) {
+        match self {
+            Self::StampCard => example!("stamp-card"),
+            Self::GroupPurchase => example!("group-purchase"),
+        }
+    }
+}
+
+/// When a file, or the newest Rust file under a directory, was last changed.
+fn changed(path: &Path) -> Option<SystemTime> {
+    let Ok(entries) = std::fs::read_dir(path) else { return path.metadata().ok()?.modified().ok() };
+    let is_source = |entry: &std::fs::DirEntry| {
+        entry.file_type().is_ok_and(|kind| kind.is_dir()) || entry.path().extension().is_some_and(|end| end == "rs")
     };
+    entries.flatten().filter(is_source).filter_map(|entry| changed(&entry.path())).max()
+}
+
+/// Why a module may not be what the source in a project's directory compiles to.
+fn staleness(directory: &Path, path: &Path, code: &[u8]) -> Option<&'static str> {
+    let source = std::fs::read(directory.join("src/lib.rs")).ok()?;
+    let mut examples = Example::value_variants().iter().map(|example| example.files());
+    match examples.find(|(.., compiled)| *compiled == code).map(|(_, own, ..)| own.as_bytes() == source.as_slice()) {
+        Some(true) => None,
+        // Copying a project changes the times of its files, but one that was ever built has a lock file.
+        Some(false) if !directory.join("Cargo.lock").exists() => {
+            Some("is the prebuilt example, and the source has changed")
+        }
+        _ => (changed(&directory.join("src"))? > changed(path)?).then_some("is older than its source"),
+    }
+}
+
+/// Reads a module, and warns if it is out of date. `beside` is a file in its project's directory.
+pub(super) fn module(path: &Path, beside: &Path) -> Result<Code, Failure> {
+    let code = read_module(path)?;
+    if let Some(reason) = staleness(&beside.with_file_name(""), path, &code) {
+        output::note(format_args!("warning: the module {} {reason}: run `syndic contract build`", path.display()));
+    }
+    Ok(code)
+}
+
+/// The same for the module that a file of terms names.
+pub(super) fn module_of(file: &File, terms: &Path) -> Result<Code, Failure> {
+    module(&file.module_path(terms), terms)
+}
+
+pub(super) fn new(global: &GlobalArguments, directory: &Path, example: Example) -> Result<(), Failure> {
+    let (name, source, terms, compiled) = example.files();
     let terms = terms.replace(&format!("../compiled/{name}.wasm"), "contract.wasm");
     let files: [(&str, &[u8]); 7] = [
         ("Cargo.toml", MANIFEST.as_bytes()),

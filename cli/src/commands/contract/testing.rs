@@ -1,6 +1,7 @@
 //! `syndic contract test`: runs the tests of a contract's file on a ledger in memory.
 
 use super::file::{File, Test, TestStep};
+use super::project::module_of;
 use crate::commands::agreement::whole_second;
 use crate::context::{AssetBook, GlobalArguments};
 use crate::terminal::failure::{Exit, Failure};
@@ -99,7 +100,7 @@ pub(super) fn run(global: &GlobalArguments, path: &Path, is_verbose: bool) -> Re
     let (file, assets): (File, _) = terms_file::read(path)?;
     let names =
         Names { accounts: &file.accounts, book: &AssetBook::with(&assets), now: whole_second(crate::clock::now()) };
-    let code = file.code(path)?;
+    let code = module_of(&file, path)?;
     let terms = file.terms(&names, &code).map_err(|reason| fault(path, reason))?;
     let named = file
         .accounts

@@ -1,9 +1,11 @@
 //! `syndic mandate list`: who may collect how much, what is left, and what is announced.
 
+use crate::commands::account::consents::note_suspended;
 use crate::context::{AssetBook, GlobalArguments};
 use crate::terminal::failure::Failure;
 use crate::terminal::showing::{table, text};
 use clap::Args;
+use syndic_client::api::families::authority::ConsentKind;
 use syndic_client::api::families::mandate::{LimitUsage, MANDATES, MandatePage, MandateStatus, MandatesQuery};
 use syndic_client::api::text::AccountText;
 use syndic_client::client::Client;
@@ -75,6 +77,10 @@ impl List {
                 notes.concat()
             )
         });
+        let is_any_paused = all.mandates.iter().any(|mandate| matches!(mandate.status, MandateStatus::Paused));
+        if let Some(payer) = self.payer.filter(|_| is_any_paused) {
+            note_suspended(client, payer, ConsentKind::Mandate, "mandate resume").await;
+        }
         Ok(())
     }
 }
