@@ -322,6 +322,8 @@ with_families!(dispatch);
 #[cfg(test)]
 mod protocol_3_tests;
 #[cfg(test)]
+mod protocol_4_tests;
+#[cfg(test)]
 mod reservation_tests;
 #[cfg(test)]
 mod tests;
