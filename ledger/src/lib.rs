@@ -33,6 +33,8 @@ pub mod netting;
 mod state;
 
 #[cfg(test)]
+mod combinations;
+#[cfg(test)]
 mod testing;
 
 pub use audit::{AssetAudit, AuditReport, HistoryAudit, VIOLATIONS_LISTED_MAX, audit};
