@@ -512,6 +512,21 @@ func decodeAgreementInstructionRun(d *decoder) (v AgreementInstructionRun) {
 func (AgreementInstructionRun) isAgreementInstruction() {
 }
 
+func (v AgreementInstructionRefund) encode(e *encoder) {
+	putUint[uint32](7, e)
+	put(e, "Agreement", v.Agreement, Digest.encode)
+	put(e, "By", v.By, AccountID.encode)
+}
+
+func decodeAgreementInstructionRefund(d *decoder) (v AgreementInstructionRefund) {
+	v.Agreement = decodeDigest(d)
+	v.By = decodeAccountID(d)
+	return v
+}
+
+func (AgreementInstructionRefund) isAgreementInstruction() {
+}
+
 func decodeAgreementInstruction(d *decoder) AgreementInstruction {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -529,6 +544,8 @@ func decodeAgreementInstruction(d *decoder) AgreementInstruction {
 		return decodeAgreementInstructionCancel(d)
 	case 6:
 		return decodeAgreementInstructionRun(d)
+	case 7:
+		return decodeAgreementInstructionRefund(d)
 	default:
 		d.fail(checkTag("AgreementInstruction", tag))
 		return nil
@@ -562,6 +579,45 @@ func decodeAgreementKeyExpected(d *decoder) (v AgreementKeyExpected) {
 func (AgreementKeyExpected) isAgreementKey() {
 }
 
+func (v AgreementKeyCounted) encode(e *encoder) {
+	putUint[uint32](2, e)
+	Digest.encode(Digest(v), e)
+}
+
+func decodeAgreementKeyCounted(d *decoder) (v AgreementKeyCounted) {
+	return AgreementKeyCounted(decodeDigest(d))
+}
+
+func (AgreementKeyCounted) isAgreementKey() {
+}
+
+func (v AgreementKeyParty) encode(e *encoder) {
+	putUint[uint32](3, e)
+	AccountID.encode(AccountID(v), e)
+}
+
+func decodeAgreementKeyParty(d *decoder) (v AgreementKeyParty) {
+	return AgreementKeyParty(decodeAccountID(d))
+}
+
+func (AgreementKeyParty) isAgreementKey() {
+}
+
+func (v AgreementKeyAward) encode(e *encoder) {
+	putUint[uint32](4, e)
+	put(e, "Digest", v.Digest, Digest.encode)
+	put(e, "Value", v.Value, putByte)
+}
+
+func decodeAgreementKeyAward(d *decoder) (v AgreementKeyAward) {
+	v.Digest = decodeDigest(d)
+	v.Value = getByte(d)
+	return v
+}
+
+func (AgreementKeyAward) isAgreementKey() {
+}
+
 func decodeAgreementKey(d *decoder) AgreementKey {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -569,6 +625,12 @@ func decodeAgreementKey(d *decoder) AgreementKey {
 		return decodeAgreementKeyAgreement(d)
 	case 1:
 		return decodeAgreementKeyExpected(d)
+	case 2:
+		return decodeAgreementKeyCounted(d)
+	case 3:
+		return decodeAgreementKeyParty(d)
+	case 4:
+		return decodeAgreementKeyAward(d)
 	default:
 		d.fail(checkTag("AgreementKey", tag))
 		return nil
@@ -751,6 +813,42 @@ func decodeAgreementRefusalPaymentExpected(d *decoder) (v AgreementRefusalPaymen
 func (AgreementRefusalPaymentExpected) isAgreementRefusal() {
 }
 
+func (v AgreementRefusalUnevenDivision) encode(e *encoder) {
+	putUint[uint32](12, e)
+}
+
+func decodeAgreementRefusalUnevenDivision(d *decoder) (v AgreementRefusalUnevenDivision) {
+	return v
+}
+
+func (AgreementRefusalUnevenDivision) isAgreementRefusal() {
+}
+
+func (v AgreementRefusalNotOnlyPayee) encode(e *encoder) {
+	putUint[uint32](13, e)
+	AccountID.encode(AccountID(v), e)
+}
+
+func decodeAgreementRefusalNotOnlyPayee(d *decoder) (v AgreementRefusalNotOnlyPayee) {
+	return AgreementRefusalNotOnlyPayee(decodeAccountID(d))
+}
+
+func (AgreementRefusalNotOnlyPayee) isAgreementRefusal() {
+}
+
+func (v AgreementRefusalParty) encode(e *encoder) {
+	putUint[uint32](14, e)
+	put(e, "Value", v.Value, putUint[uint64])
+}
+
+func decodeAgreementRefusalParty(d *decoder) (v AgreementRefusalParty) {
+	v.Value = getUint[uint64](d)
+	return v
+}
+
+func (AgreementRefusalParty) isAgreementRefusal() {
+}
+
 func decodeAgreementRefusal(d *decoder) AgreementRefusal {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -778,6 +876,12 @@ func decodeAgreementRefusal(d *decoder) AgreementRefusal {
 		return decodeAgreementRefusalAttestedBefore(d)
 	case 11:
 		return decodeAgreementRefusalPaymentExpected(d)
+	case 12:
+		return decodeAgreementRefusalUnevenDivision(d)
+	case 13:
+		return decodeAgreementRefusalNotOnlyPayee(d)
+	case 14:
+		return decodeAgreementRefusalParty(d)
 	default:
 		d.fail(checkTag("AgreementRefusal", tag))
 		return nil
@@ -808,6 +912,45 @@ func decodeAgreementStateExpected(d *decoder) (v AgreementStateExpected) {
 func (AgreementStateExpected) isAgreementState() {
 }
 
+func (v AgreementStateCounted) encode(e *encoder) {
+	putUint[uint32](2, e)
+	put(e, "Value", v.Value, putList(8, AccountID.encode))
+}
+
+func decodeAgreementStateCounted(d *decoder) (v AgreementStateCounted) {
+	v.Value = getList(8, decodeAccountID)(d)
+	return v
+}
+
+func (AgreementStateCounted) isAgreementState() {
+}
+
+func (v AgreementStateParty) encode(e *encoder) {
+	putUint[uint32](3, e)
+	put(e, "Value", v.Value, putUint[uint64])
+}
+
+func decodeAgreementStateParty(d *decoder) (v AgreementStateParty) {
+	v.Value = getUint[uint64](d)
+	return v
+}
+
+func (AgreementStateParty) isAgreementState() {
+}
+
+func (v AgreementStateAward) encode(e *encoder) {
+	putUint[uint32](4, e)
+	put(e, "Value", v.Value, putUint[uint16])
+}
+
+func decodeAgreementStateAward(d *decoder) (v AgreementStateAward) {
+	v.Value = getUint[uint16](d)
+	return v
+}
+
+func (AgreementStateAward) isAgreementState() {
+}
+
 func decodeAgreementState(d *decoder) AgreementState {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -815,6 +958,12 @@ func decodeAgreementState(d *decoder) AgreementState {
 		return decodeAgreementStateAgreement(d)
 	case 1:
 		return decodeAgreementStateExpected(d)
+	case 2:
+		return decodeAgreementStateCounted(d)
+	case 3:
+		return decodeAgreementStateParty(d)
+	case 4:
+		return decodeAgreementStateAward(d)
 	default:
 		d.fail(checkTag("AgreementState", tag))
 		return nil
@@ -899,6 +1048,18 @@ func decodeAliasKeyOwner(d *decoder) (v AliasKeyOwner) {
 func (AliasKeyOwner) isAliasKey() {
 }
 
+func (v AliasKeyBankCode) encode(e *encoder) {
+	putUint[uint32](2, e)
+	Digest.encode(Digest(v), e)
+}
+
+func decodeAliasKeyBankCode(d *decoder) (v AliasKeyBankCode) {
+	return AliasKeyBankCode(decodeDigest(d))
+}
+
+func (AliasKeyBankCode) isAliasKey() {
+}
+
 func decodeAliasKey(d *decoder) AliasKey {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -906,6 +1067,8 @@ func decodeAliasKey(d *decoder) AliasKey {
 		return decodeAliasKeyAlias(d)
 	case 1:
 		return decodeAliasKeyOwner(d)
+	case 2:
+		return decodeAliasKeyBankCode(d)
 	default:
 		d.fail(checkTag("AliasKey", tag))
 		return nil
@@ -958,6 +1121,19 @@ func decodeAliasRefusalUnknown(d *decoder) (v AliasRefusalUnknown) {
 func (AliasRefusalUnknown) isAliasRefusal() {
 }
 
+func (v AliasRefusalForeignBankCode) encode(e *encoder) {
+	putUint[uint32](4, e)
+	put(e, "Value", v.Value, putInstitution)
+}
+
+func decodeAliasRefusalForeignBankCode(d *decoder) (v AliasRefusalForeignBankCode) {
+	v.Value = getInstitution(d)
+	return v
+}
+
+func (AliasRefusalForeignBankCode) isAliasRefusal() {
+}
+
 func decodeAliasRefusal(d *decoder) AliasRefusal {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -969,6 +1145,8 @@ func decodeAliasRefusal(d *decoder) AliasRefusal {
 		return decodeAliasRefusalTooMany(d)
 	case 3:
 		return decodeAliasRefusalUnknown(d)
+	case 4:
+		return decodeAliasRefusalForeignBankCode(d)
 	default:
 		d.fail(checkTag("AliasRefusal", tag))
 		return nil
@@ -1001,6 +1179,19 @@ func decodeAliasStateOwner(d *decoder) (v AliasStateOwner) {
 func (AliasStateOwner) isAliasState() {
 }
 
+func (v AliasStateBankCode) encode(e *encoder) {
+	putUint[uint32](2, e)
+	put(e, "Value", v.Value, putInstitution)
+}
+
+func decodeAliasStateBankCode(d *decoder) (v AliasStateBankCode) {
+	v.Value = getInstitution(d)
+	return v
+}
+
+func (AliasStateBankCode) isAliasState() {
+}
+
 func decodeAliasState(d *decoder) AliasState {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -1008,6 +1199,8 @@ func decodeAliasState(d *decoder) AliasState {
 		return decodeAliasStateAlias(d)
 	case 1:
 		return decodeAliasStateOwner(d)
+	case 2:
+		return decodeAliasStateBankCode(d)
 	default:
 		d.fail(checkTag("AliasState", tag))
 		return nil
@@ -1324,6 +1517,186 @@ func decodeAuctionState(d *decoder) (v AuctionState) {
 	v.Sealed = getList(200, decodeSealedBid)(d)
 	v.IsSettled = getBool(d)
 	return v
+}
+
+func decodeAuthorityEvent(d *decoder) AuthorityEvent {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	default:
+		d.fail(checkTag("AuthorityEvent", tag))
+		return nil
+	}
+}
+
+func (v AuthorityInstructionSuspend) encode(e *encoder) {
+	putUint[uint32](0, e)
+	put(e, "Account", v.Account, AccountID.encode)
+}
+
+func decodeAuthorityInstructionSuspend(d *decoder) (v AuthorityInstructionSuspend) {
+	v.Account = decodeAccountID(d)
+	return v
+}
+
+func (AuthorityInstructionSuspend) isAuthorityInstruction() {
+}
+
+func decodeAuthorityInstruction(d *decoder) AuthorityInstruction {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeAuthorityInstructionSuspend(d)
+	default:
+		d.fail(checkTag("AuthorityInstruction", tag))
+		return nil
+	}
+}
+
+func (v AuthorityKeyKeyChanges) encode(e *encoder) {
+	putUint[uint32](0, e)
+	put(e, "Value", v.Value, putVariant[Actor])
+}
+
+func decodeAuthorityKeyKeyChanges(d *decoder) (v AuthorityKeyKeyChanges) {
+	v.Value = decodeActor(d)
+	return v
+}
+
+func (AuthorityKeyKeyChanges) isAuthorityKey() {
+}
+
+func (v AuthorityKeySuspensions) encode(e *encoder) {
+	putUint[uint32](1, e)
+	AccountID.encode(AccountID(v), e)
+}
+
+func decodeAuthorityKeySuspensions(d *decoder) (v AuthorityKeySuspensions) {
+	return AuthorityKeySuspensions(decodeAccountID(d))
+}
+
+func (AuthorityKeySuspensions) isAuthorityKey() {
+}
+
+func (v AuthorityKeyConfirmed) encode(e *encoder) {
+	putUint[uint32](2, e)
+	put(e, "Account", v.Account, AccountID.encode)
+	put(e, "Digest", v.Digest, Digest.encode)
+}
+
+func decodeAuthorityKeyConfirmed(d *decoder) (v AuthorityKeyConfirmed) {
+	v.Account = decodeAccountID(d)
+	v.Digest = decodeDigest(d)
+	return v
+}
+
+func (AuthorityKeyConfirmed) isAuthorityKey() {
+}
+
+func (v AuthorityKeySuccessor) encode(e *encoder) {
+	putUint[uint32](3, e)
+	put(e, "Value", v.Value, putInstitution)
+}
+
+func decodeAuthorityKeySuccessor(d *decoder) (v AuthorityKeySuccessor) {
+	v.Value = getInstitution(d)
+	return v
+}
+
+func (AuthorityKeySuccessor) isAuthorityKey() {
+}
+
+func decodeAuthorityKey(d *decoder) AuthorityKey {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeAuthorityKeyKeyChanges(d)
+	case 1:
+		return decodeAuthorityKeySuspensions(d)
+	case 2:
+		return decodeAuthorityKeyConfirmed(d)
+	case 3:
+		return decodeAuthorityKeySuccessor(d)
+	default:
+		d.fail(checkTag("AuthorityKey", tag))
+		return nil
+	}
+}
+
+func (v AuthorityRefusalSuspended) encode(e *encoder) {
+	putUint[uint32](0, e)
+	AccountID.encode(AccountID(v), e)
+}
+
+func decodeAuthorityRefusalSuspended(d *decoder) (v AuthorityRefusalSuspended) {
+	return AuthorityRefusalSuspended(decodeAccountID(d))
+}
+
+func (AuthorityRefusalSuspended) isAuthorityRefusal() {
+}
+
+func (v AuthorityRefusalNotRemoved) encode(e *encoder) {
+	putUint[uint32](1, e)
+	put(e, "Value", v.Value, putInstitution)
+}
+
+func decodeAuthorityRefusalNotRemoved(d *decoder) (v AuthorityRefusalNotRemoved) {
+	v.Value = getInstitution(d)
+	return v
+}
+
+func (AuthorityRefusalNotRemoved) isAuthorityRefusal() {
+}
+
+func decodeAuthorityRefusal(d *decoder) AuthorityRefusal {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeAuthorityRefusalSuspended(d)
+	case 1:
+		return decodeAuthorityRefusalNotRemoved(d)
+	default:
+		d.fail(checkTag("AuthorityRefusal", tag))
+		return nil
+	}
+}
+
+func (v AuthorityStateCount) encode(e *encoder) {
+	putUint[uint32](0, e)
+	put(e, "Value", v.Value, putUint[uint64])
+}
+
+func decodeAuthorityStateCount(d *decoder) (v AuthorityStateCount) {
+	v.Value = getUint[uint64](d)
+	return v
+}
+
+func (AuthorityStateCount) isAuthorityState() {
+}
+
+func (v AuthorityStateSuccessor) encode(e *encoder) {
+	putUint[uint32](1, e)
+	put(e, "Value", v.Value, putInstitution)
+}
+
+func decodeAuthorityStateSuccessor(d *decoder) (v AuthorityStateSuccessor) {
+	v.Value = getInstitution(d)
+	return v
+}
+
+func (AuthorityStateSuccessor) isAuthorityState() {
+}
+
+func decodeAuthorityState(d *decoder) AuthorityState {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeAuthorityStateCount(d)
+	case 1:
+		return decodeAuthorityStateSuccessor(d)
+	default:
+		d.fail(checkTag("AuthorityState", tag))
+		return nil
+	}
 }
 
 func (v Bid) encode(e *encoder) {
@@ -2643,6 +3016,38 @@ func decodeDistributionInstructionPay(d *decoder) (v DistributionInstructionPay)
 func (DistributionInstructionPay) isDistributionInstruction() {
 }
 
+func (v DistributionInstructionLimit) encode(e *encoder) {
+	putUint[uint32](3, e)
+	put(e, "Asset", v.Asset, putAsset)
+	put(e, "PerDate", v.PerDate, Amount.encode)
+	put(e, "LastDate", v.LastDate, Amount.encode)
+}
+
+func decodeDistributionInstructionLimit(d *decoder) (v DistributionInstructionLimit) {
+	v.Asset = getAsset(d)
+	v.PerDate = decodeAmount(d)
+	v.LastDate = decodeAmount(d)
+	return v
+}
+
+func (DistributionInstructionLimit) isDistributionInstruction() {
+}
+
+func (v DistributionInstructionDefer) encode(e *encoder) {
+	putUint[uint32](4, e)
+	put(e, "Asset", v.Asset, putAsset)
+	put(e, "Delay", v.Delay, putUint[uint64])
+}
+
+func decodeDistributionInstructionDefer(d *decoder) (v DistributionInstructionDefer) {
+	v.Asset = getAsset(d)
+	v.Delay = getUint[uint64](d)
+	return v
+}
+
+func (DistributionInstructionDefer) isDistributionInstruction() {
+}
+
 func decodeDistributionInstruction(d *decoder) DistributionInstruction {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -2652,6 +3057,10 @@ func decodeDistributionInstruction(d *decoder) DistributionInstruction {
 		return decodeDistributionInstructionCancel(d)
 	case 2:
 		return decodeDistributionInstructionPay(d)
+	case 3:
+		return decodeDistributionInstructionLimit(d)
+	case 4:
+		return decodeDistributionInstructionDefer(d)
 	default:
 		d.fail(checkTag("DistributionInstruction", tag))
 		return nil
@@ -2780,6 +3189,32 @@ func decodeDistributionRefusalNotRedeemable(d *decoder) (v DistributionRefusalNo
 func (DistributionRefusalNotRedeemable) isDistributionRefusal() {
 }
 
+func (v DistributionRefusalOverLimit) encode(e *encoder) {
+	putUint[uint32](8, e)
+	put(e, "Asset", v.Asset, putAsset)
+	put(e, "Amount", v.Amount, Amount.encode)
+}
+
+func decodeDistributionRefusalOverLimit(d *decoder) (v DistributionRefusalOverLimit) {
+	v.Asset = getAsset(d)
+	v.Amount = decodeAmount(d)
+	return v
+}
+
+func (DistributionRefusalOverLimit) isDistributionRefusal() {
+}
+
+func (v DistributionRefusalBadDelay) encode(e *encoder) {
+	putUint[uint32](9, e)
+}
+
+func decodeDistributionRefusalBadDelay(d *decoder) (v DistributionRefusalBadDelay) {
+	return v
+}
+
+func (DistributionRefusalBadDelay) isDistributionRefusal() {
+}
+
 func decodeDistributionRefusal(d *decoder) DistributionRefusal {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -2799,6 +3234,10 @@ func decodeDistributionRefusal(d *decoder) DistributionRefusal {
 		return decodeDistributionRefusalNotLast(d)
 	case 7:
 		return decodeDistributionRefusalNotRedeemable(d)
+	case 8:
+		return decodeDistributionRefusalOverLimit(d)
+	case 9:
+		return decodeDistributionRefusalBadDelay(d)
 	default:
 		d.fail(checkTag("DistributionRefusal", tag))
 		return nil
@@ -3098,6 +3537,286 @@ func decodeEndingState(d *decoder) (v EndingState) {
 	return v
 }
 
+func (v EntitlementClaim) encode(e *encoder) {
+	putByte(1, e)
+	put(e, "ID", v.ID, EntitlementClaimID.encode)
+	put(e, "Coupons", v.Coupons, Amount.encode)
+}
+
+func decodeEntitlementClaim(d *decoder) (v EntitlementClaim) {
+	d.version(1)
+	v.ID = decodeEntitlementClaimID(d)
+	v.Coupons = decodeAmount(d)
+	return v
+}
+
+func (v EntitlementClaimID) encode(e *encoder) {
+	put(e, "Asset", v.Asset, putAsset)
+	put(e, "Account", v.Account, AccountID.encode)
+	put(e, "Payer", v.Payer, AccountID.encode)
+	put(e, "Currency", v.Currency, putAsset)
+}
+
+func decodeEntitlementClaimID(d *decoder) (v EntitlementClaimID) {
+	v.Asset = getAsset(d)
+	v.Account = decodeAccountID(d)
+	v.Payer = decodeAccountID(d)
+	v.Currency = getAsset(d)
+	return v
+}
+
+func decodeEntitlementEvent(d *decoder) EntitlementEvent {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	default:
+		d.fail(checkTag("EntitlementEvent", tag))
+		return nil
+	}
+}
+
+func (v EntitlementInstructionClaim) encode(e *encoder) {
+	putUint[uint32](0, e)
+	put(e, "Claim", v.Claim, EntitlementClaimID.encode)
+	put(e, "To", v.To, putOption(AccountID.encode))
+}
+
+func decodeEntitlementInstructionClaim(d *decoder) (v EntitlementInstructionClaim) {
+	v.Claim = decodeEntitlementClaimID(d)
+	v.To = getOption(decodeAccountID)(d)
+	return v
+}
+
+func (EntitlementInstructionClaim) isEntitlementInstruction() {
+}
+
+func decodeEntitlementInstruction(d *decoder) EntitlementInstruction {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeEntitlementInstructionClaim(d)
+	default:
+		d.fail(checkTag("EntitlementInstruction", tag))
+		return nil
+	}
+}
+
+func (v EntitlementKeyLimits) encode(e *encoder) {
+	putUint[uint32](0, e)
+	put(e, "Value", v.Value, putAsset)
+}
+
+func decodeEntitlementKeyLimits(d *decoder) (v EntitlementKeyLimits) {
+	v.Value = getAsset(d)
+	return v
+}
+
+func (EntitlementKeyLimits) isEntitlementKey() {
+}
+
+func (v EntitlementKeyDelay) encode(e *encoder) {
+	putUint[uint32](1, e)
+	put(e, "Value", v.Value, putAsset)
+}
+
+func decodeEntitlementKeyDelay(d *decoder) (v EntitlementKeyDelay) {
+	v.Value = getAsset(d)
+	return v
+}
+
+func (EntitlementKeyDelay) isEntitlementKey() {
+}
+
+func (v EntitlementKeyPrincipal) encode(e *encoder) {
+	putUint[uint32](2, e)
+	put(e, "Value", v.Value, putAsset)
+}
+
+func decodeEntitlementKeyPrincipal(d *decoder) (v EntitlementKeyPrincipal) {
+	v.Value = getAsset(d)
+	return v
+}
+
+func (EntitlementKeyPrincipal) isEntitlementKey() {
+}
+
+func (v EntitlementKeyClaim) encode(e *encoder) {
+	putUint[uint32](3, e)
+	put(e, "Account", v.Account, AccountID.encode)
+	put(e, "Digest", v.Digest, Digest.encode)
+}
+
+func decodeEntitlementKeyClaim(d *decoder) (v EntitlementKeyClaim) {
+	v.Account = decodeAccountID(d)
+	v.Digest = decodeDigest(d)
+	return v
+}
+
+func (EntitlementKeyClaim) isEntitlementKey() {
+}
+
+func decodeEntitlementKey(d *decoder) EntitlementKey {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeEntitlementKeyLimits(d)
+	case 1:
+		return decodeEntitlementKeyDelay(d)
+	case 2:
+		return decodeEntitlementKeyPrincipal(d)
+	case 3:
+		return decodeEntitlementKeyClaim(d)
+	default:
+		d.fail(checkTag("EntitlementKey", tag))
+		return nil
+	}
+}
+
+func (v EntitlementLimits) encode(e *encoder) {
+	putByte(1, e)
+	put(e, "PerDate", v.PerDate, Amount.encode)
+	put(e, "LastDate", v.LastDate, Amount.encode)
+}
+
+func decodeEntitlementLimits(d *decoder) (v EntitlementLimits) {
+	d.version(1)
+	v.PerDate = decodeAmount(d)
+	v.LastDate = decodeAmount(d)
+	return v
+}
+
+func (v EntitlementPrincipal) encode(e *encoder) {
+	putByte(1, e)
+	put(e, "Payer", v.Payer, AccountID.encode)
+	put(e, "Currency", v.Currency, putAsset)
+	put(e, "Reserved", v.Reserved, Amount.encode)
+	put(e, "Units", v.Units, Amount.encode)
+}
+
+func decodeEntitlementPrincipal(d *decoder) (v EntitlementPrincipal) {
+	d.version(1)
+	v.Payer = decodeAccountID(d)
+	v.Currency = getAsset(d)
+	v.Reserved = decodeAmount(d)
+	v.Units = decodeAmount(d)
+	return v
+}
+
+func (v EntitlementRefusalUnknown) encode(e *encoder) {
+	putUint[uint32](0, e)
+}
+
+func decodeEntitlementRefusalUnknown(d *decoder) (v EntitlementRefusalUnknown) {
+	return v
+}
+
+func (EntitlementRefusalUnknown) isEntitlementRefusal() {
+}
+
+func (v EntitlementRefusalUnitsNotFree) encode(e *encoder) {
+	putUint[uint32](1, e)
+}
+
+func decodeEntitlementRefusalUnitsNotFree(d *decoder) (v EntitlementRefusalUnitsNotFree) {
+	return v
+}
+
+func (EntitlementRefusalUnitsNotFree) isEntitlementRefusal() {
+}
+
+func (v EntitlementRefusalPrincipalDue) encode(e *encoder) {
+	putUint[uint32](2, e)
+	put(e, "Value", v.Value, putAsset)
+}
+
+func decodeEntitlementRefusalPrincipalDue(d *decoder) (v EntitlementRefusalPrincipalDue) {
+	v.Value = getAsset(d)
+	return v
+}
+
+func (EntitlementRefusalPrincipalDue) isEntitlementRefusal() {
+}
+
+func decodeEntitlementRefusal(d *decoder) EntitlementRefusal {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeEntitlementRefusalUnknown(d)
+	case 1:
+		return decodeEntitlementRefusalUnitsNotFree(d)
+	case 2:
+		return decodeEntitlementRefusalPrincipalDue(d)
+	default:
+		d.fail(checkTag("EntitlementRefusal", tag))
+		return nil
+	}
+}
+
+func (v EntitlementStateLimits) encode(e *encoder) {
+	putUint[uint32](0, e)
+	EntitlementLimits.encode(EntitlementLimits(v), e)
+}
+
+func decodeEntitlementStateLimits(d *decoder) (v EntitlementStateLimits) {
+	return EntitlementStateLimits(decodeEntitlementLimits(d))
+}
+
+func (EntitlementStateLimits) isEntitlementState() {
+}
+
+func (v EntitlementStateDelay) encode(e *encoder) {
+	putUint[uint32](1, e)
+	put(e, "Value", v.Value, putUint[uint64])
+}
+
+func decodeEntitlementStateDelay(d *decoder) (v EntitlementStateDelay) {
+	v.Value = getUint[uint64](d)
+	return v
+}
+
+func (EntitlementStateDelay) isEntitlementState() {
+}
+
+func (v EntitlementStatePrincipal) encode(e *encoder) {
+	putUint[uint32](2, e)
+	EntitlementPrincipal.encode(EntitlementPrincipal(v), e)
+}
+
+func decodeEntitlementStatePrincipal(d *decoder) (v EntitlementStatePrincipal) {
+	return EntitlementStatePrincipal(decodeEntitlementPrincipal(d))
+}
+
+func (EntitlementStatePrincipal) isEntitlementState() {
+}
+
+func (v EntitlementStateClaim) encode(e *encoder) {
+	putUint[uint32](3, e)
+	EntitlementClaim.encode(EntitlementClaim(v), e)
+}
+
+func decodeEntitlementStateClaim(d *decoder) (v EntitlementStateClaim) {
+	return EntitlementStateClaim(decodeEntitlementClaim(d))
+}
+
+func (EntitlementStateClaim) isEntitlementState() {
+}
+
+func decodeEntitlementState(d *decoder) EntitlementState {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeEntitlementStateLimits(d)
+	case 1:
+		return decodeEntitlementStateDelay(d)
+	case 2:
+		return decodeEntitlementStatePrincipal(d)
+	case 3:
+		return decodeEntitlementStateClaim(d)
+	default:
+		d.fail(checkTag("EntitlementState", tag))
+		return nil
+	}
+}
+
 func (v Epoch) encode(e *encoder) {
 	putUint[uint64](uint64(v), e)
 }
@@ -3372,6 +4091,45 @@ func decodeEventKindCampaign(d *decoder) (v EventKindCampaign) {
 func (EventKindCampaign) isEventKind() {
 }
 
+func (v EventKindAuthority) encode(e *encoder) {
+	putUint[uint32](19, e)
+	put(e, "Value", v.Value, putVariant[AuthorityEvent])
+}
+
+func decodeEventKindAuthority(d *decoder) (v EventKindAuthority) {
+	v.Value = decodeAuthorityEvent(d)
+	return v
+}
+
+func (EventKindAuthority) isEventKind() {
+}
+
+func (v EventKindEntitlement) encode(e *encoder) {
+	putUint[uint32](20, e)
+	put(e, "Value", v.Value, putVariant[EntitlementEvent])
+}
+
+func decodeEventKindEntitlement(d *decoder) (v EventKindEntitlement) {
+	v.Value = decodeEntitlementEvent(d)
+	return v
+}
+
+func (EventKindEntitlement) isEventKind() {
+}
+
+func (v EventKindFirmQuote) encode(e *encoder) {
+	putUint[uint32](21, e)
+	put(e, "Value", v.Value, putVariant[FirmQuoteEvent])
+}
+
+func decodeEventKindFirmQuote(d *decoder) (v EventKindFirmQuote) {
+	v.Value = decodeFirmQuoteEvent(d)
+	return v
+}
+
+func (EventKindFirmQuote) isEventKind() {
+}
+
 func decodeEventKind(d *decoder) EventKind {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -3413,6 +4171,12 @@ func decodeEventKind(d *decoder) EventKind {
 		return decodeEventKindContract(d)
 	case 18:
 		return decodeEventKindCampaign(d)
+	case 19:
+		return decodeEventKindAuthority(d)
+	case 20:
+		return decodeEventKindEntitlement(d)
+	case 21:
+		return decodeEventKindFirmQuote(d)
 	default:
 		d.fail(checkTag("EventKind", tag))
 		return nil
@@ -3522,6 +4286,130 @@ func decodeFailure(d *decoder) Failure {
 		d.fail(checkTag("Failure", tag))
 		return nil
 	}
+}
+
+func decodeFirmQuoteEvent(d *decoder) FirmQuoteEvent {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	default:
+		d.fail(checkTag("FirmQuoteEvent", tag))
+		return nil
+	}
+}
+
+func (v FirmQuoteInstructionPublish) encode(e *encoder) {
+	putUint[uint32](0, e)
+	put(e, "Provider", v.Provider, AccountID.encode)
+	put(e, "FromAsset", v.FromAsset, putAsset)
+	put(e, "ToAsset", v.ToAsset, putAsset)
+	put(e, "Quote", v.Quote, FXQuote.encode)
+}
+
+func decodeFirmQuoteInstructionPublish(d *decoder) (v FirmQuoteInstructionPublish) {
+	v.Provider = decodeAccountID(d)
+	v.FromAsset = getAsset(d)
+	v.ToAsset = getAsset(d)
+	v.Quote = decodeFXQuote(d)
+	return v
+}
+
+func (FirmQuoteInstructionPublish) isFirmQuoteInstruction() {
+}
+
+func (v FirmQuoteInstructionExpire) encode(e *encoder) {
+	putUint[uint32](1, e)
+	put(e, "Provider", v.Provider, AccountID.encode)
+	put(e, "FromAsset", v.FromAsset, putAsset)
+	put(e, "ToAsset", v.ToAsset, putAsset)
+}
+
+func decodeFirmQuoteInstructionExpire(d *decoder) (v FirmQuoteInstructionExpire) {
+	v.Provider = decodeAccountID(d)
+	v.FromAsset = getAsset(d)
+	v.ToAsset = getAsset(d)
+	return v
+}
+
+func (FirmQuoteInstructionExpire) isFirmQuoteInstruction() {
+}
+
+func decodeFirmQuoteInstruction(d *decoder) FirmQuoteInstruction {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeFirmQuoteInstructionPublish(d)
+	case 1:
+		return decodeFirmQuoteInstructionExpire(d)
+	default:
+		d.fail(checkTag("FirmQuoteInstruction", tag))
+		return nil
+	}
+}
+
+func (v FirmQuoteKey) encode(e *encoder) {
+	put(e, "Asset", v.Asset, putAsset)
+	put(e, "Asset2", v.Asset2, putAsset)
+	put(e, "Account", v.Account, AccountID.encode)
+}
+
+func decodeFirmQuoteKey(d *decoder) (v FirmQuoteKey) {
+	v.Asset = getAsset(d)
+	v.Asset2 = getAsset(d)
+	v.Account = decodeAccountID(d)
+	return v
+}
+
+func (v FirmQuoteRefusalUnknown) encode(e *encoder) {
+	putUint[uint32](0, e)
+}
+
+func decodeFirmQuoteRefusalUnknown(d *decoder) (v FirmQuoteRefusalUnknown) {
+	return v
+}
+
+func (FirmQuoteRefusalUnknown) isFirmQuoteRefusal() {
+}
+
+func (v FirmQuoteRefusalFirm) encode(e *encoder) {
+	putUint[uint32](1, e)
+	Timestamp.encode(Timestamp(v), e)
+}
+
+func decodeFirmQuoteRefusalFirm(d *decoder) (v FirmQuoteRefusalFirm) {
+	return FirmQuoteRefusalFirm(decodeTimestamp(d))
+}
+
+func (FirmQuoteRefusalFirm) isFirmQuoteRefusal() {
+}
+
+func decodeFirmQuoteRefusal(d *decoder) FirmQuoteRefusal {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeFirmQuoteRefusalUnknown(d)
+	case 1:
+		return decodeFirmQuoteRefusalFirm(d)
+	default:
+		d.fail(checkTag("FirmQuoteRefusal", tag))
+		return nil
+	}
+}
+
+func (v FirmQuoteState) encode(e *encoder) {
+	putByte(1, e)
+	put(e, "Provider", v.Provider, AccountID.encode)
+	put(e, "Asset", v.Asset, putAsset)
+	put(e, "Reserved", v.Reserved, Amount.encode)
+	put(e, "Expires", v.Expires, Timestamp.encode)
+}
+
+func decodeFirmQuoteState(d *decoder) (v FirmQuoteState) {
+	d.version(1)
+	v.Provider = decodeAccountID(d)
+	v.Asset = getAsset(d)
+	v.Reserved = decodeAmount(d)
+	v.Expires = decodeTimestamp(d)
+	return v
 }
 
 func (v FormerVoteKeysState) encode(e *encoder) {
@@ -4110,6 +4998,36 @@ func decodeGovernanceChangeReserveAssetCode(d *decoder) (v GovernanceChangeReser
 func (GovernanceChangeReserveAssetCode) isGovernanceChange() {
 }
 
+func (v GovernanceChangeSucceed) encode(e *encoder) {
+	putUint[uint32](10, e)
+	put(e, "Institution", v.Institution, putInstitution)
+	put(e, "Successor", v.Successor, putInstitution)
+}
+
+func decodeGovernanceChangeSucceed(d *decoder) (v GovernanceChangeSucceed) {
+	v.Institution = getInstitution(d)
+	v.Successor = getInstitution(d)
+	return v
+}
+
+func (GovernanceChangeSucceed) isGovernanceChange() {
+}
+
+func (v GovernanceChangeAssignBankCode) encode(e *encoder) {
+	putUint[uint32](11, e)
+	put(e, "Code", v.Code, putText(34))
+	put(e, "Institution", v.Institution, putInstitution)
+}
+
+func decodeGovernanceChangeAssignBankCode(d *decoder) (v GovernanceChangeAssignBankCode) {
+	v.Code = getText(34)(d)
+	v.Institution = getInstitution(d)
+	return v
+}
+
+func (GovernanceChangeAssignBankCode) isGovernanceChange() {
+}
+
 func decodeGovernanceChange(d *decoder) GovernanceChange {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -4133,6 +5051,10 @@ func decodeGovernanceChange(d *decoder) GovernanceChange {
 		return decodeGovernanceChangeUpdateParameters(d)
 	case 9:
 		return decodeGovernanceChangeReserveAssetCode(d)
+	case 10:
+		return decodeGovernanceChangeSucceed(d)
+	case 11:
+		return decodeGovernanceChangeAssignBankCode(d)
 	default:
 		d.fail(checkTag("GovernanceChange", tag))
 		return nil
@@ -4243,6 +5165,21 @@ func decodeHoldActionExpire(d *decoder) (v HoldActionExpire) {
 func (HoldActionExpire) isHoldAction() {
 }
 
+func (v HoldActionDefer) encode(e *encoder) {
+	putUint[uint32](5, e)
+	put(e, "Sequence", v.Sequence, putUint[uint32])
+	put(e, "Amount", v.Amount, Amount.encode)
+}
+
+func decodeHoldActionDefer(d *decoder) (v HoldActionDefer) {
+	v.Sequence = getUint[uint32](d)
+	v.Amount = decodeAmount(d)
+	return v
+}
+
+func (HoldActionDefer) isHoldAction() {
+}
+
 func decodeHoldAction(d *decoder) HoldAction {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -4256,6 +5193,8 @@ func decodeHoldAction(d *decoder) HoldAction {
 		return decodeHoldActionRelease(d)
 	case 4:
 		return decodeHoldActionExpire(d)
+	case 5:
+		return decodeHoldActionDefer(d)
 	default:
 		d.fail(checkTag("HoldAction", tag))
 		return nil
@@ -4448,6 +5387,21 @@ func decodeHoldKeyIncoming(d *decoder) (v HoldKeyIncoming) {
 func (HoldKeyIncoming) isHoldKey() {
 }
 
+func (v HoldKeyDeferred) encode(e *encoder) {
+	putUint[uint32](2, e)
+	put(e, "Account", v.Account, AccountID.encode)
+	put(e, "Digest", v.Digest, Digest.encode)
+}
+
+func decodeHoldKeyDeferred(d *decoder) (v HoldKeyDeferred) {
+	v.Account = decodeAccountID(d)
+	v.Digest = decodeDigest(d)
+	return v
+}
+
+func (HoldKeyDeferred) isHoldKey() {
+}
+
 func decodeHoldKey(d *decoder) HoldKey {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -4455,6 +5409,8 @@ func decodeHoldKey(d *decoder) HoldKey {
 		return decodeHoldKeyHold(d)
 	case 1:
 		return decodeHoldKeyIncoming(d)
+	case 2:
+		return decodeHoldKeyDeferred(d)
 	default:
 		d.fail(checkTag("HoldKey", tag))
 		return nil
@@ -4656,6 +5612,28 @@ func decodeHoldRefusalIncoming(d *decoder) (v HoldRefusalIncoming) {
 func (HoldRefusalIncoming) isHoldRefusal() {
 }
 
+func (v HoldRefusalNotPaused) encode(e *encoder) {
+	putUint[uint32](15, e)
+}
+
+func decodeHoldRefusalNotPaused(d *decoder) (v HoldRefusalNotPaused) {
+	return v
+}
+
+func (HoldRefusalNotPaused) isHoldRefusal() {
+}
+
+func (v HoldRefusalCaptureDeferred) encode(e *encoder) {
+	putUint[uint32](16, e)
+}
+
+func decodeHoldRefusalCaptureDeferred(d *decoder) (v HoldRefusalCaptureDeferred) {
+	return v
+}
+
+func (HoldRefusalCaptureDeferred) isHoldRefusal() {
+}
+
 func decodeHoldRefusal(d *decoder) HoldRefusal {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -4689,6 +5667,10 @@ func decodeHoldRefusal(d *decoder) HoldRefusal {
 		return decodeHoldRefusalTotalNotHigher(d)
 	case 14:
 		return decodeHoldRefusalIncoming(d)
+	case 15:
+		return decodeHoldRefusalNotPaused(d)
+	case 16:
+		return decodeHoldRefusalCaptureDeferred(d)
 	default:
 		d.fail(checkTag("HoldRefusal", tag))
 		return nil
@@ -4732,6 +5714,23 @@ func decodeHoldStateIncoming(d *decoder) (v HoldStateIncoming) {
 func (HoldStateIncoming) isHoldState() {
 }
 
+func (v HoldStateDeferred) encode(e *encoder) {
+	putUint[uint32](3, e)
+	put(e, "HoldID", v.HoldID, HoldID.encode)
+	put(e, "Asset", v.Asset, putAsset)
+	put(e, "Amount", v.Amount, Amount.encode)
+}
+
+func decodeHoldStateDeferred(d *decoder) (v HoldStateDeferred) {
+	v.HoldID = decodeHoldID(d)
+	v.Asset = getAsset(d)
+	v.Amount = decodeAmount(d)
+	return v
+}
+
+func (HoldStateDeferred) isHoldState() {
+}
+
 func decodeHoldState(d *decoder) HoldState {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -4741,6 +5740,8 @@ func decodeHoldState(d *decoder) HoldState {
 		return decodeHoldStateFence(d)
 	case 2:
 		return decodeHoldStateIncoming(d)
+	case 3:
+		return decodeHoldStateDeferred(d)
 	default:
 		d.fail(checkTag("HoldState", tag))
 		return nil
@@ -5855,6 +6856,45 @@ func decodeInstructionCampaign(d *decoder) (v InstructionCampaign) {
 func (InstructionCampaign) isInstruction() {
 }
 
+func (v InstructionAuthority) encode(e *encoder) {
+	putUint[uint32](62, e)
+	put(e, "Value", v.Value, putVariant[AuthorityInstruction])
+}
+
+func decodeInstructionAuthority(d *decoder) (v InstructionAuthority) {
+	v.Value = decodeAuthorityInstruction(d)
+	return v
+}
+
+func (InstructionAuthority) isInstruction() {
+}
+
+func (v InstructionEntitlement) encode(e *encoder) {
+	putUint[uint32](63, e)
+	put(e, "Value", v.Value, putVariant[EntitlementInstruction])
+}
+
+func decodeInstructionEntitlement(d *decoder) (v InstructionEntitlement) {
+	v.Value = decodeEntitlementInstruction(d)
+	return v
+}
+
+func (InstructionEntitlement) isInstruction() {
+}
+
+func (v InstructionFirmQuote) encode(e *encoder) {
+	putUint[uint32](64, e)
+	put(e, "Value", v.Value, putVariant[FirmQuoteInstruction])
+}
+
+func decodeInstructionFirmQuote(d *decoder) (v InstructionFirmQuote) {
+	v.Value = decodeFirmQuoteInstruction(d)
+	return v
+}
+
+func (InstructionFirmQuote) isInstruction() {
+}
+
 func decodeInstruction(d *decoder) Instruction {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -5982,6 +7022,12 @@ func decodeInstruction(d *decoder) Instruction {
 		return decodeInstructionContract(d)
 	case 61:
 		return decodeInstructionCampaign(d)
+	case 62:
+		return decodeInstructionAuthority(d)
+	case 63:
+		return decodeInstructionEntitlement(d)
+	case 64:
+		return decodeInstructionFirmQuote(d)
 	default:
 		d.fail(checkTag("Instruction", tag))
 		return nil
@@ -7937,6 +8983,23 @@ func decodePaymentReturnActionRecall(d *decoder) (v PaymentReturnActionRecall) {
 func (PaymentReturnActionRecall) isPaymentReturnAction() {
 }
 
+func (v PaymentReturnActionReturnPart) encode(e *encoder) {
+	putUint[uint32](2, e)
+	put(e, "Part", v.Part, putUint[uint16])
+	put(e, "Amount", v.Amount, Amount.encode)
+	put(e, "Sequence", v.Sequence, putUint[uint32])
+}
+
+func decodePaymentReturnActionReturnPart(d *decoder) (v PaymentReturnActionReturnPart) {
+	v.Part = getUint[uint16](d)
+	v.Amount = decodeAmount(d)
+	v.Sequence = getUint[uint32](d)
+	return v
+}
+
+func (PaymentReturnActionReturnPart) isPaymentReturnAction() {
+}
+
 func decodePaymentReturnAction(d *decoder) PaymentReturnAction {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -7944,6 +9007,8 @@ func decodePaymentReturnAction(d *decoder) PaymentReturnAction {
 		return decodePaymentReturnActionReturn(d)
 	case 1:
 		return decodePaymentReturnActionRecall(d)
+	case 2:
+		return decodePaymentReturnActionReturnPart(d)
 	default:
 		d.fail(checkTag("PaymentReturnAction", tag))
 		return nil
@@ -9071,6 +10136,53 @@ func decodePolicyInstructionExpire(d *decoder) (v PolicyInstructionExpire) {
 func (PolicyInstructionExpire) isPolicyInstruction() {
 }
 
+func (v PolicyInstructionEndReservation) encode(e *encoder) {
+	putUint[uint32](6, e)
+	put(e, "Asset", v.Asset, putAsset)
+	put(e, "Account", v.Account, AccountID.encode)
+	put(e, "Entry", v.Entry, putBytes(128))
+}
+
+func decodePolicyInstructionEndReservation(d *decoder) (v PolicyInstructionEndReservation) {
+	v.Asset = getAsset(d)
+	v.Account = decodeAccountID(d)
+	v.Entry = getBytes(128)(d)
+	return v
+}
+
+func (PolicyInstructionEndReservation) isPolicyInstruction() {
+}
+
+func (v PolicyInstructionAbandon) encode(e *encoder) {
+	putUint[uint32](7, e)
+	put(e, "Asset", v.Asset, putAsset)
+	put(e, "Account", v.Account, AccountID.encode)
+}
+
+func decodePolicyInstructionAbandon(d *decoder) (v PolicyInstructionAbandon) {
+	v.Asset = getAsset(d)
+	v.Account = decodeAccountID(d)
+	return v
+}
+
+func (PolicyInstructionAbandon) isPolicyInstruction() {
+}
+
+func (v PolicyInstructionTrust) encode(e *encoder) {
+	putUint[uint32](8, e)
+	put(e, "Asset", v.Asset, putAsset)
+	put(e, "Attesters", v.Attesters, putList(64, putInstitution))
+}
+
+func decodePolicyInstructionTrust(d *decoder) (v PolicyInstructionTrust) {
+	v.Asset = getAsset(d)
+	v.Attesters = getList(64, getInstitution)(d)
+	return v
+}
+
+func (PolicyInstructionTrust) isPolicyInstruction() {
+}
+
 func decodePolicyInstruction(d *decoder) PolicyInstruction {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -9086,6 +10198,12 @@ func decodePolicyInstruction(d *decoder) PolicyInstruction {
 		return decodePolicyInstructionRenounce(d)
 	case 5:
 		return decodePolicyInstructionExpire(d)
+	case 6:
+		return decodePolicyInstructionEndReservation(d)
+	case 7:
+		return decodePolicyInstructionAbandon(d)
+	case 8:
+		return decodePolicyInstructionTrust(d)
 	default:
 		d.fail(checkTag("PolicyInstruction", tag))
 		return nil
@@ -9135,6 +10253,19 @@ func decodePolicyKeyPage(d *decoder) (v PolicyKeyPage) {
 func (PolicyKeyPage) isPolicyKey() {
 }
 
+func (v PolicyKeyAttesters) encode(e *encoder) {
+	putUint[uint32](3, e)
+	put(e, "Value", v.Value, putAsset)
+}
+
+func decodePolicyKeyAttesters(d *decoder) (v PolicyKeyAttesters) {
+	v.Value = getAsset(d)
+	return v
+}
+
+func (PolicyKeyAttesters) isPolicyKey() {
+}
+
 func decodePolicyKey(d *decoder) PolicyKey {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -9144,6 +10275,8 @@ func decodePolicyKey(d *decoder) PolicyKey {
 		return decodePolicyKeyHolder(d)
 	case 2:
 		return decodePolicyKeyPage(d)
+	case 3:
+		return decodePolicyKeyAttesters(d)
 	default:
 		d.fail(checkTag("PolicyKey", tag))
 		return nil
@@ -9295,6 +10428,82 @@ func decodePolicyRefusalHoldsExpired(d *decoder) (v PolicyRefusalHoldsExpired) {
 func (PolicyRefusalHoldsExpired) isPolicyRefusal() {
 }
 
+func (v PolicyRefusalNoReservation) encode(e *encoder) {
+	putUint[uint32](8, e)
+}
+
+func decodePolicyRefusalNoReservation(d *decoder) (v PolicyRefusalNoReservation) {
+	return v
+}
+
+func (PolicyRefusalNoReservation) isPolicyRefusal() {
+}
+
+func (v PolicyRefusalMisplaced) encode(e *encoder) {
+	putUint[uint32](9, e)
+}
+
+func decodePolicyRefusalMisplaced(d *decoder) (v PolicyRefusalMisplaced) {
+	return v
+}
+
+func (PolicyRefusalMisplaced) isPolicyRefusal() {
+}
+
+func (v PolicyRefusalBadAttesters) encode(e *encoder) {
+	putUint[uint32](10, e)
+}
+
+func decodePolicyRefusalBadAttesters(d *decoder) (v PolicyRefusalBadAttesters) {
+	return v
+}
+
+func (PolicyRefusalBadAttesters) isPolicyRefusal() {
+}
+
+func (v PolicyRefusalAttesterNotTrusted) encode(e *encoder) {
+	putUint[uint32](11, e)
+	put(e, "Asset", v.Asset, putAsset)
+	put(e, "Account", v.Account, AccountID.encode)
+}
+
+func decodePolicyRefusalAttesterNotTrusted(d *decoder) (v PolicyRefusalAttesterNotTrusted) {
+	v.Asset = getAsset(d)
+	v.Account = decodeAccountID(d)
+	return v
+}
+
+func (PolicyRefusalAttesterNotTrusted) isPolicyRefusal() {
+}
+
+func (v PolicyRefusalDeliveryExpired) encode(e *encoder) {
+	putUint[uint32](12, e)
+	put(e, "Value", v.Value, putAsset)
+}
+
+func decodePolicyRefusalDeliveryExpired(d *decoder) (v PolicyRefusalDeliveryExpired) {
+	v.Value = getAsset(d)
+	return v
+}
+
+func (PolicyRefusalDeliveryExpired) isPolicyRefusal() {
+}
+
+func (v PolicyRefusalDeliveryUnusable) encode(e *encoder) {
+	putUint[uint32](13, e)
+	put(e, "Asset", v.Asset, putAsset)
+	put(e, "Account", v.Account, AccountID.encode)
+}
+
+func decodePolicyRefusalDeliveryUnusable(d *decoder) (v PolicyRefusalDeliveryUnusable) {
+	v.Asset = getAsset(d)
+	v.Account = decodeAccountID(d)
+	return v
+}
+
+func (PolicyRefusalDeliveryUnusable) isPolicyRefusal() {
+}
+
 func decodePolicyRefusal(d *decoder) PolicyRefusal {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -9314,6 +10523,18 @@ func decodePolicyRefusal(d *decoder) PolicyRefusal {
 		return decodePolicyRefusalNothingExpired(d)
 	case 7:
 		return decodePolicyRefusalHoldsExpired(d)
+	case 8:
+		return decodePolicyRefusalNoReservation(d)
+	case 9:
+		return decodePolicyRefusalMisplaced(d)
+	case 10:
+		return decodePolicyRefusalBadAttesters(d)
+	case 11:
+		return decodePolicyRefusalAttesterNotTrusted(d)
+	case 12:
+		return decodePolicyRefusalDeliveryExpired(d)
+	case 13:
+		return decodePolicyRefusalDeliveryUnusable(d)
 	default:
 		d.fail(checkTag("PolicyRefusal", tag))
 		return nil
@@ -9357,6 +10578,19 @@ func decodePolicyStatePage(d *decoder) (v PolicyStatePage) {
 func (PolicyStatePage) isPolicyState() {
 }
 
+func (v PolicyStateAttesters) encode(e *encoder) {
+	putUint[uint32](3, e)
+	put(e, "Value", v.Value, putList(64, putInstitution))
+}
+
+func decodePolicyStateAttesters(d *decoder) (v PolicyStateAttesters) {
+	v.Value = getList(64, getInstitution)(d)
+	return v
+}
+
+func (PolicyStateAttesters) isPolicyState() {
+}
+
 func decodePolicyState(d *decoder) PolicyState {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -9366,6 +10600,8 @@ func decodePolicyState(d *decoder) PolicyState {
 		return decodePolicyStateHolder(d)
 	case 2:
 		return decodePolicyStatePage(d)
+	case 3:
+		return decodePolicyStateAttesters(d)
 	default:
 		d.fail(checkTag("PolicyState", tag))
 		return nil
@@ -11328,6 +12564,45 @@ func decodeRefusalReasonCampaign(d *decoder) (v RefusalReasonCampaign) {
 func (RefusalReasonCampaign) isRefusalReason() {
 }
 
+func (v RefusalReasonAuthority) encode(e *encoder) {
+	putUint[uint32](123, e)
+	put(e, "Value", v.Value, putVariant[AuthorityRefusal])
+}
+
+func decodeRefusalReasonAuthority(d *decoder) (v RefusalReasonAuthority) {
+	v.Value = decodeAuthorityRefusal(d)
+	return v
+}
+
+func (RefusalReasonAuthority) isRefusalReason() {
+}
+
+func (v RefusalReasonEntitlement) encode(e *encoder) {
+	putUint[uint32](124, e)
+	put(e, "Value", v.Value, putVariant[EntitlementRefusal])
+}
+
+func decodeRefusalReasonEntitlement(d *decoder) (v RefusalReasonEntitlement) {
+	v.Value = decodeEntitlementRefusal(d)
+	return v
+}
+
+func (RefusalReasonEntitlement) isRefusalReason() {
+}
+
+func (v RefusalReasonFirmQuote) encode(e *encoder) {
+	putUint[uint32](125, e)
+	put(e, "Value", v.Value, putVariant[FirmQuoteRefusal])
+}
+
+func decodeRefusalReasonFirmQuote(d *decoder) (v RefusalReasonFirmQuote) {
+	v.Value = decodeFirmQuoteRefusal(d)
+	return v
+}
+
+func (RefusalReasonFirmQuote) isRefusalReason() {
+}
+
 func decodeRefusalReason(d *decoder) RefusalReason {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -11577,6 +12852,12 @@ func decodeRefusalReason(d *decoder) RefusalReason {
 		return decodeRefusalReasonContract(d)
 	case 122:
 		return decodeRefusalReasonCampaign(d)
+	case 123:
+		return decodeRefusalReasonAuthority(d)
+	case 124:
+		return decodeRefusalReasonEntitlement(d)
+	case 125:
+		return decodeRefusalReasonFirmQuote(d)
 	default:
 		d.fail(checkTag("RefusalReason", tag))
 		return nil
@@ -12156,6 +13437,31 @@ func decodeSettingOffence(d *decoder) (v SettingOffence) {
 func (SettingOffence) isSetting() {
 }
 
+func (v SettingSuccessor) encode(e *encoder) {
+	putUint[uint32](6, e)
+	put(e, "Value", v.Value, putInstitution)
+}
+
+func decodeSettingSuccessor(d *decoder) (v SettingSuccessor) {
+	v.Value = getInstitution(d)
+	return v
+}
+
+func (SettingSuccessor) isSetting() {
+}
+
+func (v SettingBankCode) encode(e *encoder) {
+	putUint[uint32](7, e)
+	Digest.encode(Digest(v), e)
+}
+
+func decodeSettingBankCode(d *decoder) (v SettingBankCode) {
+	return SettingBankCode(decodeDigest(d))
+}
+
+func (SettingBankCode) isSetting() {
+}
+
 func decodeSetting(d *decoder) Setting {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -12171,6 +13477,10 @@ func decodeSetting(d *decoder) Setting {
 		return decodeSettingAssetCode(d)
 	case 5:
 		return decodeSettingOffence(d)
+	case 6:
+		return decodeSettingSuccessor(d)
+	case 7:
+		return decodeSettingBankCode(d)
 	default:
 		d.fail(checkTag("Setting", tag))
 		return nil
@@ -12518,6 +13828,23 @@ func decodeSettlementInstructionConvert(d *decoder) (v SettlementInstructionConv
 func (SettlementInstructionConvert) isSettlementInstruction() {
 }
 
+func (v SettlementInstructionCloseOut) encode(e *encoder) {
+	putUint[uint32](12, e)
+	put(e, "Currency", v.Currency, putAsset)
+	put(e, "By", v.By, putInstitution)
+	put(e, "Defaulter", v.Defaulter, putInstitution)
+}
+
+func decodeSettlementInstructionCloseOut(d *decoder) (v SettlementInstructionCloseOut) {
+	v.Currency = getAsset(d)
+	v.By = getInstitution(d)
+	v.Defaulter = getInstitution(d)
+	return v
+}
+
+func (SettlementInstructionCloseOut) isSettlementInstruction() {
+}
+
 func decodeSettlementInstruction(d *decoder) SettlementInstruction {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -12545,6 +13872,8 @@ func decodeSettlementInstruction(d *decoder) SettlementInstruction {
 		return decodeSettlementInstructionEndTariff(d)
 	case 11:
 		return decodeSettlementInstructionConvert(d)
+	case 12:
+		return decodeSettlementInstructionCloseOut(d)
 	default:
 		d.fail(checkTag("SettlementInstruction", tag))
 		return nil
@@ -12882,6 +14211,17 @@ func decodeSettlementRefusalOverCreditLine(d *decoder) (v SettlementRefusalOverC
 func (SettlementRefusalOverCreditLine) isSettlementRefusal() {
 }
 
+func (v SettlementRefusalNothingToCloseOut) encode(e *encoder) {
+	putUint[uint32](11, e)
+}
+
+func decodeSettlementRefusalNothingToCloseOut(d *decoder) (v SettlementRefusalNothingToCloseOut) {
+	return v
+}
+
+func (SettlementRefusalNothingToCloseOut) isSettlementRefusal() {
+}
+
 func decodeSettlementRefusal(d *decoder) SettlementRefusal {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -12907,6 +14247,8 @@ func decodeSettlementRefusal(d *decoder) SettlementRefusal {
 		return decodeSettlementRefusalOffTariff(d)
 	case 10:
 		return decodeSettlementRefusalOverCreditLine(d)
+	case 11:
+		return decodeSettlementRefusalNothingToCloseOut(d)
 	default:
 		d.fail(checkTag("SettlementRefusal", tag))
 		return nil
@@ -13276,6 +14618,17 @@ func decodeStandingOrderActionRun(d *decoder) (v StandingOrderActionRun) {
 func (StandingOrderActionRun) isStandingOrderAction() {
 }
 
+func (v StandingOrderActionResume) encode(e *encoder) {
+	putUint[uint32](3, e)
+}
+
+func decodeStandingOrderActionResume(d *decoder) (v StandingOrderActionResume) {
+	return v
+}
+
+func (StandingOrderActionResume) isStandingOrderAction() {
+}
+
 func decodeStandingOrderAction(d *decoder) StandingOrderAction {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -13285,6 +14638,8 @@ func decodeStandingOrderAction(d *decoder) StandingOrderAction {
 		return decodeStandingOrderActionCancel(d)
 	case 2:
 		return decodeStandingOrderActionRun(d)
+	case 3:
+		return decodeStandingOrderActionResume(d)
 	default:
 		d.fail(checkTag("StandingOrderAction", tag))
 		return nil
@@ -14116,6 +15471,44 @@ func decodeStateKeyCampaign(d *decoder) (v StateKeyCampaign) {
 func (StateKeyCampaign) isStateKey() {
 }
 
+func (v StateKeyAuthority) encode(e *encoder) {
+	putUint[uint32](48, e)
+	put(e, "Value", v.Value, putVariant[AuthorityKey])
+}
+
+func decodeStateKeyAuthority(d *decoder) (v StateKeyAuthority) {
+	v.Value = decodeAuthorityKey(d)
+	return v
+}
+
+func (StateKeyAuthority) isStateKey() {
+}
+
+func (v StateKeyEntitlement) encode(e *encoder) {
+	putUint[uint32](49, e)
+	put(e, "Value", v.Value, putVariant[EntitlementKey])
+}
+
+func decodeStateKeyEntitlement(d *decoder) (v StateKeyEntitlement) {
+	v.Value = decodeEntitlementKey(d)
+	return v
+}
+
+func (StateKeyEntitlement) isStateKey() {
+}
+
+func (v StateKeyFirmQuote) encode(e *encoder) {
+	putUint[uint32](50, e)
+	FirmQuoteKey.encode(FirmQuoteKey(v), e)
+}
+
+func decodeStateKeyFirmQuote(d *decoder) (v StateKeyFirmQuote) {
+	return StateKeyFirmQuote(decodeFirmQuoteKey(d))
+}
+
+func (StateKeyFirmQuote) isStateKey() {
+}
+
 func decodeStateKey(d *decoder) StateKey {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -14215,6 +15608,12 @@ func decodeStateKey(d *decoder) StateKey {
 		return decodeStateKeyContract(d)
 	case 47:
 		return decodeStateKeyCampaign(d)
+	case 48:
+		return decodeStateKeyAuthority(d)
+	case 49:
+		return decodeStateKeyEntitlement(d)
+	case 50:
+		return decodeStateKeyFirmQuote(d)
 	default:
 		d.fail(checkTag("StateKey", tag))
 		return nil
@@ -14821,6 +16220,44 @@ func decodeStateValueCampaign(d *decoder) (v StateValueCampaign) {
 func (StateValueCampaign) isStateValue() {
 }
 
+func (v StateValueAuthority) encode(e *encoder) {
+	putUint[uint32](48, e)
+	put(e, "Value", v.Value, putVariant[AuthorityState])
+}
+
+func decodeStateValueAuthority(d *decoder) (v StateValueAuthority) {
+	v.Value = decodeAuthorityState(d)
+	return v
+}
+
+func (StateValueAuthority) isStateValue() {
+}
+
+func (v StateValueEntitlement) encode(e *encoder) {
+	putUint[uint32](49, e)
+	put(e, "Value", v.Value, putVariant[EntitlementState])
+}
+
+func decodeStateValueEntitlement(d *decoder) (v StateValueEntitlement) {
+	v.Value = decodeEntitlementState(d)
+	return v
+}
+
+func (StateValueEntitlement) isStateValue() {
+}
+
+func (v StateValueFirmQuote) encode(e *encoder) {
+	putUint[uint32](50, e)
+	FirmQuoteState.encode(FirmQuoteState(v), e)
+}
+
+func decodeStateValueFirmQuote(d *decoder) (v StateValueFirmQuote) {
+	return StateValueFirmQuote(decodeFirmQuoteState(d))
+}
+
+func (StateValueFirmQuote) isStateValue() {
+}
+
 func decodeStateValue(d *decoder) StateValue {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -14920,6 +16357,12 @@ func decodeStateValue(d *decoder) StateValue {
 		return decodeStateValueContract(d)
 	case 47:
 		return decodeStateValueCampaign(d)
+	case 48:
+		return decodeStateValueAuthority(d)
+	case 49:
+		return decodeStateValueEntitlement(d)
+	case 50:
+		return decodeStateValueFirmQuote(d)
 	default:
 		d.fail(checkTag("StateValue", tag))
 		return nil
@@ -15482,6 +16925,16 @@ func decodeInto(d *decoder, target any) {
 		*target = decodeAuctionKind(d)
 	case *AuctionState:
 		*target = decodeAuctionState(d)
+	case *AuthorityEvent:
+		*target = decodeAuthorityEvent(d)
+	case *AuthorityInstruction:
+		*target = decodeAuthorityInstruction(d)
+	case *AuthorityKey:
+		*target = decodeAuthorityKey(d)
+	case *AuthorityRefusal:
+		*target = decodeAuthorityRefusal(d)
+	case *AuthorityState:
+		*target = decodeAuthorityState(d)
 	case *Bid:
 		*target = decodeBid(d)
 	case *Block:
@@ -15566,6 +17019,24 @@ func decodeInto(d *decoder, target any) {
 		*target = decodeEndingKey(d)
 	case *EndingState:
 		*target = decodeEndingState(d)
+	case *EntitlementClaim:
+		*target = decodeEntitlementClaim(d)
+	case *EntitlementClaimID:
+		*target = decodeEntitlementClaimID(d)
+	case *EntitlementEvent:
+		*target = decodeEntitlementEvent(d)
+	case *EntitlementInstruction:
+		*target = decodeEntitlementInstruction(d)
+	case *EntitlementKey:
+		*target = decodeEntitlementKey(d)
+	case *EntitlementLimits:
+		*target = decodeEntitlementLimits(d)
+	case *EntitlementPrincipal:
+		*target = decodeEntitlementPrincipal(d)
+	case *EntitlementRefusal:
+		*target = decodeEntitlementRefusal(d)
+	case *EntitlementState:
+		*target = decodeEntitlementState(d)
 	case *Epoch:
 		*target = decodeEpoch(d)
 	case *EpochStep:
@@ -15590,6 +17061,16 @@ func decodeInto(d *decoder, target any) {
 		*target = decodeFXState(d)
 	case *Failure:
 		*target = decodeFailure(d)
+	case *FirmQuoteEvent:
+		*target = decodeFirmQuoteEvent(d)
+	case *FirmQuoteInstruction:
+		*target = decodeFirmQuoteInstruction(d)
+	case *FirmQuoteKey:
+		*target = decodeFirmQuoteKey(d)
+	case *FirmQuoteRefusal:
+		*target = decodeFirmQuoteRefusal(d)
+	case *FirmQuoteState:
+		*target = decodeFirmQuoteState(d)
 	case *FormerVoteKeysState:
 		*target = decodeFormerVoteKeysState(d)
 	case *FreezeGrade:

@@ -182,8 +182,8 @@ type AgreementConditionAttested struct {
 	Max         uint64
 }
 
-// AgreementConditionPaid: Transfers with this end-to-end id have added up to the payment, after the last
-// signature.
+// AgreementConditionPaid: Payments with this end-to-end id have added up to the payment, after the last signature.
+// Before protocol 4, only transfers count.
 type AgreementConditionPaid struct {
 	Payment    AgreementPayment
 	EndToEndID string
@@ -246,7 +246,8 @@ const (
 
 // AgreementInstruction: An instruction. Clauses are numbered from 1. It is one of [AgreementInstructionSign],
 // [AgreementInstructionWithdraw], [AgreementInstructionApprove], [AgreementInstructionReveal],
-// [AgreementInstructionDivide], [AgreementInstructionCancel], [AgreementInstructionRun].
+// [AgreementInstructionDivide], [AgreementInstructionCancel], [AgreementInstructionRun],
+// [AgreementInstructionRefund].
 type AgreementInstruction interface {
 	Value
 	isAgreementInstruction()
@@ -259,7 +260,8 @@ type AgreementInstructionSign struct {
 	Keys  []PublicKey
 }
 
-// AgreementInstructionWithdraw: One key of a party withdraws a draft.
+// AgreementInstructionWithdraw: One key of an account withdraws a draft or, from protocol 4 on, its consent to
+// cancel.
 type AgreementInstructionWithdraw struct {
 	Agreement Digest
 	Party     AccountID
@@ -297,7 +299,15 @@ type AgreementInstructionRun struct {
 	Agreement Digest
 }
 
-// AgreementKey: A state key. It is one of [AgreementKeyAgreement], [AgreementKeyExpected].
+// AgreementInstructionRefund: The only payee of the open clauses, who pays nothing in them, ends the agreement
+// alone. The funds go back.
+type AgreementInstructionRefund struct {
+	Agreement Digest
+	By        AccountID
+}
+
+// AgreementKey: A state key. It is one of [AgreementKeyAgreement], [AgreementKeyExpected], [AgreementKeyCounted],
+// [AgreementKeyParty], [AgreementKeyAward].
 type AgreementKey interface {
 	Value
 	isAgreementKey()
@@ -311,6 +321,19 @@ type AgreementKeyAgreement Digest
 type AgreementKeyExpected struct {
 	Account AccountID
 	Digest  Digest
+}
+
+// AgreementKeyCounted: Present while the parties of the agreement or contract with this id are counted under
+// `Key::Party`.
+type AgreementKeyCounted Digest
+
+// AgreementKeyParty: The number of active agreements and contracts to which an account is a party.
+type AgreementKeyParty AccountID
+
+// AgreementKeyAward: The arbiter's division of a clause, while a pause delays its payments.
+type AgreementKeyAward struct {
+	Digest Digest
+	Value  uint8
 }
 
 // AgreementOutcome: What became of a clause.
@@ -358,7 +381,8 @@ type AgreementProgress struct {
 // [AgreementRefusalUnknown], [AgreementRefusalNoRole], [AgreementRefusalRepeated], [AgreementRefusalNoDraft],
 // [AgreementRefusalNotActive], [AgreementRefusalEnded], [AgreementRefusalClauseClosed],
 // [AgreementRefusalWrongPreimage], [AgreementRefusalNotDue], [AgreementRefusalAttestedBefore],
-// [AgreementRefusalPaymentExpected].
+// [AgreementRefusalPaymentExpected], [AgreementRefusalUnevenDivision], [AgreementRefusalNotOnlyPayee],
+// [AgreementRefusalParty].
 type AgreementRefusal interface {
 	Value
 	isAgreementRefusal()
@@ -402,7 +426,20 @@ type AgreementRefusalAttestedBefore struct{}
 // AgreementRefusalPaymentExpected: Another agreement waits for the same payment.
 type AgreementRefusalPaymentExpected struct{}
 
-// AgreementState: A state entry. It is one of [AgreementStateAgreement], [AgreementStateExpected].
+// AgreementRefusalUnevenDivision: Rounding would change what one side of an exchange gets for its payment.
+type AgreementRefusalUnevenDivision struct{}
+
+// AgreementRefusalNotOnlyPayee: This account is not the only payee of the open clauses.
+type AgreementRefusalNotOnlyPayee AccountID
+
+// AgreementRefusalParty: An account can't be closed while it is a party to this many active agreements and
+// contracts.
+type AgreementRefusalParty struct {
+	Value uint64
+}
+
+// AgreementState: A state entry. It is one of [AgreementStateAgreement], [AgreementStateExpected],
+// [AgreementStateCounted], [AgreementStateParty], [AgreementStateAward].
 type AgreementState interface {
 	Value
 	isAgreementState()
@@ -413,6 +450,21 @@ type AgreementStateAgreement Agreement
 
 // AgreementStateExpected: Of `Key::Expected`.
 type AgreementStateExpected AgreementExpected
+
+// AgreementStateCounted: Of `Key::Counted`: the parties.
+type AgreementStateCounted struct {
+	Value []AccountID
+}
+
+// AgreementStateParty: Of `Key::Party`; zero is not stored.
+type AgreementStateParty struct {
+	Value uint64
+}
+
+// AgreementStateAward: Of `Key::Award`, in basis points.
+type AgreementStateAward struct {
+	Value uint16
+}
 
 // AgreementTerms: What the parties sign.
 type AgreementTerms struct {
@@ -455,7 +507,7 @@ type AliasInstruction struct {
 	Action AliasAction
 }
 
-// AliasKey: The state keys. It is one of [AliasKeyAlias], [AliasKeyOwner].
+// AliasKey: The state keys. It is one of [AliasKeyAlias], [AliasKeyOwner], [AliasKeyBankCode].
 type AliasKey interface {
 	Value
 	isAliasKey()
@@ -472,8 +524,11 @@ type AliasKeyOwner struct {
 	Value Actor
 }
 
+// AliasKeyBankCode: The institution to which governance has assigned a bank code.
+type AliasKeyBankCode Digest
+
 // AliasRefusal: Why an instruction about an alias is refused. It is one of [AliasRefusalMalformed],
-// [AliasRefusalTaken], [AliasRefusalTooMany], [AliasRefusalUnknown].
+// [AliasRefusalTaken], [AliasRefusalTooMany], [AliasRefusalUnknown], [AliasRefusalForeignBankCode].
 type AliasRefusal interface {
 	Value
 	isAliasRefusal()
@@ -493,8 +548,13 @@ type AliasRefusalTooMany struct{}
 // AliasRefusalUnknown: The owner does not have it.
 type AliasRefusalUnknown struct{}
 
+// AliasRefusalForeignBankCode: The alias is, or lies under, a bank code of this institution.
+type AliasRefusalForeignBankCode struct {
+	Value Institution
+}
+
 // AliasState: The state values. A later format is a further variant. It is one of [AliasStateAlias],
-// [AliasStateOwner].
+// [AliasStateOwner], [AliasStateBankCode].
 type AliasState interface {
 	Value
 	isAliasState()
@@ -508,6 +568,11 @@ type AliasStateAlias struct {
 // AliasStateOwner: The aliases of an owner, oldest first; an empty list is not stored.
 type AliasStateOwner struct {
 	Value []string
+}
+
+// AliasStateBankCode: The owner of a bank code.
+type AliasStateBankCode struct {
+	Value Institution
 }
 
 // Amount: A quantity of an asset in its minor unit.
@@ -715,6 +780,82 @@ type AuctionState struct {
 	Sealed []SealedBid
 	// Whether the lot has gone to its new owner, or back: nothing is set aside any more.
 	IsSettled bool
+}
+
+// AuthorityEvent: There are none. It has no values.
+type AuthorityEvent interface {
+	Value
+	isAuthorityEvent()
+}
+
+// AuthorityInstruction: An instruction. It is one of [AuthorityInstructionSuspend].
+type AuthorityInstruction interface {
+	Value
+	isAuthorityInstruction()
+}
+
+// AuthorityInstructionSuspend: The holder suspends all mandates, standing orders and quotes that its account has
+// now, until it confirms them one by one. Reservations are not affected.
+type AuthorityInstructionSuspend struct {
+	Account AccountID
+}
+
+// AuthorityKey: A state key. It is one of [AuthorityKeyKeyChanges], [AuthorityKeySuspensions],
+// [AuthorityKeyConfirmed], [AuthorityKeySuccessor].
+type AuthorityKey interface {
+	Value
+	isAuthorityKey()
+}
+
+// AuthorityKeyKeyChanges: How often an account or an institution has changed its keys under protocol 4 or later.
+type AuthorityKeyKeyChanges struct {
+	Value Actor
+}
+
+// AuthorityKeySuspensions: How often an account has suspended its consents.
+type AuthorityKeySuspensions AccountID
+
+// AuthorityKeyConfirmed: The number of an account's suspensions when it last confirmed the consent whose state key
+// has this hash.
+type AuthorityKeyConfirmed struct {
+	Account AccountID
+	Digest  Digest
+}
+
+// AuthorityKeySuccessor: The successor of a removed institution.
+type AuthorityKeySuccessor struct {
+	Value Institution
+}
+
+// AuthorityRefusal: Why an instruction is refused. It is one of [AuthorityRefusalSuspended],
+// [AuthorityRefusalNotRemoved].
+type AuthorityRefusal interface {
+	Value
+	isAuthorityRefusal()
+}
+
+// AuthorityRefusalSuspended: This account has suspended the mandate, standing order or quote.
+type AuthorityRefusalSuspended AccountID
+
+// AuthorityRefusalNotRemoved: This institution has not been removed.
+type AuthorityRefusalNotRemoved struct {
+	Value Institution
+}
+
+// AuthorityState: A state entry. It is one of [AuthorityStateCount], [AuthorityStateSuccessor].
+type AuthorityState interface {
+	Value
+	isAuthorityState()
+}
+
+// AuthorityStateCount: Of the first three keys; zero is not stored.
+type AuthorityStateCount struct {
+	Value uint64
+}
+
+// AuthorityStateSuccessor: Of `Key::Successor`.
+type AuthorityStateSuccessor struct {
+	Value Institution
 }
 
 // Bid: A bid.
@@ -947,7 +1088,7 @@ const (
 	ContractChangeActivated ContractChange = 1
 	// The account agreed to end it.
 	ContractChangeCancelRequested ContractChange = 2
-	// It failed too often, and no longer runs by itself.
+	// It failed five times in a row.
 	ContractChangeStalled ContractChange = 3
 	// Its code or its time ended it.
 	ContractChangeCompleted ContractChange = 4
@@ -1068,7 +1209,7 @@ type ContractInstructionSign struct {
 	Keys  []PublicKey
 }
 
-// ContractInstructionWithdraw: One key of a party withdraws a draft.
+// ContractInstructionWithdraw: One key of a party withdraws a draft or, from protocol 4 on, its consent to cancel.
 type ContractInstructionWithdraw struct {
 	Contract Digest
 	Party    AccountID
@@ -1309,7 +1450,8 @@ type DistributionEventUnfunded struct {
 	RecordDate Timestamp
 }
 
-// DistributionEventUnpaid: A holder could not be paid. The amount stays with the payer.
+// DistributionEventUnpaid: A holder could not be paid. From protocol 4 on, the amount stays reserved until it is
+// claimed.
 type DistributionEventUnpaid struct {
 	Asset    Asset
 	Payer    AccountID
@@ -1337,7 +1479,8 @@ type DistributionEventCancelled struct {
 }
 
 // DistributionInstruction: An instruction. It is one of [DistributionInstructionAnnounce],
-// [DistributionInstructionCancel], [DistributionInstructionPay].
+// [DistributionInstructionCancel], [DistributionInstructionPay], [DistributionInstructionLimit],
+// [DistributionInstructionDefer].
 type DistributionInstruction interface {
 	Value
 	isDistributionInstruction()
@@ -1350,7 +1493,8 @@ type DistributionInstructionAnnounce struct {
 	Terms DistributionTerms
 }
 
-// DistributionInstructionCancel: The issuer cancels the dates whose payment has not begun.
+// DistributionInstructionCancel: The issuer or, from protocol 4 on, the payer cancels the dates whose payment has
+// not begun.
 type DistributionInstructionCancel struct {
 	Asset Asset
 }
@@ -1360,6 +1504,21 @@ type DistributionInstructionCancel struct {
 type DistributionInstructionPay struct {
 	Asset     Asset
 	Reference string
+}
+
+// DistributionInstructionLimit: The payer sets the most that it pays on each date, and on the last. Without this,
+// the limits are what the supply at the announcement needs. It is refused if the next date needs more.
+type DistributionInstructionLimit struct {
+	Asset    Asset
+	PerDate  Amount
+	LastDate Amount
+}
+
+// DistributionInstructionDefer: Has each date paid `delay` milliseconds after its record date. It directly follows
+// the announcement.
+type DistributionInstructionDefer struct {
+	Asset Asset
+	Delay uint64
 }
 
 // DistributionKey: A security has one distribution at a time.
@@ -1386,7 +1545,7 @@ type DistributionProgress struct {
 // DistributionRefusal: Why an instruction is refused. It is one of [DistributionRefusalMalformed],
 // [DistributionRefusalNoSecurity], [DistributionRefusalExists], [DistributionRefusalUnknown],
 // [DistributionRefusalNotDue], [DistributionRefusalInProgress], [DistributionRefusalNotLast],
-// [DistributionRefusalNotRedeemable].
+// [DistributionRefusalNotRedeemable], [DistributionRefusalOverLimit], [DistributionRefusalBadDelay].
 type DistributionRefusal interface {
 	Value
 	isDistributionRefusal()
@@ -1419,6 +1578,15 @@ type DistributionRefusalNotLast struct{}
 type DistributionRefusalNotRedeemable struct {
 	Value Asset
 }
+
+// DistributionRefusalOverLimit: The next date needs this much, which is more than the payer has signed for.
+type DistributionRefusalOverLimit struct {
+	Asset  Asset
+	Amount Amount
+}
+
+// DistributionRefusalBadDelay: The delay does not follow the announcement, or reaches the next record date.
+type DistributionRefusalBadDelay struct{}
 
 // DistributionState: A distribution. It is deleted after its last date.
 type DistributionState struct {
@@ -1552,6 +1720,133 @@ type EndingState struct {
 	Cleared uint64
 }
 
+// EntitlementClaim: What a holder can claim. It is kept while it has coupons, or while the holder has units whose
+// principal waits.
+type EntitlementClaim struct {
+	// Its name.
+	ID EntitlementClaimID
+	// The unpaid coupons and dividends, which are reserved in the payer's account.
+	Coupons Amount
+}
+
+// EntitlementClaimID: Names a claim.
+type EntitlementClaimID struct {
+	// The security.
+	Asset Asset
+	// Its holder.
+	Account AccountID
+	// The account that owes the payment.
+	Payer AccountID
+	// The currency.
+	Currency Asset
+}
+
+// EntitlementEvent: There are none. It has no values.
+type EntitlementEvent interface {
+	Value
+	isEntitlementEvent()
+}
+
+// EntitlementInstruction: An instruction. It is one of [EntitlementInstructionClaim].
+type EntitlementInstruction interface {
+	Value
+	isEntitlementInstruction()
+}
+
+// EntitlementInstructionClaim: Pays a holder its unpaid coupons, and the principal of its available units, which
+// are burned. Nodes send it when it can be paid. The holder signs only to have it paid `to` another account.
+type EntitlementInstructionClaim struct {
+	Claim EntitlementClaimID
+	To    *AccountID
+}
+
+// EntitlementKey: A state key. It is one of [EntitlementKeyLimits], [EntitlementKeyDelay],
+// [EntitlementKeyPrincipal], [EntitlementKeyClaim].
+type EntitlementKey interface {
+	Value
+	isEntitlementKey()
+}
+
+// EntitlementKeyLimits: The limits of a security's distribution.
+type EntitlementKeyLimits struct {
+	Value Asset
+}
+
+// EntitlementKeyDelay: How long after each record date a security's distribution is paid.
+type EntitlementKeyDelay struct {
+	Value Asset
+}
+
+// EntitlementKeyPrincipal: The principal of a redeemed security's units that are not burned yet.
+type EntitlementKeyPrincipal struct {
+	Value Asset
+}
+
+// EntitlementKeyClaim: A claim, by its holder and the hash of its id.
+type EntitlementKeyClaim struct {
+	Account AccountID
+	Digest  Digest
+}
+
+// EntitlementLimits: The most that the payer of a distribution pays.
+type EntitlementLimits struct {
+	// On each date but the last.
+	PerDate Amount
+	// On the last date, with the principal.
+	LastDate Amount
+}
+
+// EntitlementPrincipal: The principal that waits for the units of a redeemed security.
+type EntitlementPrincipal struct {
+	// The account that pays.
+	Payer AccountID
+	// The currency.
+	Currency Asset
+	// What is reserved, including the last coupon.
+	Reserved Amount
+	// The units that share it equally.
+	Units Amount
+}
+
+// EntitlementRefusal: Why a claim is refused. It is one of [EntitlementRefusalUnknown],
+// [EntitlementRefusalUnitsNotFree], [EntitlementRefusalPrincipalDue].
+type EntitlementRefusal interface {
+	Value
+	isEntitlementRefusal()
+}
+
+// EntitlementRefusalUnknown: There is no such claim.
+type EntitlementRefusalUnknown struct{}
+
+// EntitlementRefusalUnitsNotFree: The holder's units are reserved or frozen.
+type EntitlementRefusalUnitsNotFree struct{}
+
+// EntitlementRefusalPrincipalDue: The principal of these units can still be claimed, or is about to be paid.
+type EntitlementRefusalPrincipalDue struct {
+	Value Asset
+}
+
+// EntitlementState: A state entry. It is one of [EntitlementStateLimits], [EntitlementStateDelay],
+// [EntitlementStatePrincipal], [EntitlementStateClaim].
+type EntitlementState interface {
+	Value
+	isEntitlementState()
+}
+
+// EntitlementStateLimits: Of `Key::Limits`.
+type EntitlementStateLimits EntitlementLimits
+
+// EntitlementStateDelay: Of `Key::Delay`, in milliseconds.
+type EntitlementStateDelay struct {
+	Value uint64
+}
+
+// EntitlementStatePrincipal: Of `Key::Principal`.
+type EntitlementStatePrincipal EntitlementPrincipal
+
+// EntitlementStateClaim: Of `Key::Claim`.
+type EntitlementStateClaim EntitlementClaim
+
 // Epoch: A term of one validator set; the genesis gives epoch 0 its set.
 type Epoch uint64
 
@@ -1593,7 +1888,8 @@ type Event struct {
 // [EventKindRestrictedKey], [EventKindKeyRecovery], [EventKindAlias], [EventKindPayout], [EventKindPaymentReturn],
 // [EventKindMandate], [EventKindStandingOrder], [EventKindAttestation], [EventKindAgreement],
 // [EventKindSettlement], [EventKindFX], [EventKindPolicy], [EventKindDistribution], [EventKindKYC],
-// [EventKindSealed], [EventKindContract], [EventKindCampaign].
+// [EventKindSealed], [EventKindContract], [EventKindCampaign], [EventKindAuthority], [EventKindEntitlement],
+// [EventKindFirmQuote].
 type EventKind interface {
 	Value
 	isEventKind()
@@ -1684,6 +1980,21 @@ type EventKindCampaign struct {
 	Value CampaignEvent
 }
 
+// EventKindAuthority: Of `authority`.
+type EventKindAuthority struct {
+	Value AuthorityEvent
+}
+
+// EventKindEntitlement: Of `entitlement`.
+type EventKindEntitlement struct {
+	Value EntitlementEvent
+}
+
+// EventKindFirmQuote: Of `firm_quote`.
+type EventKindFirmQuote struct {
+	Value FirmQuoteEvent
+}
+
 // Failure: Why a payment failed in a transaction that was applied all the same: a line of a payout, or a date of a
 // standing order. It is one of [FailureNoAccount], [FailureClosed], [FailureFrozen], [FailureInsufficientFunds],
 // [FailureOrderRepeated], [FailureOrderPending], [FailureNotAllowed].
@@ -1710,8 +2021,67 @@ type FailureOrderRepeated TransactionID
 // FailureOrderPending: The all-or-nothing payout of this transaction may still pay the order.
 type FailureOrderPending TransactionID
 
-// FailureNotAllowed: The payment is to the payer itself, of nothing, or beyond a voucher's transfer limit.
+// FailureNotAllowed: Another rule forbids it, such as a pause, an allow-list, an expiry, a suspended consent or a
+// voucher's transfer limit.
 type FailureNotAllowed struct{}
+
+// FirmQuoteEvent: There are none. It has no values.
+type FirmQuoteEvent interface {
+	Value
+	isFirmQuoteEvent()
+}
+
+// FirmQuoteInstruction: An instruction. It is one of [FirmQuoteInstructionPublish], [FirmQuoteInstructionExpire].
+type FirmQuoteInstruction interface {
+	Value
+	isFirmQuoteInstruction()
+}
+
+// FirmQuoteInstructionPublish: A provider publishes a firm quote for a pair, in place of an ordinary one.
+type FirmQuoteInstructionPublish struct {
+	Provider  AccountID
+	FromAsset Asset
+	ToAsset   Asset
+	Quote     FXQuote
+}
+
+// FirmQuoteInstructionExpire: Releases what an expired quote still reserves. No party signs: nodes send it.
+type FirmQuoteInstructionExpire struct {
+	Provider  AccountID
+	FromAsset Asset
+	ToAsset   Asset
+}
+
+// FirmQuoteKey: The state key, which has the fields of the quote's own.
+type FirmQuoteKey struct {
+	Asset   Asset
+	Asset2  Asset
+	Account AccountID
+}
+
+// FirmQuoteRefusal: Why an instruction is refused. It is one of [FirmQuoteRefusalUnknown], [FirmQuoteRefusalFirm].
+type FirmQuoteRefusal interface {
+	Value
+	isFirmQuoteRefusal()
+}
+
+// FirmQuoteRefusalUnknown: The provider has no firm quote for the pair.
+type FirmQuoteRefusalUnknown struct{}
+
+// FirmQuoteRefusalFirm: The quote is firm until this time.
+type FirmQuoteRefusalFirm Timestamp
+
+// FirmQuoteState: The funds behind a firm quote. It is deleted when they are used up or released.
+type FirmQuoteState struct {
+	// The provider.
+	Provider AccountID
+	// The asset that it pays.
+	Asset Asset
+	// What is reserved.
+	Reserved Amount
+	// When the quote expires.
+	Expires Timestamp
+}
 
 // FormerVoteKeysState: The vote keys that an institution gave up lately. A seat keeps its key at least until the
 // epoch ends, so the institution answers for it.
@@ -1987,7 +2357,7 @@ type GiftState struct {
 // end. It is one of [GovernanceChangeAdmit], [GovernanceChangeSuspend], [GovernanceChangeReinstate],
 // [GovernanceChangeRemove], [GovernanceChangeSetStake], [GovernanceChangeSetNodeKey],
 // [GovernanceChangeSetOperatorKeys], [GovernanceChangeSetParameters], [GovernanceChangeUpdateParameters],
-// [GovernanceChangeReserveAssetCode].
+// [GovernanceChangeReserveAssetCode], [GovernanceChangeSucceed], [GovernanceChangeAssignBankCode].
 type GovernanceChange interface {
 	Value
 	isGovernanceChange()
@@ -2061,6 +2431,22 @@ type GovernanceChangeReserveAssetCode struct {
 	Issuer *Institution
 }
 
+// GovernanceChangeSucceed: Another institution administers the accounts and assets of a removed one.
+type GovernanceChangeSucceed struct {
+	// The removed institution.
+	Institution Institution
+	// The institution whose operator keys sign in its place.
+	Successor Institution
+}
+
+// GovernanceChangeAssignBankCode: A bank code or BIC belongs to one institution, whoever registered it first.
+type GovernanceChangeAssignBankCode struct {
+	// The code, in the normal form of an alias.
+	Code string
+	// The institution.
+	Institution Institution
+}
+
 // Height: How many blocks lie below a block; the genesis is height 0, the first block height 1.
 type Height uint64
 
@@ -2102,7 +2488,7 @@ type Hold struct {
 }
 
 // HoldAction: What to do with a hold. It is one of [HoldActionReserve], [HoldActionIncrease], [HoldActionCapture],
-// [HoldActionRelease], [HoldActionExpire].
+// [HoldActionRelease], [HoldActionExpire], [HoldActionDefer].
 type HoldAction interface {
 	Value
 	isHoldAction()
@@ -2139,8 +2525,18 @@ type HoldActionRelease struct {
 	By HoldParty
 }
 
-// HoldActionExpire: What is left of an expired hold returns to the payer. No party signs: nodes send it.
+// HoldActionExpire: Makes a deferred capture, or returns what is left of an expired hold to the payer. No party
+// signs: nodes send it.
 type HoldActionExpire struct{}
+
+// HoldActionDefer: While the asset is paused, the payee asks for a final capture. Nodes make it when the pause
+// ends, even after the expiry.
+type HoldActionDefer struct {
+	// Its number among the captures of the hold, so that a repeat is recognised.
+	Sequence uint32
+	// How much.
+	Amount Amount
+}
 
 // HoldChange: What happened to a hold, with the asset and the amount concerned. It is one of [HoldChangeReserved],
 // [HoldChangeIncreased], [HoldChangeCaptured], [HoldChangeReleased], [HoldChangeExpired], [HoldChangeFenced].
@@ -2218,7 +2614,7 @@ type HoldInstruction struct {
 	Action HoldAction
 }
 
-// HoldKey: The state keys. It is one of [HoldKeyHold], [HoldKeyIncoming].
+// HoldKey: The state keys. It is one of [HoldKeyHold], [HoldKeyIncoming], [HoldKeyDeferred].
 type HoldKey interface {
 	Value
 	isHoldKey()
@@ -2232,6 +2628,12 @@ type HoldKeyHold struct {
 
 // HoldKeyIncoming: The number of open holds in favour of an account.
 type HoldKeyIncoming AccountID
+
+// HoldKeyDeferred: The deferred capture of a hold, with the same fields as `Key::Hold`.
+type HoldKeyDeferred struct {
+	Account AccountID
+	Digest  Digest
+}
 
 // HoldParty: One of the two parties.
 type HoldParty uint32
@@ -2248,7 +2650,8 @@ const (
 // [HoldRefusalUnknown], [HoldRefusalExists], [HoldRefusalReleasedBefore], [HoldRefusalCaptured],
 // [HoldRefusalReleased], [HoldRefusalExpired], [HoldRefusalNotExpired], [HoldRefusalPayeeReleases],
 // [HoldRefusalCaptureRepeated], [HoldRefusalCaptureMissing], [HoldRefusalCaptureExceeds],
-// [HoldRefusalFixedAmount], [HoldRefusalTotalNotHigher], [HoldRefusalIncoming].
+// [HoldRefusalFixedAmount], [HoldRefusalTotalNotHigher], [HoldRefusalIncoming], [HoldRefusalNotPaused],
+// [HoldRefusalCaptureDeferred].
 type HoldRefusal interface {
 	Value
 	isHoldRefusal()
@@ -2311,8 +2714,14 @@ type HoldRefusalIncoming struct {
 	Value uint64
 }
 
+// HoldRefusalNotPaused: The asset is not paused, so there is no reason to defer a capture.
+type HoldRefusalNotPaused struct{}
+
+// HoldRefusalCaptureDeferred: The payee has deferred a capture.
+type HoldRefusalCaptureDeferred struct{}
+
 // HoldState: The state values. A later format is a further variant. It is one of [HoldStateHold],
-// [HoldStateFence], [HoldStateIncoming].
+// [HoldStateFence], [HoldStateIncoming], [HoldStateDeferred].
 type HoldState interface {
 	Value
 	isHoldState()
@@ -2327,6 +2736,13 @@ type HoldStateFence HoldFence
 // HoldStateIncoming: The number of open holds in favour of an account; zero is not stored.
 type HoldStateIncoming struct {
 	Value uint64
+}
+
+// HoldStateDeferred: A final capture that waits for the end of a pause: the hold, its asset, and the amount.
+type HoldStateDeferred struct {
+	HoldID HoldID
+	Asset  Asset
+	Amount Amount
 }
 
 // HoldStatus: Whether a hold is open, or how it ended.
@@ -2491,7 +2907,8 @@ const (
 // [InstructionRestrictedKey], [InstructionKeyRecovery], [InstructionAlias], [InstructionPayout],
 // [InstructionPaymentReturn], [InstructionMandate], [InstructionStandingOrder], [InstructionAttestation],
 // [InstructionAgreement], [InstructionSettlement], [InstructionFX], [InstructionPolicy],
-// [InstructionDistribution], [InstructionKYC], [InstructionSealed], [InstructionContract], [InstructionCampaign].
+// [InstructionDistribution], [InstructionKYC], [InstructionSealed], [InstructionContract], [InstructionCampaign],
+// [InstructionAuthority], [InstructionEntitlement], [InstructionFirmQuote].
 type Instruction interface {
 	Value
 	isInstruction()
@@ -2944,6 +3361,21 @@ type InstructionContract struct {
 // InstructionCampaign: An instruction of `campaign`.
 type InstructionCampaign struct {
 	Value CampaignInstruction
+}
+
+// InstructionAuthority: An instruction of `authority`.
+type InstructionAuthority struct {
+	Value AuthorityInstruction
+}
+
+// InstructionEntitlement: An instruction of `entitlement`.
+type InstructionEntitlement struct {
+	Value EntitlementInstruction
+}
+
+// InstructionFirmQuote: An instruction of `firm_quote`.
+type InstructionFirmQuote struct {
+	Value FirmQuoteInstruction
 }
 
 // Invariant: A rule that no transaction breaks. The tags are part of the format: new ones are added at the end.
@@ -3861,7 +4293,7 @@ type PaymentRequest struct {
 }
 
 // PaymentReturnAction: What to do with a payment. It is one of [PaymentReturnActionReturn],
-// [PaymentReturnActionRecall].
+// [PaymentReturnActionRecall], [PaymentReturnActionReturnPart].
 type PaymentReturnAction interface {
 	Value
 	isPaymentReturnAction()
@@ -3877,6 +4309,17 @@ type PaymentReturnActionReturn struct {
 
 // PaymentReturnActionRecall: The payer asks the payee to return it. Nothing moves.
 type PaymentReturnActionRecall struct{}
+
+// PaymentReturnActionReturnPart: The same as `Return`, for one of several payments that an instruction made
+// between the same accounts in the same asset.
+type PaymentReturnActionReturnPart struct {
+	// The payment's index among those of its instruction, from 0.
+	Part uint16
+	// How much.
+	Amount Amount
+	// The returns of a payment are numbered from 1, so that a repeat is recognised.
+	Sequence uint32
+}
 
 // PaymentReturnEvent: A payment was returned or recalled.
 type PaymentReturnEvent struct {
@@ -4402,9 +4845,10 @@ type PolicyHolder struct {
 	Lots []Pair[Timestamp, Amount]
 }
 
-// PolicyInstruction: An instruction. The issuer's operator keys sign all but the last. It is one of
+// PolicyInstruction: An instruction. The issuer's operator keys sign, except where noted. It is one of
 // [PolicyInstructionDeclare], [PolicyInstructionAllow], [PolicyInstructionPause], [PolicyInstructionClawBack],
-// [PolicyInstructionRenounce], [PolicyInstructionExpire].
+// [PolicyInstructionRenounce], [PolicyInstructionExpire], [PolicyInstructionEndReservation],
+// [PolicyInstructionAbandon], [PolicyInstructionTrust].
 type PolicyInstruction interface {
 	Value
 	isPolicyInstruction()
@@ -4450,7 +4894,31 @@ type PolicyInstructionExpire struct {
 	Account AccountID
 }
 
-// PolicyKey: A state key. It is one of [PolicyKeyPolicy], [PolicyKeyHolder], [PolicyKeyPage].
+// PolicyInstructionEndReservation: Ends a reservation of an account's units, so that a claw-back later in the
+// transaction reaches them. `entry` is the encoded state key of the hold, offer, agreement or other entry that
+// reserves them.
+type PolicyInstructionEndReservation struct {
+	Asset   Asset
+	Account AccountID
+	Entry   []byte
+}
+
+// PolicyInstructionAbandon: Burns an account's available units, even frozen ones, so that the account can be
+// closed later in the transaction. The account's keys sign.
+type PolicyInstructionAbandon struct {
+	Asset   Asset
+	Account AccountID
+}
+
+// PolicyInstructionTrust: Sets the institutions whose customer checks count for the asset. The first list must be
+// set together with the policy, unless the asset has an allow-list.
+type PolicyInstructionTrust struct {
+	Asset     Asset
+	Attesters []Institution
+}
+
+// PolicyKey: A state key. It is one of [PolicyKeyPolicy], [PolicyKeyHolder], [PolicyKeyPage],
+// [PolicyKeyAttesters].
 type PolicyKey interface {
 	Value
 	isPolicyKey()
@@ -4471,6 +4939,11 @@ type PolicyKeyHolder struct {
 type PolicyKeyPage struct {
 	Asset Asset
 	Value uint32
+}
+
+// PolicyKeyAttesters: The institutions whose customer checks count for an asset.
+type PolicyKeyAttesters struct {
+	Value Asset
 }
 
 // PolicyPower: A power of the issuer.
@@ -4510,7 +4983,9 @@ type PolicyRedemption struct {
 
 // PolicyRefusal: Why an instruction is refused. It is one of [PolicyRefusalMalformed], [PolicyRefusalNoPower],
 // [PolicyRefusalNotAllowed], [PolicyRefusalPaused], [PolicyRefusalRedeemed], [PolicyRefusalRestricted],
-// [PolicyRefusalNothingExpired], [PolicyRefusalHoldsExpired].
+// [PolicyRefusalNothingExpired], [PolicyRefusalHoldsExpired], [PolicyRefusalNoReservation],
+// [PolicyRefusalMisplaced], [PolicyRefusalBadAttesters], [PolicyRefusalAttesterNotTrusted],
+// [PolicyRefusalDeliveryExpired], [PolicyRefusalDeliveryUnusable].
 type PolicyRefusal interface {
 	Value
 	isPolicyRefusal()
@@ -4555,7 +5030,34 @@ type PolicyRefusalHoldsExpired struct {
 	Account AccountID
 }
 
-// PolicyState: A state entry. It is one of [PolicyStatePolicy], [PolicyStateHolder], [PolicyStatePage].
+// PolicyRefusalNoReservation: The entry reserves none of the account's units.
+type PolicyRefusalNoReservation struct{}
+
+// PolicyRefusalMisplaced: The claw-back or the closure that the instruction prepares does not follow it.
+type PolicyRefusalMisplaced struct{}
+
+// PolicyRefusalBadAttesters: The list of attesters is empty, or the asset can't have one.
+type PolicyRefusalBadAttesters struct{}
+
+// PolicyRefusalAttesterNotTrusted: The issuer does not trust the institution that checked this account.
+type PolicyRefusalAttesterNotTrusted struct {
+	Asset   Asset
+	Account AccountID
+}
+
+// PolicyRefusalDeliveryExpired: The units that would be delivered have expired.
+type PolicyRefusalDeliveryExpired struct {
+	Value Asset
+}
+
+// PolicyRefusalDeliveryUnusable: This account could not redeem the voucher that it would receive.
+type PolicyRefusalDeliveryUnusable struct {
+	Asset   Asset
+	Account AccountID
+}
+
+// PolicyState: A state entry. It is one of [PolicyStatePolicy], [PolicyStateHolder], [PolicyStatePage],
+// [PolicyStateAttesters].
 type PolicyState interface {
 	Value
 	isPolicyState()
@@ -4570,6 +5072,11 @@ type PolicyStateHolder PolicyHolder
 // PolicyStatePage: Of `Key::Page`.
 type PolicyStatePage struct {
 	Value []AccountID
+}
+
+// PolicyStateAttesters: Of `Key::Attesters`.
+type PolicyStateAttesters struct {
+	Value []Institution
 }
 
 // PolicyTerms: The rules of an asset.
@@ -4838,7 +5345,8 @@ type Refusal struct {
 // [RefusalReasonKeyRecovery], [RefusalReasonAlias], [RefusalReasonPayout], [RefusalReasonPaymentReturn],
 // [RefusalReasonMandate], [RefusalReasonStandingOrder], [RefusalReasonAttestation], [RefusalReasonAgreement],
 // [RefusalReasonSettlement], [RefusalReasonFX], [RefusalReasonPolicy], [RefusalReasonDistribution],
-// [RefusalReasonKYC], [RefusalReasonSealed], [RefusalReasonContract], [RefusalReasonCampaign].
+// [RefusalReasonKYC], [RefusalReasonSealed], [RefusalReasonContract], [RefusalReasonCampaign],
+// [RefusalReasonAuthority], [RefusalReasonEntitlement], [RefusalReasonFirmQuote].
 type RefusalReason interface {
 	Value
 	isRefusalReason()
@@ -5458,6 +5966,21 @@ type RefusalReasonCampaign struct {
 	Value CampaignRefusal
 }
 
+// RefusalReasonAuthority: Of `authority`.
+type RefusalReasonAuthority struct {
+	Value AuthorityRefusal
+}
+
+// RefusalReasonEntitlement: Of `entitlement`.
+type RefusalReasonEntitlement struct {
+	Value EntitlementRefusal
+}
+
+// RefusalReasonFirmQuote: Of `firm_quote`.
+type RefusalReasonFirmQuote struct {
+	Value FirmQuoteRefusal
+}
+
 // RequestState: A request as the ledger keeps it.
 type RequestState struct {
 	// What is asked for.
@@ -5759,7 +6282,8 @@ type SealedState struct {
 }
 
 // Setting: Something that proposals change, other than the parameters. It is one of [SettingStatus],
-// [SettingStake], [SettingNodeKey], [SettingOperatorKeys], [SettingAssetCode], [SettingOffence].
+// [SettingStake], [SettingNodeKey], [SettingOperatorKeys], [SettingAssetCode], [SettingOffence],
+// [SettingSuccessor], [SettingBankCode].
 type Setting interface {
 	Value
 	isSetting()
@@ -5794,6 +6318,14 @@ type SettingAssetCode struct {
 type SettingOffence struct {
 	Value Institution
 }
+
+// SettingSuccessor: The successor of a removed institution.
+type SettingSuccessor struct {
+	Value Institution
+}
+
+// SettingBankCode: The owner of the bank code with this hash.
+type SettingBankCode Digest
 
 // SettlementBilateral: A member's position and limits towards another.
 type SettlementBilateral struct {
@@ -5865,7 +6397,7 @@ type SettlementEventClosed struct {
 // [SettlementInstructionLeave], [SettlementInstructionOwe], [SettlementInstructionReprioritise],
 // [SettlementInstructionWaive], [SettlementInstructionLimit], [SettlementInstructionClose],
 // [SettlementInstructionVoucher], [SettlementInstructionTariff], [SettlementInstructionEndTariff],
-// [SettlementInstructionConvert].
+// [SettlementInstructionConvert], [SettlementInstructionCloseOut].
 type SettlementInstruction interface {
 	Value
 	isSettlementInstruction()
@@ -5963,6 +6495,15 @@ type SettlementInstructionConvert struct {
 	ToAsset   Asset
 	Amount    Amount
 	Receive   Amount
+}
+
+// SettlementInstructionCloseOut: A member sets off its obligations with a removed member, and pays its net debt.
+// Then the defaulter's available funds go to all its net creditors in proportion, and what each is still owed
+// stays queued as one obligation.
+type SettlementInstructionCloseOut struct {
+	Currency  Asset
+	By        Institution
+	Defaulter Institution
 }
 
 // SettlementKey: A state key. The first asset is the currency, except for the last two. It is one of
@@ -6072,7 +6613,7 @@ type SettlementQueued struct {
 // [SettlementRefusalNoClearing], [SettlementRefusalNoMember], [SettlementRefusalTooManyMembers],
 // [SettlementRefusalStillOwing], [SettlementRefusalQueueFull], [SettlementRefusalNoObligation],
 // [SettlementRefusalNotDue], [SettlementRefusalNoTariff], [SettlementRefusalOffTariff],
-// [SettlementRefusalOverCreditLine].
+// [SettlementRefusalOverCreditLine], [SettlementRefusalNothingToCloseOut].
 type SettlementRefusal interface {
 	Value
 	isSettlementRefusal()
@@ -6131,6 +6672,9 @@ type SettlementRefusalOverCreditLine struct {
 	Institution  Institution
 	Institution2 Institution
 }
+
+// SettlementRefusalNothingToCloseOut: A close-out would change nothing.
+type SettlementRefusalNothingToCloseOut struct{}
 
 // SettlementReport: The report of a cycle.
 type SettlementReport struct {
@@ -6279,7 +6823,7 @@ type SponsorshipState struct {
 }
 
 // StandingOrderAction: What to do with a standing order. It is one of [StandingOrderActionCreate],
-// [StandingOrderActionCancel], [StandingOrderActionRun].
+// [StandingOrderActionCancel], [StandingOrderActionRun], [StandingOrderActionResume].
 type StandingOrderAction interface {
 	Value
 	isStandingOrderAction()
@@ -6297,6 +6841,10 @@ type StandingOrderActionRun struct {
 	Value uint32
 	Terms StandingOrderTerms
 }
+
+// StandingOrderActionResume: The payer confirms an order that it has suspended. Dates that passed meanwhile are
+// not made up for.
+type StandingOrderActionResume struct{}
 
 // StandingOrderChange: What happened. It is one of [StandingOrderChangeCreated], [StandingOrderChangePaid],
 // [StandingOrderChangeFailed], [StandingOrderChangeEnded].
@@ -6418,7 +6966,7 @@ type StandingOrderTerms struct {
 // [StateKeyHold], [StateKeyRestrictedKey], [StateKeyKeyRecovery], [StateKeyAlias], [StateKeyPayout],
 // [StateKeyPaymentReturn], [StateKeyMandate], [StateKeyStandingOrder], [StateKeyAttestation], [StateKeyAgreement],
 // [StateKeySettlement], [StateKeyFX], [StateKeyPolicy], [StateKeyDistribution], [StateKeyKYC], [StateKeySealed],
-// [StateKeyContract], [StateKeyCampaign].
+// [StateKeyContract], [StateKeyCampaign], [StateKeyAuthority], [StateKeyEntitlement], [StateKeyFirmQuote].
 type StateKey interface {
 	Value
 	isStateKey()
@@ -6625,6 +7173,19 @@ type StateKeyContract struct {
 // StateKeyCampaign: Of `campaign`.
 type StateKeyCampaign CampaignKey
 
+// StateKeyAuthority: Of `authority`.
+type StateKeyAuthority struct {
+	Value AuthorityKey
+}
+
+// StateKeyEntitlement: Of `entitlement`.
+type StateKeyEntitlement struct {
+	Value EntitlementKey
+}
+
+// StateKeyFirmQuote: Of `firm_quote`.
+type StateKeyFirmQuote FirmQuoteKey
+
 // StateProof: What the state says about one key, and the way to the state root.
 type StateProof struct {
 	// The key.
@@ -6648,7 +7209,8 @@ type StateProof struct {
 // [StateValueAlias], [StateValuePayout], [StateValuePaymentReturn], [StateValueMandate],
 // [StateValueStandingOrder], [StateValueAttestation], [StateValueAgreement], [StateValueSettlement],
 // [StateValueFX], [StateValuePolicy], [StateValueDistribution], [StateValueKYC], [StateValueSealed],
-// [StateValueContract], [StateValueCampaign].
+// [StateValueContract], [StateValueCampaign], [StateValueAuthority], [StateValueEntitlement],
+// [StateValueFirmQuote].
 type StateValue interface {
 	Value
 	isStateValue()
@@ -6815,6 +7377,19 @@ type StateValueContract struct {
 
 // StateValueCampaign: Of `campaign`.
 type StateValueCampaign CampaignState
+
+// StateValueAuthority: Of `authority`.
+type StateValueAuthority struct {
+	Value AuthorityState
+}
+
+// StateValueEntitlement: Of `entitlement`.
+type StateValueEntitlement struct {
+	Value EntitlementState
+}
+
+// StateValueFirmQuote: Of `firm_quote`.
+type StateValueFirmQuote FirmQuoteState
 
 // Statement: What a proof is about. It is one of [StatementState], [StatementReceipt], [StatementLine].
 type Statement interface {

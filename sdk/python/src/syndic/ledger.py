@@ -21,6 +21,7 @@ from syndic.wire import (
     DIGEST,
     DISTRIBUTION_TERMS,
     DOCUMENT_HASH,
+    ENTITLEMENT_CLAIM_ID,
     EPOCH,
     FREEZE_GRADE,
     FX_QUOTE,
@@ -75,6 +76,7 @@ from syndic.wire import (
     Digest,
     DistributionTerms,
     DocumentHash,
+    EntitlementClaimId,
     Epoch,
     FreezeGrade,
     FxQuote,
@@ -351,7 +353,9 @@ class FailureOrderPending:
 
 @dataclass(frozen=True)
 class FailureNotAllowed:
-    """The payment is to the payer itself, of nothing, or beyond a voucher's transfer limit."""
+    """Another rule forbids it, such as a pause, an allow-list, an expiry, a suspended consent or a voucher's
+    transfer limit.
+    """
 
 
 #: Why a payment failed in a transaction that was applied all the same: a line of a payout, or a date of a standing
@@ -477,13 +481,40 @@ class AgreementKeyExpected:
     digest: Digest
 
 
+@dataclass(frozen=True)
+class AgreementKeyCounted:
+    """Present while the parties of the agreement or contract with this id are counted under `Key::Party`."""
+
+    value: Digest
+
+
+@dataclass(frozen=True)
+class AgreementKeyParty:
+    """The number of active agreements and contracts to which an account is a party."""
+
+    value: AccountId
+
+
+@dataclass(frozen=True, kw_only=True)
+class AgreementKeyAward:
+    """The arbiter's division of a clause, while a pause delays its payments."""
+
+    digest: Digest
+    value: int
+
+
 #: A state key.
-AgreementKey: TypeAlias = AgreementKeyAgreement | AgreementKeyExpected
+AgreementKey: TypeAlias = (
+    AgreementKeyAgreement | AgreementKeyExpected | AgreementKeyCounted | AgreementKeyParty | AgreementKeyAward
+)
 AGREEMENT_KEY: codec.Codec[AgreementKey] = codec.Union(
     "AgreementKey",
     {
         0: codec.Struct(AgreementKeyAgreement, value=DIGEST),
         1: codec.Struct(AgreementKeyExpected, account=ACCOUNT_ID, digest=DIGEST),
+        2: codec.Struct(AgreementKeyCounted, value=DIGEST),
+        3: codec.Struct(AgreementKeyParty, value=ACCOUNT_ID),
+        4: codec.Struct(AgreementKeyAward, digest=DIGEST, value=codec.U8),
     },
 )
 
@@ -556,6 +587,25 @@ class AgreementRefusalPaymentExpected:
     """Another agreement waits for the same payment."""
 
 
+@dataclass(frozen=True)
+class AgreementRefusalUnevenDivision:
+    """Rounding would change what one side of an exchange gets for its payment."""
+
+
+@dataclass(frozen=True)
+class AgreementRefusalNotOnlyPayee:
+    """This account is not the only payee of the open clauses."""
+
+    value: AccountId
+
+
+@dataclass(frozen=True)
+class AgreementRefusalParty:
+    """An account can't be closed while it is a party to this many active agreements and contracts."""
+
+    value: int
+
+
 #: Why an instruction about an agreement is refused.
 AgreementRefusal: TypeAlias = (
     AgreementRefusalMalformed
@@ -570,6 +620,9 @@ AgreementRefusal: TypeAlias = (
     | AgreementRefusalNotDue
     | AgreementRefusalAttestedBefore
     | AgreementRefusalPaymentExpected
+    | AgreementRefusalUnevenDivision
+    | AgreementRefusalNotOnlyPayee
+    | AgreementRefusalParty
 )
 AGREEMENT_REFUSAL: codec.Codec[AgreementRefusal] = codec.Union(
     "AgreementRefusal",
@@ -586,6 +639,9 @@ AGREEMENT_REFUSAL: codec.Codec[AgreementRefusal] = codec.Union(
         9: codec.Struct(AgreementRefusalNotDue, value=TIMESTAMP),
         10: codec.Struct(AgreementRefusalAttestedBefore),
         11: codec.Struct(AgreementRefusalPaymentExpected),
+        12: codec.Struct(AgreementRefusalUnevenDivision),
+        13: codec.Struct(AgreementRefusalNotOnlyPayee, value=ACCOUNT_ID),
+        14: codec.Struct(AgreementRefusalParty, value=codec.U64),
     },
 )
 
@@ -604,13 +660,39 @@ class AgreementStateExpected:
     value: AgreementExpected
 
 
+@dataclass(frozen=True)
+class AgreementStateCounted:
+    """Of `Key::Counted`: the parties."""
+
+    value: Sequence[AccountId]
+
+
+@dataclass(frozen=True)
+class AgreementStateParty:
+    """Of `Key::Party`; zero is not stored."""
+
+    value: int
+
+
+@dataclass(frozen=True)
+class AgreementStateAward:
+    """Of `Key::Award`, in basis points."""
+
+    value: int
+
+
 #: A state entry.
-AgreementState: TypeAlias = AgreementStateAgreement | AgreementStateExpected
+AgreementState: TypeAlias = (
+    AgreementStateAgreement | AgreementStateExpected | AgreementStateCounted | AgreementStateParty | AgreementStateAward
+)
 AGREEMENT_STATE: codec.Codec[AgreementState] = codec.Union(
     "AgreementState",
     {
         0: codec.Struct(AgreementStateAgreement, value=AGREEMENT),
         1: codec.Struct(AgreementStateExpected, value=AGREEMENT_EXPECTED),
+        2: codec.Struct(AgreementStateCounted, value=codec.List(8, ACCOUNT_ID)),
+        3: codec.Struct(AgreementStateParty, value=codec.U64),
+        4: codec.Struct(AgreementStateAward, value=codec.U16),
     },
 )
 
@@ -635,13 +717,21 @@ class AliasKeyOwner:
     value: Actor
 
 
+@dataclass(frozen=True)
+class AliasKeyBankCode:
+    """The institution to which governance has assigned a bank code."""
+
+    value: Digest
+
+
 #: The state keys.
-AliasKey: TypeAlias = AliasKeyAlias | AliasKeyOwner
+AliasKey: TypeAlias = AliasKeyAlias | AliasKeyOwner | AliasKeyBankCode
 ALIAS_KEY: codec.Codec[AliasKey] = codec.Union(
     "AliasKey",
     {
         0: codec.Struct(AliasKeyAlias, digest=DIGEST, institution=codec.INSTITUTION),
         1: codec.Struct(AliasKeyOwner, value=ACTOR),
+        2: codec.Struct(AliasKeyBankCode, value=DIGEST),
     },
 )
 
@@ -668,8 +758,17 @@ class AliasRefusalUnknown:
     """The owner does not have it."""
 
 
+@dataclass(frozen=True)
+class AliasRefusalForeignBankCode:
+    """The alias is, or lies under, a bank code of this institution."""
+
+    value: str
+
+
 #: Why an instruction about an alias is refused.
-AliasRefusal: TypeAlias = AliasRefusalMalformed | AliasRefusalTaken | AliasRefusalTooMany | AliasRefusalUnknown
+AliasRefusal: TypeAlias = (
+    AliasRefusalMalformed | AliasRefusalTaken | AliasRefusalTooMany | AliasRefusalUnknown | AliasRefusalForeignBankCode
+)
 ALIAS_REFUSAL: codec.Codec[AliasRefusal] = codec.Union(
     "AliasRefusal",
     {
@@ -677,6 +776,7 @@ ALIAS_REFUSAL: codec.Codec[AliasRefusal] = codec.Union(
         1: codec.Struct(AliasRefusalTaken, value=ACTOR),
         2: codec.Struct(AliasRefusalTooMany),
         3: codec.Struct(AliasRefusalUnknown),
+        4: codec.Struct(AliasRefusalForeignBankCode, value=codec.INSTITUTION),
     },
 )
 
@@ -695,13 +795,21 @@ class AliasStateOwner:
     value: Sequence[str]
 
 
+@dataclass(frozen=True)
+class AliasStateBankCode:
+    """The owner of a bank code."""
+
+    value: str
+
+
 #: The state values. A later format is a further variant.
-AliasState: TypeAlias = AliasStateAlias | AliasStateOwner
+AliasState: TypeAlias = AliasStateAlias | AliasStateOwner | AliasStateBankCode
 ALIAS_STATE: codec.Codec[AliasState] = codec.Union(
     "AliasState",
     {
         0: codec.Struct(AliasStateAlias, value=ACTOR),
         1: codec.Struct(AliasStateOwner, value=codec.List(8, codec.Text(34))),
+        2: codec.Struct(AliasStateBankCode, value=codec.INSTITUTION),
     },
 )
 
@@ -964,6 +1072,105 @@ AUCTION_STATE: codec.Codec[AuctionState] = codec.Struct(
 )
 
 
+#: There are none.
+AuthorityEvent: TypeAlias = NoReturn
+AUTHORITY_EVENT: codec.Codec[AuthorityEvent] = codec.Union("AuthorityEvent", {})
+
+
+@dataclass(frozen=True)
+class AuthorityKeyKeyChanges:
+    """How often an account or an institution has changed its keys under protocol 4 or later."""
+
+    value: Actor
+
+
+@dataclass(frozen=True)
+class AuthorityKeySuspensions:
+    """How often an account has suspended its consents."""
+
+    value: AccountId
+
+
+@dataclass(frozen=True, kw_only=True)
+class AuthorityKeyConfirmed:
+    """The number of an account's suspensions when it last confirmed the consent whose state key has this hash."""
+
+    account: AccountId
+    digest: Digest
+
+
+@dataclass(frozen=True)
+class AuthorityKeySuccessor:
+    """The successor of a removed institution."""
+
+    value: str
+
+
+#: A state key.
+AuthorityKey: TypeAlias = (
+    AuthorityKeyKeyChanges | AuthorityKeySuspensions | AuthorityKeyConfirmed | AuthorityKeySuccessor
+)
+AUTHORITY_KEY: codec.Codec[AuthorityKey] = codec.Union(
+    "AuthorityKey",
+    {
+        0: codec.Struct(AuthorityKeyKeyChanges, value=ACTOR),
+        1: codec.Struct(AuthorityKeySuspensions, value=ACCOUNT_ID),
+        2: codec.Struct(AuthorityKeyConfirmed, account=ACCOUNT_ID, digest=DIGEST),
+        3: codec.Struct(AuthorityKeySuccessor, value=codec.INSTITUTION),
+    },
+)
+
+
+@dataclass(frozen=True)
+class AuthorityRefusalSuspended:
+    """This account has suspended the mandate, standing order or quote."""
+
+    value: AccountId
+
+
+@dataclass(frozen=True)
+class AuthorityRefusalNotRemoved:
+    """This institution has not been removed."""
+
+    value: str
+
+
+#: Why an instruction is refused.
+AuthorityRefusal: TypeAlias = AuthorityRefusalSuspended | AuthorityRefusalNotRemoved
+AUTHORITY_REFUSAL: codec.Codec[AuthorityRefusal] = codec.Union(
+    "AuthorityRefusal",
+    {
+        0: codec.Struct(AuthorityRefusalSuspended, value=ACCOUNT_ID),
+        1: codec.Struct(AuthorityRefusalNotRemoved, value=codec.INSTITUTION),
+    },
+)
+
+
+@dataclass(frozen=True)
+class AuthorityStateCount:
+    """Of the first three keys; zero is not stored."""
+
+    value: int
+
+
+@dataclass(frozen=True)
+class AuthorityStateSuccessor:
+    """Of `Key::Successor`."""
+
+    value: str
+
+
+#: A state entry.
+AuthorityState: TypeAlias = AuthorityStateCount | AuthorityStateSuccessor
+AUTHORITY_STATE: codec.Codec[AuthorityState] = codec.Union(
+    "AuthorityState",
+    {
+        0: codec.Struct(AuthorityStateCount, value=codec.U64),
+        1: codec.Struct(AuthorityStateSuccessor, value=codec.INSTITUTION),
+    },
+)
+
+
 @dataclass(frozen=True, kw_only=True)
 class CampaignEventPaused:
     """A campaign was paused."""
@@ -1177,7 +1384,7 @@ class ContractChange(enum.Enum):
     ACTIVATED = 1
     #: The account agreed to end it.
     CANCEL_REQUESTED = 2
-    #: It failed too often, and no longer runs by itself.
+    #: It failed five times in a row.
     STALLED = 3
     #: Its code or its time ended it.
     COMPLETED = 4
@@ -1524,7 +1731,7 @@ class DistributionEventUnfunded:
 
 @dataclass(frozen=True, kw_only=True)
 class DistributionEventUnpaid:
-    """A holder could not be paid. The amount stays with the payer."""
+    """A holder could not be paid. From protocol 4 on, the amount stays reserved until it is claimed."""
 
     asset: str
     payer: AccountId
@@ -1675,6 +1882,19 @@ class DistributionRefusalNotRedeemable:
     value: str
 
 
+@dataclass(frozen=True, kw_only=True)
+class DistributionRefusalOverLimit:
+    """The next date needs this much, which is more than the payer has signed for."""
+
+    asset: str
+    amount: Amount
+
+
+@dataclass(frozen=True)
+class DistributionRefusalBadDelay:
+    """The delay does not follow the announcement, or reaches the next record date."""
+
+
 #: Why an instruction is refused.
 DistributionRefusal: TypeAlias = (
     DistributionRefusalMalformed
@@ -1685,6 +1905,8 @@ DistributionRefusal: TypeAlias = (
     | DistributionRefusalInProgress
     | DistributionRefusalNotLast
     | DistributionRefusalNotRedeemable
+    | DistributionRefusalOverLimit
+    | DistributionRefusalBadDelay
 )
 DISTRIBUTION_REFUSAL: codec.Codec[DistributionRefusal] = codec.Union(
     "DistributionRefusal",
@@ -1697,6 +1919,8 @@ DISTRIBUTION_REFUSAL: codec.Codec[DistributionRefusal] = codec.Union(
         5: codec.Struct(DistributionRefusalInProgress),
         6: codec.Struct(DistributionRefusalNotLast),
         7: codec.Struct(DistributionRefusalNotRedeemable, value=codec.ASSET),
+        8: codec.Struct(DistributionRefusalOverLimit, asset=codec.ASSET, amount=AMOUNT),
+        9: codec.Struct(DistributionRefusalBadDelay),
     },
 )
 
@@ -1773,9 +1997,30 @@ class SettingOffence:
     value: str
 
 
+@dataclass(frozen=True)
+class SettingSuccessor:
+    """The successor of a removed institution."""
+
+    value: str
+
+
+@dataclass(frozen=True)
+class SettingBankCode:
+    """The owner of the bank code with this hash."""
+
+    value: Digest
+
+
 #: Something that proposals change, other than the parameters.
 Setting: TypeAlias = (
-    SettingStatus | SettingStake | SettingNodeKey | SettingOperatorKeys | SettingAssetCode | SettingOffence
+    SettingStatus
+    | SettingStake
+    | SettingNodeKey
+    | SettingOperatorKeys
+    | SettingAssetCode
+    | SettingOffence
+    | SettingSuccessor
+    | SettingBankCode
 )
 SETTING: codec.Codec[Setting] = codec.Union(
     "Setting",
@@ -1786,6 +2031,8 @@ SETTING: codec.Codec[Setting] = codec.Union(
         3: codec.Struct(SettingOperatorKeys, value=codec.INSTITUTION),
         4: codec.Struct(SettingAssetCode, value=codec.ASSET),
         5: codec.Struct(SettingOffence, value=codec.INSTITUTION),
+        6: codec.Struct(SettingSuccessor, value=codec.INSTITUTION),
+        7: codec.Struct(SettingBankCode, value=DIGEST),
     },
 )
 
@@ -1810,13 +2057,22 @@ class HoldKeyIncoming:
     value: AccountId
 
 
+@dataclass(frozen=True, kw_only=True)
+class HoldKeyDeferred:
+    """The deferred capture of a hold, with the same fields as `Key::Hold`."""
+
+    account: AccountId
+    digest: Digest
+
+
 #: The state keys.
-HoldKey: TypeAlias = HoldKeyHold | HoldKeyIncoming
+HoldKey: TypeAlias = HoldKeyHold | HoldKeyIncoming | HoldKeyDeferred
 HOLD_KEY: codec.Codec[HoldKey] = codec.Union(
     "HoldKey",
     {
         0: codec.Struct(HoldKeyHold, account=ACCOUNT_ID, digest=DIGEST),
         1: codec.Struct(HoldKeyIncoming, value=ACCOUNT_ID),
+        2: codec.Struct(HoldKeyDeferred, account=ACCOUNT_ID, digest=DIGEST),
     },
 )
 
@@ -2034,14 +2290,22 @@ class PolicyKeyPage:
     value: int
 
 
+@dataclass(frozen=True)
+class PolicyKeyAttesters:
+    """The institutions whose customer checks count for an asset."""
+
+    value: str
+
+
 #: A state key.
-PolicyKey: TypeAlias = PolicyKeyPolicy | PolicyKeyHolder | PolicyKeyPage
+PolicyKey: TypeAlias = PolicyKeyPolicy | PolicyKeyHolder | PolicyKeyPage | PolicyKeyAttesters
 POLICY_KEY: codec.Codec[PolicyKey] = codec.Union(
     "PolicyKey",
     {
         0: codec.Struct(PolicyKeyPolicy, value=codec.ASSET),
         1: codec.Struct(PolicyKeyHolder, asset=codec.ASSET, account=ACCOUNT_ID),
         2: codec.Struct(PolicyKeyPage, asset=codec.ASSET, value=codec.U32),
+        3: codec.Struct(PolicyKeyAttesters, value=codec.ASSET),
     },
 )
 
@@ -2075,6 +2339,65 @@ KYC_KEY: codec.Codec[KycKey] = codec.Union(
 #: The state key of an institution's keys.
 SealedKey: TypeAlias = str
 SEALED_KEY: codec.Codec[SealedKey] = codec.INSTITUTION
+
+
+@dataclass(frozen=True)
+class EntitlementKeyLimits:
+    """The limits of a security's distribution."""
+
+    value: str
+
+
+@dataclass(frozen=True)
+class EntitlementKeyDelay:
+    """How long after each record date a security's distribution is paid."""
+
+    value: str
+
+
+@dataclass(frozen=True)
+class EntitlementKeyPrincipal:
+    """The principal of a redeemed security's units that are not burned yet."""
+
+    value: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class EntitlementKeyClaim:
+    """A claim, by its holder and the hash of its id."""
+
+    account: AccountId
+    digest: Digest
+
+
+#: A state key.
+EntitlementKey: TypeAlias = EntitlementKeyLimits | EntitlementKeyDelay | EntitlementKeyPrincipal | EntitlementKeyClaim
+ENTITLEMENT_KEY: codec.Codec[EntitlementKey] = codec.Union(
+    "EntitlementKey",
+    {
+        0: codec.Struct(EntitlementKeyLimits, value=codec.ASSET),
+        1: codec.Struct(EntitlementKeyDelay, value=codec.ASSET),
+        2: codec.Struct(EntitlementKeyPrincipal, value=codec.ASSET),
+        3: codec.Struct(EntitlementKeyClaim, account=ACCOUNT_ID, digest=DIGEST),
+    },
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class FirmQuoteKey:
+    """The state key, which has the fields of the quote's own."""
+
+    asset: str
+    asset2: str
+    account: AccountId
+
+
+FIRM_QUOTE_KEY: codec.Codec[FirmQuoteKey] = codec.Struct(
+    FirmQuoteKey,
+    asset=codec.ASSET,
+    asset2=codec.ASSET,
+    account=ACCOUNT_ID,
+)
 
 
 @dataclass(frozen=True)
@@ -2411,6 +2734,27 @@ class StateKeyCampaign:
     value: CampaignKey
 
 
+@dataclass(frozen=True)
+class StateKeyAuthority:
+    """Of `authority`."""
+
+    value: AuthorityKey
+
+
+@dataclass(frozen=True)
+class StateKeyEntitlement:
+    """Of `entitlement`."""
+
+    value: EntitlementKey
+
+
+@dataclass(frozen=True)
+class StateKeyFirmQuote:
+    """Of `firm_quote`."""
+
+    value: FirmQuoteKey
+
+
 #: What a value of the state is about. The tags are part of the format.
 StateKey: TypeAlias = (
     StateKeyParameters
@@ -2461,6 +2805,9 @@ StateKey: TypeAlias = (
     | StateKeySealed
     | StateKeyContract
     | StateKeyCampaign
+    | StateKeyAuthority
+    | StateKeyEntitlement
+    | StateKeyFirmQuote
 )
 STATE_KEY: codec.Codec[StateKey] = codec.Union(
     "StateKey",
@@ -2513,6 +2860,9 @@ STATE_KEY: codec.Codec[StateKey] = codec.Union(
         45: codec.Struct(StateKeySealed, value=SEALED_KEY),
         46: codec.Struct(StateKeyContract, value=CONTRACT_KEY),
         47: codec.Struct(StateKeyCampaign, value=CAMPAIGN_KEY),
+        48: codec.Struct(StateKeyAuthority, value=AUTHORITY_KEY),
+        49: codec.Struct(StateKeyEntitlement, value=ENTITLEMENT_KEY),
+        50: codec.Struct(StateKeyFirmQuote, value=FIRM_QUOTE_KEY),
     },
 )
 
@@ -2659,6 +3009,145 @@ ENDING_STATE: codec.Codec[EndingState] = codec.Struct(
     version=codec.Version(1),
     noted=codec.U64,
     cleared=codec.U64,
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class EntitlementClaim:
+    """What a holder can claim. It is kept while it has coupons, or while the holder has units whose principal waits."""
+
+    #: Its name.
+    id: EntitlementClaimId
+    #: The unpaid coupons and dividends, which are reserved in the payer's account.
+    coupons: Amount
+
+
+ENTITLEMENT_CLAIM: codec.Codec[EntitlementClaim] = codec.Struct(
+    EntitlementClaim,
+    version=codec.Version(1),
+    id=ENTITLEMENT_CLAIM_ID,
+    coupons=AMOUNT,
+)
+
+
+#: There are none.
+EntitlementEvent: TypeAlias = NoReturn
+ENTITLEMENT_EVENT: codec.Codec[EntitlementEvent] = codec.Union("EntitlementEvent", {})
+
+
+@dataclass(frozen=True, kw_only=True)
+class EntitlementLimits:
+    """The most that the payer of a distribution pays."""
+
+    #: On each date but the last.
+    per_date: Amount
+    #: On the last date, with the principal.
+    last_date: Amount
+
+
+ENTITLEMENT_LIMITS: codec.Codec[EntitlementLimits] = codec.Struct(
+    EntitlementLimits,
+    version=codec.Version(1),
+    per_date=AMOUNT,
+    last_date=AMOUNT,
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class EntitlementPrincipal:
+    """The principal that waits for the units of a redeemed security."""
+
+    #: The account that pays.
+    payer: AccountId
+    #: The currency.
+    currency: str
+    #: What is reserved, including the last coupon.
+    reserved: Amount
+    #: The units that share it equally.
+    units: Amount
+
+
+ENTITLEMENT_PRINCIPAL: codec.Codec[EntitlementPrincipal] = codec.Struct(
+    EntitlementPrincipal,
+    version=codec.Version(1),
+    payer=ACCOUNT_ID,
+    currency=codec.ASSET,
+    reserved=AMOUNT,
+    units=AMOUNT,
+)
+
+
+@dataclass(frozen=True)
+class EntitlementRefusalUnknown:
+    """There is no such claim."""
+
+
+@dataclass(frozen=True)
+class EntitlementRefusalUnitsNotFree:
+    """The holder's units are reserved or frozen."""
+
+
+@dataclass(frozen=True)
+class EntitlementRefusalPrincipalDue:
+    """The principal of these units can still be claimed, or is about to be paid."""
+
+    value: str
+
+
+#: Why a claim is refused.
+EntitlementRefusal: TypeAlias = (
+    EntitlementRefusalUnknown | EntitlementRefusalUnitsNotFree | EntitlementRefusalPrincipalDue
+)
+ENTITLEMENT_REFUSAL: codec.Codec[EntitlementRefusal] = codec.Union(
+    "EntitlementRefusal",
+    {
+        0: codec.Struct(EntitlementRefusalUnknown),
+        1: codec.Struct(EntitlementRefusalUnitsNotFree),
+        2: codec.Struct(EntitlementRefusalPrincipalDue, value=codec.ASSET),
+    },
+)
+
+
+@dataclass(frozen=True)
+class EntitlementStateLimits:
+    """Of `Key::Limits`."""
+
+    value: EntitlementLimits
+
+
+@dataclass(frozen=True)
+class EntitlementStateDelay:
+    """Of `Key::Delay`, in milliseconds."""
+
+    value: int
+
+
+@dataclass(frozen=True)
+class EntitlementStatePrincipal:
+    """Of `Key::Principal`."""
+
+    value: EntitlementPrincipal
+
+
+@dataclass(frozen=True)
+class EntitlementStateClaim:
+    """Of `Key::Claim`."""
+
+    value: EntitlementClaim
+
+
+#: A state entry.
+EntitlementState: TypeAlias = (
+    EntitlementStateLimits | EntitlementStateDelay | EntitlementStatePrincipal | EntitlementStateClaim
+)
+ENTITLEMENT_STATE: codec.Codec[EntitlementState] = codec.Union(
+    "EntitlementState",
+    {
+        0: codec.Struct(EntitlementStateLimits, value=ENTITLEMENT_LIMITS),
+        1: codec.Struct(EntitlementStateDelay, value=codec.U64),
+        2: codec.Struct(EntitlementStatePrincipal, value=ENTITLEMENT_PRINCIPAL),
+        3: codec.Struct(EntitlementStateClaim, value=ENTITLEMENT_CLAIM),
+    },
 )
 
 
@@ -3375,6 +3864,11 @@ SEALED_EVENT: codec.Codec[SealedEvent] = codec.Union(
 )
 
 
+#: There are none.
+FirmQuoteEvent: TypeAlias = NoReturn
+FIRM_QUOTE_EVENT: codec.Codec[FirmQuoteEvent] = codec.Union("FirmQuoteEvent", {})
+
+
 @dataclass(frozen=True)
 class EventKindIdempotency:
     """Of `idempotency`."""
@@ -3508,6 +4002,27 @@ class EventKindCampaign:
     value: CampaignEvent
 
 
+@dataclass(frozen=True)
+class EventKindAuthority:
+    """Of `authority`."""
+
+    value: AuthorityEvent
+
+
+@dataclass(frozen=True)
+class EventKindEntitlement:
+    """Of `entitlement`."""
+
+    value: EntitlementEvent
+
+
+@dataclass(frozen=True)
+class EventKindFirmQuote:
+    """Of `firm_quote`."""
+
+    value: FirmQuoteEvent
+
+
 #: An event, by its family.
 EventKind: TypeAlias = (
     EventKindIdempotency
@@ -3529,6 +4044,9 @@ EventKind: TypeAlias = (
     | EventKindSealed
     | EventKindContract
     | EventKindCampaign
+    | EventKindAuthority
+    | EventKindEntitlement
+    | EventKindFirmQuote
 )
 EVENT_KIND: codec.Codec[EventKind] = codec.Union(
     "EventKind",
@@ -3552,6 +4070,9 @@ EVENT_KIND: codec.Codec[EventKind] = codec.Union(
         16: codec.Struct(EventKindSealed, value=SEALED_EVENT),
         17: codec.Struct(EventKindContract, value=CONTRACT_EVENT),
         18: codec.Struct(EventKindCampaign, value=CAMPAIGN_EVENT),
+        19: codec.Struct(EventKindAuthority, value=AUTHORITY_EVENT),
+        20: codec.Struct(EventKindEntitlement, value=ENTITLEMENT_EVENT),
+        21: codec.Struct(EventKindFirmQuote, value=FIRM_QUOTE_EVENT),
     },
 )
 
@@ -3567,6 +4088,50 @@ class Event:
 
 
 EVENT: codec.Codec[Event] = codec.Struct(Event, instruction=codec.U8, kind=EVENT_KIND)
+
+
+@dataclass(frozen=True)
+class FirmQuoteRefusalUnknown:
+    """The provider has no firm quote for the pair."""
+
+
+@dataclass(frozen=True)
+class FirmQuoteRefusalFirm:
+    """The quote is firm until this time."""
+
+    value: Timestamp
+
+
+#: Why an instruction is refused.
+FirmQuoteRefusal: TypeAlias = FirmQuoteRefusalUnknown | FirmQuoteRefusalFirm
+FIRM_QUOTE_REFUSAL: codec.Codec[FirmQuoteRefusal] = codec.Union(
+    "FirmQuoteRefusal",
+    {0: codec.Struct(FirmQuoteRefusalUnknown), 1: codec.Struct(FirmQuoteRefusalFirm, value=TIMESTAMP)},
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class FirmQuoteState:
+    """The funds behind a firm quote. It is deleted when they are used up or released."""
+
+    #: The provider.
+    provider: AccountId
+    #: The asset that it pays.
+    asset: str
+    #: What is reserved.
+    reserved: Amount
+    #: When the quote expires.
+    expires: Timestamp
+
+
+FIRM_QUOTE_STATE: codec.Codec[FirmQuoteState] = codec.Struct(
+    FirmQuoteState,
+    version=codec.Version(1),
+    provider=ACCOUNT_ID,
+    asset=codec.ASSET,
+    reserved=AMOUNT,
+    expires=TIMESTAMP,
+)
 
 
 @dataclass(frozen=True)
@@ -3978,6 +4543,16 @@ class HoldRefusalIncoming:
     value: int
 
 
+@dataclass(frozen=True)
+class HoldRefusalNotPaused:
+    """The asset is not paused, so there is no reason to defer a capture."""
+
+
+@dataclass(frozen=True)
+class HoldRefusalCaptureDeferred:
+    """The payee has deferred a capture."""
+
+
 #: Why an instruction about a hold is refused.
 HoldRefusal: TypeAlias = (
     HoldRefusalNoReference
@@ -3995,6 +4570,8 @@ HoldRefusal: TypeAlias = (
     | HoldRefusalFixedAmount
     | HoldRefusalTotalNotHigher
     | HoldRefusalIncoming
+    | HoldRefusalNotPaused
+    | HoldRefusalCaptureDeferred
 )
 HOLD_REFUSAL: codec.Codec[HoldRefusal] = codec.Union(
     "HoldRefusal",
@@ -4014,6 +4591,8 @@ HOLD_REFUSAL: codec.Codec[HoldRefusal] = codec.Union(
         12: codec.Struct(HoldRefusalFixedAmount),
         13: codec.Struct(HoldRefusalTotalNotHigher, asset=codec.ASSET, amount=AMOUNT),
         14: codec.Struct(HoldRefusalIncoming, value=codec.U64),
+        15: codec.Struct(HoldRefusalNotPaused),
+        16: codec.Struct(HoldRefusalCaptureDeferred),
     },
 )
 
@@ -4039,14 +4618,24 @@ class HoldStateIncoming:
     value: int
 
 
+@dataclass(frozen=True, kw_only=True)
+class HoldStateDeferred:
+    """A final capture that waits for the end of a pause: the hold, its asset, and the amount."""
+
+    hold_id: HoldId
+    asset: str
+    amount: Amount
+
+
 #: The state values. A later format is a further variant.
-HoldState: TypeAlias = HoldStateHold | HoldStateFence | HoldStateIncoming
+HoldState: TypeAlias = HoldStateHold | HoldStateFence | HoldStateIncoming | HoldStateDeferred
 HOLD_STATE: codec.Codec[HoldState] = codec.Union(
     "HoldState",
     {
         0: codec.Struct(HoldStateHold, value=HOLD),
         1: codec.Struct(HoldStateFence, value=HOLD_FENCE),
         2: codec.Struct(HoldStateIncoming, value=codec.U64),
+        3: codec.Struct(HoldStateDeferred, hold_id=HOLD_ID, asset=codec.ASSET, amount=AMOUNT),
     },
 )
 
@@ -5342,6 +5931,11 @@ class SettlementRefusalOverCreditLine:
     institution2: str
 
 
+@dataclass(frozen=True)
+class SettlementRefusalNothingToCloseOut:
+    """A close-out would change nothing."""
+
+
 #: Why an instruction is refused.
 SettlementRefusal: TypeAlias = (
     SettlementRefusalMalformed
@@ -5355,6 +5949,7 @@ SettlementRefusal: TypeAlias = (
     | SettlementRefusalNoTariff
     | SettlementRefusalOffTariff
     | SettlementRefusalOverCreditLine
+    | SettlementRefusalNothingToCloseOut
 )
 SETTLEMENT_REFUSAL: codec.Codec[SettlementRefusal] = codec.Union(
     "SettlementRefusal",
@@ -5374,6 +5969,7 @@ SETTLEMENT_REFUSAL: codec.Codec[SettlementRefusal] = codec.Union(
             institution=codec.INSTITUTION,
             institution2=codec.INSTITUTION,
         ),
+        11: codec.Struct(SettlementRefusalNothingToCloseOut),
     },
 )
 
@@ -5433,6 +6029,44 @@ class PolicyRefusalHoldsExpired:
     account: AccountId
 
 
+@dataclass(frozen=True)
+class PolicyRefusalNoReservation:
+    """The entry reserves none of the account's units."""
+
+
+@dataclass(frozen=True)
+class PolicyRefusalMisplaced:
+    """The claw-back or the closure that the instruction prepares does not follow it."""
+
+
+@dataclass(frozen=True)
+class PolicyRefusalBadAttesters:
+    """The list of attesters is empty, or the asset can't have one."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class PolicyRefusalAttesterNotTrusted:
+    """The issuer does not trust the institution that checked this account."""
+
+    asset: str
+    account: AccountId
+
+
+@dataclass(frozen=True)
+class PolicyRefusalDeliveryExpired:
+    """The units that would be delivered have expired."""
+
+    value: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class PolicyRefusalDeliveryUnusable:
+    """This account could not redeem the voucher that it would receive."""
+
+    asset: str
+    account: AccountId
+
+
 #: Why an instruction is refused.
 PolicyRefusal: TypeAlias = (
     PolicyRefusalMalformed
@@ -5443,6 +6077,12 @@ PolicyRefusal: TypeAlias = (
     | PolicyRefusalRestricted
     | PolicyRefusalNothingExpired
     | PolicyRefusalHoldsExpired
+    | PolicyRefusalNoReservation
+    | PolicyRefusalMisplaced
+    | PolicyRefusalBadAttesters
+    | PolicyRefusalAttesterNotTrusted
+    | PolicyRefusalDeliveryExpired
+    | PolicyRefusalDeliveryUnusable
 )
 POLICY_REFUSAL: codec.Codec[PolicyRefusal] = codec.Union(
     "PolicyRefusal",
@@ -5455,6 +6095,12 @@ POLICY_REFUSAL: codec.Codec[PolicyRefusal] = codec.Union(
         5: codec.Struct(PolicyRefusalRestricted, value=codec.ASSET),
         6: codec.Struct(PolicyRefusalNothingExpired),
         7: codec.Struct(PolicyRefusalHoldsExpired, asset=codec.ASSET, account=ACCOUNT_ID),
+        8: codec.Struct(PolicyRefusalNoReservation),
+        9: codec.Struct(PolicyRefusalMisplaced),
+        10: codec.Struct(PolicyRefusalBadAttesters),
+        11: codec.Struct(PolicyRefusalAttesterNotTrusted, asset=codec.ASSET, account=ACCOUNT_ID),
+        12: codec.Struct(PolicyRefusalDeliveryExpired, value=codec.ASSET),
+        13: codec.Struct(PolicyRefusalDeliveryUnusable, asset=codec.ASSET, account=ACCOUNT_ID),
     },
 )
 
@@ -6396,6 +7042,27 @@ class RefusalReasonCampaign:
     value: CampaignRefusal
 
 
+@dataclass(frozen=True)
+class RefusalReasonAuthority:
+    """Of `authority`."""
+
+    value: AuthorityRefusal
+
+
+@dataclass(frozen=True)
+class RefusalReasonEntitlement:
+    """Of `entitlement`."""
+
+    value: EntitlementRefusal
+
+
+@dataclass(frozen=True)
+class RefusalReasonFirmQuote:
+    """Of `firm_quote`."""
+
+    value: FirmQuoteRefusal
+
+
 #: Why the ledger refused an instruction. The tags are part of the format: new ones are added at the end.
 RefusalReason: TypeAlias = (
     RefusalReasonUnauthorised
@@ -6521,6 +7188,9 @@ RefusalReason: TypeAlias = (
     | RefusalReasonSealed
     | RefusalReasonContract
     | RefusalReasonCampaign
+    | RefusalReasonAuthority
+    | RefusalReasonEntitlement
+    | RefusalReasonFirmQuote
 )
 REFUSAL_REASON: codec.Codec[RefusalReason] = codec.Union(
     "RefusalReason",
@@ -6660,6 +7330,9 @@ REFUSAL_REASON: codec.Codec[RefusalReason] = codec.Union(
         120: codec.Struct(RefusalReasonSealed, value=SEALED_REFUSAL),
         121: codec.Struct(RefusalReasonContract, value=CONTRACT_REFUSAL),
         122: codec.Struct(RefusalReasonCampaign, value=CAMPAIGN_REFUSAL),
+        123: codec.Struct(RefusalReasonAuthority, value=AUTHORITY_REFUSAL),
+        124: codec.Struct(RefusalReasonEntitlement, value=ENTITLEMENT_REFUSAL),
+        125: codec.Struct(RefusalReasonFirmQuote, value=FIRM_QUOTE_REFUSAL),
     },
 )
 
@@ -7015,14 +7688,22 @@ class PolicyStatePage:
     value: Sequence[AccountId]
 
 
+@dataclass(frozen=True)
+class PolicyStateAttesters:
+    """Of `Key::Attesters`."""
+
+    value: Sequence[str]
+
+
 #: A state entry.
-PolicyState: TypeAlias = PolicyStatePolicy | PolicyStateHolder | PolicyStatePage
+PolicyState: TypeAlias = PolicyStatePolicy | PolicyStateHolder | PolicyStatePage | PolicyStateAttesters
 POLICY_STATE: codec.Codec[PolicyState] = codec.Union(
     "PolicyState",
     {
         0: codec.Struct(PolicyStatePolicy, value=POLICY),
         1: codec.Struct(PolicyStateHolder, value=POLICY_HOLDER),
         2: codec.Struct(PolicyStatePage, value=codec.List(64, ACCOUNT_ID)),
+        3: codec.Struct(PolicyStateAttesters, value=codec.List(64, codec.INSTITUTION)),
     },
 )
 
@@ -8060,6 +8741,27 @@ class StateValueCampaign:
     value: CampaignState
 
 
+@dataclass(frozen=True)
+class StateValueAuthority:
+    """Of `authority`."""
+
+    value: AuthorityState
+
+
+@dataclass(frozen=True)
+class StateValueEntitlement:
+    """Of `entitlement`."""
+
+    value: EntitlementState
+
+
+@dataclass(frozen=True)
+class StateValueFirmQuote:
+    """Of `firm_quote`."""
+
+    value: FirmQuoteState
+
+
 #: A value of the state.
 StateValue: TypeAlias = (
     StateValueParameters
@@ -8110,6 +8812,9 @@ StateValue: TypeAlias = (
     | StateValueSealed
     | StateValueContract
     | StateValueCampaign
+    | StateValueAuthority
+    | StateValueEntitlement
+    | StateValueFirmQuote
 )
 STATE_VALUE: codec.Codec[StateValue] = codec.Union(
     "StateValue",
@@ -8162,5 +8867,8 @@ STATE_VALUE: codec.Codec[StateValue] = codec.Union(
         45: codec.Struct(StateValueSealed, value=SEALED_STATE),
         46: codec.Struct(StateValueContract, value=CONTRACT_STATE),
         47: codec.Struct(StateValueCampaign, value=CAMPAIGN_STATE),
+        48: codec.Struct(StateValueAuthority, value=AUTHORITY_STATE),
+        49: codec.Struct(StateValueEntitlement, value=ENTITLEMENT_STATE),
+        50: codec.Struct(StateValueFirmQuote, value=FIRM_QUOTE_STATE),
     },
 )

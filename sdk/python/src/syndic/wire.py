@@ -621,6 +621,26 @@ class GovernanceChangeReserveAssetCode:
     issuer: str | None = None
 
 
+@dataclass(frozen=True, kw_only=True)
+class GovernanceChangeSucceed:
+    """Another institution administers the accounts and assets of a removed one."""
+
+    #: The removed institution.
+    institution: str
+    #: The institution whose operator keys sign in its place.
+    successor: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class GovernanceChangeAssignBankCode:
+    """A bank code or BIC belongs to one institution, whoever registered it first."""
+
+    #: The code, in the normal form of an alias.
+    code: str
+    #: The institution.
+    institution: str
+
+
 #: One thing that a proposal changes. The tags are part of the format: new kinds are added at the end.
 GovernanceChange: TypeAlias = (
     GovernanceChangeAdmit
@@ -633,6 +653,8 @@ GovernanceChange: TypeAlias = (
     | GovernanceChangeSetParameters
     | GovernanceChangeUpdateParameters
     | GovernanceChangeReserveAssetCode
+    | GovernanceChangeSucceed
+    | GovernanceChangeAssignBankCode
 )
 GOVERNANCE_CHANGE: codec.Codec[GovernanceChange] = codec.Union(
     "GovernanceChange",
@@ -647,6 +669,8 @@ GOVERNANCE_CHANGE: codec.Codec[GovernanceChange] = codec.Union(
         7: codec.Struct(GovernanceChangeSetParameters, value=PARAMETERS),
         8: codec.Struct(GovernanceChangeUpdateParameters, from_=PARAMETERS, to=PARAMETERS),
         9: codec.Struct(GovernanceChangeReserveAssetCode, asset=codec.ASSET, issuer=codec.Option(codec.INSTITUTION)),
+        10: codec.Struct(GovernanceChangeSucceed, institution=codec.INSTITUTION, successor=codec.INSTITUTION),
+        11: codec.Struct(GovernanceChangeAssignBankCode, code=codec.Text(34), institution=codec.INSTITUTION),
     },
 )
 
@@ -1230,12 +1254,26 @@ class HoldActionRelease:
 
 @dataclass(frozen=True)
 class HoldActionExpire:
-    """What is left of an expired hold returns to the payer. No party signs: nodes send it."""
+    """Makes a deferred capture, or returns what is left of an expired hold to the payer. No party signs: nodes send
+    it.
+    """
+
+
+@dataclass(frozen=True, kw_only=True)
+class HoldActionDefer:
+    """While the asset is paused, the payee asks for a final capture. Nodes make it when the pause ends, even after
+    the expiry.
+    """
+
+    #: Its number among the captures of the hold, so that a repeat is recognised.
+    sequence: int
+    #: How much.
+    amount: Amount
 
 
 #: What to do with a hold.
 HoldAction: TypeAlias = (
-    HoldActionReserve | HoldActionIncrease | HoldActionCapture | HoldActionRelease | HoldActionExpire
+    HoldActionReserve | HoldActionIncrease | HoldActionCapture | HoldActionRelease | HoldActionExpire | HoldActionDefer
 )
 HOLD_ACTION: codec.Codec[HoldAction] = codec.Union(
     "HoldAction",
@@ -1245,6 +1283,7 @@ HOLD_ACTION: codec.Codec[HoldAction] = codec.Union(
         2: codec.Struct(HoldActionCapture, sequence=codec.U32, amount=AMOUNT, is_final=codec.BOOL),
         3: codec.Struct(HoldActionRelease, by=HOLD_PARTY),
         4: codec.Struct(HoldActionExpire),
+        5: codec.Struct(HoldActionDefer, sequence=codec.U32, amount=AMOUNT),
     },
 )
 
@@ -1706,13 +1745,28 @@ class PaymentReturnActionRecall:
     """The payer asks the payee to return it. Nothing moves."""
 
 
+@dataclass(frozen=True, kw_only=True)
+class PaymentReturnActionReturnPart:
+    """The same as `Return`, for one of several payments that an instruction made between the same accounts in the
+    same asset.
+    """
+
+    #: The payment's index among those of its instruction, from 0.
+    part: int
+    #: How much.
+    amount: Amount
+    #: The returns of a payment are numbered from 1, so that a repeat is recognised.
+    sequence: int
+
+
 #: What to do with a payment.
-PaymentReturnAction: TypeAlias = PaymentReturnActionReturn | PaymentReturnActionRecall
+PaymentReturnAction: TypeAlias = PaymentReturnActionReturn | PaymentReturnActionRecall | PaymentReturnActionReturnPart
 PAYMENT_RETURN_ACTION: codec.Codec[PaymentReturnAction] = codec.Union(
     "PaymentReturnAction",
     {
         0: codec.Struct(PaymentReturnActionReturn, amount=AMOUNT, sequence=codec.U32),
         1: codec.Struct(PaymentReturnActionRecall),
+        2: codec.Struct(PaymentReturnActionReturnPart, part=codec.U16, amount=AMOUNT, sequence=codec.U32),
     },
 )
 
@@ -2139,14 +2193,22 @@ class StandingOrderActionRun:
     terms: StandingOrderTerms
 
 
+@dataclass(frozen=True)
+class StandingOrderActionResume:
+    """The payer confirms an order that it has suspended. Dates that passed meanwhile are not made up for."""
+
+
 #: What to do with a standing order.
-StandingOrderAction: TypeAlias = StandingOrderActionCreate | StandingOrderActionCancel | StandingOrderActionRun
+StandingOrderAction: TypeAlias = (
+    StandingOrderActionCreate | StandingOrderActionCancel | StandingOrderActionRun | StandingOrderActionResume
+)
 STANDING_ORDER_ACTION: codec.Codec[StandingOrderAction] = codec.Union(
     "StandingOrderAction",
     {
         0: codec.Struct(StandingOrderActionCreate, value=STANDING_ORDER_TERMS),
         1: codec.Struct(StandingOrderActionCancel),
         2: codec.Struct(StandingOrderActionRun, value=codec.U32, terms=STANDING_ORDER_TERMS),
+        3: codec.Struct(StandingOrderActionResume),
     },
 )
 
@@ -2242,7 +2304,9 @@ class AgreementConditionAttested:
 
 @dataclass(frozen=True, kw_only=True)
 class AgreementConditionPaid:
-    """Transfers with this end-to-end id have added up to the payment, after the last signature."""
+    """Payments with this end-to-end id have added up to the payment, after the last signature. Before protocol 4,
+    only transfers count.
+    """
 
     payment: AgreementPayment
     end_to_end_id: str
@@ -2346,7 +2410,7 @@ class AgreementInstructionSign:
 
 @dataclass(frozen=True, kw_only=True)
 class AgreementInstructionWithdraw:
-    """One key of a party withdraws a draft."""
+    """One key of an account withdraws a draft or, from protocol 4 on, its consent to cancel."""
 
     agreement: Digest
     party: AccountId
@@ -2394,6 +2458,14 @@ class AgreementInstructionRun:
     agreement: Digest
 
 
+@dataclass(frozen=True, kw_only=True)
+class AgreementInstructionRefund:
+    """The only payee of the open clauses, who pays nothing in them, ends the agreement alone. The funds go back."""
+
+    agreement: Digest
+    by: AccountId
+
+
 #: An instruction. Clauses are numbered from 1.
 AgreementInstruction: TypeAlias = (
     AgreementInstructionSign
@@ -2403,6 +2475,7 @@ AgreementInstruction: TypeAlias = (
     | AgreementInstructionDivide
     | AgreementInstructionCancel
     | AgreementInstructionRun
+    | AgreementInstructionRefund
 )
 AGREEMENT_INSTRUCTION: codec.Codec[AgreementInstruction] = codec.Union(
     "AgreementInstruction",
@@ -2425,6 +2498,7 @@ AGREEMENT_INSTRUCTION: codec.Codec[AgreementInstruction] = codec.Union(
         ),
         5: codec.Struct(AgreementInstructionCancel, agreement=DIGEST, by=ACCOUNT_ID),
         6: codec.Struct(AgreementInstructionRun, agreement=DIGEST),
+        7: codec.Struct(AgreementInstructionRefund, agreement=DIGEST, by=ACCOUNT_ID),
     },
 )
 
@@ -2587,6 +2661,17 @@ class SettlementInstructionConvert:
     receive: Amount
 
 
+@dataclass(frozen=True, kw_only=True)
+class SettlementInstructionCloseOut:
+    """A member sets off its obligations with a removed member, and pays its net debt. Then the defaulter's available
+    funds go to all its net creditors in proportion, and what each is still owed stays queued as one obligation.
+    """
+
+    currency: str
+    by: str
+    defaulter: str
+
+
 #: An instruction about the clearing of a currency. A member's settlement account signs for it, except where noted.
 SettlementInstruction: TypeAlias = (
     SettlementInstructionOpen
@@ -2601,6 +2686,7 @@ SettlementInstruction: TypeAlias = (
     | SettlementInstructionTariff
     | SettlementInstructionEndTariff
     | SettlementInstructionConvert
+    | SettlementInstructionCloseOut
 )
 SETTLEMENT_INSTRUCTION: codec.Codec[SettlementInstruction] = codec.Union(
     "SettlementInstruction",
@@ -2664,6 +2750,12 @@ SETTLEMENT_INSTRUCTION: codec.Codec[SettlementInstruction] = codec.Union(
             to_asset=codec.ASSET,
             amount=AMOUNT,
             receive=AMOUNT,
+        ),
+        12: codec.Struct(
+            SettlementInstructionCloseOut,
+            currency=codec.ASSET,
+            by=codec.INSTITUTION,
+            defaulter=codec.INSTITUTION,
         ),
     },
 )
@@ -2912,7 +3004,38 @@ class PolicyInstructionExpire:
     account: AccountId
 
 
-#: An instruction. The issuer's operator keys sign all but the last.
+@dataclass(frozen=True, kw_only=True)
+class PolicyInstructionEndReservation:
+    """Ends a reservation of an account's units, so that a claw-back later in the transaction reaches them. `entry`
+    is the encoded state key of the hold, offer, agreement or other entry that reserves them.
+    """
+
+    asset: str
+    account: AccountId
+    entry: bytes
+
+
+@dataclass(frozen=True, kw_only=True)
+class PolicyInstructionAbandon:
+    """Burns an account's available units, even frozen ones, so that the account can be closed later in the
+    transaction. The account's keys sign.
+    """
+
+    asset: str
+    account: AccountId
+
+
+@dataclass(frozen=True, kw_only=True)
+class PolicyInstructionTrust:
+    """Sets the institutions whose customer checks count for the asset. The first list must be set together with the
+    policy, unless the asset has an allow-list.
+    """
+
+    asset: str
+    attesters: Sequence[str]
+
+
+#: An instruction. The issuer's operator keys sign, except where noted.
 PolicyInstruction: TypeAlias = (
     PolicyInstructionDeclare
     | PolicyInstructionAllow
@@ -2920,6 +3043,9 @@ PolicyInstruction: TypeAlias = (
     | PolicyInstructionClawBack
     | PolicyInstructionRenounce
     | PolicyInstructionExpire
+    | PolicyInstructionEndReservation
+    | PolicyInstructionAbandon
+    | PolicyInstructionTrust
 )
 POLICY_INSTRUCTION: codec.Codec[PolicyInstruction] = codec.Union(
     "PolicyInstruction",
@@ -2937,6 +3063,9 @@ POLICY_INSTRUCTION: codec.Codec[PolicyInstruction] = codec.Union(
         ),
         4: codec.Struct(PolicyInstructionRenounce, asset=codec.ASSET, power=POLICY_POWER),
         5: codec.Struct(PolicyInstructionExpire, asset=codec.ASSET, account=ACCOUNT_ID),
+        6: codec.Struct(PolicyInstructionEndReservation, asset=codec.ASSET, account=ACCOUNT_ID, entry=codec.Bytes(128)),
+        7: codec.Struct(PolicyInstructionAbandon, asset=codec.ASSET, account=ACCOUNT_ID),
+        8: codec.Struct(PolicyInstructionTrust, asset=codec.ASSET, attesters=codec.List(64, codec.INSTITUTION)),
     },
 )
 
@@ -2989,7 +3118,7 @@ class DistributionInstructionAnnounce:
 
 @dataclass(frozen=True)
 class DistributionInstructionCancel:
-    """The issuer cancels the dates whose payment has not begun."""
+    """The issuer or, from protocol 4 on, the payer cancels the dates whose payment has not begun."""
 
     asset: str
 
@@ -3002,9 +3131,32 @@ class DistributionInstructionPay:
     reference: str
 
 
+@dataclass(frozen=True, kw_only=True)
+class DistributionInstructionLimit:
+    """The payer sets the most that it pays on each date, and on the last. Without this, the limits are what the
+    supply at the announcement needs. It is refused if the next date needs more.
+    """
+
+    asset: str
+    per_date: Amount
+    last_date: Amount
+
+
+@dataclass(frozen=True, kw_only=True)
+class DistributionInstructionDefer:
+    """Has each date paid `delay` milliseconds after its record date. It directly follows the announcement."""
+
+    asset: str
+    delay: int
+
+
 #: An instruction.
 DistributionInstruction: TypeAlias = (
-    DistributionInstructionAnnounce | DistributionInstructionCancel | DistributionInstructionPay
+    DistributionInstructionAnnounce
+    | DistributionInstructionCancel
+    | DistributionInstructionPay
+    | DistributionInstructionLimit
+    | DistributionInstructionDefer
 )
 DISTRIBUTION_INSTRUCTION: codec.Codec[DistributionInstruction] = codec.Union(
     "DistributionInstruction",
@@ -3012,6 +3164,8 @@ DISTRIBUTION_INSTRUCTION: codec.Codec[DistributionInstruction] = codec.Union(
         0: codec.Struct(DistributionInstructionAnnounce, asset=codec.ASSET, terms=DISTRIBUTION_TERMS),
         1: codec.Struct(DistributionInstructionCancel, asset=codec.ASSET),
         2: codec.Struct(DistributionInstructionPay, asset=codec.ASSET, reference=codec.Text(36)),
+        3: codec.Struct(DistributionInstructionLimit, asset=codec.ASSET, per_date=AMOUNT, last_date=AMOUNT),
+        4: codec.Struct(DistributionInstructionDefer, asset=codec.ASSET, delay=codec.U64),
     },
 )
 
@@ -3352,7 +3506,7 @@ class ContractInstructionSign:
 
 @dataclass(frozen=True, kw_only=True)
 class ContractInstructionWithdraw:
-    """One key of a party withdraws a draft."""
+    """One key of a party withdraws a draft or, from protocol 4 on, its consent to cancel."""
 
     contract: Digest
     party: AccountId
@@ -3443,6 +3597,100 @@ CAMPAIGN_INSTRUCTION: codec.Codec[CampaignInstruction] = codec.Union(
     {
         0: codec.Struct(CampaignInstructionPause, by=ACCOUNT_ID, asset=codec.ASSET),
         1: codec.Struct(CampaignInstructionResume, by=ACCOUNT_ID, asset=codec.ASSET),
+    },
+)
+
+
+@dataclass(frozen=True)
+class AuthorityInstructionSuspend:
+    """The holder suspends all mandates, standing orders and quotes that its account has now, until it confirms them
+    one by one. Reservations are not affected.
+    """
+
+    account: AccountId
+
+
+#: An instruction.
+AuthorityInstruction: TypeAlias = AuthorityInstructionSuspend
+AUTHORITY_INSTRUCTION: codec.Codec[AuthorityInstruction] = codec.Union(
+    "AuthorityInstruction",
+    {0: codec.Struct(AuthorityInstructionSuspend, account=ACCOUNT_ID)},
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class EntitlementClaimId:
+    """Names a claim."""
+
+    #: The security.
+    asset: str
+    #: Its holder.
+    account: AccountId
+    #: The account that owes the payment.
+    payer: AccountId
+    #: The currency.
+    currency: str
+
+
+ENTITLEMENT_CLAIM_ID: codec.Codec[EntitlementClaimId] = codec.Struct(
+    EntitlementClaimId,
+    asset=codec.ASSET,
+    account=ACCOUNT_ID,
+    payer=ACCOUNT_ID,
+    currency=codec.ASSET,
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class EntitlementInstructionClaim:
+    """Pays a holder its unpaid coupons, and the principal of its available units, which are burned. Nodes send it
+    when it can be paid. The holder signs only to have it paid `to` another account.
+    """
+
+    claim: EntitlementClaimId
+    to: AccountId | None = None
+
+
+#: An instruction.
+EntitlementInstruction: TypeAlias = EntitlementInstructionClaim
+ENTITLEMENT_INSTRUCTION: codec.Codec[EntitlementInstruction] = codec.Union(
+    "EntitlementInstruction",
+    {0: codec.Struct(EntitlementInstructionClaim, claim=ENTITLEMENT_CLAIM_ID, to=codec.Option(ACCOUNT_ID))},
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class FirmQuoteInstructionPublish:
+    """A provider publishes a firm quote for a pair, in place of an ordinary one."""
+
+    provider: AccountId
+    from_asset: str
+    to_asset: str
+    quote: FxQuote
+
+
+@dataclass(frozen=True, kw_only=True)
+class FirmQuoteInstructionExpire:
+    """Releases what an expired quote still reserves. No party signs: nodes send it."""
+
+    provider: AccountId
+    from_asset: str
+    to_asset: str
+
+
+#: An instruction.
+FirmQuoteInstruction: TypeAlias = FirmQuoteInstructionPublish | FirmQuoteInstructionExpire
+FIRM_QUOTE_INSTRUCTION: codec.Codec[FirmQuoteInstruction] = codec.Union(
+    "FirmQuoteInstruction",
+    {
+        0: codec.Struct(
+            FirmQuoteInstructionPublish,
+            provider=ACCOUNT_ID,
+            from_asset=codec.ASSET,
+            to_asset=codec.ASSET,
+            quote=FX_QUOTE,
+        ),
+        1: codec.Struct(FirmQuoteInstructionExpire, provider=ACCOUNT_ID, from_asset=codec.ASSET, to_asset=codec.ASSET),
     },
 )
 
@@ -4041,6 +4289,27 @@ class InstructionCampaign:
     value: CampaignInstruction
 
 
+@dataclass(frozen=True)
+class InstructionAuthority:
+    """An instruction of `authority`."""
+
+    value: AuthorityInstruction
+
+
+@dataclass(frozen=True)
+class InstructionEntitlement:
+    """An instruction of `entitlement`."""
+
+    value: EntitlementInstruction
+
+
+@dataclass(frozen=True)
+class InstructionFirmQuote:
+    """An instruction of `firm_quote`."""
+
+    value: FirmQuoteInstruction
+
+
 #: What a transaction asks for. The order of the variants is part of the wire format.
 Instruction: TypeAlias = (
     InstructionAccountOpen
@@ -4105,6 +4374,9 @@ Instruction: TypeAlias = (
     | InstructionSealed
     | InstructionContract
     | InstructionCampaign
+    | InstructionAuthority
+    | InstructionEntitlement
+    | InstructionFirmQuote
 )
 INSTRUCTION: codec.Codec[Instruction] = codec.Union(
     "Instruction",
@@ -4221,6 +4493,9 @@ INSTRUCTION: codec.Codec[Instruction] = codec.Union(
         59: codec.Struct(InstructionSealed, value=SEALED_INSTRUCTION),
         60: codec.Struct(InstructionContract, value=CONTRACT_INSTRUCTION),
         61: codec.Struct(InstructionCampaign, value=CAMPAIGN_INSTRUCTION),
+        62: codec.Struct(InstructionAuthority, value=AUTHORITY_INSTRUCTION),
+        63: codec.Struct(InstructionEntitlement, value=ENTITLEMENT_INSTRUCTION),
+        64: codec.Struct(InstructionFirmQuote, value=FIRM_QUOTE_INSTRUCTION),
     },
 )
 

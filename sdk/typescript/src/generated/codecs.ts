@@ -145,6 +145,7 @@ export const AgreementInstruction: c.Codec<t.AgreementInstruction> = /* @__PURE_
     Divide: [4, c.struct({ agreement: Digest, clause: c.u8, by: AccountId, basisPoints: c.u16 })],
     Cancel: [5, c.struct({ agreement: Digest, by: AccountId })],
     Run: [6, c.struct({ agreement: Digest })],
+    Refund: [7, c.struct({ agreement: Digest, by: AccountId })],
   }),
 );
 
@@ -152,6 +153,9 @@ export const AgreementKey: c.Codec<t.AgreementKey> = /* @__PURE__ */ c.lazy(() =
   c.union({
     Agreement: [0, c.struct({ value: Digest })],
     Expected: [1, c.struct({ account: AccountId, digest: Digest })],
+    Counted: [2, c.struct({ value: Digest })],
+    Party: [3, c.struct({ value: AccountId })],
+    Award: [4, c.struct({ digest: Digest, value: c.u8 })],
   }),
 );
 
@@ -192,11 +196,20 @@ export const AgreementRefusal: c.Codec<t.AgreementRefusal> = /* @__PURE__ */ c.l
     NotDue: [9, c.struct({ value: Timestamp })],
     AttestedBefore: [10],
     PaymentExpected: [11],
+    UnevenDivision: [12],
+    NotOnlyPayee: [13, c.struct({ value: AccountId })],
+    Party: [14, c.struct({ value: c.u64 })],
   }),
 );
 
 export const AgreementState: c.Codec<t.AgreementState> = /* @__PURE__ */ c.lazy(() =>
-  c.union({ Agreement: [0, Agreement], Expected: [1, AgreementExpected] }),
+  c.union({
+    Agreement: [0, Agreement],
+    Expected: [1, AgreementExpected],
+    Counted: [2, c.struct({ value: c.list(8, AccountId) })],
+    Party: [3, c.struct({ value: c.u64 })],
+    Award: [4, c.struct({ value: c.u16 })],
+  }),
 );
 
 export const AgreementTerms: c.Codec<t.AgreementTerms> = /* @__PURE__ */ c.lazy(() =>
@@ -225,6 +238,7 @@ export const AliasKey: c.Codec<t.AliasKey> = /* @__PURE__ */ c.lazy(() =>
   c.union({
     Alias: [0, c.struct({ digest: Digest, institution: w.institution })],
     Owner: [1, c.struct({ value: Actor })],
+    BankCode: [2, c.struct({ value: Digest })],
   }),
 );
 
@@ -234,6 +248,7 @@ export const AliasRefusal: c.Codec<t.AliasRefusal> = /* @__PURE__ */ c.lazy(() =
     Taken: [1, c.struct({ value: Actor })],
     TooMany: [2],
     Unknown: [3],
+    ForeignBankCode: [4, c.struct({ value: w.institution })],
   }),
 );
 
@@ -241,6 +256,7 @@ export const AliasState: c.Codec<t.AliasState> = /* @__PURE__ */ c.lazy(() =>
   c.union({
     Alias: [0, c.struct({ value: Actor })],
     Owner: [1, c.struct({ value: c.list(8, c.text(34)) })],
+    BankCode: [2, c.struct({ value: w.institution })],
   }),
 );
 
@@ -344,6 +360,37 @@ export const AuctionState: c.Codec<t.AuctionState> = /* @__PURE__ */ c.lazy(() =
     best: c.option(Bid),
     sealed: c.list(200, SealedBid),
     isSettled: c.bool,
+  }),
+);
+
+export const AuthorityEvent: c.Codec<t.AuthorityEvent> = /* @__PURE__ */ c.lazy(() =>
+  c.names({}),
+);
+
+export const AuthorityInstruction: c.Codec<t.AuthorityInstruction> = /* @__PURE__ */ c.lazy(() =>
+  c.union({ Suspend: [0, c.struct({ account: AccountId })] }),
+);
+
+export const AuthorityKey: c.Codec<t.AuthorityKey> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    KeyChanges: [0, c.struct({ value: Actor })],
+    Suspensions: [1, c.struct({ value: AccountId })],
+    Confirmed: [2, c.struct({ account: AccountId, digest: Digest })],
+    Successor: [3, c.struct({ value: w.institution })],
+  }),
+);
+
+export const AuthorityRefusal: c.Codec<t.AuthorityRefusal> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    Suspended: [0, c.struct({ value: AccountId })],
+    NotRemoved: [1, c.struct({ value: w.institution })],
+  }),
+);
+
+export const AuthorityState: c.Codec<t.AuthorityState> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    Count: [0, c.struct({ value: c.u64 })],
+    Successor: [1, c.struct({ value: w.institution })],
   }),
 );
 
@@ -639,6 +686,8 @@ export const DistributionInstruction: c.Codec<t.DistributionInstruction> = /* @_
     Announce: [0, c.struct({ asset: w.asset, terms: DistributionTerms })],
     Cancel: [1, c.struct({ asset: w.asset })],
     Pay: [2, c.struct({ asset: w.asset, reference: c.text(36) })],
+    Limit: [3, c.struct({ asset: w.asset, perDate: Amount, lastDate: Amount })],
+    Defer: [4, c.struct({ asset: w.asset, delay: c.u64 })],
   }),
 );
 
@@ -668,6 +717,8 @@ export const DistributionRefusal: c.Codec<t.DistributionRefusal> = /* @__PURE__ 
     InProgress: [5],
     NotLast: [6],
     NotRedeemable: [7, c.struct({ value: w.asset })],
+    OverLimit: [8, c.struct({ asset: w.asset, amount: Amount })],
+    BadDelay: [9],
   }),
 );
 
@@ -732,6 +783,69 @@ export const EndingState: c.Codec<t.EndingState> = /* @__PURE__ */ c.lazy(() =>
   c.struct({ version: c.version(1), noted: c.u64, cleared: c.u64 }),
 );
 
+export const EntitlementClaim: c.Codec<t.EntitlementClaim> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({ version: c.version(1), id: EntitlementClaimId, coupons: Amount }),
+);
+
+export const EntitlementClaimId: c.Codec<t.EntitlementClaimId> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({
+    asset: w.asset,
+    account: AccountId,
+    payer: AccountId,
+    currency: w.asset,
+  }),
+);
+
+export const EntitlementEvent: c.Codec<t.EntitlementEvent> = /* @__PURE__ */ c.lazy(() =>
+  c.names({}),
+);
+
+export const EntitlementInstruction: c.Codec<t.EntitlementInstruction> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    Claim: [0, c.struct({ claim: EntitlementClaimId, to: c.option(AccountId) })],
+  }),
+);
+
+export const EntitlementKey: c.Codec<t.EntitlementKey> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    Limits: [0, c.struct({ value: w.asset })],
+    Delay: [1, c.struct({ value: w.asset })],
+    Principal: [2, c.struct({ value: w.asset })],
+    Claim: [3, c.struct({ account: AccountId, digest: Digest })],
+  }),
+);
+
+export const EntitlementLimits: c.Codec<t.EntitlementLimits> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({ version: c.version(1), perDate: Amount, lastDate: Amount }),
+);
+
+export const EntitlementPrincipal: c.Codec<t.EntitlementPrincipal> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({
+    version: c.version(1),
+    payer: AccountId,
+    currency: w.asset,
+    reserved: Amount,
+    units: Amount,
+  }),
+);
+
+export const EntitlementRefusal: c.Codec<t.EntitlementRefusal> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    Unknown: [0],
+    UnitsNotFree: [1],
+    PrincipalDue: [2, c.struct({ value: w.asset })],
+  }),
+);
+
+export const EntitlementState: c.Codec<t.EntitlementState> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    Limits: [0, EntitlementLimits],
+    Delay: [1, c.struct({ value: c.u64 })],
+    Principal: [2, EntitlementPrincipal],
+    Claim: [3, EntitlementClaim],
+  }),
+);
+
 export const Epoch: c.Codec<t.Epoch> = /* @__PURE__ */ c.lazy(() =>
   c.u64,
 );
@@ -769,6 +883,9 @@ export const EventKind: c.Codec<t.EventKind> = /* @__PURE__ */ c.lazy(() =>
     Sealed: [16, c.struct({ value: SealedEvent })],
     Contract: [17, c.struct({ value: ContractEvent })],
     Campaign: [18, c.struct({ value: CampaignEvent })],
+    Authority: [19, c.struct({ value: AuthorityEvent })],
+    Entitlement: [20, c.struct({ value: EntitlementEvent })],
+    FirmQuote: [21, c.struct({ value: FirmQuoteEvent })],
   }),
 );
 
@@ -781,6 +898,40 @@ export const Failure: c.Codec<t.Failure> = /* @__PURE__ */ c.lazy(() =>
     OrderRepeated: [4, c.struct({ value: TransactionId })],
     OrderPending: [5, c.struct({ value: TransactionId })],
     NotAllowed: [6],
+  }),
+);
+
+export const FirmQuoteEvent: c.Codec<t.FirmQuoteEvent> = /* @__PURE__ */ c.lazy(() =>
+  c.names({}),
+);
+
+export const FirmQuoteInstruction: c.Codec<t.FirmQuoteInstruction> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    Publish: [0, c.struct({
+      provider: AccountId,
+      fromAsset: w.asset,
+      toAsset: w.asset,
+      quote: FxQuote,
+    })],
+    Expire: [1, c.struct({ provider: AccountId, fromAsset: w.asset, toAsset: w.asset })],
+  }),
+);
+
+export const FirmQuoteKey: c.Codec<t.FirmQuoteKey> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({ asset: w.asset, asset2: w.asset, account: AccountId }),
+);
+
+export const FirmQuoteRefusal: c.Codec<t.FirmQuoteRefusal> = /* @__PURE__ */ c.lazy(() =>
+  c.union({ Unknown: [0], Firm: [1, c.struct({ value: Timestamp })] }),
+);
+
+export const FirmQuoteState: c.Codec<t.FirmQuoteState> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({
+    version: c.version(1),
+    provider: AccountId,
+    asset: w.asset,
+    reserved: Amount,
+    expires: Timestamp,
   }),
 );
 
@@ -958,6 +1109,8 @@ export const GovernanceChange: c.Codec<t.GovernanceChange> = /* @__PURE__ */ c.l
     SetParameters: [7, Parameters],
     UpdateParameters: [8, c.struct({ from: Parameters, to: Parameters })],
     ReserveAssetCode: [9, c.struct({ asset: w.asset, issuer: c.option(w.institution) })],
+    Succeed: [10, c.struct({ institution: w.institution, successor: w.institution })],
+    AssignBankCode: [11, c.struct({ code: c.text(34), institution: w.institution })],
   }),
 );
 
@@ -987,6 +1140,7 @@ export const HoldAction: c.Codec<t.HoldAction> = /* @__PURE__ */ c.lazy(() =>
     Capture: [2, c.struct({ sequence: c.u32, amount: Amount, isFinal: c.bool })],
     Release: [3, c.struct({ by: HoldParty })],
     Expire: [4],
+    Defer: [5, c.struct({ sequence: c.u32, amount: Amount })],
   }),
 );
 
@@ -1021,6 +1175,7 @@ export const HoldKey: c.Codec<t.HoldKey> = /* @__PURE__ */ c.lazy(() =>
   c.union({
     Hold: [0, c.struct({ account: AccountId, digest: Digest })],
     Incoming: [1, c.struct({ value: AccountId })],
+    Deferred: [2, c.struct({ account: AccountId, digest: Digest })],
   }),
 );
 
@@ -1045,6 +1200,8 @@ export const HoldRefusal: c.Codec<t.HoldRefusal> = /* @__PURE__ */ c.lazy(() =>
     FixedAmount: [12],
     TotalNotHigher: [13, c.struct({ asset: w.asset, amount: Amount })],
     Incoming: [14, c.struct({ value: c.u64 })],
+    NotPaused: [15],
+    CaptureDeferred: [16],
   }),
 );
 
@@ -1053,6 +1210,7 @@ export const HoldState: c.Codec<t.HoldState> = /* @__PURE__ */ c.lazy(() =>
     Hold: [0, Hold],
     Fence: [1, HoldFence],
     Incoming: [2, c.struct({ value: c.u64 })],
+    Deferred: [3, c.struct({ holdId: HoldId, asset: w.asset, amount: Amount })],
   }),
 );
 
@@ -1232,6 +1390,9 @@ export const Instruction: c.Codec<t.Instruction> = /* @__PURE__ */ c.lazy(() =>
     Sealed: [59, c.struct({ value: SealedInstruction })],
     Contract: [60, c.struct({ value: ContractInstruction })],
     Campaign: [61, c.struct({ value: CampaignInstruction })],
+    Authority: [62, c.struct({ value: AuthorityInstruction })],
+    Entitlement: [63, c.struct({ value: EntitlementInstruction })],
+    FirmQuote: [64, c.struct({ value: FirmQuoteInstruction })],
   }),
 );
 
@@ -1675,6 +1836,7 @@ export const PaymentReturnAction: c.Codec<t.PaymentReturnAction> = /* @__PURE__ 
   c.union({
     Return: [0, c.struct({ amount: Amount, sequence: c.u32 })],
     Recall: [1],
+    ReturnPart: [2, c.struct({ part: c.u16, amount: Amount, sequence: c.u32 })],
   }),
 );
 
@@ -1948,6 +2110,9 @@ export const PolicyInstruction: c.Codec<t.PolicyInstruction> = /* @__PURE__ */ c
     })],
     Renounce: [4, c.struct({ asset: w.asset, power: PolicyPower })],
     Expire: [5, c.struct({ asset: w.asset, account: AccountId })],
+    EndReservation: [6, c.struct({ asset: w.asset, account: AccountId, entry: c.bytes(128) })],
+    Abandon: [7, c.struct({ asset: w.asset, account: AccountId })],
+    Trust: [8, c.struct({ asset: w.asset, attesters: c.list(64, w.institution) })],
   }),
 );
 
@@ -1956,6 +2121,7 @@ export const PolicyKey: c.Codec<t.PolicyKey> = /* @__PURE__ */ c.lazy(() =>
     Policy: [0, c.struct({ value: w.asset })],
     Holder: [1, c.struct({ asset: w.asset, account: AccountId })],
     Page: [2, c.struct({ asset: w.asset, value: c.u32 })],
+    Attesters: [3, c.struct({ value: w.asset })],
   }),
 );
 
@@ -1986,6 +2152,12 @@ export const PolicyRefusal: c.Codec<t.PolicyRefusal> = /* @__PURE__ */ c.lazy(()
     Restricted: [5, c.struct({ value: w.asset })],
     NothingExpired: [6],
     HoldsExpired: [7, c.struct({ asset: w.asset, account: AccountId })],
+    NoReservation: [8],
+    Misplaced: [9],
+    BadAttesters: [10],
+    AttesterNotTrusted: [11, c.struct({ asset: w.asset, account: AccountId })],
+    DeliveryExpired: [12, c.struct({ value: w.asset })],
+    DeliveryUnusable: [13, c.struct({ asset: w.asset, account: AccountId })],
   }),
 );
 
@@ -1994,6 +2166,7 @@ export const PolicyState: c.Codec<t.PolicyState> = /* @__PURE__ */ c.lazy(() =>
     Policy: [0, Policy],
     Holder: [1, PolicyHolder],
     Page: [2, c.struct({ value: c.list(64, AccountId) })],
+    Attesters: [3, c.struct({ value: c.list(64, w.institution) })],
   }),
 );
 
@@ -2252,6 +2425,9 @@ export const RefusalReason: c.Codec<t.RefusalReason> = /* @__PURE__ */ c.lazy(()
     Sealed: [120, c.struct({ value: SealedRefusal })],
     Contract: [121, c.struct({ value: ContractRefusal })],
     Campaign: [122, c.struct({ value: CampaignRefusal })],
+    Authority: [123, c.struct({ value: AuthorityRefusal })],
+    Entitlement: [124, c.struct({ value: EntitlementRefusal })],
+    FirmQuote: [125, c.struct({ value: FirmQuoteRefusal })],
   }),
 );
 
@@ -2421,6 +2597,8 @@ export const Setting: c.Codec<t.Setting> = /* @__PURE__ */ c.lazy(() =>
     OperatorKeys: [3, c.struct({ value: w.institution })],
     AssetCode: [4, c.struct({ value: w.asset })],
     Offence: [5, c.struct({ value: w.institution })],
+    Successor: [6, c.struct({ value: w.institution })],
+    BankCode: [7, c.struct({ value: Digest })],
   }),
 );
 
@@ -2519,6 +2697,7 @@ export const SettlementInstruction: c.Codec<t.SettlementInstruction> = /* @__PUR
       amount: Amount,
       receive: Amount,
     })],
+    CloseOut: [12, c.struct({ currency: w.asset, by: w.institution, defaulter: w.institution })],
   }),
 );
 
@@ -2586,6 +2765,7 @@ export const SettlementRefusal: c.Codec<t.SettlementRefusal> = /* @__PURE__ */ c
     NoTariff: [8, c.struct({ asset: w.asset, asset2: w.asset })],
     OffTariff: [9, c.struct({ asset: w.asset, amount: Amount })],
     OverCreditLine: [10, c.struct({ institution: w.institution, institution2: w.institution })],
+    NothingToCloseOut: [11],
   }),
 );
 
@@ -2678,6 +2858,7 @@ export const StandingOrderAction: c.Codec<t.StandingOrderAction> = /* @__PURE__ 
     Create: [0, StandingOrderTerms],
     Cancel: [1],
     Run: [2, c.struct({ value: c.u32, terms: StandingOrderTerms })],
+    Resume: [3],
   }),
 );
 
@@ -2788,6 +2969,9 @@ export const StateKey: c.Codec<t.StateKey> = /* @__PURE__ */ c.lazy(() =>
     Sealed: [45, c.struct({ value: SealedKey })],
     Contract: [46, c.struct({ value: ContractKey })],
     Campaign: [47, CampaignKey],
+    Authority: [48, c.struct({ value: AuthorityKey })],
+    Entitlement: [49, c.struct({ value: EntitlementKey })],
+    FirmQuote: [50, FirmQuoteKey],
   }),
 );
 
@@ -2850,6 +3034,9 @@ export const StateValue: c.Codec<t.StateValue> = /* @__PURE__ */ c.lazy(() =>
     Sealed: [45, SealedState],
     Contract: [46, c.struct({ value: ContractState })],
     Campaign: [47, CampaignState],
+    Authority: [48, c.struct({ value: AuthorityState })],
+    Entitlement: [49, c.struct({ value: EntitlementState })],
+    FirmQuote: [50, FirmQuoteState],
   }),
 );
 

@@ -321,6 +321,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/attesters": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Returns the institutions whose customer checks count for an asset. */
+        get: operations["get_attesters"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/auctions": {
         parameters: {
             query?: never;
@@ -449,6 +466,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/claims": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Lists the coupons, dividends and principal that an account could not be paid yet.
+         * @description The funds stay reserved in the payer's account, and nodes pay them as soon as they can.
+         */
+        get: operations["list_claims"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/collections/query": {
         parameters: {
             query?: never;
@@ -463,6 +500,26 @@ export interface paths {
          * @description The key of a collection belongs to its creditor, so `payer` is the creditor's account here.
          */
         post: operations["query_collections"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/consents": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Lists the mandates, standing orders and ordinary quotes that let others debit an account.
+         * @description These are what `authority-suspend` covers. All quotes are read through, so a page can be empty although more follow.
+         */
+        get: operations["list_consents"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -532,6 +589,23 @@ export interface paths {
         };
         /** Returns the dividend, coupons or redemption that is announced for a security. */
         get: operations["get_distribution"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/distributions/funding": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Returns what the next date of a distribution needs, the payer's limit for it, and the delay of the payment. */
+        get: operations["get_funding"];
         put?: never;
         post?: never;
         delete?: never;
@@ -667,7 +741,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Returns a hold, or the fence in its place. */
+        /**
+         * Returns a hold, or the fence in its place.
+         * @description While a capture is deferred, the answer also has `deferred_capture`: its amount in minor units, as a string.
+         */
         get: operations["get_hold"];
         put?: never;
         post?: never;
@@ -814,6 +891,28 @@ export interface paths {
          * @description Changes to consensus and election parameters apply from the next epoch.
          */
         get: operations["get_parameters"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/payments": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Lists or searches payments, oldest first.
+         * @description Each payment is listed once, with its originator, its beneficiary and an id that names it alone. The filters, their indexes
+         *     and the paging are those of bookings. The filters by account, counterparty, asset and amount match a payment as a whole, or
+         *     one of its legs. A credential sees the payments in which one of its accounts takes part, and only that account's legs.
+         */
+        get: operations["list_payments"];
         put?: never;
         post?: never;
         delete?: never;
@@ -996,6 +1095,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/quote-status": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Returns whether a quote is firm, and whether its provider can pay the whole remaining limit now. */
+        get: operations["get_quote_status"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/quotes": {
         parameters: {
             query?: never;
@@ -1003,7 +1119,11 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Lists the quotes that have not expired. */
+        /**
+         * Lists the quotes that have not expired.
+         * @description A quote that no payment could use now is left out: its provider is closed or frozen, has suspended it, may not receive the
+         *     asset or has nothing to pay with, or one of the assets is paused. A provider sees these by naming itself in `provider`.
+         */
         get: operations["list_quotes"];
         put?: never;
         post?: never;
@@ -1093,6 +1213,27 @@ export interface paths {
         };
         /** Lists an account's open gifts, offers, auctions, presented vouchers, holds and other reservations. */
         get: operations["list_reservations"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/reserved-units": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Lists the holds, offers, agreements and other entries that reserve an account's units of an asset.
+         * @description The scope must have the account or, for an asset with claw-back, the issuer or its successor. All reservations are read
+         *     through, so a page can be empty although more follow.
+         */
+        get: operations["list_reserved_units"];
         put?: never;
         post?: never;
         delete?: never;
@@ -1252,6 +1393,23 @@ export interface paths {
         };
         /** Returns the status of the node. */
         get: operations["get_status"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/successors": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the successors of removed institutions. */
+        get: operations["list_successors"];
         put?: never;
         post?: never;
         delete?: never;
@@ -1820,7 +1978,8 @@ export interface components {
             topic?: components["schemas"]["TopicText"];
         };
         /**
-         * @description Has a share of a clause's payments made, and the rest released.
+         * @description Has a share of a clause's payments made, and the rest released. From protocol 4 on, a division during a pause is
+         *     recorded, and paid when the pause ends.
          * @example {
          *       "agreement": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
          *       "basis_points": 5000,
@@ -1867,6 +2026,26 @@ export interface components {
             from: components["schemas"]["AccountText"];
             /** @description The account that is paid. */
             to: components["schemas"]["AccountText"];
+        };
+        /**
+         * @description Ends the agreement, and returns the reserved funds to their payers. The only payee of the open clauses signs. Needs
+         *     protocol 4.
+         * @example {
+         *       "agreement": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
+         *       "by": "CD23-2002",
+         *       "kind": "agreement-refund"
+         *     }
+         */
+        AgreementRefundInstruction: {
+            /** @description The id of the agreement. */
+            agreement: components["schemas"]["DigestText"];
+            /** @description The payee, who signs. */
+            by: components["schemas"]["AccountText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "agreement-refund";
         };
         /**
          * @description Reveals a secret. Any key may sign.
@@ -1973,7 +2152,7 @@ export interface components {
             title: components["schemas"]["ReasonText"];
         };
         /**
-         * @description Withdraws a draft. Any one key of a party signs.
+         * @description Withdraws a draft or, from protocol 4 on, the account's consent to cancel. Any one key of the account signs.
          * @example {
          *       "agreement": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
          *       "kind": "agreement-withdraw",
@@ -2321,6 +2500,11 @@ export interface components {
             /** @description The value. */
             value: components["schemas"]["Whole"];
         };
+        /** @description Whose customer checks count for an asset. */
+        Attesters: {
+            /** @description The institutions that the issuer trusts. Absent if the checks of all institutions count. */
+            attesters?: string[];
+        };
         /** @description An auction. */
         Auction: {
             /** @description The id: the id of the creating transaction, a colon, and the instruction index. */
@@ -2570,6 +2754,23 @@ export interface components {
             /** @description The state root recorded at that height. */
             state_root: string;
         };
+        /**
+         * @description Suspends all mandates, standing orders and ordinary quotes that an account has now, until it confirms them one by
+         *     one. Reservations are not affected. The account's keys sign. Needs protocol 4.
+         * @example {
+         *       "account": "AB11-1001",
+         *       "kind": "authority-suspend"
+         *     }
+         */
+        AuthoritySuspendInstruction: {
+            /** @description The account. */
+            account: components["schemas"]["AccountText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "authority-suspend";
+        };
         /** @description An account's balance of one asset. */
         Balance: {
             /** @description The asset. */
@@ -2714,7 +2915,7 @@ export interface components {
             asset: components["schemas"]["AssetText"];
             /** @description The account's balance afterwards, including what is reserved, in minor units. */
             balance: components["schemas"]["Whole"];
-            /** @description The other account. */
+            /** @description The other account. The credit that ends a conversion for another account names the originator. */
             counterparty?: components["schemas"]["AccountText"];
             /** @description Whether the account was credited or debited. */
             direction: components["schemas"]["Direction"];
@@ -2850,6 +3051,8 @@ export interface components {
             admission?: components["schemas"]["InstitutionEntry"];
             /** @description For `reserve-asset-code`: the code. */
             asset?: string;
+            /** @description For `assign-bank-code`: the bank code or BIC. */
+            bank_code?: string;
             /** @description The affected institution. */
             institution?: string;
             /** @description The type of change. */
@@ -2867,6 +3070,8 @@ export interface components {
             previous?: components["schemas"]["ParametersEntry"];
             /** @description The new stake. */
             stake?: components["schemas"]["Whole"];
+            /** @description For `succeed`: the institution whose operator keys sign in place of the removed one's. */
+            successor?: string;
         };
         /**
          * @description The type of a change, and the fields that each type uses.
@@ -2877,9 +3082,29 @@ export interface components {
          *     - `set-node-key`: `institution`, `node_key` (omit it if the institution no longer runs a node).
          *     - `set-operator-keys`: `institution`, `operator`.
          *     - `set-parameters`: `parameters`.
+         *     - `succeed`: `institution`, `successor`.
+         *     - `assign-bank-code`: `institution`, `bank_code`.
          * @enum {string}
          */
-        ChangeKind: "admit" | "suspend" | "reinstate" | "remove" | "set-stake" | "set-node-key" | "set-operator-keys" | "set-parameters" | "reserve-asset-code";
+        ChangeKind: "admit" | "suspend" | "reinstate" | "remove" | "set-stake" | "set-node-key" | "set-operator-keys" | "set-parameters" | "reserve-asset-code" | "succeed" | "assign-bank-code";
+        /** @description The name of a claim, as `GET /v1/claims` gives it. */
+        ClaimName: {
+            /** @description Its holder. */
+            account: components["schemas"]["AccountText"];
+            /** @description The security. */
+            asset: components["schemas"]["AssetText"];
+            /** @description The currency. */
+            currency: components["schemas"]["AssetText"];
+            /** @description The account that owes the payment. */
+            payer: components["schemas"]["AccountText"];
+        };
+        /** @description A page of claims, in no particular order. */
+        ClaimPage: {
+            /** @description The claims. */
+            claims: components["schemas"]["UnpaidClaim"][];
+            /** @description Pass it as `after` for the next page. Absent on the last page. */
+            next?: string;
+        };
         /** @description A share that was claimed. */
         ClaimedShare: {
             /** @description The amount, in minor units. */
@@ -2930,6 +3155,27 @@ export interface components {
             lacks_alone: components["schemas"]["Whole"];
             /** @description The available balance of its settlement account. */
             liquidity: components["schemas"]["Whole"];
+        };
+        /** @description Something that lets others debit an account without a further signature. */
+        Consent: {
+            /** @description A description for people. */
+            description: string;
+            /** @description Whether the account has suspended it and not confirmed it since. */
+            is_suspended: boolean;
+            /** @description Its kind. */
+            kind: components["schemas"]["ConsentKind"];
+        };
+        /**
+         * @description A kind of consent.
+         * @enum {string}
+         */
+        ConsentKind: "mandate" | "standing-order" | "quote";
+        /** @description A page of consents. */
+        ConsentPage: {
+            /** @description The consents that have not ended. A page can be empty although more follow. */
+            consents: components["schemas"]["Consent"][];
+            /** @description Pass it as `after` for the next page. Absent on the last page. */
+            next?: string;
         };
         /** @description A contract. */
         Contract: {
@@ -3240,7 +3486,7 @@ export interface components {
             kind: "contract-upload";
         };
         /**
-         * @description Withdraws a draft. Any one key of a party signs.
+         * @description Withdraws a draft or, from protocol 4 on, the party's consent to cancel. Any one key of a party signs.
          * @example {
          *       "contract": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
          *       "kind": "contract-withdraw",
@@ -3375,7 +3621,7 @@ export interface components {
             terms: components["schemas"]["DistributionTerms"];
         };
         /**
-         * @description Cancels the dates whose payment has not begun. The issuer signs.
+         * @description Cancels the dates whose payment has not begun. The issuer or, from protocol 4 on, the payer signs.
          * @example {
          *       "asset": "BOND30",
          *       "kind": "distribution-cancel"
@@ -3389,6 +3635,48 @@ export interface components {
              * @enum {string}
              */
             kind: "distribution-cancel";
+        };
+        /**
+         * @description Has each date paid some time after its record date. It directly follows the announcement. Needs protocol 4.
+         * @example {
+         *       "asset": "BOND30",
+         *       "delay": "172800000",
+         *       "kind": "distribution-defer"
+         *     }
+         */
+        DistributionDeferInstruction: {
+            /** @description The asset. */
+            asset: components["schemas"]["AssetText"];
+            /** @description The delay, in milliseconds. With several dates it must be shorter than the period. */
+            delay: components["schemas"]["Whole"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "distribution-defer";
+        };
+        /**
+         * @description Sets the most that the payer pays on each date. It is refused if the next date needs more. The payer signs. Needs
+         *     protocol 4.
+         * @example {
+         *       "asset": "BOND30",
+         *       "kind": "distribution-limit",
+         *       "last_date": "10250000",
+         *       "per_date": "250000"
+         *     }
+         */
+        DistributionLimitInstruction: {
+            /** @description The asset. */
+            asset: components["schemas"]["AssetText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "distribution-limit";
+            /** @description The most for the last date, including the principal. */
+            last_date: components["schemas"]["Whole"];
+            /** @description The most for each date but the last, in minor units of the distribution's currency. */
+            per_date: components["schemas"]["Whole"];
         };
         /**
          * @description Pays the next holders. Any key may sign; nodes send it by themselves.
@@ -3457,6 +3745,30 @@ export interface components {
          * @description Encoded signed transactions, each prefixed with its length as a 4-byte little-endian integer.
          */
         EncodedTransactions: string;
+        /**
+         * @description Pays a holder its unpaid coupons, and the principal of its available units, which are burned. Any key may sign, and
+         *     nodes send it by themselves; with `to`, the holder signs. Needs protocol 4.
+         * @example {
+         *       "claim": {
+         *         "account": "CD23-2002",
+         *         "asset": "BOND30",
+         *         "currency": "EUR",
+         *         "payer": "AB11-1001"
+         *       },
+         *       "kind": "entitlement-claim"
+         *     }
+         */
+        EntitlementClaimInstruction: {
+            /** @description The claim. */
+            claim: components["schemas"]["ClaimName"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "entitlement-claim";
+            /** @description The account that is paid in place of the holder. */
+            to?: components["schemas"]["AccountText"];
+        };
         /** @description An event. */
         Event: {
             /** @description With `details`: the accounts in the credential's scope that the transaction names or posts to. */
@@ -3658,10 +3970,78 @@ export interface components {
             transactions: components["schemas"]["DigestText"][];
         };
         /**
+         * @description Releases what an expired firm quote still reserves. Any key may sign; nodes send it by themselves. Needs protocol 4.
+         * @example {
+         *       "from_asset": "EUR",
+         *       "kind": "firm-quote-expire",
+         *       "provider": "AB11-1001",
+         *       "to_asset": "USD"
+         *     }
+         */
+        FirmQuoteExpireInstruction: {
+            /** @description The asset that is given. */
+            from_asset: components["schemas"]["AssetText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "firm-quote-expire";
+            /** @description The provider's account. */
+            provider: components["schemas"]["AccountText"];
+            /** @description The asset that is received. */
+            to_asset: components["schemas"]["AssetText"];
+        };
+        /**
+         * @description Publishes a quote and reserves its limit. It cannot be changed or withdrawn before it expires or is used up. The
+         *     provider signs. Needs protocol 4.
+         * @example {
+         *       "from_asset": "EUR",
+         *       "kind": "firm-quote-publish",
+         *       "provider": "AB11-1001",
+         *       "quote": {
+         *         "expires": "1798761600000",
+         *         "fee": "0",
+         *         "fee_basis_points": 25,
+         *         "gives": "10842",
+         *         "limit": "100000000",
+         *         "takes": "10000"
+         *       },
+         *       "to_asset": "USD"
+         *     }
+         */
+        FirmQuotePublishInstruction: {
+            /** @description The asset that is given. */
+            from_asset: components["schemas"]["AssetText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "firm-quote-publish";
+            /** @description The provider's account. */
+            provider: components["schemas"]["AccountText"];
+            /** @description The quote. */
+            quote: components["schemas"]["FxQuote"];
+            /** @description The asset that is received. */
+            to_asset: components["schemas"]["AssetText"];
+        };
+        /**
          * @description The grade of a freeze: `hold-new` blocks debits, and `hold-all` blocks debits and credits.
          * @enum {string}
          */
         FreezeGrade: "hold-new" | "hold-all";
+        /** @description The funding of the next date of a distribution. Amounts are in minor units of its currency. */
+        Funding: {
+            /** @description The stored limit of the last date, including the principal. */
+            last_date_limit?: components["schemas"]["Whole"];
+            /** @description The most that the payer pays on that date. Absent if no limit is stored. */
+            limit?: components["schemas"]["Whole"];
+            /** @description What the date needs with the present supply. */
+            needed: components["schemas"]["Whole"];
+            /** @description How long after its record date each date is paid, in milliseconds. */
+            payment_delay: components["schemas"]["Whole"];
+            /** @description The stored limit of each date but the last. */
+            per_date_limit?: components["schemas"]["Whole"];
+        };
         /** @description One exchange of a payment. */
         FxHop: {
             /** @description The asset that the provider pays. */
@@ -4104,7 +4484,40 @@ export interface components {
          */
         HoldChange: "reserved" | "increased" | "captured" | "released" | "expired" | "fenced";
         /**
-         * @description Returns the rest of an expired hold to its payer. Any key may sign; nodes send it by themselves.
+         * @description Asks for a final capture while the asset is paused. Nodes make it when the pause ends, even after the hold has expired.
+         *     The payee signs. Needs protocol 4.
+         * @example {
+         *       "amount": "2500",
+         *       "kind": "hold-defer",
+         *       "payee": "CD23-2002",
+         *       "payer": "AB11-1001",
+         *       "reference": "order-117",
+         *       "sequence": 1
+         *     }
+         */
+        HoldDeferInstruction: {
+            /** @description The amount, in minor units. */
+            amount: components["schemas"]["Whole"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "hold-defer";
+            /** @description The account that can capture them. */
+            payee: components["schemas"]["AccountText"];
+            /** @description The account whose funds are reserved. */
+            payer: components["schemas"]["AccountText"];
+            /** @description The reference that names the hold between these two. */
+            reference: components["schemas"]["HoldReference"];
+            /**
+             * Format: int32
+             * @description The number of this capture, from 1. Each number is paid once.
+             */
+            sequence: number;
+        };
+        /**
+         * @description Makes a deferred capture, or returns the rest of an expired hold to its payer. Any key may sign; nodes send it by
+         *     themselves.
          * @example {
          *       "kind": "hold-expire",
          *       "payee": "CD23-2002",
@@ -4345,7 +4758,7 @@ export interface components {
             institution: string;
         };
         /** @description An instruction, by its `kind`. Later versions add kinds. */
-        Instruction: components["schemas"]["AccountCloseInstruction"] | components["schemas"]["AccountFreezeInstruction"] | components["schemas"]["AccountLabelInstruction"] | components["schemas"]["AccountOpenInstruction"] | components["schemas"]["AccountSetKeysInstruction"] | components["schemas"]["AccountUnfreezeInstruction"] | components["schemas"]["AccuseInstruction"] | components["schemas"]["AgreementApproveInstruction"] | components["schemas"]["AgreementCancelInstruction"] | components["schemas"]["AgreementDivideInstruction"] | components["schemas"]["AgreementRevealInstruction"] | components["schemas"]["AgreementRunInstruction"] | components["schemas"]["AgreementSignInstruction"] | components["schemas"]["AgreementWithdrawInstruction"] | components["schemas"]["AliasAddInstruction"] | components["schemas"]["AliasRemoveInstruction"] | components["schemas"]["AssetBurnInstruction"] | components["schemas"]["AssetCreateInstruction"] | components["schemas"]["AssetFreezeHolderInstruction"] | components["schemas"]["AssetMintInstruction"] | components["schemas"]["AttestationPublishInstruction"] | components["schemas"]["AuctionBidInstruction"] | components["schemas"]["AuctionCreateInstruction"] | components["schemas"]["AuctionRevealInstruction"] | components["schemas"]["AuctionSealInstruction"] | components["schemas"]["AuctionSettleInstruction"] | components["schemas"]["CampaignPauseInstruction"] | components["schemas"]["CampaignResumeInstruction"] | components["schemas"]["ContractCallInstruction"] | components["schemas"]["ContractCancelInstruction"] | components["schemas"]["ContractRunInstruction"] | components["schemas"]["ContractSignInstruction"] | components["schemas"]["ContractStopInstruction"] | components["schemas"]["ContractUploadInstruction"] | components["schemas"]["ContractWithdrawInstruction"] | components["schemas"]["DelegateInstruction"] | components["schemas"]["DistributionAnnounceInstruction"] | components["schemas"]["DistributionCancelInstruction"] | components["schemas"]["DistributionPayInstruction"] | components["schemas"]["FxPayInstruction"] | components["schemas"]["FxQuoteInstruction"] | components["schemas"]["FxWithdrawInstruction"] | components["schemas"]["GiftClaimInstruction"] | components["schemas"]["GiftCreateInstruction"] | components["schemas"]["GiftReturnInstruction"] | components["schemas"]["HoldCaptureInstruction"] | components["schemas"]["HoldExpireInstruction"] | components["schemas"]["HoldIncreaseInstruction"] | components["schemas"]["HoldReleaseInstruction"] | components["schemas"]["HoldReserveInstruction"] | components["schemas"]["IdempotencyKeyInstruction"] | components["schemas"]["KeyRecoveryCompleteInstruction"] | components["schemas"]["KeyRecoveryObjectInstruction"] | components["schemas"]["KeyRecoveryStartInstruction"] | components["schemas"]["KeyRecoveryWithdrawInstruction"] | components["schemas"]["KycAttestInstruction"] | components["schemas"]["KycConsentInstruction"] | components["schemas"]["KycRelyInstruction"] | components["schemas"]["KycRevokeInstruction"] | components["schemas"]["KycWithdrawInstruction"] | components["schemas"]["MandateAmendInstruction"] | components["schemas"]["MandateAnnounceInstruction"] | components["schemas"]["MandateCeilingInstruction"] | components["schemas"]["MandateCollectInstruction"] | components["schemas"]["MandateGrantInstruction"] | components["schemas"]["MandateGuaranteeInstruction"] | components["schemas"]["MandatePauseInstruction"] | components["schemas"]["MandateRefundInstruction"] | components["schemas"]["MandateRefuseInstruction"] | components["schemas"]["MandateResumeInstruction"] | components["schemas"]["MandateRevokeInstruction"] | components["schemas"]["MandateSurrenderInstruction"] | components["schemas"]["OfferCreateInstruction"] | components["schemas"]["OfferReturnInstruction"] | components["schemas"]["OfferTakeInstruction"] | components["schemas"]["PaymentReturnRecallInstruction"] | components["schemas"]["PaymentReturnSendInstruction"] | components["schemas"]["PayoutCancelInstruction"] | components["schemas"]["PayoutChunkInstruction"] | components["schemas"]["PayoutLineInstruction"] | components["schemas"]["PayoutOpenInstruction"] | components["schemas"]["PolicyAllowInstruction"] | components["schemas"]["PolicyClawBackInstruction"] | components["schemas"]["PolicyDeclareInstruction"] | components["schemas"]["PolicyExpireInstruction"] | components["schemas"]["PolicyPauseInstruction"] | components["schemas"]["PolicyRenounceInstruction"] | components["schemas"]["ProposeInstruction"] | components["schemas"]["ReadyInstruction"] | components["schemas"]["RecordBatchInstruction"] | components["schemas"]["RecordPutInstruction"] | components["schemas"]["RefundInstruction"] | components["schemas"]["RequestCancelInstruction"] | components["schemas"]["RequestCreateInstruction"] | components["schemas"]["RequestPayInstruction"] | components["schemas"]["RequireInstruction"] | components["schemas"]["RestrictedKeyGrantInstruction"] | components["schemas"]["RestrictedKeyRevokeInstruction"] | components["schemas"]["SealedAttachInstruction"] | components["schemas"]["SealedRegisterInstruction"] | components["schemas"]["SettlementCloseInstruction"] | components["schemas"]["SettlementConvertInstruction"] | components["schemas"]["SettlementEndTariffInstruction"] | components["schemas"]["SettlementJoinInstruction"] | components["schemas"]["SettlementLeaveInstruction"] | components["schemas"]["SettlementLimitInstruction"] | components["schemas"]["SettlementOpenInstruction"] | components["schemas"]["SettlementOweInstruction"] | components["schemas"]["SettlementReprioritiseInstruction"] | components["schemas"]["SettlementTariffInstruction"] | components["schemas"]["SettlementVoucherInstruction"] | components["schemas"]["SettlementWaiveInstruction"] | components["schemas"]["SplitInstruction"] | components["schemas"]["SponsorInstruction"] | components["schemas"]["StandInstruction"] | components["schemas"]["StandingOrderCancelInstruction"] | components["schemas"]["StandingOrderCreateInstruction"] | components["schemas"]["StandingOrderRunInstruction"] | components["schemas"]["TransferInstruction"] | components["schemas"]["UnjailInstruction"] | components["schemas"]["VoteInstruction"] | components["schemas"]["VoucherAcceptInstruction"] | components["schemas"]["VoucherReverseInstruction"] | components["schemas"]["VoucherShowInstruction"] | components["schemas"]["VoucherTermsInstruction"] | components["schemas"]["VoucherWithdrawInstruction"];
+        Instruction: components["schemas"]["AccountCloseInstruction"] | components["schemas"]["AccountFreezeInstruction"] | components["schemas"]["AccountLabelInstruction"] | components["schemas"]["AccountOpenInstruction"] | components["schemas"]["AccountSetKeysInstruction"] | components["schemas"]["AccountUnfreezeInstruction"] | components["schemas"]["AccuseInstruction"] | components["schemas"]["AgreementApproveInstruction"] | components["schemas"]["AgreementCancelInstruction"] | components["schemas"]["AgreementDivideInstruction"] | components["schemas"]["AgreementRefundInstruction"] | components["schemas"]["AgreementRevealInstruction"] | components["schemas"]["AgreementRunInstruction"] | components["schemas"]["AgreementSignInstruction"] | components["schemas"]["AgreementWithdrawInstruction"] | components["schemas"]["AliasAddInstruction"] | components["schemas"]["AliasRemoveInstruction"] | components["schemas"]["AssetBurnInstruction"] | components["schemas"]["AssetCreateInstruction"] | components["schemas"]["AssetFreezeHolderInstruction"] | components["schemas"]["AssetMintInstruction"] | components["schemas"]["AttestationPublishInstruction"] | components["schemas"]["AuctionBidInstruction"] | components["schemas"]["AuctionCreateInstruction"] | components["schemas"]["AuctionRevealInstruction"] | components["schemas"]["AuctionSealInstruction"] | components["schemas"]["AuctionSettleInstruction"] | components["schemas"]["AuthoritySuspendInstruction"] | components["schemas"]["CampaignPauseInstruction"] | components["schemas"]["CampaignResumeInstruction"] | components["schemas"]["ContractCallInstruction"] | components["schemas"]["ContractCancelInstruction"] | components["schemas"]["ContractRunInstruction"] | components["schemas"]["ContractSignInstruction"] | components["schemas"]["ContractStopInstruction"] | components["schemas"]["ContractUploadInstruction"] | components["schemas"]["ContractWithdrawInstruction"] | components["schemas"]["DelegateInstruction"] | components["schemas"]["DistributionAnnounceInstruction"] | components["schemas"]["DistributionCancelInstruction"] | components["schemas"]["DistributionDeferInstruction"] | components["schemas"]["DistributionLimitInstruction"] | components["schemas"]["DistributionPayInstruction"] | components["schemas"]["EntitlementClaimInstruction"] | components["schemas"]["FirmQuoteExpireInstruction"] | components["schemas"]["FirmQuotePublishInstruction"] | components["schemas"]["FxPayInstruction"] | components["schemas"]["FxQuoteInstruction"] | components["schemas"]["FxWithdrawInstruction"] | components["schemas"]["GiftClaimInstruction"] | components["schemas"]["GiftCreateInstruction"] | components["schemas"]["GiftReturnInstruction"] | components["schemas"]["HoldCaptureInstruction"] | components["schemas"]["HoldDeferInstruction"] | components["schemas"]["HoldExpireInstruction"] | components["schemas"]["HoldIncreaseInstruction"] | components["schemas"]["HoldReleaseInstruction"] | components["schemas"]["HoldReserveInstruction"] | components["schemas"]["IdempotencyKeyInstruction"] | components["schemas"]["KeyRecoveryCompleteInstruction"] | components["schemas"]["KeyRecoveryObjectInstruction"] | components["schemas"]["KeyRecoveryStartInstruction"] | components["schemas"]["KeyRecoveryWithdrawInstruction"] | components["schemas"]["KycAttestInstruction"] | components["schemas"]["KycConsentInstruction"] | components["schemas"]["KycRelyInstruction"] | components["schemas"]["KycRevokeInstruction"] | components["schemas"]["KycWithdrawInstruction"] | components["schemas"]["MandateAmendInstruction"] | components["schemas"]["MandateAnnounceInstruction"] | components["schemas"]["MandateCeilingInstruction"] | components["schemas"]["MandateCollectInstruction"] | components["schemas"]["MandateGrantInstruction"] | components["schemas"]["MandateGuaranteeInstruction"] | components["schemas"]["MandatePauseInstruction"] | components["schemas"]["MandateRefundInstruction"] | components["schemas"]["MandateRefuseInstruction"] | components["schemas"]["MandateResumeInstruction"] | components["schemas"]["MandateRevokeInstruction"] | components["schemas"]["MandateSurrenderInstruction"] | components["schemas"]["OfferCreateInstruction"] | components["schemas"]["OfferReturnInstruction"] | components["schemas"]["OfferTakeInstruction"] | components["schemas"]["PaymentReturnPartInstruction"] | components["schemas"]["PaymentReturnRecallInstruction"] | components["schemas"]["PaymentReturnSendInstruction"] | components["schemas"]["PayoutCancelInstruction"] | components["schemas"]["PayoutChunkInstruction"] | components["schemas"]["PayoutLineInstruction"] | components["schemas"]["PayoutOpenInstruction"] | components["schemas"]["PolicyAbandonInstruction"] | components["schemas"]["PolicyAllowInstruction"] | components["schemas"]["PolicyClawBackInstruction"] | components["schemas"]["PolicyDeclareInstruction"] | components["schemas"]["PolicyEndReservationInstruction"] | components["schemas"]["PolicyExpireInstruction"] | components["schemas"]["PolicyPauseInstruction"] | components["schemas"]["PolicyRenounceInstruction"] | components["schemas"]["PolicyTrustInstruction"] | components["schemas"]["ProposeInstruction"] | components["schemas"]["ReadyInstruction"] | components["schemas"]["RecordBatchInstruction"] | components["schemas"]["RecordPutInstruction"] | components["schemas"]["RefundInstruction"] | components["schemas"]["RequestCancelInstruction"] | components["schemas"]["RequestCreateInstruction"] | components["schemas"]["RequestPayInstruction"] | components["schemas"]["RequireInstruction"] | components["schemas"]["RestrictedKeyGrantInstruction"] | components["schemas"]["RestrictedKeyRevokeInstruction"] | components["schemas"]["SealedAttachInstruction"] | components["schemas"]["SealedRegisterInstruction"] | components["schemas"]["SettlementCloseInstruction"] | components["schemas"]["SettlementCloseOutInstruction"] | components["schemas"]["SettlementConvertInstruction"] | components["schemas"]["SettlementEndTariffInstruction"] | components["schemas"]["SettlementJoinInstruction"] | components["schemas"]["SettlementLeaveInstruction"] | components["schemas"]["SettlementLimitInstruction"] | components["schemas"]["SettlementOpenInstruction"] | components["schemas"]["SettlementOweInstruction"] | components["schemas"]["SettlementReprioritiseInstruction"] | components["schemas"]["SettlementTariffInstruction"] | components["schemas"]["SettlementVoucherInstruction"] | components["schemas"]["SettlementWaiveInstruction"] | components["schemas"]["SplitInstruction"] | components["schemas"]["SponsorInstruction"] | components["schemas"]["StandInstruction"] | components["schemas"]["StandingOrderCancelInstruction"] | components["schemas"]["StandingOrderCreateInstruction"] | components["schemas"]["StandingOrderResumeInstruction"] | components["schemas"]["StandingOrderRunInstruction"] | components["schemas"]["TransferInstruction"] | components["schemas"]["UnjailInstruction"] | components["schemas"]["VoteInstruction"] | components["schemas"]["VoucherAcceptInstruction"] | components["schemas"]["VoucherReverseInstruction"] | components["schemas"]["VoucherShowInstruction"] | components["schemas"]["VoucherTermsInstruction"] | components["schemas"]["VoucherWithdrawInstruction"];
         /**
          * @description An instruction: its `kind`, and the fields that `InstructionKind` lists for that kind. Any other field is
          *     rejected. Amounts are in minor units, and times are in milliseconds since 1970.
@@ -4427,7 +4840,7 @@ export interface components {
             /** @description The keys that will control the account. */
             keys?: components["schemas"]["WeightedKey"][];
             /** @enum {string} */
-            kind: "account-close" | "account-freeze" | "account-label" | "account-open" | "account-set-keys" | "account-unfreeze" | "accuse" | "agreement-approve" | "agreement-cancel" | "agreement-divide" | "agreement-reveal" | "agreement-run" | "agreement-sign" | "agreement-withdraw" | "alias-add" | "alias-remove" | "asset-burn" | "asset-create" | "asset-freeze-holder" | "asset-mint" | "attestation-publish" | "auction-bid" | "auction-create" | "auction-reveal" | "auction-seal" | "auction-settle" | "campaign-pause" | "campaign-resume" | "contract-call" | "contract-cancel" | "contract-run" | "contract-sign" | "contract-stop" | "contract-upload" | "contract-withdraw" | "delegate" | "distribution-announce" | "distribution-cancel" | "distribution-pay" | "fx-pay" | "fx-quote" | "fx-withdraw" | "gift-claim" | "gift-create" | "gift-return" | "hold-capture" | "hold-expire" | "hold-increase" | "hold-release" | "hold-reserve" | "idempotency-key" | "key-recovery-complete" | "key-recovery-object" | "key-recovery-start" | "key-recovery-withdraw" | "kyc-attest" | "kyc-consent" | "kyc-rely" | "kyc-revoke" | "kyc-withdraw" | "mandate-amend" | "mandate-announce" | "mandate-ceiling" | "mandate-collect" | "mandate-grant" | "mandate-guarantee" | "mandate-pause" | "mandate-refund" | "mandate-refuse" | "mandate-resume" | "mandate-revoke" | "mandate-surrender" | "offer-create" | "offer-return" | "offer-take" | "payment-return-recall" | "payment-return-send" | "payout-cancel" | "payout-chunk" | "payout-line" | "payout-open" | "policy-allow" | "policy-claw-back" | "policy-declare" | "policy-expire" | "policy-pause" | "policy-renounce" | "propose" | "ready" | "record-batch" | "record-put" | "refund" | "request-cancel" | "request-create" | "request-pay" | "require" | "restricted-key-grant" | "restricted-key-revoke" | "sealed-attach" | "sealed-register" | "settlement-close" | "settlement-convert" | "settlement-end-tariff" | "settlement-join" | "settlement-leave" | "settlement-limit" | "settlement-open" | "settlement-owe" | "settlement-reprioritise" | "settlement-tariff" | "settlement-voucher" | "settlement-waive" | "split" | "sponsor" | "stand" | "standing-order-cancel" | "standing-order-create" | "standing-order-run" | "transfer" | "unjail" | "vote" | "voucher-accept" | "voucher-reverse" | "voucher-show" | "voucher-terms" | "voucher-withdraw";
+            kind: "account-close" | "account-freeze" | "account-label" | "account-open" | "account-set-keys" | "account-unfreeze" | "accuse" | "agreement-approve" | "agreement-cancel" | "agreement-divide" | "agreement-refund" | "agreement-reveal" | "agreement-run" | "agreement-sign" | "agreement-withdraw" | "alias-add" | "alias-remove" | "asset-burn" | "asset-create" | "asset-freeze-holder" | "asset-mint" | "attestation-publish" | "auction-bid" | "auction-create" | "auction-reveal" | "auction-seal" | "auction-settle" | "authority-suspend" | "campaign-pause" | "campaign-resume" | "contract-call" | "contract-cancel" | "contract-run" | "contract-sign" | "contract-stop" | "contract-upload" | "contract-withdraw" | "delegate" | "distribution-announce" | "distribution-cancel" | "distribution-defer" | "distribution-limit" | "distribution-pay" | "entitlement-claim" | "firm-quote-expire" | "firm-quote-publish" | "fx-pay" | "fx-quote" | "fx-withdraw" | "gift-claim" | "gift-create" | "gift-return" | "hold-capture" | "hold-defer" | "hold-expire" | "hold-increase" | "hold-release" | "hold-reserve" | "idempotency-key" | "key-recovery-complete" | "key-recovery-object" | "key-recovery-start" | "key-recovery-withdraw" | "kyc-attest" | "kyc-consent" | "kyc-rely" | "kyc-revoke" | "kyc-withdraw" | "mandate-amend" | "mandate-announce" | "mandate-ceiling" | "mandate-collect" | "mandate-grant" | "mandate-guarantee" | "mandate-pause" | "mandate-refund" | "mandate-refuse" | "mandate-resume" | "mandate-revoke" | "mandate-surrender" | "offer-create" | "offer-return" | "offer-take" | "payment-return-part" | "payment-return-recall" | "payment-return-send" | "payout-cancel" | "payout-chunk" | "payout-line" | "payout-open" | "policy-abandon" | "policy-allow" | "policy-claw-back" | "policy-declare" | "policy-end-reservation" | "policy-expire" | "policy-pause" | "policy-renounce" | "policy-trust" | "propose" | "ready" | "record-batch" | "record-put" | "refund" | "request-cancel" | "request-create" | "request-pay" | "require" | "restricted-key-grant" | "restricted-key-revoke" | "sealed-attach" | "sealed-register" | "settlement-close" | "settlement-close-out" | "settlement-convert" | "settlement-end-tariff" | "settlement-join" | "settlement-leave" | "settlement-limit" | "settlement-open" | "settlement-owe" | "settlement-reprioritise" | "settlement-tariff" | "settlement-voucher" | "settlement-waive" | "split" | "sponsor" | "stand" | "standing-order-cancel" | "standing-order-create" | "standing-order-resume" | "standing-order-run" | "transfer" | "unjail" | "vote" | "voucher-accept" | "voucher-reverse" | "voucher-show" | "voucher-terms" | "voucher-withdraw";
             /** @description The account's display name. */
             label?: string;
             /** @description The asset's display name. */
@@ -5675,6 +6088,75 @@ export interface components {
             /** @description The transaction that paid the order, or that opened the payout which may still pay it. */
             payment_transaction?: components["schemas"]["DigestText"];
         };
+        /** @description An amount that moved from one account to another as part of a payment. */
+        PaymentLeg: {
+            /** @description The amount, in minor units. */
+            amount: components["schemas"]["Whole"];
+            /** @description The asset. */
+            asset: components["schemas"]["AssetText"];
+            /** @description The debited account; missing for a mint. */
+            from?: components["schemas"]["AccountText"];
+            /** @description The credited account; missing for a burn. */
+            to?: components["schemas"]["AccountText"];
+        };
+        /** @description A page of payments. It can be empty even if more pages follow. */
+        PaymentPage: {
+            /** @description The transactions whose payments are missing from this page, because this node lacks their content. */
+            incomplete: components["schemas"]["DigestText"][];
+            /** @description Set if this node lacks history in the range: payments in blocks up to this height are missing. */
+            missing_through?: components["schemas"]["Whole"];
+            /** @description Pass it as `after` for the next page. Absent on the last page. */
+            next?: string;
+            /** @description The payments. */
+            payments: components["schemas"]["PaymentRecord"][];
+        };
+        /** @description A payment. */
+        PaymentRecord: {
+            /** @description The amount that the beneficiary received, in minor units. */
+            amount: components["schemas"]["Whole"];
+            /** @description The asset that the beneficiary received. */
+            asset: components["schemas"]["AssetText"];
+            /** @description The account for which they were meant; missing for a burn. */
+            beneficiary?: components["schemas"]["AccountText"];
+            /** @description The end-to-end id, or the reference of a hold, request, standing order, agreement or contract. */
+            end_to_end_id?: string;
+            /** @description The height of its block. */
+            height: components["schemas"]["Whole"];
+            /** @description Its id, `TRANSACTION:INSTRUCTION.PART`. */
+            id: string;
+            /**
+             * @description Whether an earlier payment of its instruction has the same originator, beneficiary and asset. Its return must then
+             *     name its part.
+             */
+            is_repeat: boolean;
+            /** @description Whether payments like it can be returned. Issuance, claw-back, net settlement and a payment to oneself cannot. */
+            is_returnable: boolean;
+            /** @description Its kind. */
+            kind: components["schemas"]["PaymentRecordKind"];
+            /** @description Its movements, in order. A credential sees those that debit or credit one of its accounts. */
+            legs: components["schemas"]["PaymentLeg"][];
+            /** @description The reference of the mandate. */
+            mandate?: string;
+            /** @description The order id. */
+            order?: string;
+            /** @description The account whose funds were paid; missing for a mint. */
+            originator?: components["schemas"]["AccountText"];
+            /** @description The ISO 20022 reason code of a return. */
+            reason_code?: string;
+            /** @description The remittance information, or the reason for a return. */
+            remittance?: string;
+            /** @description The payment that it gives back: `TRANSACTION:INSTRUCTION`, and `.PART` if the return names the part. */
+            returns?: string;
+            /** @description The run of the order key. */
+            run?: string;
+            /** @description The time of that block, in milliseconds since 1970. */
+            time: components["schemas"]["Whole"];
+        };
+        /**
+         * @description The kind of a payment.
+         * @enum {string}
+         */
+        PaymentRecordKind: "transfer" | "split" | "request" | "payout" | "standing-order" | "direct-debit" | "direct-debit-refund" | "return" | "hold" | "gift" | "offer" | "auction" | "voucher" | "voucher-reversal" | "agreement" | "contract" | "conversion" | "settlement" | "distribution" | "claw-back" | "mint" | "burn";
         /** @description A payment request. */
         PaymentRequest: {
             /** @description The amount, in minor units; absent if the payer chooses it. */
@@ -5716,6 +6198,49 @@ export interface components {
             to_label?: string;
             /** @description The expiry time (exclusive). */
             until: components["schemas"]["Whole"];
+        };
+        /**
+         * @description Gives back some or all of one of several payments that an instruction made between the same accounts in the same asset.
+         *     Its payee signs. Needs protocol 4.
+         * @example {
+         *       "amount": "2500",
+         *       "kind": "payment-return-part",
+         *       "original": {
+         *         "amount": "2500",
+         *         "asset": "EUR",
+         *         "payee": "CD23-2002",
+         *         "payer": "AB11-1001",
+         *         "payment": "7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a:0",
+         *         "time": "1798761600000"
+         *       },
+         *       "part": 1,
+         *       "sequence": 1
+         *     }
+         */
+        PaymentReturnPartInstruction: {
+            /** @description How much to give back, in minor units. */
+            amount: components["schemas"]["Whole"];
+            /** @description Why, as a code. */
+            code?: components["schemas"]["ReasonCode"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "payment-return-part";
+            /** @description The payment. */
+            original: components["schemas"]["OriginalPayment"];
+            /**
+             * Format: int32
+             * @description The payment's index among those of its instruction, from 0: the number after the dot in its id.
+             */
+            part: number;
+            /** @description Why, in words. */
+            reason?: components["schemas"]["ReasonText"];
+            /**
+             * Format: int32
+             * @description The number of this return among the payment's returns, from 1.
+             */
+            sequence: number;
         };
         /**
          * @description Asks the payee to return a payment. Its payer signs. Needs protocol 3.
@@ -6047,6 +6572,26 @@ export interface components {
             utc_offset: number;
         };
         /**
+         * @description Burns all available units of an account, even frozen ones, without payment. The account must be closed later in the
+         *     same transaction. The holder signs. Needs protocol 4.
+         * @example {
+         *       "account": "AB11-1001",
+         *       "asset": "MILES",
+         *       "kind": "policy-abandon"
+         *     }
+         */
+        PolicyAbandonInstruction: {
+            /** @description The account. */
+            account: components["schemas"]["AccountText"];
+            /** @description The asset. */
+            asset: components["schemas"]["AssetText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "policy-abandon";
+        };
+        /**
          * @description Changes the allow-list. The issuer signs.
          * @example {
          *       "account": "AB11-1001",
@@ -6120,6 +6665,29 @@ export interface components {
             kind: "policy-declare";
             /** @description The rules. */
             terms: components["schemas"]["PolicyTerms"];
+        };
+        /**
+         * @description Ends a reservation of an account's units. A claw-back from that account must follow in the same transaction. The
+         *     issuer signs. Needs protocol 4.
+         * @example {
+         *       "account": "AB11-1001",
+         *       "asset": "BOND30",
+         *       "entry": "a1a1a1a1",
+         *       "kind": "policy-end-reservation"
+         *     }
+         */
+        PolicyEndReservationInstruction: {
+            /** @description The account. */
+            account: components["schemas"]["AccountText"];
+            /** @description The asset. */
+            asset: components["schemas"]["AssetText"];
+            /** @description The entry that reserves the units, as `GET /v1/reserved-units` gives it. */
+            entry: components["schemas"]["HexText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "policy-end-reservation";
         };
         /**
          * @description Burns a holder's expired points. Any key may sign; nodes send it by themselves.
@@ -6197,6 +6765,28 @@ export interface components {
             redemption?: components["schemas"]["RedemptionRight"];
             /** @description For points that expire. */
             validity?: components["schemas"]["PointValidity"];
+        };
+        /**
+         * @description Sets the institutions whose customer checks count for the asset. The issuer signs. Needs protocol 4.
+         * @example {
+         *       "asset": "BOND30",
+         *       "attesters": [
+         *         "AB",
+         *         "CD"
+         *       ],
+         *       "kind": "policy-trust"
+         *     }
+         */
+        PolicyTrustInstruction: {
+            /** @description The asset. */
+            asset: components["schemas"]["AssetText"];
+            /** @description From 1 to 64 institutions. */
+            attesters: components["schemas"]["InstitutionText"][];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "policy-trust";
         };
         /** @description One debit or credit. */
         Posting: {
@@ -6343,9 +6933,11 @@ export interface components {
         ProofSubject: "balance" | "receipt" | "state" | "payout-line";
         /** @description A proposal to change the consortium. */
         Proposal: {
+            /** @description All changes in structured form, in the order of `differences`. Present only if `changes` leaves some out. */
+            all_changes?: components["schemas"]["Change"][];
             /** @description The proposing institution. */
             by: string;
-            /** @description The changes in structured form. */
+            /** @description The changes in structured form, except `succeed` and `assign-bank-code`, which clients of release 0.2.0 cannot read. */
             changes: components["schemas"]["Change"][];
             /** @description When the proposal was decided. */
             decided?: components["schemas"]["Whole"];
@@ -6516,6 +7108,13 @@ export interface components {
             next?: string;
             /** @description The quotes. */
             quotes: components["schemas"]["ListedQuote"][];
+        };
+        /** @description How far a payer can rely on a quote. */
+        QuoteStatus: {
+            /** @description Whether its limit is reserved, and it cannot be withdrawn before it expires. */
+            is_firm: boolean;
+            /** @description Whether the provider can pay the whole remaining limit now. */
+            is_funded: boolean;
         };
         /**
          * @description Declares a candidate's node ready for the next epoch. Its vote key signs.
@@ -6764,7 +7363,7 @@ export interface components {
          * @description Why the ledger refused a transaction. Later versions add codes.
          * @enum {string}
          */
-        RefusalCode: "unauthorised" | "no_institution" | "no_account" | "account_exists" | "account_closed" | "account_frozen" | "not_frozen" | "account_not_empty" | "bad_keys" | "no_asset" | "asset_exists" | "asset_code_reserved" | "too_many_decimals" | "supply_exceeded" | "no_power" | "holding_frozen" | "holding_not_frozen" | "holding_overflow" | "short" | "amount_zero" | "self_transfer" | "amount_bounds" | "order_repeated" | "time_passed" | "time_too_far" | "parts_differ" | "parts_malformed" | "part_zero" | "no_payment" | "refund_sequence" | "refund_exceeds" | "required_balance" | "required_supply" | "required_time" | "record_exists" | "no_record" | "record_count_zero" | "approvals_malformed" | "no_candidate" | "institution_inactive" | "institution_exists" | "too_many_institutions" | "key_in_use" | "candidate_without_node" | "no_change" | "parameter_refused" | "too_few_candidates" | "no_proposal" | "proposal_over" | "no_offence" | "barred_already" | "reveal_malformed" | "gift_exists" | "no_gift" | "no_link" | "shares_malformed" | "gift_claimed" | "gift_over" | "gift_empty" | "not_sponsored" | "claim_not_last" | "offer_malformed" | "no_offer" | "offer_taken" | "offer_over" | "offer_for_another" | "offer_short" | "terms_fixed" | "terms_malformed" | "no_voucher" | "code_used" | "no_code" | "code_over" | "not_yet_valid" | "expired" | "voucher_redeemed" | "no_redeemer" | "spend_too_little" | "not_redeemed" | "one_at_a_time" | "one_per_sale" | "sale_covered" | "budget_spent" | "redeemed_enough" | "passed_enough" | "auction_malformed" | "no_auction" | "auction_over" | "auction_running" | "bid_too_low" | "other_bids" | "no_sealed_bid" | "auction_full" | "price_higher" | "settle_not_last" | "no_request" | "request_paid" | "request_over" | "request_for_another" | "request_amount" | "protocol_not_active" | "too_many_postings" | "state_full" | "invariant_violated" | "idempotency_key_repeated" | "idempotency_key_conflict" | "idempotency_key_malformed" | "hold_reference_empty" | "no_hold" | "hold_exists" | "released_before" | "hold_captured" | "hold_released" | "hold_expired" | "hold_not_expired" | "hold_payee_releases" | "capture_repeated" | "capture_out_of_order" | "capture_exceeds_hold" | "hold_not_increasable" | "hold_total_not_higher" | "account_has_incoming_holds" | "key_not_permitted" | "key_expired" | "key_daily_limit" | "key_terms_malformed" | "no_restricted_key" | "no_key_recovery" | "key_recovery_pending" | "key_recovery_delay" | "key_recovery_too_early" | "key_recovery_unsigned" | "alias_malformed" | "alias_taken" | "too_many_aliases" | "no_alias" | "payout_malformed" | "no_payout" | "payout_chunk_malformed" | "payout_lines_not_signed" | "payout_chunk_repeated" | "payout_not_yet_valid" | "payout_expired" | "payout_cancelled" | "payout_keys_changed" | "payout_totals_differ" | "payout_not_committed" | "payout_final" | "order_pending" | "account_has_incoming_payouts" | "return_too_late" | "return_original_differs" | "already_returned" | "return_sequence" | "return_repeated" | "return_exceeds_payment" | "mandate_malformed" | "mandate_exists" | "no_mandate" | "mandate_revoked" | "mandate_paused" | "mandate_not_yet_valid" | "mandate_expired" | "mandate_dormant" | "mandate_used" | "mandate_other_asset" | "mandate_other_payee" | "notice_too_short" | "collection_announced" | "collection_not_announced" | "collection_not_due" | "collection_refused" | "mandate_collection_limit" | "collection_too_soon" | "mandate_period_limit" | "mandate_count_limit" | "mandate_ceiling" | "collection_not_refundable" | "refund_unfunded" | "collection_due_too_late" | "mandate_change_with_collection" | "standing_order_malformed" | "standing_order_exists" | "no_standing_order" | "standing_order_not_due" | "attestation_topic_empty" | "attestation_exists" | "agreement_malformed" | "no_agreement" | "agreement_no_role" | "agreement_step_repeated" | "agreement_already_signed" | "agreement_not_signed" | "agreement_ended" | "agreement_clause_closed" | "agreement_wrong_secret" | "agreement_not_due" | "agreement_attested_before" | "agreement_payment_expected" | "settlement_malformed" | "no_clearing" | "no_clearing_member" | "clearing_full" | "clearing_obligations_open" | "settlement_queue_full" | "no_obligation" | "settlement_not_due" | "no_tariff" | "tariff_not_met" | "credit_line_exceeded" | "fx_malformed" | "no_quote" | "quote_limit_exceeded" | "fx_amount_out_of_range" | "fx_rate_worse" | "policy_malformed" | "policy_no_power" | "holder_not_allowed" | "asset_paused" | "asset_redeemed" | "asset_restricted" | "no_expired_points" | "points_expired" | "distribution_malformed" | "no_security" | "distribution_exists" | "no_distribution" | "distribution_not_due" | "distribution_in_progress" | "distribution_not_last" | "security_not_redeemable" | "kyc_malformed" | "no_kyc_check" | "no_kyc_consent" | "kyc_documents_differ" | "kyc_level_too_low" | "sealed_note_misplaced" | "contract_code_invalid" | "contract_code_exists" | "no_contract_code" | "contract_malformed" | "no_contract" | "contract_no_party" | "contract_step_repeated" | "contract_already_signed" | "contract_not_signed" | "contract_ended" | "contract_not_due" | "contract_deposits_full" | "contract_failed" | "campaign_paused" | "campaign_not_paused" | "reference_reused";
+        RefusalCode: "unauthorised" | "no_institution" | "no_account" | "account_exists" | "account_closed" | "account_frozen" | "not_frozen" | "account_not_empty" | "bad_keys" | "no_asset" | "asset_exists" | "asset_code_reserved" | "too_many_decimals" | "supply_exceeded" | "no_power" | "holding_frozen" | "holding_not_frozen" | "holding_overflow" | "short" | "amount_zero" | "self_transfer" | "amount_bounds" | "order_repeated" | "time_passed" | "time_too_far" | "parts_differ" | "parts_malformed" | "part_zero" | "no_payment" | "refund_sequence" | "refund_exceeds" | "required_balance" | "required_supply" | "required_time" | "record_exists" | "no_record" | "record_count_zero" | "approvals_malformed" | "no_candidate" | "institution_inactive" | "institution_exists" | "too_many_institutions" | "key_in_use" | "candidate_without_node" | "no_change" | "parameter_refused" | "too_few_candidates" | "no_proposal" | "proposal_over" | "no_offence" | "barred_already" | "reveal_malformed" | "gift_exists" | "no_gift" | "no_link" | "shares_malformed" | "gift_claimed" | "gift_over" | "gift_empty" | "not_sponsored" | "claim_not_last" | "offer_malformed" | "no_offer" | "offer_taken" | "offer_over" | "offer_for_another" | "offer_short" | "terms_fixed" | "terms_malformed" | "no_voucher" | "code_used" | "no_code" | "code_over" | "not_yet_valid" | "expired" | "voucher_redeemed" | "no_redeemer" | "spend_too_little" | "not_redeemed" | "one_at_a_time" | "one_per_sale" | "sale_covered" | "budget_spent" | "redeemed_enough" | "passed_enough" | "auction_malformed" | "no_auction" | "auction_over" | "auction_running" | "bid_too_low" | "other_bids" | "no_sealed_bid" | "auction_full" | "price_higher" | "settle_not_last" | "no_request" | "request_paid" | "request_over" | "request_for_another" | "request_amount" | "protocol_not_active" | "too_many_postings" | "state_full" | "invariant_violated" | "idempotency_key_repeated" | "idempotency_key_conflict" | "idempotency_key_malformed" | "hold_reference_empty" | "no_hold" | "hold_exists" | "released_before" | "hold_captured" | "hold_released" | "hold_expired" | "hold_not_expired" | "hold_payee_releases" | "capture_repeated" | "capture_out_of_order" | "capture_exceeds_hold" | "hold_not_increasable" | "hold_total_not_higher" | "account_has_incoming_holds" | "hold_asset_not_paused" | "capture_deferred" | "key_not_permitted" | "key_expired" | "key_daily_limit" | "key_terms_malformed" | "no_restricted_key" | "no_key_recovery" | "key_recovery_pending" | "key_recovery_delay" | "key_recovery_too_early" | "key_recovery_unsigned" | "alias_malformed" | "alias_taken" | "too_many_aliases" | "no_alias" | "foreign_bank_code" | "payout_malformed" | "no_payout" | "payout_chunk_malformed" | "payout_lines_not_signed" | "payout_chunk_repeated" | "payout_not_yet_valid" | "payout_expired" | "payout_cancelled" | "payout_keys_changed" | "payout_totals_differ" | "payout_not_committed" | "payout_final" | "order_pending" | "account_has_incoming_payouts" | "return_too_late" | "return_original_differs" | "already_returned" | "return_sequence" | "return_repeated" | "return_exceeds_payment" | "mandate_malformed" | "mandate_exists" | "no_mandate" | "mandate_revoked" | "mandate_paused" | "mandate_not_yet_valid" | "mandate_expired" | "mandate_dormant" | "mandate_used" | "mandate_other_asset" | "mandate_other_payee" | "notice_too_short" | "collection_announced" | "collection_not_announced" | "collection_not_due" | "collection_refused" | "mandate_collection_limit" | "collection_too_soon" | "mandate_period_limit" | "mandate_count_limit" | "mandate_ceiling" | "collection_not_refundable" | "refund_unfunded" | "collection_due_too_late" | "mandate_change_with_collection" | "standing_order_malformed" | "standing_order_exists" | "no_standing_order" | "standing_order_not_due" | "attestation_topic_empty" | "attestation_exists" | "agreement_malformed" | "no_agreement" | "agreement_no_role" | "agreement_step_repeated" | "agreement_already_signed" | "agreement_not_signed" | "agreement_ended" | "agreement_clause_closed" | "agreement_wrong_secret" | "agreement_not_due" | "agreement_attested_before" | "agreement_payment_expected" | "agreement_division_uneven" | "agreement_not_only_payee" | "account_has_agreements" | "settlement_malformed" | "no_clearing" | "no_clearing_member" | "clearing_full" | "clearing_obligations_open" | "settlement_queue_full" | "no_obligation" | "settlement_not_due" | "no_tariff" | "tariff_not_met" | "credit_line_exceeded" | "nothing_to_close_out" | "fx_malformed" | "no_quote" | "quote_limit_exceeded" | "fx_amount_out_of_range" | "fx_rate_worse" | "policy_malformed" | "policy_no_power" | "holder_not_allowed" | "asset_paused" | "asset_redeemed" | "asset_restricted" | "no_expired_points" | "points_expired" | "no_reservation" | "policy_instruction_misplaced" | "attesters_malformed" | "attester_not_trusted" | "delivery_expired" | "delivery_unusable" | "distribution_malformed" | "no_security" | "distribution_exists" | "no_distribution" | "distribution_not_due" | "distribution_in_progress" | "distribution_not_last" | "security_not_redeemable" | "distribution_over_limit" | "distribution_delay_malformed" | "kyc_malformed" | "no_kyc_check" | "no_kyc_consent" | "kyc_documents_differ" | "kyc_level_too_low" | "sealed_note_misplaced" | "contract_code_invalid" | "contract_code_exists" | "no_contract_code" | "contract_malformed" | "no_contract" | "contract_no_party" | "contract_step_repeated" | "contract_already_signed" | "contract_not_signed" | "contract_ended" | "contract_not_due" | "contract_deposits_full" | "contract_failed" | "campaign_paused" | "campaign_not_paused" | "consent_suspended" | "institution_not_removed" | "no_claim" | "claim_units_not_free" | "principal_due" | "no_firm_quote" | "quote_is_firm" | "reference_reused";
         /** @description Remittance information for the payee. */
         RemittanceText: string;
         /**
@@ -6925,7 +7524,7 @@ export interface components {
             name: string;
             /** @description The instruction that ends it. Its `kind` and fields identify the reservation. */
             release: components["schemas"]["InstructionFields"];
-            /** @description Its deadline, in milliseconds since 1970. */
+            /** @description Its deadline, in milliseconds since 1970. One without a deadline, such as a claim, has the largest 64-bit number. */
             until: components["schemas"]["Whole"];
         };
         /** @description A page of reservations. */
@@ -6934,6 +7533,22 @@ export interface components {
             next?: string;
             /** @description Up to 1000 reservations. A page can be short or empty without being the last. */
             reservations: components["schemas"]["Reservation"][];
+        };
+        /** @description Units that one entry reserves. */
+        ReservedUnits: {
+            /** @description The amount, in minor units. */
+            amount: components["schemas"]["Whole"];
+            /** @description The entry's encoded state key in hexadecimal digits, for `policy-end-reservation`. */
+            entry: string;
+            /** @description A description for people, such as `offer ID`. */
+            name: string;
+        };
+        /** @description A page of reserved units. */
+        ReservedUnitsPage: {
+            /** @description Pass it as `after` for the next page. Absent on the last page. */
+            next?: string;
+            /** @description The entries. A page can be empty although more follow. */
+            reservations: components["schemas"]["ReservedUnits"][];
         };
         /** @description An account that is frozen or closed. */
         RestrictedAccount: {
@@ -7111,6 +7726,29 @@ export interface components {
              * @enum {string}
              */
             kind: "settlement-close";
+        };
+        /**
+         * @description Sets off a member's obligations with a removed one. The member pays its net debt, and all net creditors share the
+         *     defaulter's available funds. The rest stays owed. The member's settlement account signs. Needs protocol 4.
+         * @example {
+         *       "by": "AB",
+         *       "currency": "EUR",
+         *       "defaulter": "CD",
+         *       "kind": "settlement-close-out"
+         *     }
+         */
+        SettlementCloseOutInstruction: {
+            /** @description The member. */
+            by: components["schemas"]["InstitutionText"];
+            /** @description The currency. */
+            currency: components["schemas"]["AssetText"];
+            /** @description The removed member. */
+            defaulter: components["schemas"]["InstitutionText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "settlement-close-out";
         };
         /**
          * @description Converts points at a tariff. The holder signs.
@@ -7437,7 +8075,10 @@ export interface components {
         Shop: {
             /** @description The merchant's account. */
             account: string;
-            /** @description The account's name. */
+            /**
+             * @description The account's name, if it has one. Outside the caller's scope it is shown only for the funding account, and for one
+             *     that has a campaign key from its institution or has granted a key that redeems vouchers.
+             */
             label?: string;
         };
         /**
@@ -7678,6 +8319,26 @@ export interface components {
             standing_orders: components["schemas"]["StandingOrder"][];
         };
         /**
+         * @description Confirms a standing order that the payer has suspended. Dates that passed meanwhile are not paid. The payer signs.
+         *     Needs protocol 4.
+         * @example {
+         *       "kind": "standing-order-resume",
+         *       "payer": "AB11-1001",
+         *       "reference": "rent"
+         *     }
+         */
+        StandingOrderResumeInstruction: {
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "standing-order-resume";
+            /** @description The account that pays. */
+            payer: components["schemas"]["AccountText"];
+            /** @description The payer's reference for the standing order. */
+            reference: components["schemas"]["IdText"];
+        };
+        /**
          * @description Makes a payment that is due. Any key may sign; nodes send it by themselves.
          * @example {
          *       "kind": "standing-order-run",
@@ -7851,6 +8512,18 @@ export interface components {
             /** @description The encoded signed transaction, in hexadecimal digits. */
             transaction?: string;
         };
+        /** @description A removed institution and its successor. */
+        Succession: {
+            /** @description The removed institution. */
+            institution: string;
+            /** @description The institution that governance has named. If that was removed too, its own successor signs. */
+            successor: string;
+        };
+        /** @description The successors of removed institutions. */
+        Successors: {
+            /** @description One entry for each removed institution that has a successor, sorted by its code. */
+            successors: components["schemas"]["Succession"][];
+        };
         /** @description The votes on a proposal, weighted by the stakes at one point in time. */
         Tally: {
             /** @description The stake that voted against. */
@@ -7868,7 +8541,9 @@ export interface components {
         TopicText: string;
         /** @description The content of a transaction. */
         TransactionContent: {
-            /** @description The instructions. */
+            /** @description The instructions, if one of them needs protocol 4 or later, which clients of release 0.2.0 cannot read. */
+            all_instructions?: components["schemas"]["InstructionFields"][];
+            /** @description The instructions. Empty if `all_instructions` is present. */
             instructions: components["schemas"]["InstructionFields"][];
             /** @description A human-readable description of each instruction. */
             meaning: string[];
@@ -8035,6 +8710,23 @@ export interface components {
              * @enum {string}
              */
             kind: "unjail";
+        };
+        /** @description What a holder can claim under the distributions of one security. */
+        UnpaidClaim: {
+            /** @description Its holder. */
+            account: components["schemas"]["AccountText"];
+            /** @description The security. */
+            asset: components["schemas"]["AssetText"];
+            /** @description The unpaid coupons and dividends, in minor units of the currency. */
+            coupons: components["schemas"]["Whole"];
+            /** @description The currency. */
+            currency: components["schemas"]["AssetText"];
+            /** @description The account in which the funds are reserved. */
+            payer: components["schemas"]["AccountText"];
+            /** @description The principal of these units, with the last coupon. It is paid to whoever has them when they are free. */
+            principal: components["schemas"]["Whole"];
+            /** @description The holder's redeemed units that are not burned yet, including reserved ones, in minor units of the security. */
+            units: components["schemas"]["Whole"];
         };
         /** @description A validator. */
         Validator: {
@@ -11289,6 +11981,167 @@ export interface operations {
             };
         };
     };
+    get_attesters: {
+        parameters: {
+            query: {
+                /** @description The asset. */
+                asset: components["schemas"]["AssetText"];
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The trusted institutions. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Attesters"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     list_auctions: {
         parameters: {
             query?: never;
@@ -12443,6 +13296,171 @@ export interface operations {
             };
         };
     };
+    list_claims: {
+        parameters: {
+            query: {
+                /** @description The holder. */
+                account: components["schemas"]["AccountText"];
+                /** @description The `next` of the previous page. */
+                after?: string;
+                /** @description The page size. */
+                limit?: number;
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of claims. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ClaimPage"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     query_collections: {
         parameters: {
             query?: never;
@@ -12466,6 +13484,171 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["OrdersAnswer"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    list_consents: {
+        parameters: {
+            query: {
+                /** @description The account. */
+                account: components["schemas"]["AccountText"];
+                /** @description The `next` of the previous page. */
+                after?: string;
+                /** @description The page size. */
+                limit?: number;
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of consents. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ConsentPage"];
                 };
             };
             /** @description `malformed`: the request is invalid. */
@@ -13116,6 +14299,167 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Distribution"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_funding: {
+        parameters: {
+            query: {
+                /** @description The asset. */
+                asset: components["schemas"]["AssetText"];
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The funding of the next date. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Funding"];
                 };
             };
             /** @description `malformed`: the request is invalid. */
@@ -15705,6 +17049,193 @@ export interface operations {
             };
         };
     };
+    list_payments: {
+        parameters: {
+            query?: {
+                /** @description Only those of this account. */
+                account?: components["schemas"]["AccountText"];
+                /** @description Only those of this institution's accounts. */
+                institution?: string;
+                /** @description Only those of this transaction. */
+                transaction?: components["schemas"]["DigestText"];
+                /** @description Only those with exactly this end-to-end id. */
+                end_to_end_id?: string;
+                /** @description Only those with exactly this order id. */
+                order?: string;
+                /** @description Only those of this run. */
+                run?: string;
+                /** @description Only those from or to this account. */
+                counterparty?: components["schemas"]["AccountText"];
+                /** @description Only those in this asset. */
+                asset?: components["schemas"]["AssetText"];
+                /** @description Only those of exactly this amount, in minor units. */
+                amount?: components["schemas"]["Whole"];
+                /** @description Only those from this time on, in milliseconds since 1970. */
+                from?: components["schemas"]["Whole"];
+                /** @description Only those before this time. */
+                until?: components["schemas"]["Whole"];
+                /** @description Whether the newest come first. */
+                newest_first?: boolean;
+                /** @description The `next` of the page before. */
+                after?: string;
+                /** @description About how many a page has, at most 10000; the default is 100. A page never ends within a transaction. */
+                limit?: number;
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of payments. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PaymentPage"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     list_payouts: {
         parameters: {
             query: {
@@ -17176,11 +18707,178 @@ export interface operations {
             };
         };
     };
+    get_quote_status: {
+        parameters: {
+            query: {
+                /** @description The asset that is given. */
+                from_asset: components["schemas"]["AssetText"];
+                /** @description The asset that is received. */
+                to_asset: components["schemas"]["AssetText"];
+                /** @description The provider's account. */
+                provider: components["schemas"]["AccountText"];
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The status of the quote. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["QuoteStatus"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     list_quotes: {
         parameters: {
             query?: {
                 /** @description Only those that take this asset. */
                 from_asset?: components["schemas"]["AssetText"];
+                /** @description Only those of this provider. If it is in the caller's scope, quotes that cannot be used now are listed too. */
+                provider?: components["schemas"]["AccountText"];
                 /** @description The `next` of the page before. */
                 after?: string;
             };
@@ -18000,6 +19698,8 @@ export interface operations {
             query: {
                 /** @description The account that made them or is a party to them. */
                 account: components["schemas"]["AccountText"];
+                /** @description Whether to list claims, firm quotes and deferred captures too; false if missing. */
+                all?: boolean;
                 /** @description The `next` of the previous page. */
                 after?: string;
             };
@@ -18019,6 +19719,173 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ReservationPage"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    list_reserved_units: {
+        parameters: {
+            query: {
+                /** @description The account. */
+                account: components["schemas"]["AccountText"];
+                /** @description The asset. */
+                asset: components["schemas"]["AssetText"];
+                /** @description The `next` of the previous page. */
+                after?: string;
+                /** @description The page size. */
+                limit?: number;
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of reserved units. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ReservedUnitsPage"];
                 };
             };
             /** @description `malformed`: the request is invalid. */
@@ -19474,6 +21341,164 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Status"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    list_successors: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The successors. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Successors"];
                 };
             };
             /** @description `malformed`: the request is invalid. */

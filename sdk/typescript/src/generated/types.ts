@@ -149,7 +149,10 @@ export type AgreementCondition =
       min: bigint;
       max: bigint;
     }
-  /** Transfers with this end-to-end id have added up to the payment, after the last signature. */
+  /**
+   * Payments with this end-to-end id have added up to the payment, after the last signature. Before protocol 4, only
+   * transfers count.
+   */
   | {
       type: 'Paid';
       payment: AgreementPayment;
@@ -212,7 +215,7 @@ export type AgreementInstruction =
       party: AccountId;
       keys: readonly PublicKey[];
     }
-  /** One key of a party withdraws a draft. */
+  /** One key of an account withdraws a draft or, from protocol 4 on, its consent to cancel. */
   | {
       type: 'Withdraw';
       agreement: Digest;
@@ -249,6 +252,12 @@ export type AgreementInstruction =
   | {
       type: 'Run';
       agreement: Digest;
+    }
+  /** The only payee of the open clauses, who pays nothing in them, ends the agreement alone. The funds go back. */
+  | {
+      type: 'Refund';
+      agreement: Digest;
+      by: AccountId;
     };
 
 /** A state key. */
@@ -263,6 +272,22 @@ export type AgreementKey =
       type: 'Expected';
       account: AccountId;
       digest: Digest;
+    }
+  /** Present while the parties of the agreement or contract with this id are counted under `Key::Party`. */
+  | {
+      type: 'Counted';
+      value: Digest;
+    }
+  /** The number of active agreements and contracts to which an account is a party. */
+  | {
+      type: 'Party';
+      value: AccountId;
+    }
+  /** The arbiter's division of a clause, while a pause delays its payments. */
+  | {
+      type: 'Award';
+      digest: Digest;
+      value: number;
     };
 
 /** What became of a clause. */
@@ -339,14 +364,41 @@ export type AgreementRefusal =
   /** An attestation that it waits for was published before the first signature. */
   | { type: 'AttestedBefore' }
   /** Another agreement waits for the same payment. */
-  | { type: 'PaymentExpected' };
+  | { type: 'PaymentExpected' }
+  /** Rounding would change what one side of an exchange gets for its payment. */
+  | { type: 'UnevenDivision' }
+  /** This account is not the only payee of the open clauses. */
+  | {
+      type: 'NotOnlyPayee';
+      value: AccountId;
+    }
+  /** An account can't be closed while it is a party to this many active agreements and contracts. */
+  | {
+      type: 'Party';
+      value: bigint;
+    };
 
 /** A state entry. */
 export type AgreementState =
   /** Of `Key::Agreement`. */
   | ({ type: 'Agreement' } & Agreement)
   /** Of `Key::Expected`. */
-  | ({ type: 'Expected' } & AgreementExpected);
+  | ({ type: 'Expected' } & AgreementExpected)
+  /** Of `Key::Counted`: the parties. */
+  | {
+      type: 'Counted';
+      value: readonly AccountId[];
+    }
+  /** Of `Key::Party`; zero is not stored. */
+  | {
+      type: 'Party';
+      value: bigint;
+    }
+  /** Of `Key::Award`, in basis points. */
+  | {
+      type: 'Award';
+      value: number;
+    };
 
 /** What the parties sign. */
 export interface AgreementTerms {
@@ -394,6 +446,11 @@ export type AliasKey =
   | {
       type: 'Owner';
       value: Actor;
+    }
+  /** The institution to which governance has assigned a bank code. */
+  | {
+      type: 'BankCode';
+      value: Digest;
     };
 
 /** Why an instruction about an alias is refused. */
@@ -408,7 +465,12 @@ export type AliasRefusal =
   /** The owner has as many as it may. */
   | { type: 'TooMany' }
   /** The owner does not have it. */
-  | { type: 'Unknown' };
+  | { type: 'Unknown' }
+  /** The alias is, or lies under, a bank code of this institution. */
+  | {
+      type: 'ForeignBankCode';
+      value: string;
+    };
 
 /** The state values. A later format is a further variant. */
 export type AliasState =
@@ -421,6 +483,11 @@ export type AliasState =
   | {
       type: 'Owner';
       value: readonly string[];
+    }
+  /** The owner of a bank code. */
+  | {
+      type: 'BankCode';
+      value: string;
     };
 
 /** A quantity of an asset in its minor unit. */
@@ -595,6 +662,70 @@ export interface AuctionState {
   /** Whether the lot has gone to its new owner, or back: nothing is set aside any more. */
   isSettled: boolean;
 }
+
+/** There are none. */
+export type AuthorityEvent = never;
+
+/** An instruction. */
+export type AuthorityInstruction =
+  /**
+   * The holder suspends all mandates, standing orders and quotes that its account has now, until it confirms them one
+   * by one. Reservations are not affected.
+   */
+  | {
+      type: 'Suspend';
+      account: AccountId;
+    };
+
+/** A state key. */
+export type AuthorityKey =
+  /** How often an account or an institution has changed its keys under protocol 4 or later. */
+  | {
+      type: 'KeyChanges';
+      value: Actor;
+    }
+  /** How often an account has suspended its consents. */
+  | {
+      type: 'Suspensions';
+      value: AccountId;
+    }
+  /** The number of an account's suspensions when it last confirmed the consent whose state key has this hash. */
+  | {
+      type: 'Confirmed';
+      account: AccountId;
+      digest: Digest;
+    }
+  /** The successor of a removed institution. */
+  | {
+      type: 'Successor';
+      value: string;
+    };
+
+/** Why an instruction is refused. */
+export type AuthorityRefusal =
+  /** This account has suspended the mandate, standing order or quote. */
+  | {
+      type: 'Suspended';
+      value: AccountId;
+    }
+  /** This institution has not been removed. */
+  | {
+      type: 'NotRemoved';
+      value: string;
+    };
+
+/** A state entry. */
+export type AuthorityState =
+  /** Of the first three keys; zero is not stored. */
+  | {
+      type: 'Count';
+      value: bigint;
+    }
+  /** Of `Key::Successor`. */
+  | {
+      type: 'Successor';
+      value: string;
+    };
 
 /** A bid. */
 export interface Bid {
@@ -801,7 +932,7 @@ export type ContractChange =
   | 'Activated'
   /** The account agreed to end it. */
   | 'CancelRequested'
-  /** It failed too often, and no longer runs by itself. */
+  /** It failed five times in a row. */
   | 'Stalled'
   /** Its code or its time ended it. */
   | 'Completed'
@@ -896,7 +1027,7 @@ export type ContractInstruction =
       party: AccountId;
       keys: readonly PublicKey[];
     }
-  /** One key of a party withdraws a draft. */
+  /** One key of a party withdraws a draft or, from protocol 4 on, its consent to cancel. */
   | {
       type: 'Withdraw';
       contract: Digest;
@@ -1095,7 +1226,7 @@ export type DistributionEvent =
       payer: AccountId;
       recordDate: Timestamp;
     }
-  /** A holder could not be paid. The amount stays with the payer. */
+  /** A holder could not be paid. From protocol 4 on, the amount stays reserved until it is claimed. */
   | {
       type: 'Unpaid';
       asset: string;
@@ -1131,7 +1262,7 @@ export type DistributionInstruction =
       asset: string;
       terms: DistributionTerms;
     }
-  /** The issuer cancels the dates whose payment has not begun. */
+  /** The issuer or, from protocol 4 on, the payer cancels the dates whose payment has not begun. */
   | {
       type: 'Cancel';
       asset: string;
@@ -1141,6 +1272,22 @@ export type DistributionInstruction =
       type: 'Pay';
       asset: string;
       reference: string;
+    }
+  /**
+   * The payer sets the most that it pays on each date, and on the last. Without this, the limits are what the supply at
+   * the announcement needs. It is refused if the next date needs more.
+   */
+  | {
+      type: 'Limit';
+      asset: string;
+      perDate: Amount;
+      lastDate: Amount;
+    }
+  /** Has each date paid `delay` milliseconds after its record date. It directly follows the announcement. */
+  | {
+      type: 'Defer';
+      asset: string;
+      delay: bigint;
     };
 
 /** A security has one distribution at a time. */
@@ -1190,7 +1337,15 @@ export type DistributionRefusal =
   | {
       type: 'NotRedeemable';
       value: string;
-    };
+    }
+  /** The next date needs this much, which is more than the payer has signed for. */
+  | {
+      type: 'OverLimit';
+      asset: string;
+      amount: Amount;
+    }
+  /** The delay does not follow the announcement, or reaches the next record date. */
+  | { type: 'BadDelay' };
 
 /** A distribution. It is deleted after its last date. */
 export interface DistributionState {
@@ -1325,6 +1480,111 @@ export interface EndingState {
   cleared: bigint;
 }
 
+/** What a holder can claim. It is kept while it has coupons, or while the holder has units whose principal waits. */
+export interface EntitlementClaim {
+  /** Its name. */
+  id: EntitlementClaimId;
+  /** The unpaid coupons and dividends, which are reserved in the payer's account. */
+  coupons: Amount;
+}
+
+/** Names a claim. */
+export interface EntitlementClaimId {
+  /** The security. */
+  asset: string;
+  /** Its holder. */
+  account: AccountId;
+  /** The account that owes the payment. */
+  payer: AccountId;
+  /** The currency. */
+  currency: string;
+}
+
+/** There are none. */
+export type EntitlementEvent = never;
+
+/** An instruction. */
+export type EntitlementInstruction =
+  /**
+   * Pays a holder its unpaid coupons, and the principal of its available units, which are burned. Nodes send it when it
+   * can be paid. The holder signs only to have it paid `to` another account.
+   */
+  | {
+      type: 'Claim';
+      claim: EntitlementClaimId;
+      to?: AccountId | undefined;
+    };
+
+/** A state key. */
+export type EntitlementKey =
+  /** The limits of a security's distribution. */
+  | {
+      type: 'Limits';
+      value: string;
+    }
+  /** How long after each record date a security's distribution is paid. */
+  | {
+      type: 'Delay';
+      value: string;
+    }
+  /** The principal of a redeemed security's units that are not burned yet. */
+  | {
+      type: 'Principal';
+      value: string;
+    }
+  /** A claim, by its holder and the hash of its id. */
+  | {
+      type: 'Claim';
+      account: AccountId;
+      digest: Digest;
+    };
+
+/** The most that the payer of a distribution pays. */
+export interface EntitlementLimits {
+  /** On each date but the last. */
+  perDate: Amount;
+  /** On the last date, with the principal. */
+  lastDate: Amount;
+}
+
+/** The principal that waits for the units of a redeemed security. */
+export interface EntitlementPrincipal {
+  /** The account that pays. */
+  payer: AccountId;
+  /** The currency. */
+  currency: string;
+  /** What is reserved, including the last coupon. */
+  reserved: Amount;
+  /** The units that share it equally. */
+  units: Amount;
+}
+
+/** Why a claim is refused. */
+export type EntitlementRefusal =
+  /** There is no such claim. */
+  | { type: 'Unknown' }
+  /** The holder's units are reserved or frozen. */
+  | { type: 'UnitsNotFree' }
+  /** The principal of these units can still be claimed, or is about to be paid. */
+  | {
+      type: 'PrincipalDue';
+      value: string;
+    };
+
+/** A state entry. */
+export type EntitlementState =
+  /** Of `Key::Limits`. */
+  | ({ type: 'Limits' } & EntitlementLimits)
+  /** Of `Key::Delay`, in milliseconds. */
+  | {
+      type: 'Delay';
+      value: bigint;
+    }
+  /** Of `Key::Principal`. */
+  | ({ type: 'Principal' } & EntitlementPrincipal)
+  /** Of `Key::Claim`. */
+  | ({ type: 'Claim' } & EntitlementClaim);
+
 /** A term of one validator set; the genesis gives epoch 0 its set. */
 export type Epoch = bigint;
 
@@ -1429,6 +1689,21 @@ export type EventKind =
   | {
       type: 'Campaign';
       value: CampaignEvent;
+    }
+  /** Of `authority`. */
+  | {
+      type: 'Authority';
+      value: AuthorityEvent;
+    }
+  /** Of `entitlement`. */
+  | {
+      type: 'Entitlement';
+      value: EntitlementEvent;
+    }
+  /** Of `firm_quote`. */
+  | {
+      type: 'FirmQuote';
+      value: FirmQuoteEvent;
     };
 
 /**
@@ -1463,8 +1738,61 @@ export type Failure =
       type: 'OrderPending';
       value: TransactionId;
     }
-  /** The payment is to the payer itself, of nothing, or beyond a voucher's transfer limit. */
+  /**
+   * Another rule forbids it, such as a pause, an allow-list, an expiry, a suspended consent or a voucher's transfer
+   * limit.
+   */
   | { type: 'NotAllowed' };
+
+/** There are none. */
+export type FirmQuoteEvent = never;
+
+/** An instruction. */
+export type FirmQuoteInstruction =
+  /** A provider publishes a firm quote for a pair, in place of an ordinary one. */
+  | {
+      type: 'Publish';
+      provider: AccountId;
+      fromAsset: string;
+      toAsset: string;
+      quote: FxQuote;
+    }
+  /** Releases what an expired quote still reserves. No party signs: nodes send it. */
+  | {
+      type: 'Expire';
+      provider: AccountId;
+      fromAsset: string;
+      toAsset: string;
+    };
+
+/** The state key, which has the fields of the quote's own. */
+export interface FirmQuoteKey {
+  asset: string;
+  asset2: string;
+  account: AccountId;
+}
+
+/** Why an instruction is refused. */
+export type FirmQuoteRefusal =
+  /** The provider has no firm quote for the pair. */
+  | { type: 'Unknown' }
+  /** The quote is firm until this time. */
+  | {
+      type: 'Firm';
+      value: Timestamp;
+    };
+
+/** The funds behind a firm quote. It is deleted when they are used up or released. */
+export interface FirmQuoteState {
+  /** The provider. */
+  provider: AccountId;
+  /** The asset that it pays. */
+  asset: string;
+  /** What is reserved. */
+  reserved: Amount;
+  /** When the quote expires. */
+  expires: Timestamp;
+}
 
 /**
  * The vote keys that an institution gave up lately. A seat keeps its key at least until the epoch ends, so the
@@ -1783,6 +2111,22 @@ export type GovernanceChange =
       asset: string;
       /** The institution. */
       issuer?: string | undefined;
+    }
+  /** Another institution administers the accounts and assets of a removed one. */
+  | {
+      type: 'Succeed';
+      /** The removed institution. */
+      institution: string;
+      /** The institution whose operator keys sign in its place. */
+      successor: string;
+    }
+  /** A bank code or BIC belongs to one institution, whoever registered it first. */
+  | {
+      type: 'AssignBankCode';
+      /** The code, in the normal form of an alias. */
+      code: string;
+      /** The institution. */
+      institution: string;
     };
 
 /** How many blocks lie below a block; the genesis is height 0, the first block height 1. */
@@ -1842,8 +2186,21 @@ export type HoldAction =
       /** Whose keys sign. */
       by: HoldParty;
     }
-  /** What is left of an expired hold returns to the payer. No party signs: nodes send it. */
-  | { type: 'Expire' };
+  /**
+   * Makes a deferred capture, or returns what is left of an expired hold to the payer. No party signs: nodes send it.
+   */
+  | { type: 'Expire' }
+  /**
+   * While the asset is paused, the payee asks for a final capture. Nodes make it when the pause ends, even after the
+   * expiry.
+   */
+  | {
+      type: 'Defer';
+      /** Its number among the captures of the hold, so that a repeat is recognised. */
+      sequence: number;
+      /** How much. */
+      amount: Amount;
+    };
 
 /** What happened to a hold, with the asset and the amount concerned. */
 export type HoldChange =
@@ -1928,6 +2285,12 @@ export type HoldKey =
   | {
       type: 'Incoming';
       value: AccountId;
+    }
+  /** The deferred capture of a hold, with the same fields as `Key::Hold`. */
+  | {
+      type: 'Deferred';
+      account: AccountId;
+      digest: Digest;
     };
 
 /** One of the two parties. */
@@ -2000,7 +2363,11 @@ export type HoldRefusal =
   | {
       type: 'Incoming';
       value: bigint;
-    };
+    }
+  /** The asset is not paused, so there is no reason to defer a capture. */
+  | { type: 'NotPaused' }
+  /** The payee has deferred a capture. */
+  | { type: 'CaptureDeferred' };
 
 /** The state values. A later format is a further variant. */
 export type HoldState =
@@ -2012,6 +2379,13 @@ export type HoldState =
   | {
       type: 'Incoming';
       value: bigint;
+    }
+  /** A final capture that waits for the end of a pause: the hold, its asset, and the amount. */
+  | {
+      type: 'Deferred';
+      holdId: HoldId;
+      asset: string;
+      amount: Amount;
     };
 
 /** Whether a hold is open, or how it ended. */
@@ -2568,6 +2942,21 @@ export type Instruction =
   | {
       type: 'Campaign';
       value: CampaignInstruction;
+    }
+  /** An instruction of `authority`. */
+  | {
+      type: 'Authority';
+      value: AuthorityInstruction;
+    }
+  /** An instruction of `entitlement`. */
+  | {
+      type: 'Entitlement';
+      value: EntitlementInstruction;
+    }
+  /** An instruction of `firm_quote`. */
+  | {
+      type: 'FirmQuote';
+      value: FirmQuoteInstruction;
     };
 
 /** A rule that no transaction breaks. The tags are part of the format: new ones are added at the end. */
@@ -3424,7 +3813,20 @@ export type PaymentReturnAction =
       sequence: number;
     }
   /** The payer asks the payee to return it. Nothing moves. */
-  | { type: 'Recall' };
+  | { type: 'Recall' }
+  /**
+   * The same as `Return`, for one of several payments that an instruction made between the same accounts in the same
+   * asset.
+   */
+  | {
+      type: 'ReturnPart';
+      /** The payment's index among those of its instruction, from 0. */
+      part: number;
+      /** How much. */
+      amount: Amount;
+      /** The returns of a payment are numbered from 1, so that a repeat is recognised. */
+      sequence: number;
+    };
 
 /** A payment was returned or recalled. */
 export interface PaymentReturnEvent {
@@ -3883,7 +4285,7 @@ export interface PolicyHolder {
   lots: readonly (readonly [Timestamp, Amount])[];
 }
 
-/** An instruction. The issuer's operator keys sign all but the last. */
+/** An instruction. The issuer's operator keys sign, except where noted. */
 export type PolicyInstruction =
   /** Sets the rules of the asset that the instruction before it creates. */
   | {
@@ -3924,6 +4326,34 @@ export type PolicyInstruction =
       type: 'Expire';
       asset: string;
       account: AccountId;
+    }
+  /**
+   * Ends a reservation of an account's units, so that a claw-back later in the transaction reaches them. `entry` is the
+   * encoded state key of the hold, offer, agreement or other entry that reserves them.
+   */
+  | {
+      type: 'EndReservation';
+      asset: string;
+      account: AccountId;
+      entry: Uint8Array;
+    }
+  /**
+   * Burns an account's available units, even frozen ones, so that the account can be closed later in the transaction.
+   * The account's keys sign.
+   */
+  | {
+      type: 'Abandon';
+      asset: string;
+      account: AccountId;
+    }
+  /**
+   * Sets the institutions whose customer checks count for the asset. The first list must be set together with the
+   * policy, unless the asset has an allow-list.
+   */
+  | {
+      type: 'Trust';
+      asset: string;
+      attesters: readonly string[];
     };
 
 /** A state key. */
@@ -3944,6 +4374,11 @@ export type PolicyKey =
       type: 'Page';
       asset: string;
       value: number;
+    }
+  /** The institutions whose customer checks count for an asset. */
+  | {
+      type: 'Attesters';
+      value: string;
     };
 
 /** A power of the issuer. */
@@ -4015,6 +4450,29 @@ export type PolicyRefusal =
       type: 'HoldsExpired';
       asset: string;
       account: AccountId;
+    }
+  /** The entry reserves none of the account's units. */
+  | { type: 'NoReservation' }
+  /** The claw-back or the closure that the instruction prepares does not follow it. */
+  | { type: 'Misplaced' }
+  /** The list of attesters is empty, or the asset can't have one. */
+  | { type: 'BadAttesters' }
+  /** The issuer does not trust the institution that checked this account. */
+  | {
+      type: 'AttesterNotTrusted';
+      asset: string;
+      account: AccountId;
+    }
+  /** The units that would be delivered have expired. */
+  | {
+      type: 'DeliveryExpired';
+      value: string;
+    }
+  /** This account could not redeem the voucher that it would receive. */
+  | {
+      type: 'DeliveryUnusable';
+      asset: string;
+      account: AccountId;
     };
 
 /** A state entry. */
@@ -4027,6 +4485,11 @@ export type PolicyState =
   | {
       type: 'Page';
       value: readonly AccountId[];
+    }
+  /** Of `Key::Attesters`. */
+  | {
+      type: 'Attesters';
+      value: readonly string[];
     };
 
 /** The rules of an asset. */
@@ -4904,6 +5367,21 @@ export type RefusalReason =
   | {
       type: 'Campaign';
       value: CampaignRefusal;
+    }
+  /** Of `authority`. */
+  | {
+      type: 'Authority';
+      value: AuthorityRefusal;
+    }
+  /** Of `entitlement`. */
+  | {
+      type: 'Entitlement';
+      value: EntitlementRefusal;
+    }
+  /** Of `firm_quote`. */
+  | {
+      type: 'FirmQuote';
+      value: FirmQuoteRefusal;
     };
 
 /** A request as the ledger keeps it. */
@@ -5204,6 +5682,16 @@ export type Setting =
   | {
       type: 'Offence';
       value: string;
+    }
+  /** The successor of a removed institution. */
+  | {
+      type: 'Successor';
+      value: string;
+    }
+  /** The owner of the bank code with this hash. */
+  | {
+      type: 'BankCode';
+      value: Digest;
     };
 
 /** A member's position and limits towards another. */
@@ -5360,6 +5848,16 @@ export type SettlementInstruction =
       toAsset: string;
       amount: Amount;
       receive: Amount;
+    }
+  /**
+   * A member sets off its obligations with a removed member, and pays its net debt. Then the defaulter's available
+   * funds go to all its net creditors in proportion, and what each is still owed stays queued as one obligation.
+   */
+  | {
+      type: 'CloseOut';
+      currency: string;
+      by: string;
+      defaulter: string;
     };
 
 /** A state key. The first asset is the currency, except for the last two. */
@@ -5511,7 +6009,9 @@ export type SettlementRefusal =
       type: 'OverCreditLine';
       institution: string;
       institution2: string;
-    };
+    }
+  /** A close-out would change nothing. */
+  | { type: 'NothingToCloseOut' };
 
 /** The report of a cycle. */
 export interface SettlementReport {
@@ -5660,7 +6160,9 @@ export type StandingOrderAction =
       type: 'Run';
       value: number;
       terms: StandingOrderTerms;
-    };
+    }
+  /** The payer confirms an order that it has suspended. Dates that passed meanwhile are not made up for. */
+  | { type: 'Resume' };
 
 /** What happened. */
 export type StandingOrderChange =
@@ -5979,7 +6481,19 @@ export type StateKey =
       value: ContractKey;
     }
   /** Of `campaign`. */
-  | ({ type: 'Campaign' } & CampaignKey);
+  | ({ type: 'Campaign' } & CampaignKey)
+  /** Of `authority`. */
+  | {
+      type: 'Authority';
+      value: AuthorityKey;
+    }
+  /** Of `entitlement`. */
+  | {
+      type: 'Entitlement';
+      value: EntitlementKey;
+    }
+  /** Of `firm_quote`. */
+  | ({ type: 'FirmQuote' } & FirmQuoteKey);
 
 /** What the state says about one key, and the way to the state root. */
 export interface StateProof {
@@ -6117,7 +6631,19 @@ export type StateValue =
       value: ContractState;
     }
   /** Of `campaign`. */
-  | ({ type: 'Campaign' } & CampaignState);
+  | ({ type: 'Campaign' } & CampaignState)
+  /** Of `authority`. */
+  | {
+      type: 'Authority';
+      value: AuthorityState;
+    }
+  /** Of `entitlement`. */
+  | {
+      type: 'Entitlement';
+      value: EntitlementState;
+    }
+  /** Of `firm_quote`. */
+  | ({ type: 'FirmQuote' } & FirmQuoteState);
 
 /** What a proof is about. */
 export type Statement =

@@ -478,7 +478,10 @@ public final class Wire {
             }
         }
 
-        /** Transfers with this end-to-end id have added up to the payment, after the last signature. */
+        /**
+         * Payments with this end-to-end id have added up to the payment, after the last signature. Before protocol 4,
+         * only transfers count.
+         */
         record Paid(AgreementPayment payment, String endToEndId) implements AgreementCondition {
             public Paid {
                 payment = AgreementPayment.CODEC.check("payment", payment);
@@ -669,6 +672,7 @@ public final class Wire {
                         Codecs.U16.read(in));
                 case 5 -> new Cancel(Digest.CODEC.read(in), AccountId.CODEC.read(in));
                 case 6 -> new Run(Digest.CODEC.read(in));
+                case 7 -> new Refund(Digest.CODEC.read(in), AccountId.CODEC.read(in));
                 default -> throw Decoder.unknownTag("AgreementInstruction", tag);
             };
         }
@@ -690,7 +694,7 @@ public final class Wire {
             }
         }
 
-        /** One key of a party withdraws a draft. */
+        /** One key of an account withdraws a draft or, from protocol 4 on, its consent to cancel. */
         record Withdraw(Digest agreement, AccountId party) implements AgreementInstruction {
             public Withdraw {
                 agreement = Digest.CODEC.check("agreement", agreement);
@@ -783,6 +787,23 @@ public final class Wire {
                 Digest.CODEC.write(out, this.agreement);
             }
         }
+
+        /**
+         * The only payee of the open clauses, who pays nothing in them, ends the agreement alone. The funds go back.
+         */
+        record Refund(Digest agreement, AccountId by) implements AgreementInstruction {
+            public Refund {
+                agreement = Digest.CODEC.check("agreement", agreement);
+                by = AccountId.CODEC.check("by", by);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(7);
+                Digest.CODEC.write(out, this.agreement);
+                AccountId.CODEC.write(out, this.by);
+            }
+        }
     }
 
     /** A state key. */
@@ -794,6 +815,9 @@ public final class Wire {
             return switch (tag) {
                 case 0 -> new Agreement(Digest.CODEC.read(in));
                 case 1 -> new Expected(AccountId.CODEC.read(in), Digest.CODEC.read(in));
+                case 2 -> new Counted(Digest.CODEC.read(in));
+                case 3 -> new Party(AccountId.CODEC.read(in));
+                case 4 -> new Award(Digest.CODEC.read(in), Codecs.U8.read(in));
                 default -> throw Decoder.unknownTag("AgreementKey", tag);
             };
         }
@@ -823,6 +847,50 @@ public final class Wire {
                 out.integer(1);
                 AccountId.CODEC.write(out, this.account);
                 Digest.CODEC.write(out, this.digest);
+            }
+        }
+
+        /**
+         * Present while the parties of the agreement or contract with this id are counted under
+         * <code>Key::Party</code>.
+         */
+        record Counted(Digest value) implements AgreementKey {
+            public Counted {
+                value = Digest.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+                Digest.CODEC.write(out, this.value);
+            }
+        }
+
+        /** The number of active agreements and contracts to which an account is a party. */
+        record Party(AccountId value) implements AgreementKey {
+            public Party {
+                value = AccountId.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(3);
+                AccountId.CODEC.write(out, this.value);
+            }
+        }
+
+        /** The arbiter's division of a clause, while a pause delays its payments. */
+        record Award(Digest digest, int value) implements AgreementKey {
+            public Award {
+                digest = Digest.CODEC.check("digest", digest);
+                value = Codecs.U8.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(4);
+                Digest.CODEC.write(out, this.digest);
+                Codecs.U8.write(out, this.value);
             }
         }
     }
@@ -960,6 +1028,9 @@ public final class Wire {
                 case 9 -> new NotDue(Codecs.TIME.read(in));
                 case 10 -> new AttestedBefore();
                 case 11 -> new PaymentExpected();
+                case 12 -> new UnevenDivision();
+                case 13 -> new NotOnlyPayee(AccountId.CODEC.read(in));
+                case 14 -> new Party(Codecs.U64.read(in));
                 default -> throw Decoder.unknownTag("AgreementRefusal", tag);
             };
         }
@@ -1079,6 +1150,40 @@ public final class Wire {
                 out.integer(11);
             }
         }
+
+        /** Rounding would change what one side of an exchange gets for its payment. */
+        record UnevenDivision() implements AgreementRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(12);
+            }
+        }
+
+        /** This account is not the only payee of the open clauses. */
+        record NotOnlyPayee(AccountId value) implements AgreementRefusal {
+            public NotOnlyPayee {
+                value = AccountId.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(13);
+                AccountId.CODEC.write(out, this.value);
+            }
+        }
+
+        /** An account can't be closed while it is a party to this many active agreements and contracts. */
+        record Party(long value) implements AgreementRefusal {
+            public Party {
+                value = Codecs.U64.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(14);
+                Codecs.U64.write(out, this.value);
+            }
+        }
     }
 
     /** A state entry. */
@@ -1090,6 +1195,9 @@ public final class Wire {
             return switch (tag) {
                 case 0 -> new Agreement(Wire.Agreement.CODEC.read(in));
                 case 1 -> new Expected(AgreementExpected.CODEC.read(in));
+                case 2 -> new Counted(Codecs.list(8, AccountId.CODEC).read(in));
+                case 3 -> new Party(Codecs.U64.read(in));
+                case 4 -> new Award(Codecs.U16.read(in));
                 default -> throw Decoder.unknownTag("AgreementState", tag);
             };
         }
@@ -1117,6 +1225,45 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(1);
                 AgreementExpected.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>Key::Counted</code>: the parties. */
+        record Counted(List<AccountId> value) implements AgreementState {
+            public Counted {
+                value = Codecs.list(8, AccountId.CODEC).check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+                Codecs.list(8, AccountId.CODEC).write(out, this.value);
+            }
+        }
+
+        /** Of <code>Key::Party</code>; zero is not stored. */
+        record Party(long value) implements AgreementState {
+            public Party {
+                value = Codecs.U64.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(3);
+                Codecs.U64.write(out, this.value);
+            }
+        }
+
+        /** Of <code>Key::Award</code>, in basis points. */
+        record Award(int value) implements AgreementState {
+            public Award {
+                value = Codecs.U16.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(4);
+                Codecs.U16.write(out, this.value);
             }
         }
     }
@@ -1255,6 +1402,7 @@ public final class Wire {
             return switch (tag) {
                 case 0 -> new Alias(Digest.CODEC.read(in), InstitutionCode.CODEC.read(in));
                 case 1 -> new Owner(Actor.CODEC.read(in));
+                case 2 -> new BankCode(Digest.CODEC.read(in));
                 default -> throw Decoder.unknownTag("AliasKey", tag);
             };
         }
@@ -1286,6 +1434,19 @@ public final class Wire {
                 Actor.CODEC.write(out, this.value);
             }
         }
+
+        /** The institution to which governance has assigned a bank code. */
+        record BankCode(Digest value) implements AliasKey {
+            public BankCode {
+                value = Digest.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+                Digest.CODEC.write(out, this.value);
+            }
+        }
     }
 
     /** Why an instruction about an alias is refused. */
@@ -1299,6 +1460,7 @@ public final class Wire {
                 case 1 -> new Taken(Actor.CODEC.read(in));
                 case 2 -> new TooMany();
                 case 3 -> new Unknown();
+                case 4 -> new ForeignBankCode(InstitutionCode.CODEC.read(in));
                 default -> throw Decoder.unknownTag("AliasRefusal", tag);
             };
         }
@@ -1339,6 +1501,19 @@ public final class Wire {
                 out.integer(3);
             }
         }
+
+        /** The alias is, or lies under, a bank code of this institution. */
+        record ForeignBankCode(InstitutionCode value) implements AliasRefusal {
+            public ForeignBankCode {
+                value = InstitutionCode.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(4);
+                InstitutionCode.CODEC.write(out, this.value);
+            }
+        }
     }
 
     /** The state values. A later format is a further variant. */
@@ -1350,6 +1525,7 @@ public final class Wire {
             return switch (tag) {
                 case 0 -> new Alias(Actor.CODEC.read(in));
                 case 1 -> new Owner(Codecs.list(8, Codecs.text(34)).read(in));
+                case 2 -> new BankCode(InstitutionCode.CODEC.read(in));
                 default -> throw Decoder.unknownTag("AliasState", tag);
             };
         }
@@ -1377,6 +1553,19 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(1);
                 Codecs.list(8, Codecs.text(34)).write(out, this.value);
+            }
+        }
+
+        /** The owner of a bank code. */
+        record BankCode(InstitutionCode value) implements AliasState {
+            public BankCode {
+                value = InstitutionCode.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+                InstitutionCode.CODEC.write(out, this.value);
             }
         }
     }
@@ -1901,6 +2090,208 @@ public final class Wire {
             Codecs.option(Bid.CODEC).write(out, this.best);
             Codecs.list(200, SealedBid.CODEC).write(out, this.sealed);
             Codecs.BOOL.write(out, this.isSettled);
+        }
+    }
+
+    /** There are none. */
+    public enum AuthorityEvent implements Encodable {
+        ;
+
+        public static final Codec<AuthorityEvent> CODEC = Codec.of(AuthorityEvent::read);
+
+        private static AuthorityEvent read(Decoder in) {
+            int tag = in.tag();
+            throw Decoder.unknownTag("AuthorityEvent", tag);
+        }
+
+        private final int tag;
+
+        AuthorityEvent(int tag) {
+            this.tag = tag;
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.integer(tag);
+        }
+    }
+
+    /** An instruction. */
+    public sealed interface AuthorityInstruction extends Encodable {
+        Codec<AuthorityInstruction> CODEC = Codec.of(AuthorityInstruction::read);
+
+        private static AuthorityInstruction read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new Suspend(AccountId.CODEC.read(in));
+                default -> throw Decoder.unknownTag("AuthorityInstruction", tag);
+            };
+        }
+
+        /**
+         * The holder suspends all mandates, standing orders and quotes that its account has now, until it confirms them
+         * one by one. Reservations are not affected.
+         */
+        record Suspend(AccountId account) implements AuthorityInstruction {
+            public Suspend {
+                account = AccountId.CODEC.check("account", account);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+                AccountId.CODEC.write(out, this.account);
+            }
+        }
+    }
+
+    /** A state key. */
+    public sealed interface AuthorityKey extends Encodable {
+        Codec<AuthorityKey> CODEC = Codec.of(AuthorityKey::read);
+
+        private static AuthorityKey read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new KeyChanges(Actor.CODEC.read(in));
+                case 1 -> new Suspensions(AccountId.CODEC.read(in));
+                case 2 -> new Confirmed(AccountId.CODEC.read(in), Digest.CODEC.read(in));
+                case 3 -> new Successor(InstitutionCode.CODEC.read(in));
+                default -> throw Decoder.unknownTag("AuthorityKey", tag);
+            };
+        }
+
+        /** How often an account or an institution has changed its keys under protocol 4 or later. */
+        record KeyChanges(Actor value) implements AuthorityKey {
+            public KeyChanges {
+                value = Actor.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+                Actor.CODEC.write(out, this.value);
+            }
+        }
+
+        /** How often an account has suspended its consents. */
+        record Suspensions(AccountId value) implements AuthorityKey {
+            public Suspensions {
+                value = AccountId.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+                AccountId.CODEC.write(out, this.value);
+            }
+        }
+
+        /** The number of an account's suspensions when it last confirmed the consent whose state key has this hash. */
+        record Confirmed(AccountId account, Digest digest) implements AuthorityKey {
+            public Confirmed {
+                account = AccountId.CODEC.check("account", account);
+                digest = Digest.CODEC.check("digest", digest);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+                AccountId.CODEC.write(out, this.account);
+                Digest.CODEC.write(out, this.digest);
+            }
+        }
+
+        /** The successor of a removed institution. */
+        record Successor(InstitutionCode value) implements AuthorityKey {
+            public Successor {
+                value = InstitutionCode.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(3);
+                InstitutionCode.CODEC.write(out, this.value);
+            }
+        }
+    }
+
+    /** Why an instruction is refused. */
+    public sealed interface AuthorityRefusal extends Encodable {
+        Codec<AuthorityRefusal> CODEC = Codec.of(AuthorityRefusal::read);
+
+        private static AuthorityRefusal read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new Suspended(AccountId.CODEC.read(in));
+                case 1 -> new NotRemoved(InstitutionCode.CODEC.read(in));
+                default -> throw Decoder.unknownTag("AuthorityRefusal", tag);
+            };
+        }
+
+        /** This account has suspended the mandate, standing order or quote. */
+        record Suspended(AccountId value) implements AuthorityRefusal {
+            public Suspended {
+                value = AccountId.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+                AccountId.CODEC.write(out, this.value);
+            }
+        }
+
+        /** This institution has not been removed. */
+        record NotRemoved(InstitutionCode value) implements AuthorityRefusal {
+            public NotRemoved {
+                value = InstitutionCode.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+                InstitutionCode.CODEC.write(out, this.value);
+            }
+        }
+    }
+
+    /** A state entry. */
+    public sealed interface AuthorityState extends Encodable {
+        Codec<AuthorityState> CODEC = Codec.of(AuthorityState::read);
+
+        private static AuthorityState read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new Count(Codecs.U64.read(in));
+                case 1 -> new Successor(InstitutionCode.CODEC.read(in));
+                default -> throw Decoder.unknownTag("AuthorityState", tag);
+            };
+        }
+
+        /** Of the first three keys; zero is not stored. */
+        record Count(long value) implements AuthorityState {
+            public Count {
+                value = Codecs.U64.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+                Codecs.U64.write(out, this.value);
+            }
+        }
+
+        /** Of <code>Key::Successor</code>. */
+        record Successor(InstitutionCode value) implements AuthorityState {
+            public Successor {
+                value = InstitutionCode.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+                InstitutionCode.CODEC.write(out, this.value);
+            }
         }
     }
 
@@ -2495,7 +2886,7 @@ public final class Wire {
         ACTIVATED(1),
         /** The account agreed to end it. */
         CANCEL_REQUESTED(2),
-        /** It failed too often, and no longer runs by itself. */
+        /** It failed five times in a row. */
         STALLED(3),
         /** Its code or its time ended it. */
         COMPLETED(4),
@@ -2830,7 +3221,7 @@ public final class Wire {
             }
         }
 
-        /** One key of a party withdraws a draft. */
+        /** One key of a party withdraws a draft or, from protocol 4 on, its consent to cancel. */
         record Withdraw(Digest contract, AccountId party) implements ContractInstruction {
             public Withdraw {
                 contract = Digest.CODEC.check("contract", contract);
@@ -3450,7 +3841,7 @@ public final class Wire {
             }
         }
 
-        /** A holder could not be paid. The amount stays with the payer. */
+        /** A holder could not be paid. From protocol 4 on, the amount stays reserved until it is claimed. */
         record Unpaid(
                 AssetCode asset,
                 AccountId payer,
@@ -3537,6 +3928,8 @@ public final class Wire {
                 case 0 -> new Announce(AssetCode.CODEC.read(in), DistributionTerms.CODEC.read(in));
                 case 1 -> new Cancel(AssetCode.CODEC.read(in));
                 case 2 -> new Pay(AssetCode.CODEC.read(in), Codecs.text(36).read(in));
+                case 3 -> new Limit(AssetCode.CODEC.read(in), Amount.CODEC.read(in), Amount.CODEC.read(in));
+                case 4 -> new Defer(AssetCode.CODEC.read(in), Codecs.U64.read(in));
                 default -> throw Decoder.unknownTag("DistributionInstruction", tag);
             };
         }
@@ -3556,7 +3949,7 @@ public final class Wire {
             }
         }
 
-        /** The issuer cancels the dates whose payment has not begun. */
+        /** The issuer or, from protocol 4 on, the payer cancels the dates whose payment has not begun. */
         record Cancel(AssetCode asset) implements DistributionInstruction {
             public Cancel {
                 asset = AssetCode.CODEC.check("asset", asset);
@@ -3583,6 +3976,44 @@ public final class Wire {
                 out.integer(2);
                 AssetCode.CODEC.write(out, this.asset);
                 Codecs.text(36).write(out, this.reference);
+            }
+        }
+
+        /**
+         * The payer sets the most that it pays on each date, and on the last. Without this, the limits are what the
+         * supply at the announcement needs. It is refused if the next date needs more.
+         */
+        record Limit(AssetCode asset, Amount perDate, Amount lastDate) implements DistributionInstruction {
+            public Limit {
+                asset = AssetCode.CODEC.check("asset", asset);
+                perDate = Amount.CODEC.check("perDate", perDate);
+                lastDate = Amount.CODEC.check("lastDate", lastDate);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(3);
+                AssetCode.CODEC.write(out, this.asset);
+                Amount.CODEC.write(out, this.perDate);
+                Amount.CODEC.write(out, this.lastDate);
+            }
+        }
+
+        /**
+         * Has each date paid <code>delay</code> milliseconds after its record date. It directly follows the
+         * announcement.
+         */
+        record Defer(AssetCode asset, long delay) implements DistributionInstruction {
+            public Defer {
+                asset = AssetCode.CODEC.check("asset", asset);
+                delay = Codecs.U64.check("delay", delay);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(4);
+                AssetCode.CODEC.write(out, this.asset);
+                Codecs.U64.write(out, this.delay);
             }
         }
     }
@@ -3656,6 +4087,8 @@ public final class Wire {
                 case 5 -> new InProgress();
                 case 6 -> new NotLast();
                 case 7 -> new NotRedeemable(AssetCode.CODEC.read(in));
+                case 8 -> new OverLimit(AssetCode.CODEC.read(in), Amount.CODEC.read(in));
+                case 9 -> new BadDelay();
                 default -> throw Decoder.unknownTag("DistributionRefusal", tag);
             };
         }
@@ -3736,6 +4169,29 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(7);
                 AssetCode.CODEC.write(out, this.value);
+            }
+        }
+
+        /** The next date needs this much, which is more than the payer has signed for. */
+        record OverLimit(AssetCode asset, Amount amount) implements DistributionRefusal {
+            public OverLimit {
+                asset = AssetCode.CODEC.check("asset", asset);
+                amount = Amount.CODEC.check("amount", amount);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(8);
+                AssetCode.CODEC.write(out, this.asset);
+                Amount.CODEC.write(out, this.amount);
+            }
+        }
+
+        /** The delay does not follow the announcement, or reaches the next record date. */
+        record BadDelay() implements DistributionRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(9);
             }
         }
     }
@@ -4146,6 +4602,373 @@ public final class Wire {
     }
 
     /**
+     * What a holder can claim. It is kept while it has coupons, or while the holder has units whose principal waits.
+     *
+     * @param id Its name.
+     * @param coupons The unpaid coupons and dividends, which are reserved in the payer's account.
+     */
+    public record EntitlementClaim(EntitlementClaimId id, Amount coupons) implements Encodable {
+        public static final Codec<EntitlementClaim> CODEC = Codec.of(EntitlementClaim::read);
+
+        private static EntitlementClaim read(Decoder in) {
+            return new EntitlementClaim(EntitlementClaimId.CODEC.read(in.version(1)), Amount.CODEC.read(in));
+        }
+
+        public EntitlementClaim {
+            id = EntitlementClaimId.CODEC.check("id", id);
+            coupons = Amount.CODEC.check("coupons", coupons);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.octet(1);
+            EntitlementClaimId.CODEC.write(out, this.id);
+            Amount.CODEC.write(out, this.coupons);
+        }
+    }
+
+    /**
+     * Names a claim.
+     *
+     * @param asset The security.
+     * @param account Its holder.
+     * @param payer The account that owes the payment.
+     * @param currency The currency.
+     */
+    public record EntitlementClaimId(
+            AssetCode asset,
+            AccountId account,
+            AccountId payer,
+            AssetCode currency) implements Encodable {
+        public static final Codec<EntitlementClaimId> CODEC = Codec.of(EntitlementClaimId::read);
+
+        private static EntitlementClaimId read(Decoder in) {
+            return new EntitlementClaimId(
+                    AssetCode.CODEC.read(in),
+                    AccountId.CODEC.read(in),
+                    AccountId.CODEC.read(in),
+                    AssetCode.CODEC.read(in));
+        }
+
+        public EntitlementClaimId {
+            asset = AssetCode.CODEC.check("asset", asset);
+            account = AccountId.CODEC.check("account", account);
+            payer = AccountId.CODEC.check("payer", payer);
+            currency = AssetCode.CODEC.check("currency", currency);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            AssetCode.CODEC.write(out, this.asset);
+            AccountId.CODEC.write(out, this.account);
+            AccountId.CODEC.write(out, this.payer);
+            AssetCode.CODEC.write(out, this.currency);
+        }
+    }
+
+    /** There are none. */
+    public enum EntitlementEvent implements Encodable {
+        ;
+
+        public static final Codec<EntitlementEvent> CODEC = Codec.of(EntitlementEvent::read);
+
+        private static EntitlementEvent read(Decoder in) {
+            int tag = in.tag();
+            throw Decoder.unknownTag("EntitlementEvent", tag);
+        }
+
+        private final int tag;
+
+        EntitlementEvent(int tag) {
+            this.tag = tag;
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.integer(tag);
+        }
+    }
+
+    /** An instruction. */
+    public sealed interface EntitlementInstruction extends Encodable {
+        Codec<EntitlementInstruction> CODEC = Codec.of(EntitlementInstruction::read);
+
+        private static EntitlementInstruction read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new Claim(EntitlementClaimId.CODEC.read(in), Codecs.option(AccountId.CODEC).read(in));
+                default -> throw Decoder.unknownTag("EntitlementInstruction", tag);
+            };
+        }
+
+        /**
+         * Pays a holder its unpaid coupons, and the principal of its available units, which are burned. Nodes send it
+         * when it can be paid. The holder signs only to have it paid <code>to</code> another account.
+         */
+        record Claim(EntitlementClaimId claim, Optional<AccountId> to) implements EntitlementInstruction {
+            public Claim {
+                claim = EntitlementClaimId.CODEC.check("claim", claim);
+                to = Codecs.option(AccountId.CODEC).check("to", to);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+                EntitlementClaimId.CODEC.write(out, this.claim);
+                Codecs.option(AccountId.CODEC).write(out, this.to);
+            }
+        }
+    }
+
+    /** A state key. */
+    public sealed interface EntitlementKey extends Encodable {
+        Codec<EntitlementKey> CODEC = Codec.of(EntitlementKey::read);
+
+        private static EntitlementKey read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new Limits(AssetCode.CODEC.read(in));
+                case 1 -> new Delay(AssetCode.CODEC.read(in));
+                case 2 -> new Principal(AssetCode.CODEC.read(in));
+                case 3 -> new Claim(AccountId.CODEC.read(in), Digest.CODEC.read(in));
+                default -> throw Decoder.unknownTag("EntitlementKey", tag);
+            };
+        }
+
+        /** The limits of a security's distribution. */
+        record Limits(AssetCode value) implements EntitlementKey {
+            public Limits {
+                value = AssetCode.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+                AssetCode.CODEC.write(out, this.value);
+            }
+        }
+
+        /** How long after each record date a security's distribution is paid. */
+        record Delay(AssetCode value) implements EntitlementKey {
+            public Delay {
+                value = AssetCode.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+                AssetCode.CODEC.write(out, this.value);
+            }
+        }
+
+        /** The principal of a redeemed security's units that are not burned yet. */
+        record Principal(AssetCode value) implements EntitlementKey {
+            public Principal {
+                value = AssetCode.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+                AssetCode.CODEC.write(out, this.value);
+            }
+        }
+
+        /** A claim, by its holder and the hash of its id. */
+        record Claim(AccountId account, Digest digest) implements EntitlementKey {
+            public Claim {
+                account = AccountId.CODEC.check("account", account);
+                digest = Digest.CODEC.check("digest", digest);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(3);
+                AccountId.CODEC.write(out, this.account);
+                Digest.CODEC.write(out, this.digest);
+            }
+        }
+    }
+
+    /**
+     * The most that the payer of a distribution pays.
+     *
+     * @param perDate On each date but the last.
+     * @param lastDate On the last date, with the principal.
+     */
+    public record EntitlementLimits(Amount perDate, Amount lastDate) implements Encodable {
+        public static final Codec<EntitlementLimits> CODEC = Codec.of(EntitlementLimits::read);
+
+        private static EntitlementLimits read(Decoder in) {
+            return new EntitlementLimits(Amount.CODEC.read(in.version(1)), Amount.CODEC.read(in));
+        }
+
+        public EntitlementLimits {
+            perDate = Amount.CODEC.check("perDate", perDate);
+            lastDate = Amount.CODEC.check("lastDate", lastDate);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.octet(1);
+            Amount.CODEC.write(out, this.perDate);
+            Amount.CODEC.write(out, this.lastDate);
+        }
+    }
+
+    /**
+     * The principal that waits for the units of a redeemed security.
+     *
+     * @param payer The account that pays.
+     * @param currency The currency.
+     * @param reserved What is reserved, including the last coupon.
+     * @param units The units that share it equally.
+     */
+    public record EntitlementPrincipal(
+            AccountId payer,
+            AssetCode currency,
+            Amount reserved,
+            Amount units) implements Encodable {
+        public static final Codec<EntitlementPrincipal> CODEC = Codec.of(EntitlementPrincipal::read);
+
+        private static EntitlementPrincipal read(Decoder in) {
+            return new EntitlementPrincipal(
+                    AccountId.CODEC.read(in.version(1)),
+                    AssetCode.CODEC.read(in),
+                    Amount.CODEC.read(in),
+                    Amount.CODEC.read(in));
+        }
+
+        public EntitlementPrincipal {
+            payer = AccountId.CODEC.check("payer", payer);
+            currency = AssetCode.CODEC.check("currency", currency);
+            reserved = Amount.CODEC.check("reserved", reserved);
+            units = Amount.CODEC.check("units", units);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.octet(1);
+            AccountId.CODEC.write(out, this.payer);
+            AssetCode.CODEC.write(out, this.currency);
+            Amount.CODEC.write(out, this.reserved);
+            Amount.CODEC.write(out, this.units);
+        }
+    }
+
+    /** Why a claim is refused. */
+    public sealed interface EntitlementRefusal extends Encodable {
+        Codec<EntitlementRefusal> CODEC = Codec.of(EntitlementRefusal::read);
+
+        private static EntitlementRefusal read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new Unknown();
+                case 1 -> new UnitsNotFree();
+                case 2 -> new PrincipalDue(AssetCode.CODEC.read(in));
+                default -> throw Decoder.unknownTag("EntitlementRefusal", tag);
+            };
+        }
+
+        /** There is no such claim. */
+        record Unknown() implements EntitlementRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+            }
+        }
+
+        /** The holder's units are reserved or frozen. */
+        record UnitsNotFree() implements EntitlementRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+            }
+        }
+
+        /** The principal of these units can still be claimed, or is about to be paid. */
+        record PrincipalDue(AssetCode value) implements EntitlementRefusal {
+            public PrincipalDue {
+                value = AssetCode.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+                AssetCode.CODEC.write(out, this.value);
+            }
+        }
+    }
+
+    /** A state entry. */
+    public sealed interface EntitlementState extends Encodable {
+        Codec<EntitlementState> CODEC = Codec.of(EntitlementState::read);
+
+        private static EntitlementState read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new Limits(EntitlementLimits.CODEC.read(in));
+                case 1 -> new Delay(Codecs.U64.read(in));
+                case 2 -> new Principal(EntitlementPrincipal.CODEC.read(in));
+                case 3 -> new Claim(EntitlementClaim.CODEC.read(in));
+                default -> throw Decoder.unknownTag("EntitlementState", tag);
+            };
+        }
+
+        /** Of <code>Key::Limits</code>. */
+        record Limits(EntitlementLimits value) implements EntitlementState {
+            public Limits {
+                value = EntitlementLimits.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+                EntitlementLimits.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>Key::Delay</code>, in milliseconds. */
+        record Delay(long value) implements EntitlementState {
+            public Delay {
+                value = Codecs.U64.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+                Codecs.U64.write(out, this.value);
+            }
+        }
+
+        /** Of <code>Key::Principal</code>. */
+        record Principal(EntitlementPrincipal value) implements EntitlementState {
+            public Principal {
+                value = EntitlementPrincipal.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+                EntitlementPrincipal.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>Key::Claim</code>. */
+        record Claim(EntitlementClaim value) implements EntitlementState {
+            public Claim {
+                value = EntitlementClaim.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(3);
+                EntitlementClaim.CODEC.write(out, this.value);
+            }
+        }
+    }
+
+    /**
      * The way from a trusted set to a later one.
      *
      * @param validators The later set.
@@ -4231,6 +5054,9 @@ public final class Wire {
                 case 16 -> new Sealed(SealedEvent.CODEC.read(in));
                 case 17 -> new Contract(ContractEvent.CODEC.read(in));
                 case 18 -> new Campaign(CampaignEvent.CODEC.read(in));
+                case 19 -> new Authority(AuthorityEvent.CODEC.read(in));
+                case 20 -> new Entitlement(EntitlementEvent.CODEC.read(in));
+                case 21 -> new FirmQuote(FirmQuoteEvent.CODEC.read(in));
                 default -> throw Decoder.unknownTag("EventKind", tag);
             };
         }
@@ -4481,6 +5307,45 @@ public final class Wire {
                 CampaignEvent.CODEC.write(out, this.value);
             }
         }
+
+        /** Of <code>authority</code>. */
+        record Authority(AuthorityEvent value) implements EventKind {
+            public Authority {
+                value = AuthorityEvent.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(19);
+                AuthorityEvent.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>entitlement</code>. */
+        record Entitlement(EntitlementEvent value) implements EventKind {
+            public Entitlement {
+                value = EntitlementEvent.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(20);
+                EntitlementEvent.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>firm_quote</code>. */
+        record FirmQuote(FirmQuoteEvent value) implements EventKind {
+            public FirmQuote {
+                value = FirmQuoteEvent.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(21);
+                FirmQuoteEvent.CODEC.write(out, this.value);
+            }
+        }
     }
 
     /**
@@ -4577,12 +5442,193 @@ public final class Wire {
             }
         }
 
-        /** The payment is to the payer itself, of nothing, or beyond a voucher's transfer limit. */
+        /**
+         * Another rule forbids it, such as a pause, an allow-list, an expiry, a suspended consent or a voucher's
+         * transfer limit.
+         */
         record NotAllowed() implements Failure {
             @Override
             public void write(Encoder out) {
                 out.integer(6);
             }
+        }
+    }
+
+    /** There are none. */
+    public enum FirmQuoteEvent implements Encodable {
+        ;
+
+        public static final Codec<FirmQuoteEvent> CODEC = Codec.of(FirmQuoteEvent::read);
+
+        private static FirmQuoteEvent read(Decoder in) {
+            int tag = in.tag();
+            throw Decoder.unknownTag("FirmQuoteEvent", tag);
+        }
+
+        private final int tag;
+
+        FirmQuoteEvent(int tag) {
+            this.tag = tag;
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.integer(tag);
+        }
+    }
+
+    /** An instruction. */
+    public sealed interface FirmQuoteInstruction extends Encodable {
+        Codec<FirmQuoteInstruction> CODEC = Codec.of(FirmQuoteInstruction::read);
+
+        private static FirmQuoteInstruction read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new Publish(
+                        AccountId.CODEC.read(in),
+                        AssetCode.CODEC.read(in),
+                        AssetCode.CODEC.read(in),
+                        FxQuote.CODEC.read(in));
+                case 1 -> new Expire(AccountId.CODEC.read(in), AssetCode.CODEC.read(in), AssetCode.CODEC.read(in));
+                default -> throw Decoder.unknownTag("FirmQuoteInstruction", tag);
+            };
+        }
+
+        /** A provider publishes a firm quote for a pair, in place of an ordinary one. */
+        record Publish(
+                AccountId provider,
+                AssetCode fromAsset,
+                AssetCode toAsset,
+                FxQuote quote) implements FirmQuoteInstruction {
+            public Publish {
+                provider = AccountId.CODEC.check("provider", provider);
+                fromAsset = AssetCode.CODEC.check("fromAsset", fromAsset);
+                toAsset = AssetCode.CODEC.check("toAsset", toAsset);
+                quote = FxQuote.CODEC.check("quote", quote);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+                AccountId.CODEC.write(out, this.provider);
+                AssetCode.CODEC.write(out, this.fromAsset);
+                AssetCode.CODEC.write(out, this.toAsset);
+                FxQuote.CODEC.write(out, this.quote);
+            }
+        }
+
+        /** Releases what an expired quote still reserves. No party signs: nodes send it. */
+        record Expire(AccountId provider, AssetCode fromAsset, AssetCode toAsset) implements FirmQuoteInstruction {
+            public Expire {
+                provider = AccountId.CODEC.check("provider", provider);
+                fromAsset = AssetCode.CODEC.check("fromAsset", fromAsset);
+                toAsset = AssetCode.CODEC.check("toAsset", toAsset);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+                AccountId.CODEC.write(out, this.provider);
+                AssetCode.CODEC.write(out, this.fromAsset);
+                AssetCode.CODEC.write(out, this.toAsset);
+            }
+        }
+    }
+
+    /** The state key, which has the fields of the quote's own. */
+    public record FirmQuoteKey(AssetCode asset, AssetCode asset2, AccountId account) implements Encodable {
+        public static final Codec<FirmQuoteKey> CODEC = Codec.of(FirmQuoteKey::read);
+
+        private static FirmQuoteKey read(Decoder in) {
+            return new FirmQuoteKey(AssetCode.CODEC.read(in), AssetCode.CODEC.read(in), AccountId.CODEC.read(in));
+        }
+
+        public FirmQuoteKey {
+            asset = AssetCode.CODEC.check("asset", asset);
+            asset2 = AssetCode.CODEC.check("asset2", asset2);
+            account = AccountId.CODEC.check("account", account);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            AssetCode.CODEC.write(out, this.asset);
+            AssetCode.CODEC.write(out, this.asset2);
+            AccountId.CODEC.write(out, this.account);
+        }
+    }
+
+    /** Why an instruction is refused. */
+    public sealed interface FirmQuoteRefusal extends Encodable {
+        Codec<FirmQuoteRefusal> CODEC = Codec.of(FirmQuoteRefusal::read);
+
+        private static FirmQuoteRefusal read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new Unknown();
+                case 1 -> new Firm(Codecs.TIME.read(in));
+                default -> throw Decoder.unknownTag("FirmQuoteRefusal", tag);
+            };
+        }
+
+        /** The provider has no firm quote for the pair. */
+        record Unknown() implements FirmQuoteRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+            }
+        }
+
+        /** The quote is firm until this time. */
+        record Firm(Instant value) implements FirmQuoteRefusal {
+            public Firm {
+                value = Codecs.TIME.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+                Codecs.TIME.write(out, this.value);
+            }
+        }
+    }
+
+    /**
+     * The funds behind a firm quote. It is deleted when they are used up or released.
+     *
+     * @param provider The provider.
+     * @param asset The asset that it pays.
+     * @param reserved What is reserved.
+     * @param expires When the quote expires.
+     */
+    public record FirmQuoteState(
+            AccountId provider,
+            AssetCode asset,
+            Amount reserved,
+            Instant expires) implements Encodable {
+        public static final Codec<FirmQuoteState> CODEC = Codec.of(FirmQuoteState::read);
+
+        private static FirmQuoteState read(Decoder in) {
+            return new FirmQuoteState(
+                    AccountId.CODEC.read(in.version(1)),
+                    AssetCode.CODEC.read(in),
+                    Amount.CODEC.read(in),
+                    Codecs.TIME.read(in));
+        }
+
+        public FirmQuoteState {
+            provider = AccountId.CODEC.check("provider", provider);
+            asset = AssetCode.CODEC.check("asset", asset);
+            reserved = Amount.CODEC.check("reserved", reserved);
+            expires = Codecs.TIME.check("expires", expires);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.octet(1);
+            AccountId.CODEC.write(out, this.provider);
+            AssetCode.CODEC.write(out, this.asset);
+            Amount.CODEC.write(out, this.reserved);
+            Codecs.TIME.write(out, this.expires);
         }
     }
 
@@ -5415,6 +6461,8 @@ public final class Wire {
                 case 7 -> new SetParameters(Parameters.CODEC.read(in));
                 case 8 -> new UpdateParameters(Parameters.CODEC.read(in), Parameters.CODEC.read(in));
                 case 9 -> new ReserveAssetCode(AssetCode.CODEC.read(in), Codecs.option(InstitutionCode.CODEC).read(in));
+                case 10 -> new Succeed(InstitutionCode.CODEC.read(in), InstitutionCode.CODEC.read(in));
+                case 11 -> new AssignBankCode(Codecs.text(34).read(in), InstitutionCode.CODEC.read(in));
                 default -> throw Decoder.unknownTag("GovernanceChange", tag);
             };
         }
@@ -5596,6 +6644,46 @@ public final class Wire {
                 Codecs.option(InstitutionCode.CODEC).write(out, this.issuer);
             }
         }
+
+        /**
+         * Another institution administers the accounts and assets of a removed one.
+         *
+         * @param institution The removed institution.
+         * @param successor The institution whose operator keys sign in its place.
+         */
+        record Succeed(InstitutionCode institution, InstitutionCode successor) implements GovernanceChange {
+            public Succeed {
+                institution = InstitutionCode.CODEC.check("institution", institution);
+                successor = InstitutionCode.CODEC.check("successor", successor);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(10);
+                InstitutionCode.CODEC.write(out, this.institution);
+                InstitutionCode.CODEC.write(out, this.successor);
+            }
+        }
+
+        /**
+         * A bank code or BIC belongs to one institution, whoever registered it first.
+         *
+         * @param code The code, in the normal form of an alias.
+         * @param institution The institution.
+         */
+        record AssignBankCode(String code, InstitutionCode institution) implements GovernanceChange {
+            public AssignBankCode {
+                code = Codecs.text(34).check("code", code);
+                institution = InstitutionCode.CODEC.check("institution", institution);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(11);
+                Codecs.text(34).write(out, this.code);
+                InstitutionCode.CODEC.write(out, this.institution);
+            }
+        }
     }
 
     /**
@@ -5675,6 +6763,7 @@ public final class Wire {
                 case 2 -> new Capture(Codecs.U32.read(in), Amount.CODEC.read(in), Codecs.BOOL.read(in));
                 case 3 -> new Release(HoldParty.CODEC.read(in));
                 case 4 -> new Expire();
+                case 5 -> new Defer(Codecs.U32.read(in), Amount.CODEC.read(in));
                 default -> throw Decoder.unknownTag("HoldAction", tag);
             };
         }
@@ -5756,11 +6845,35 @@ public final class Wire {
             }
         }
 
-        /** What is left of an expired hold returns to the payer. No party signs: nodes send it. */
+        /**
+         * Makes a deferred capture, or returns what is left of an expired hold to the payer. No party signs: nodes send
+         * it.
+         */
         record Expire() implements HoldAction {
             @Override
             public void write(Encoder out) {
                 out.integer(4);
+            }
+        }
+
+        /**
+         * While the asset is paused, the payee asks for a final capture. Nodes make it when the pause ends, even after
+         * the expiry.
+         *
+         * @param sequence Its number among the captures of the hold, so that a repeat is recognised.
+         * @param amount How much.
+         */
+        record Defer(long sequence, Amount amount) implements HoldAction {
+            public Defer {
+                sequence = Codecs.U32.check("sequence", sequence);
+                amount = Amount.CODEC.check("amount", amount);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(5);
+                Codecs.U32.write(out, this.sequence);
+                Amount.CODEC.write(out, this.amount);
             }
         }
     }
@@ -5983,6 +7096,7 @@ public final class Wire {
             return switch (tag) {
                 case 0 -> new Hold(AccountId.CODEC.read(in), Digest.CODEC.read(in));
                 case 1 -> new Incoming(AccountId.CODEC.read(in));
+                case 2 -> new Deferred(AccountId.CODEC.read(in), Digest.CODEC.read(in));
                 default -> throw Decoder.unknownTag("HoldKey", tag);
             };
         }
@@ -6012,6 +7126,21 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(1);
                 AccountId.CODEC.write(out, this.value);
+            }
+        }
+
+        /** The deferred capture of a hold, with the same fields as <code>Key::Hold</code>. */
+        record Deferred(AccountId account, Digest digest) implements HoldKey {
+            public Deferred {
+                account = AccountId.CODEC.check("account", account);
+                digest = Digest.CODEC.check("digest", digest);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+                AccountId.CODEC.write(out, this.account);
+                Digest.CODEC.write(out, this.digest);
             }
         }
     }
@@ -6068,6 +7197,8 @@ public final class Wire {
                 case 12 -> new FixedAmount();
                 case 13 -> new TotalNotHigher(AssetCode.CODEC.read(in), Amount.CODEC.read(in));
                 case 14 -> new Incoming(Codecs.U64.read(in));
+                case 15 -> new NotPaused();
+                case 16 -> new CaptureDeferred();
                 default -> throw Decoder.unknownTag("HoldRefusal", tag);
             };
         }
@@ -6245,6 +7376,22 @@ public final class Wire {
                 Codecs.U64.write(out, this.value);
             }
         }
+
+        /** The asset is not paused, so there is no reason to defer a capture. */
+        record NotPaused() implements HoldRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(15);
+            }
+        }
+
+        /** The payee has deferred a capture. */
+        record CaptureDeferred() implements HoldRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(16);
+            }
+        }
     }
 
     /** The state values. A later format is a further variant. */
@@ -6257,6 +7404,7 @@ public final class Wire {
                 case 0 -> new Hold(Wire.Hold.CODEC.read(in));
                 case 1 -> new Fence(HoldFence.CODEC.read(in));
                 case 2 -> new Incoming(Codecs.U64.read(in));
+                case 3 -> new Deferred(HoldId.CODEC.read(in), AssetCode.CODEC.read(in), Amount.CODEC.read(in));
                 default -> throw Decoder.unknownTag("HoldState", tag);
             };
         }
@@ -6297,6 +7445,23 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(2);
                 Codecs.U64.write(out, this.value);
+            }
+        }
+
+        /** A final capture that waits for the end of a pause: the hold, its asset, and the amount. */
+        record Deferred(HoldId holdId, AssetCode asset, Amount amount) implements HoldState {
+            public Deferred {
+                holdId = HoldId.CODEC.check("holdId", holdId);
+                asset = AssetCode.CODEC.check("asset", asset);
+                amount = Amount.CODEC.check("amount", amount);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(3);
+                HoldId.CODEC.write(out, this.holdId);
+                AssetCode.CODEC.write(out, this.asset);
+                Amount.CODEC.write(out, this.amount);
             }
         }
     }
@@ -6780,6 +7945,9 @@ public final class Wire {
                 case 59 -> new Sealed(SealedInstruction.CODEC.read(in));
                 case 60 -> new Contract(ContractInstruction.CODEC.read(in));
                 case 61 -> new Campaign(CampaignInstruction.CODEC.read(in));
+                case 62 -> new Authority(AuthorityInstruction.CODEC.read(in));
+                case 63 -> new Entitlement(EntitlementInstruction.CODEC.read(in));
+                case 64 -> new FirmQuote(FirmQuoteInstruction.CODEC.read(in));
                 default -> throw Decoder.unknownTag("Instruction", tag);
             };
         }
@@ -7933,6 +9101,45 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(61);
                 CampaignInstruction.CODEC.write(out, this.value);
+            }
+        }
+
+        /** An instruction of <code>authority</code>. */
+        record Authority(AuthorityInstruction value) implements Instruction {
+            public Authority {
+                value = AuthorityInstruction.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(62);
+                AuthorityInstruction.CODEC.write(out, this.value);
+            }
+        }
+
+        /** An instruction of <code>entitlement</code>. */
+        record Entitlement(EntitlementInstruction value) implements Instruction {
+            public Entitlement {
+                value = EntitlementInstruction.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(63);
+                EntitlementInstruction.CODEC.write(out, this.value);
+            }
+        }
+
+        /** An instruction of <code>firm_quote</code>. */
+        record FirmQuote(FirmQuoteInstruction value) implements Instruction {
+            public FirmQuote {
+                value = FirmQuoteInstruction.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(64);
+                FirmQuoteInstruction.CODEC.write(out, this.value);
             }
         }
     }
@@ -10560,6 +11767,7 @@ public final class Wire {
             return switch (tag) {
                 case 0 -> new Return(Amount.CODEC.read(in), Codecs.U32.read(in));
                 case 1 -> new Recall();
+                case 2 -> new ReturnPart(Codecs.U16.read(in), Amount.CODEC.read(in), Codecs.U32.read(in));
                 default -> throw Decoder.unknownTag("PaymentReturnAction", tag);
             };
         }
@@ -10590,6 +11798,30 @@ public final class Wire {
             @Override
             public void write(Encoder out) {
                 out.integer(1);
+            }
+        }
+
+        /**
+         * The same as <code>Return</code>, for one of several payments that an instruction made between the same
+         * accounts in the same asset.
+         *
+         * @param part The payment's index among those of its instruction, from 0.
+         * @param amount How much.
+         * @param sequence The returns of a payment are numbered from 1, so that a repeat is recognised.
+         */
+        record ReturnPart(int part, Amount amount, long sequence) implements PaymentReturnAction {
+            public ReturnPart {
+                part = Codecs.U16.check("part", part);
+                amount = Amount.CODEC.check("amount", amount);
+                sequence = Codecs.U32.check("sequence", sequence);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+                Codecs.U16.write(out, this.part);
+                Amount.CODEC.write(out, this.amount);
+                Codecs.U32.write(out, this.sequence);
             }
         }
     }
@@ -12066,7 +13298,7 @@ public final class Wire {
         }
     }
 
-    /** An instruction. The issuer's operator keys sign all but the last. */
+    /** An instruction. The issuer's operator keys sign, except where noted. */
     public sealed interface PolicyInstruction extends Encodable {
         Codec<PolicyInstruction> CODEC = Codec.of(PolicyInstruction::read);
 
@@ -12084,6 +13316,12 @@ public final class Wire {
                         Codecs.text(140).read(in));
                 case 4 -> new Renounce(AssetCode.CODEC.read(in), PolicyPower.CODEC.read(in));
                 case 5 -> new Expire(AssetCode.CODEC.read(in), AccountId.CODEC.read(in));
+                case 6 -> new EndReservation(
+                        AssetCode.CODEC.read(in),
+                        AccountId.CODEC.read(in),
+                        Codecs.bytes(128).read(in));
+                case 7 -> new Abandon(AssetCode.CODEC.read(in), AccountId.CODEC.read(in));
+                case 8 -> new Trust(AssetCode.CODEC.read(in), Codecs.list(64, InstitutionCode.CODEC).read(in));
                 default -> throw Decoder.unknownTag("PolicyInstruction", tag);
             };
         }
@@ -12190,6 +13428,62 @@ public final class Wire {
                 AccountId.CODEC.write(out, this.account);
             }
         }
+
+        /**
+         * Ends a reservation of an account's units, so that a claw-back later in the transaction reaches them.
+         * <code>entry</code> is the encoded state key of the hold, offer, agreement or other entry that reserves them.
+         */
+        record EndReservation(AssetCode asset, AccountId account, Bytes entry) implements PolicyInstruction {
+            public EndReservation {
+                asset = AssetCode.CODEC.check("asset", asset);
+                account = AccountId.CODEC.check("account", account);
+                entry = Codecs.bytes(128).check("entry", entry);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(6);
+                AssetCode.CODEC.write(out, this.asset);
+                AccountId.CODEC.write(out, this.account);
+                Codecs.bytes(128).write(out, this.entry);
+            }
+        }
+
+        /**
+         * Burns an account's available units, even frozen ones, so that the account can be closed later in the
+         * transaction. The account's keys sign.
+         */
+        record Abandon(AssetCode asset, AccountId account) implements PolicyInstruction {
+            public Abandon {
+                asset = AssetCode.CODEC.check("asset", asset);
+                account = AccountId.CODEC.check("account", account);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(7);
+                AssetCode.CODEC.write(out, this.asset);
+                AccountId.CODEC.write(out, this.account);
+            }
+        }
+
+        /**
+         * Sets the institutions whose customer checks count for the asset. The first list must be set together with the
+         * policy, unless the asset has an allow-list.
+         */
+        record Trust(AssetCode asset, List<InstitutionCode> attesters) implements PolicyInstruction {
+            public Trust {
+                asset = AssetCode.CODEC.check("asset", asset);
+                attesters = Codecs.list(64, InstitutionCode.CODEC).check("attesters", attesters);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(8);
+                AssetCode.CODEC.write(out, this.asset);
+                Codecs.list(64, InstitutionCode.CODEC).write(out, this.attesters);
+            }
+        }
     }
 
     /** A state key. */
@@ -12202,6 +13496,7 @@ public final class Wire {
                 case 0 -> new Policy(AssetCode.CODEC.read(in));
                 case 1 -> new Holder(AssetCode.CODEC.read(in), AccountId.CODEC.read(in));
                 case 2 -> new Page(AssetCode.CODEC.read(in), Codecs.U32.read(in));
+                case 3 -> new Attesters(AssetCode.CODEC.read(in));
                 default -> throw Decoder.unknownTag("PolicyKey", tag);
             };
         }
@@ -12246,6 +13541,19 @@ public final class Wire {
                 out.integer(2);
                 AssetCode.CODEC.write(out, this.asset);
                 Codecs.U32.write(out, this.value);
+            }
+        }
+
+        /** The institutions whose customer checks count for an asset. */
+        record Attesters(AssetCode value) implements PolicyKey {
+            public Attesters {
+                value = AssetCode.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(3);
+                AssetCode.CODEC.write(out, this.value);
             }
         }
     }
@@ -12365,6 +13673,12 @@ public final class Wire {
                 case 5 -> new Restricted(AssetCode.CODEC.read(in));
                 case 6 -> new NothingExpired();
                 case 7 -> new HoldsExpired(AssetCode.CODEC.read(in), AccountId.CODEC.read(in));
+                case 8 -> new NoReservation();
+                case 9 -> new Misplaced();
+                case 10 -> new BadAttesters();
+                case 11 -> new AttesterNotTrusted(AssetCode.CODEC.read(in), AccountId.CODEC.read(in));
+                case 12 -> new DeliveryExpired(AssetCode.CODEC.read(in));
+                case 13 -> new DeliveryUnusable(AssetCode.CODEC.read(in), AccountId.CODEC.read(in));
                 default -> throw Decoder.unknownTag("PolicyRefusal", tag);
             };
         }
@@ -12468,6 +13782,73 @@ public final class Wire {
                 AccountId.CODEC.write(out, this.account);
             }
         }
+
+        /** The entry reserves none of the account's units. */
+        record NoReservation() implements PolicyRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(8);
+            }
+        }
+
+        /** The claw-back or the closure that the instruction prepares does not follow it. */
+        record Misplaced() implements PolicyRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(9);
+            }
+        }
+
+        /** The list of attesters is empty, or the asset can't have one. */
+        record BadAttesters() implements PolicyRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(10);
+            }
+        }
+
+        /** The issuer does not trust the institution that checked this account. */
+        record AttesterNotTrusted(AssetCode asset, AccountId account) implements PolicyRefusal {
+            public AttesterNotTrusted {
+                asset = AssetCode.CODEC.check("asset", asset);
+                account = AccountId.CODEC.check("account", account);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(11);
+                AssetCode.CODEC.write(out, this.asset);
+                AccountId.CODEC.write(out, this.account);
+            }
+        }
+
+        /** The units that would be delivered have expired. */
+        record DeliveryExpired(AssetCode value) implements PolicyRefusal {
+            public DeliveryExpired {
+                value = AssetCode.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(12);
+                AssetCode.CODEC.write(out, this.value);
+            }
+        }
+
+        /** This account could not redeem the voucher that it would receive. */
+        record DeliveryUnusable(AssetCode asset, AccountId account) implements PolicyRefusal {
+            public DeliveryUnusable {
+                asset = AssetCode.CODEC.check("asset", asset);
+                account = AccountId.CODEC.check("account", account);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(13);
+                AssetCode.CODEC.write(out, this.asset);
+                AccountId.CODEC.write(out, this.account);
+            }
+        }
     }
 
     /** A state entry. */
@@ -12480,6 +13861,7 @@ public final class Wire {
                 case 0 -> new Policy(Wire.Policy.CODEC.read(in));
                 case 1 -> new Holder(PolicyHolder.CODEC.read(in));
                 case 2 -> new Page(Codecs.list(64, AccountId.CODEC).read(in));
+                case 3 -> new Attesters(Codecs.list(64, InstitutionCode.CODEC).read(in));
                 default -> throw Decoder.unknownTag("PolicyState", tag);
             };
         }
@@ -12520,6 +13902,19 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(2);
                 Codecs.list(64, AccountId.CODEC).write(out, this.value);
+            }
+        }
+
+        /** Of <code>Key::Attesters</code>. */
+        record Attesters(List<InstitutionCode> value) implements PolicyState {
+            public Attesters {
+                value = Codecs.list(64, InstitutionCode.CODEC).check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(3);
+                Codecs.list(64, InstitutionCode.CODEC).write(out, this.value);
             }
         }
     }
@@ -13310,6 +14705,9 @@ public final class Wire {
                 case 120 -> new Sealed(SealedRefusal.CODEC.read(in));
                 case 121 -> new Contract(ContractRefusal.CODEC.read(in));
                 case 122 -> new Campaign(CampaignRefusal.CODEC.read(in));
+                case 123 -> new Authority(AuthorityRefusal.CODEC.read(in));
+                case 124 -> new Entitlement(EntitlementRefusal.CODEC.read(in));
+                case 125 -> new FirmQuote(FirmQuoteRefusal.CODEC.read(in));
                 default -> throw Decoder.unknownTag("RefusalReason", tag);
             };
         }
@@ -15051,6 +16449,45 @@ public final class Wire {
                 CampaignRefusal.CODEC.write(out, this.value);
             }
         }
+
+        /** Of <code>authority</code>. */
+        record Authority(AuthorityRefusal value) implements RefusalReason {
+            public Authority {
+                value = AuthorityRefusal.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(123);
+                AuthorityRefusal.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>entitlement</code>. */
+        record Entitlement(EntitlementRefusal value) implements RefusalReason {
+            public Entitlement {
+                value = EntitlementRefusal.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(124);
+                EntitlementRefusal.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>firm_quote</code>. */
+        record FirmQuote(FirmQuoteRefusal value) implements RefusalReason {
+            public FirmQuote {
+                value = FirmQuoteRefusal.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(125);
+                FirmQuoteRefusal.CODEC.write(out, this.value);
+            }
+        }
     }
 
     /**
@@ -15877,6 +17314,8 @@ public final class Wire {
                 case 3 -> new OperatorKeys(InstitutionCode.CODEC.read(in));
                 case 4 -> new AssetCode(org.syndic.wire.AssetCode.CODEC.read(in));
                 case 5 -> new Offence(InstitutionCode.CODEC.read(in));
+                case 6 -> new Successor(InstitutionCode.CODEC.read(in));
+                case 7 -> new BankCode(Digest.CODEC.read(in));
                 default -> throw Decoder.unknownTag("Setting", tag);
             };
         }
@@ -15956,6 +17395,32 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(5);
                 InstitutionCode.CODEC.write(out, this.value);
+            }
+        }
+
+        /** The successor of a removed institution. */
+        record Successor(InstitutionCode value) implements Setting {
+            public Successor {
+                value = InstitutionCode.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(6);
+                InstitutionCode.CODEC.write(out, this.value);
+            }
+        }
+
+        /** The owner of the bank code with this hash. */
+        record BankCode(Digest value) implements Setting {
+            public BankCode {
+                value = Digest.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(7);
+                Digest.CODEC.write(out, this.value);
             }
         }
     }
@@ -16218,6 +17683,10 @@ public final class Wire {
                         AssetCode.CODEC.read(in),
                         Amount.CODEC.read(in),
                         Amount.CODEC.read(in));
+                case 12 -> new CloseOut(
+                        AssetCode.CODEC.read(in),
+                        InstitutionCode.CODEC.read(in),
+                        InstitutionCode.CODEC.read(in));
                 default -> throw Decoder.unknownTag("SettlementInstruction", tag);
             };
         }
@@ -16465,6 +17934,30 @@ public final class Wire {
                 AssetCode.CODEC.write(out, this.toAsset);
                 Amount.CODEC.write(out, this.amount);
                 Amount.CODEC.write(out, this.receive);
+            }
+        }
+
+        /**
+         * A member sets off its obligations with a removed member, and pays its net debt. Then the defaulter's
+         * available funds go to all its net creditors in proportion, and what each is still owed stays queued as one
+         * obligation.
+         */
+        record CloseOut(
+                AssetCode currency,
+                InstitutionCode by,
+                InstitutionCode defaulter) implements SettlementInstruction {
+            public CloseOut {
+                currency = AssetCode.CODEC.check("currency", currency);
+                by = InstitutionCode.CODEC.check("by", by);
+                defaulter = InstitutionCode.CODEC.check("defaulter", defaulter);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(12);
+                AssetCode.CODEC.write(out, this.currency);
+                InstitutionCode.CODEC.write(out, this.by);
+                InstitutionCode.CODEC.write(out, this.defaulter);
             }
         }
     }
@@ -16782,6 +18275,7 @@ public final class Wire {
                 case 8 -> new NoTariff(AssetCode.CODEC.read(in), AssetCode.CODEC.read(in));
                 case 9 -> new OffTariff(AssetCode.CODEC.read(in), Amount.CODEC.read(in));
                 case 10 -> new OverCreditLine(InstitutionCode.CODEC.read(in), InstitutionCode.CODEC.read(in));
+                case 11 -> new NothingToCloseOut();
                 default -> throw Decoder.unknownTag("SettlementRefusal", tag);
             };
         }
@@ -16919,6 +18413,14 @@ public final class Wire {
                 out.integer(10);
                 InstitutionCode.CODEC.write(out, this.institution);
                 InstitutionCode.CODEC.write(out, this.institution2);
+            }
+        }
+
+        /** A close-out would change nothing. */
+        record NothingToCloseOut() implements SettlementRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(11);
             }
         }
     }
@@ -17394,6 +18896,7 @@ public final class Wire {
                 case 0 -> new Create(StandingOrderTerms.CODEC.read(in));
                 case 1 -> new Cancel();
                 case 2 -> new Run(Codecs.U32.read(in), StandingOrderTerms.CODEC.read(in));
+                case 3 -> new Resume();
                 default -> throw Decoder.unknownTag("StandingOrderAction", tag);
             };
         }
@@ -17434,6 +18937,14 @@ public final class Wire {
                 out.integer(2);
                 Codecs.U32.write(out, this.value);
                 StandingOrderTerms.CODEC.write(out, this.terms);
+            }
+        }
+
+        /** The payer confirms an order that it has suspended. Dates that passed meanwhile are not made up for. */
+        record Resume() implements StandingOrderAction {
+            @Override
+            public void write(Encoder out) {
+                out.integer(3);
             }
         }
     }
@@ -17805,6 +19316,9 @@ public final class Wire {
                 case 45 -> new Sealed(InstitutionCode.CODEC.read(in));
                 case 46 -> new Contract(ContractKey.CODEC.read(in));
                 case 47 -> new Campaign(CampaignKey.CODEC.read(in));
+                case 48 -> new Authority(AuthorityKey.CODEC.read(in));
+                case 49 -> new Entitlement(EntitlementKey.CODEC.read(in));
+                case 50 -> new FirmQuote(FirmQuoteKey.CODEC.read(in));
                 default -> throw Decoder.unknownTag("StateKey", tag);
             };
         }
@@ -18424,6 +19938,45 @@ public final class Wire {
                 CampaignKey.CODEC.write(out, this.value);
             }
         }
+
+        /** Of <code>authority</code>. */
+        record Authority(AuthorityKey value) implements StateKey {
+            public Authority {
+                value = AuthorityKey.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(48);
+                AuthorityKey.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>entitlement</code>. */
+        record Entitlement(EntitlementKey value) implements StateKey {
+            public Entitlement {
+                value = EntitlementKey.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(49);
+                EntitlementKey.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>firm_quote</code>. */
+        record FirmQuote(FirmQuoteKey value) implements StateKey {
+            public FirmQuote {
+                value = FirmQuoteKey.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(50);
+                FirmQuoteKey.CODEC.write(out, this.value);
+            }
+        }
     }
 
     /**
@@ -18520,6 +20073,9 @@ public final class Wire {
                 case 45 -> new Sealed(SealedState.CODEC.read(in));
                 case 46 -> new Contract(ContractState.CODEC.read(in));
                 case 47 -> new Campaign(CampaignState.CODEC.read(in));
+                case 48 -> new Authority(AuthorityState.CODEC.read(in));
+                case 49 -> new Entitlement(EntitlementState.CODEC.read(in));
+                case 50 -> new FirmQuote(FirmQuoteState.CODEC.read(in));
                 default -> throw Decoder.unknownTag("StateValue", tag);
             };
         }
@@ -19145,6 +20701,45 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(47);
                 CampaignState.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>authority</code>. */
+        record Authority(AuthorityState value) implements StateValue {
+            public Authority {
+                value = AuthorityState.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(48);
+                AuthorityState.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>entitlement</code>. */
+        record Entitlement(EntitlementState value) implements StateValue {
+            public Entitlement {
+                value = EntitlementState.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(49);
+                EntitlementState.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>firm_quote</code>. */
+        record FirmQuote(FirmQuoteState value) implements StateValue {
+            public FirmQuote {
+                value = FirmQuoteState.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(50);
+                FirmQuoteState.CODEC.write(out, this.value);
             }
         }
     }
