@@ -28,7 +28,7 @@ async function claimAs(label: string, gift: { key: string; secret: string }): Pr
 }
 
 browserTest('a voucher shows its terms, is claimed with one tap, and survives a reload', async ({ open }) => {
-  const [shop, branch] = await Promise.all([newMerchant(), newAccount({ label: 'Station Kiosk' })]);
+  const [shop, branch] = await Promise.all([newMerchant(), newMerchant({ label: 'Station Kiosk' })]);
   const until = Date.UTC(new Date().getUTCFullYear() + 1, 0, 15, 12, 0, 1);
   const terms = { perHolder: 1, passes: 2 };
   const asset = await newVoucher(shop, { name: 'Winter coffee', spendMin: 2000n, shops: [shop, branch], until, terms });

@@ -121,7 +121,7 @@ browserTest(
 browserTest('reads a Chinese discount as 折, previews it, and checks the funding', async ({ open }) => {
   const [shop, partner] = await Promise.all([
     newMerchant({ label: '街角咖啡', funds: 20_000n }),
-    newAccount({ label: '隔壁书店' }),
+    newMerchant({ label: '隔壁书店' }),
   ]);
   const { page } = await open('merchant', { identity: shop, language: 'zh', legacyBrowser: true });
   await template(page, '折扣券');

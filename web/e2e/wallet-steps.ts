@@ -47,7 +47,7 @@ type VoucherOptions = NonNullable<Parameters<typeof newVoucher>[1]>;
 export async function customerWithVouchers(amount: bigint, options: VoucherOptions = {}, label = 'Alice') {
   const [issuer, shop, customer] = await Promise.all([
     newMerchant({ funds: 100_000n }),
-    newAccount({ label: 'Station Kiosk' }),
+    newMerchant({ label: 'Station Kiosk' }),
     newAccount({ label, funds: 5000n }),
   ]);
   const asset = await newVoucher(issuer, { shops: [shop], ...options });

@@ -51,6 +51,7 @@ const titles = defineMessages<Record<string, [credit: string, debit: string]>>(
     refund: ['Refund', 'Refund'],
     issuance: ['Issued to you', 'Paid out by the issuer'],
     agreement: ['Agreement', 'Agreement'],
+    entitlement: ['Coupon or principal', 'Coupon or principal'],
     fx: ['Currency exchange', 'Currency exchange'],
   },
   {
@@ -68,6 +69,7 @@ const titles = defineMessages<Record<string, [credit: string, debit: string]>>(
     refund: ['退款', '退款'],
     issuance: ['发行入账', '发行方赎回'],
     agreement: ['协议收款', '协议付款'],
+    entitlement: ['补领本息', '补付本息'],
     fx: ['货币兑换', '货币兑换'],
   },
 );
@@ -89,7 +91,7 @@ function instructionOf(client: Client, payment: string): Promise<Instruction> {
   return cached(instructions, payment, async () => {
     const [transaction = '', index] = payment.split(':');
     const status = await client.find('/v1/transactions/{transaction}', { path: { transaction } });
-    return status?.content?.instructions[Number(index)] as Instruction;
+    return (status?.content?.all_instructions ?? status?.content?.instructions)?.[Number(index)] as Instruction;
   });
 }
 

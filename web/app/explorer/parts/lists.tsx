@@ -67,7 +67,7 @@ export function assetKind({ kind, policy }: Api['Asset']): string {
 
 /** The kinds of a transaction's instructions, without those that only guard the others. */
 export function kindsText({ content }: Api['TransactionStatus']): string | undefined {
-  const all = content?.instructions.map(({ kind }): string => kind) ?? [];
+  const all = (content?.all_instructions ?? content?.instructions ?? []).map(({ kind }): string => kind);
   const main = all.filter((kind) => kind !== 'idempotency-key' && kind !== 'require');
   const names = [...new Set((main.length > 0 ? main : all).map(kindName))];
   if (names.length === 0) return undefined;

@@ -48,6 +48,8 @@ const t = defineMessages(
     setParameters: 'Change parameters',
     reserve: (asset: string, code: string) => `Reserve the asset code ${asset} for ${code}`,
     release: (asset: string) => `Release the asset code ${asset}`,
+    succeed: (code: string, successor: string) => `Name ${successor} as the successor of ${code}`,
+    assign: (bankCode: string, code: string) => `Assign the bank code ${bankCode} to ${code}`,
   },
   {
     proposal: '提案',
@@ -84,6 +86,8 @@ const t = defineMessages(
     setParameters: '修改链参数',
     reserve: (asset, code) => `为 ${code} 保留资产代码 ${asset}`,
     release: (asset) => `取消保留资产代码 ${asset}`,
+    succeed: (code, successor) => `指定 ${successor} 承接 ${code} 的业务`,
+    assign: (bankCode, code) => `将银行代码 ${bankCode} 分配给 ${code}`,
   },
 );
 
@@ -98,7 +102,13 @@ function changeText(change: Api['Change']): string {
   if (kind === 'set-parameters') return t.setParameters;
   if (kind === 'set-stake') return t.stake(code, count(change.stake ?? 0));
   if (kind === 'reserve-asset-code') return institution === undefined ? t.release(asset) : t.reserve(asset, code);
+  if (kind === 'succeed') return t.succeed(code, change.successor ?? '');
+  if (kind === 'assign-bank-code') return t.assign(change.bank_code ?? '', code);
   return t[kind](code);
+}
+
+function changesOf(proposal: Api['Proposal']): Api['Change'][] {
+  return proposal.all_changes ?? proposal.changes;
 }
 
 /** A closed proposal is counted with the stakes of its time. */
@@ -133,7 +143,7 @@ export function Proposals({ argument }: { argument: string }): VNode {
                   { head: t.proposal, cell: ({ number }) => <a href={`#proposal/${number}`}>{t.title(number)}</a> },
                   {
                     head: t.changes,
-                    cell: ({ changes }) => changes.map((change, index) => <div key={index}>{changeText(change)}</div>),
+                    cell: (each) => changesOf(each).map((change, index) => <div key={index}>{changeText(change)}</div>),
                   },
                   { head: w.status, cell: (proposal) => <StatusBadge proposal={proposal} /> },
                   { head: t.by, cell: ({ by }) => <InstitutionLink code={by} /> },
@@ -231,7 +241,7 @@ export function Proposal({ argument }: { argument: string }): VNode {
             </Panel>
             <Panel title={t.changes}>
               <ol class="steps">
-                {proposal.changes.map((change, index) => {
+                {changesOf(proposal).map((change, index) => {
                   const { meaning, now } = proposal.differences[index] ?? {};
                   return (
                     <li key={index}>

@@ -135,7 +135,7 @@ function Instructions({
   return (
     <Panel title={t.instructions}>
       <ol class="steps">
-        {content.instructions.map(({ kind }, index) => (
+        {(content.all_instructions ?? content.instructions).map(({ kind }, index) => (
           <li key={index}>
             <strong>{kindName(kind)}</strong>{' '}
             {outcome.refusal?.instruction === index && <Badge tone="danger">{w.refused}</Badge>}
