@@ -141,7 +141,7 @@ class Network:
     def expect_sound_audit(self, binaries: Binaries) -> None:
         for node in self.nodes:
             audit = binaries.syndic_json("audit", "--node", node.api.url)
-            expect(f"audit of {node.name}", audit, {"is_sound": True, "findings": []})
+            expect(f"audit of {node.name}", audit, {"findings": [], "is_sound": True, "history": {}})
 
     def _require_free_ports(self) -> None:
         for port in [port for node in self.nodes for port in (node.port, node.api.port)]:

@@ -1,16 +1,19 @@
 """The `upgrade` check: a rolling upgrade from a release under load, and then the vote for the next protocol."""
 
 import re
+import time
 from collections.abc import Collection, Sequence
 from typing import Protocol
 
-from gate import old_build, penalties, protocol_3
+from gate import old_build, open_objects, penalties, protocol_3
 from gate.activation import Activation
 from gate.binaries import Binaries
+from gate.clock import DAY_MILLISECONDS, Clock
 from gate.expect import expect, require
 from gate.load import Load
 from gate.network import Network, Node
 from gate.open_hold import OpenHold
+from gate.open_objects import OpenObjects
 from gate.release import Context
 
 # Short epochs, so that every mix of versions also passes an election.
@@ -42,25 +45,38 @@ def check(context: Context) -> str:
     customer: Customer = (
         protocol_3.Customer(network, current) if protocol == protocol_3.PROTOCOL else OpenHold(network, old)
     )
+    objects = OpenObjects(network, old, context.base_port) if protocol == open_objects.PROTOCOL else None
     with network.running(old):
         # Releases 0.1.0 and 0.2.0 report the same version number, so only this tells them apart.
         released = {"known": release.protocol, "in_force": release.protocol}
         expect(f"protocol of {old.directory}", network.nodes[0].status()["protocol"], released)
         load.open_accounts()
         customer.before_upgrade()
+        if objects:
+            objects.open()
         with load.flowing():
             expect_progress(network, load, "before the upgrade")
             upgrade_nodes(network, load, customer, current)
             activate(network, load, customer, current, protocol)
+        if objects:
+            objects.use(current)
         payments = load.payments()
         height = max(payment.height for payment in payments)
         network.expect_agreement(height)
         summary = customer.conclude({payment.transaction for payment in payments})
-        network.expect_sound_audit(current)
+        if objects:
+            objects.audit("after the activation", current)
+        else:
+            network.expect_sound_audit(current)
         for node in network.nodes:
             load.expect_paid_exactly_once(node.api)
         for node in network.nodes:
             penalties.expect_none(node)
+    if objects:
+        current = days_later(current, open_objects.PAUSE_DAYS)
+        end_objects(network, objects, current)
+        height = max(height, objects.height())
+        summary += f", {len(objects.cases)} stories of open objects ended rightly"
     for node in network.nodes:
         penalties.expect_none_logged(node)
         expect_verified(node, current, height)
@@ -91,6 +107,23 @@ def activate(network: Network, load: Load, customer: Customer, current: Binaries
     activation.wait_until_active()
     customer.after_vote()
     expect_progress(network, load, f"protocol {protocol} active")
+
+
+def days_later(binaries: Binaries, days: int) -> Binaries:
+    clock = Clock(binaries.workdir)
+    clock.set(int(time.time() * 1000) + days * DAY_MILLISECONDS)
+    return binaries.with_variables(clock.variables)
+
+
+def end_objects(network: Network, objects: OpenObjects, later: Binaries) -> None:
+    """Restarts the nodes with a later clock, so that dates and deadlines fall due under the new protocol."""
+    with network.running(later):
+        objects.end(later)
+        network.expect_agreement(max(objects.height(), int(network.nodes[0].status()["height"])))
+        objects.audit("at the end", later)
+        for node in network.nodes:
+            penalties.expect_none(node)
+    objects.expect_no_faults()
 
 
 def expect_verified(node: Node, current: Binaries, height: int) -> None:
