@@ -264,6 +264,14 @@ impl Open<'_, '_, '_> {
             return Err(RefusalReason::AmountBounds { min, max }.into());
         }
         self.execution.standing(by)?.not_closed()?.may_act()?;
+        // A pause only delays a payment or an earlier division, so it gives the arbiter no second decision.
+        if progress.outcome == Outcome::Blocked && self.execution.config.pauses_only_delay {
+            self.advance()?;
+            self.live_clause(number)?;
+            if self.waits_for_pause(&clause.then)? {
+                return Err(refused(Refusal::ClauseClosed(number)));
+            }
+        }
         // A clause whose condition holds is the payees', unless it is blocked.
         if progress.outcome == Outcome::Open
             && self.met_from(&clause, &progress)?.is_some_and(|time| is_over(time, self.execution.now))

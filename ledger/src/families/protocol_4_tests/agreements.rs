@@ -93,6 +93,17 @@ fn a_division_during_a_pause_is_paid_after_it() {
 }
 
 #[test]
+fn a_pause_lets_no_arbiter_overturn_an_earned_payment_or_an_award() {
+    for (decision, holdings) in [("reveal 1", "20 30"), ("divide 1 C 5000", "35 15")] {
+        V4.play(PAUSABLE).play(&format!(
+            "sign A of A when secret:1 pays A>B:30EUR arbiter C | pause EUR | {decision} ~ Blocked
+             divide 1 C 0 => agreement_clause_closed | resume EUR | divide 1 C 0 => agreement_clause_closed
+             nodes | show EUR of A B => {holdings}"
+        ));
+    }
+}
+
+#[test]
 fn an_older_consent_to_cancel_does_not_undo_a_payment_that_is_earned() {
     V4.play(PAUSABLE).play(
         "sign A of A when secret:1 pays A>B:30EUR | cancel B | pause EUR | reveal 1 ~ Blocked | cancel A
