@@ -179,10 +179,12 @@ impl Execution<'_, '_> {
             sealed: List::new(),
             is_settled: false,
         };
+        // The first bid ends a Dutch auction, so it can be sold before its end.
+        let sold = if matches!(auction.kind, AuctionKind::Dutch { .. }) { self.now } else { state.end() };
         for asset in [auction.lot.asset, auction.least.asset] {
-            self.check_valid_at(asset, state.end())?;
+            self.check_valid_at(asset, sold)?;
         }
-        self.check_points_last(auction.from, auction.lot.asset, auction.lot.amount, state.end())?;
+        self.check_points_last(auction.from, auction.lot.asset, auction.lot.amount, sold)?;
         self.overlay.set_new(StateKey::Auction(self.payment_id()), StateValue::Auction(Box::new(state)));
         Ok(())
     }
