@@ -67,7 +67,7 @@ pub(crate) struct Escrow {
     /// An account that may divide the amount between payer and payee
     #[arg(long, value_name = "ACCOUNT")]
     arbiter: Option<AccountId>,
-    /// Make it even if an escrow with the same name, accounts and amount was paid in the last five days
+    /// Make it even if an escrow with the same name and accounts was paid in the last five days
     #[arg(long)]
     allow_duplicate: bool,
     #[command(flatten)]
@@ -100,11 +100,12 @@ impl Escrow {
                 && record.end_to_end_id.as_deref().unwrap_or_default() == self.name
                 && record.originator.as_ref().is_some_and(|payer| payer.0 == self.from)
                 && record.beneficiary.as_ref().is_some_and(|payee| payee.0 == self.to)
-                && record.amount.0 == amount.get()
+                // An arbiter may have awarded a part of it.
+                && record.amount.0 <= amount.get()
         });
         if let Some(record) = paid {
             let error = format!(
-                "an escrow with the same name, accounts and amount was paid at {}, as payment {}; nothing was sent",
+                "an escrow with the same name and accounts was paid at {}, as payment {}; nothing was sent",
                 utc(Timestamp::new(record.time.0)),
                 record.id
             );

@@ -293,7 +293,16 @@ impl Work<'_> {
         self.once(id, Action::Capture { sequence, amount, is_final }, &capture.signing, "capture_repeated", is_done)
             .await
             .map_err(|failure| {
-                failure.hint_for("asset_paused", "from protocol 4 on, add --after-pause to be paid when the pause ends")
+                let more = format!(
+                    "only for a further payment, not for a retry, add --sequence {}",
+                    hold.captures.saturating_add(1)
+                );
+                let failure =
+                    if hold.status == HoldStatus::Open { failure.hint_for("capture_repeated", more) } else { failure };
+                failure.hint_for(
+                    "asset_paused",
+                    "from protocol 4 on, --after-pause records a final capture that is paid when the pause ends",
+                )
             })
     }
 

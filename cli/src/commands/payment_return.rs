@@ -231,7 +231,7 @@ impl Reasoned {
         let signing = SigningArguments { is_idempotent: action != Action::Recall, ..self.signing.clone() };
         act(global, &client, &signing, &book, vec![instruction.into()]).await.map_err(|failure| {
             failure
-                .hint_for("return_repeated", "to return more of this payment, give the next number with --sequence")
+                .hint_for("return_repeated", "if this was a retry, nothing is left to do. Only to return a further amount, give the next number with --sequence")
                 .hint_for("return_exceeds_payment", "give the amount after the payment: `syndic return PAYMENT AMOUNT`")
         })
     }

@@ -47,7 +47,8 @@ impl View<'_> {
         defaulter: InstitutionCode,
         signing: &SigningArguments,
     ) -> Result<(), Failure> {
-        self.tell_forecast(&self.clearing().await?, by, defaulter);
+        let clearing = self.clearing().await?;
+        self.tell_forecast(&clearing, self.funds(&clearing, defaulter).await, by, defaulter);
         let instruction = Instruction::CloseOut { currency: self.currency, by, defaulter };
         let id = act_for_id(self.global, self.client, signing, self.book, vec![instruction.into()]).await?;
         if !self.global.json
@@ -58,7 +59,15 @@ impl View<'_> {
         Ok(())
     }
 
-    fn tell_forecast(&self, clearing: &Clearing, by: InstitutionCode, defaulter: InstitutionCode) {
+    /// The available balance of the defaulter's settlement account, if it can be read. Cycles count a removed member's
+    /// liquidity as zero.
+    async fn funds(&self, clearing: &Clearing, defaulter: InstitutionCode) -> Option<u64> {
+        let account = member(clearing, defaulter)?.forecast.account.0.to_string();
+        let balances = self.client.balances(&account).await.ok()?.balances;
+        Some(balances.iter().find(|each| each.asset == self.currency.as_str()).map_or(0, |each| each.available.0))
+    }
+
+    fn tell_forecast(&self, clearing: &Clearing, funds: Option<u64>, by: InstitutionCode, defaulter: InstitutionCode) {
         let Some(own) = member(clearing, by) else { return };
         let debt = owed(own, defaulter);
         let Some(other) = member(clearing, defaulter) else {
@@ -70,9 +79,14 @@ impl View<'_> {
         let net_debt = debt.saturating_sub(claim);
         let [owes, is_owed, pays] = [debt, claim, net_debt].map(|units| self.money(units));
         output::note(format_args!("note:  {by} owes {defaulter} {owes} and is owed {is_owed}, so it pays {pays}"));
-        let claims = net_claims(clearing, other).unwrap_or_default();
+        let Some((claims, funds)) = net_claims(clearing, other).zip(funds) else {
+            output::note(format_args!(
+                "note:  this credential cannot see what the creditors of {defaulter} will receive"
+            ));
+            return;
+        };
         let all: u128 = claims.iter().map(|(_, claim)| u128::from(*claim)).sum();
-        let funds = all.min(u128::from(other.liquidity.0.saturating_add(net_debt)));
+        let funds = all.min(u128::from(funds.saturating_add(net_debt)));
         for (creditor, claim) in claims {
             let share = u64::try_from(funds * u128::from(claim) / all).unwrap_or(claim);
             let [gets, left] = [share, claim.saturating_sub(share)].map(|units| self.money(units));
