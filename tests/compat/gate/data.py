@@ -98,7 +98,7 @@ class RecordedNetwork(StoredNetwork):
         release = self.context.release
         if not release.has("events.json"):
             return 0
-        recorded, is_strict = release.load("events.json"), strict_answers.rules(release) is not None
+        recorded, is_strict = release.load_answers("events.json"), strict_answers.rules(release) is not None
         for query, wanted in recorded.items():
             found = events.read(self.api, query, self.expected["height"])
             expect_no_faults(events.faults(f"/v1/events?{query}", wanted, found, "cursor", is_strict))

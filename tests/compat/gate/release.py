@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from gate.binaries import Binaries
+from gate.corrections import corrected
 from gate.expect import Json
 
 PROJECT = Path(__file__).resolve().parents[3]
@@ -45,6 +46,10 @@ class Release:
 
     def load(self, name: str) -> Json:
         return json.loads(self.text(name))
+
+    def load_answers(self, name: str) -> Json:
+        """Recorded answers, with the corrections that later versions have made."""
+        return corrected(self.load(name), self.load("corrections.json") if self.has("corrections.json") else [])
 
 
 def all_releases() -> list[Release]:

@@ -18,7 +18,7 @@ NEW_WEBHOOK, NEW_SCHEMA = "new-shop", "new_mirror"
 
 def check(context: Context) -> str:
     release, stored = context.release, StoredNetwork(context)
-    interface, recorded = release.load("bridge.json"), release.load("bridge-output.json")
+    interface, recorded = release.load("bridge.json"), release.load_answers("bridge-output.json")
     workdir, sinks = stored.workdir, Bridge(stored.binaries, context.base_port)
     cursor = json.loads((workdir / f"bridge/data/{bridge.WEBHOOK}.cursor").read_text(encoding="utf-8"))["cursor"]
     outstanding = bridge.after(recorded["events"], cursor)
@@ -40,7 +40,9 @@ def check(context: Context) -> str:
                 rows["transactions"] = [
                     row for row in rows["transactions"] if row["height"] <= stored.expected["height"]
                 ]
-                faults += mirror.row_faults(schema, recorded["rows"], rows)
+                # A correction does not rewrite the rows that the release has mirrored.
+                source = recorded if schema == NEW_SCHEMA else release.load("bridge-output.json")
+                faults += mirror.row_faults(schema, source["rows"], rows)
             expect_no_faults(faults)
 
             payment = stored.run_action(release.load("actions.json")["payments"][0])

@@ -23,7 +23,7 @@ class StoredNetwork:
 
     def __init__(self, context: Context) -> None:
         self.context = context
-        self.expected = context.release.load("expected.json")
+        self.expected = context.release.load_answers("expected.json")
         self.workdir = context.binaries.workdir
         self.network = Network(self.workdir, context.base_port)
         self.api = self.network.nodes[0].api
