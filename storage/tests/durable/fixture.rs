@@ -13,7 +13,7 @@ use syndic_types::block::Block;
 use syndic_types::certificate::{AttestationCertificate, Certificate};
 use syndic_types::codec::{List, Text, Version};
 use syndic_types::genesis::{
-    Candidate, ChainId, Genesis, GenesisAccount, GenesisAsset, GenesisInstitution, PROTOCOL_NEWEST, Parameters,
+    Candidate, ChainId, Genesis, GenesisAccount, GenesisAsset, GenesisInstitution, Parameters,
 };
 use syndic_types::hash::Digest;
 use syndic_types::institution::InstitutionCode;
@@ -200,7 +200,7 @@ pub(crate) fn block_at(
         batches: list(batches.iter().map(|batch| batch.digest).collect()),
         reveal: Digest::ZERO,
     };
-    let effects = store.with_state(|state| execute(state, &block, PROTOCOL_NEWEST, batches)).unwrap();
+    let effects = store.with_state(|state| execute(state, &block, genesis.parameters.protocol, batches)).unwrap();
     let finalization = certificate(&set(genesis), block.view, Subject::Finalize(block.digest()));
     Executed { block, finalization, effects }
 }

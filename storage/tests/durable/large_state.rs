@@ -151,7 +151,9 @@ fn a_damaged_page_that_a_start_does_not_read_is_rebuilt_after_it_was_met() {
 #[test]
 fn a_deep_tree_changes_only_the_proofs_of_split_buckets_and_survives_restarts_and_snapshots() {
     let [one, other, joined, files] = [(); 4].map(|()| tempfile::tempdir().unwrap());
-    let genesis = genesis(ACCOUNTS);
+    let mut genesis = genesis(ACCOUNTS);
+    // Later protocols would make a tree of this size deep in the first block.
+    genesis.parameters.protocol = 3;
     let (expected, store) = (open(one.path(), &genesis).0, open_with(other.path(), &genesis, SMALL_CACHE));
     // Any 40 keys of one bucket.
     let mut buckets = vec![Vec::new(); 1 << BUCKET_BITS];
