@@ -92,7 +92,7 @@ pub(crate) async fn get_quote_status(
     api.long_read(read).await.map(Json)
 }
 
-/// What is reserved for a quote; none unless it is firm.
+/// The reservation of a quote; none unless it is firm.
 pub(super) fn reserved_for(
     snapshot: &StateSnapshot<'_>,
     fx::Key(from, to, provider): fx::Key,
