@@ -1,6 +1,7 @@
 //! Governance: changes of the consortium, and the proposals that make them.
 
 use crate::election::TrialElection;
+use crate::extended::extended;
 use crate::field_error::FieldError;
 use crate::genesis_file::{InstitutionEntry, KeysEntry, ParametersEntry};
 use crate::number::Whole;
@@ -43,56 +44,77 @@ pub enum ChangeKind {
     ReserveAssetCode,
     /// Lets `successor` administer the accounts and assets of the removed `institution`. Needs protocol 4.
     Succeed,
-    /// Assigns `bank_code` to `institution`, whoever registered it first. Needs protocol 4.
+    /// Assigns `bank_code` to `institution`, even if another institution registered it first. Needs protocol 4.
     AssignBankCode,
 }
 
-/// One change in a proposal: its `kind`, and the fields that the kind uses.
-#[json]
-#[serde(deny_unknown_fields)]
-pub struct Change {
-    /// The type of change.
-    pub kind: ChangeKind,
-    /// The affected institution.
-    pub institution: Option<String>,
-    /// The new stake.
-    pub stake: Option<Whole>,
-    /// The new node key.
-    pub node_key: Option<String>,
-    /// The new operator keys.
-    pub operator: Option<KeysEntry>,
-    /// The institution to admit. Its `approvals` are ignored: a new candidate initially delegates to itself.
-    pub admission: Option<InstitutionEntry>,
-    /// All parameters, the unchanged ones included.
-    pub parameters: Option<ParametersEntry>,
-    /// For `set-parameters`, from protocol 3: the parameters that the proposer saw. Only those in which `parameters` differs
-    /// from them change. If missing, the ledger takes the parameters at the time of the proposal.
-    pub previous: Option<ParametersEntry>,
-    /// For `reserve-asset-code`: the code.
-    pub asset: Option<String>,
-    /// For `succeed`: the institution whose operator keys sign in place of the removed one's.
-    pub successor: Option<String>,
-    /// For `assign-bank-code`: the bank code or BIC.
-    pub bank_code: Option<String>,
+extended! {
+    /// One change in a proposal: its `kind`, and the fields that the kind uses.
+    pub struct Change {
+        /// The type of change.
+        pub kind: ChangeKind,
+        /// The affected institution.
+        pub institution: Option<String>,
+        /// The new stake.
+        pub stake: Option<Whole>,
+        /// The new node key.
+        pub node_key: Option<String>,
+        /// The new operator keys.
+        pub operator: Option<KeysEntry>,
+        /// The institution to admit. Its `approvals` are ignored: a new candidate initially delegates to itself.
+        pub admission: Option<InstitutionEntry>,
+        /// All parameters, the unchanged ones included.
+        pub parameters: Option<ParametersEntry>,
+        /// For `set-parameters`, from protocol 3: the parameters that the proposer saw. Only those in which `parameters` differs
+        /// from them change. If missing, the ledger takes the parameters at the time of the proposal.
+        pub previous: Option<ParametersEntry>,
+        /// For `reserve-asset-code`: the code. In Rust, also the value of `successor` or `bank_code`.
+        pub asset: Option<String>,
+    }
+    #[serde(deny_unknown_fields)]
+    struct ChangeJson = "ChangeJson" {
+        /// For `succeed`: the institution whose operator keys sign in place of the removed one's.
+        successor: Option<String>,
+        /// For `assign-bank-code`: the bank code or BIC.
+        bank_code: Option<String>,
+    }
+}
+
+const UNUSED_FIELD: &str = "a change has a field that its kind does not use: remove the field";
+
+impl ChangeJson {
+    /// The field in which the kind has its code.
+    const fn code(&mut self) -> &mut Option<String> {
+        match self.kind {
+            ChangeKind::Succeed => &mut self.successor,
+            ChangeKind::AssignBankCode => &mut self.bank_code,
+            _ => &mut self.asset,
+        }
+    }
+}
+
+impl From<Change> for ChangeJson {
+    fn from(change: Change) -> Self {
+        let mut json = Self::of(change);
+        *json.code() = json.asset.take();
+        json
+    }
+}
+
+impl TryFrom<ChangeJson> for Change {
+    type Error = &'static str;
+
+    fn try_from(mut json: ChangeJson) -> Result<Self, Self::Error> {
+        let asset = json.code().take();
+        let has_other = json.asset.is_some() || json.successor.is_some() || json.bank_code.is_some();
+        if has_other { Err(UNUSED_FIELD) } else { Ok(Self { asset, ..json.released() }) }
+    }
 }
 
 impl Change {
     fn new(kind: ChangeKind) -> Self {
         let (institution, stake, node_key, operator, admission, parameters) = Default::default();
-        let (previous, asset, successor, bank_code) = Default::default();
-        Self {
-            kind,
-            institution,
-            stake,
-            node_key,
-            operator,
-            admission,
-            parameters,
-            previous,
-            asset,
-            successor,
-            bank_code,
-        }
+        Self { kind, institution, stake, node_key, operator, admission, parameters, previous: None, asset: None }
     }
 }
 
@@ -112,10 +134,10 @@ impl From<&types::Change> for Change {
                 Self { asset: Some(asset.to_string()), ..of(ChangeKind::ReserveAssetCode) }
             }
             types::Change::Succeed { successor, .. } => {
-                Self { successor: Some(successor.to_string()), ..of(ChangeKind::Succeed) }
+                Self { asset: Some(successor.to_string()), ..of(ChangeKind::Succeed) }
             }
             types::Change::AssignBankCode { code, .. } => {
-                Self { bank_code: Some(code.to_string()), ..of(ChangeKind::AssignBankCode) }
+                Self { asset: Some(code.to_string()), ..of(ChangeKind::AssignBankCode) }
             }
             types::Change::Suspend { .. } => of(ChangeKind::Suspend),
             types::Change::Reinstate { .. } => of(ChangeKind::Reinstate),
@@ -189,12 +211,12 @@ impl TryFrom<&Change> for types::Change {
                 }
             }
             ChangeKind::Succeed => {
-                let code = change.successor.as_deref().ok_or_else(|| missing("successor"))?;
+                let code = change.asset.as_deref().ok_or_else(|| missing("successor"))?;
                 let successor = code.parse().map_err(|reason| invalid(format!("successor {code:?}: {reason}")))?;
                 Self::Succeed { institution: institution()?, successor }
             }
             ChangeKind::AssignBankCode => {
-                let text = change.bank_code.as_deref().ok_or_else(|| missing("bank_code"))?;
+                let text = change.asset.as_deref().ok_or_else(|| missing("bank_code"))?;
                 let code = alias::normalised(text)
                     .ok_or_else(|| invalid(format!("bank_code {text:?}: expected a bank code or a BIC")))?;
                 Self::AssignBankCode { code, institution: institution()? }
@@ -208,11 +230,9 @@ impl TryFrom<&Change> for types::Change {
             || (change.admission.is_some() && used.admission.is_none())
             || (change.previous.is_some() && used.previous.is_none())
             || (change.asset.is_some() && used.asset.is_none())
-            || (change.successor.is_some() && used.successor.is_none())
-            || (change.bank_code.is_some() && used.bank_code.is_none())
             || (change.parameters.is_some() && used.parameters.is_none());
         if is_unused {
-            return Err(invalid("a change has a field that its kind does not use: remove the field".to_owned()));
+            return Err(invalid(UNUSED_FIELD.to_owned()));
         }
         Ok(read)
     }
@@ -270,47 +290,68 @@ pub struct Difference {
     pub undo: Option<String>,
 }
 
-/// A proposal to change the consortium.
-#[json]
-pub struct Proposal {
-    /// The proposal number, starting at 1.
-    pub number: Whole,
-    /// The proposing institution.
-    pub by: String,
-    /// The transaction that created the proposal.
-    pub transaction: String,
-    /// The creation time, in milliseconds since 1970.
-    pub proposed: Whole,
-    /// The voting deadline (exclusive).
-    pub until: Whole,
-    /// The proposer's reason, if one was given.
-    pub reason: Option<String>,
-    /// The current status.
-    pub status: ProposalStatus,
-    /// When the proposal was decided.
-    pub decided: Option<Whole>,
-    /// A human-readable description of each change.
-    pub differences: Vec<Difference>,
-    /// The changes in structured form, except `succeed` and `assign-bank-code`, which clients of release 0.2.0 cannot read.
-    pub changes: Vec<Change>,
-    /// All changes in structured form, in the order of `differences`. Present only if `changes` leaves some out.
-    pub all_changes: Option<Vec<Change>>,
-    /// The votes, sorted by institution code.
-    pub votes: Vec<Ballot>,
-    /// The stake that voted in favour.
-    pub stake_in_favour: Whole,
-    /// The stake that voted against.
-    pub stake_against: Whole,
-    /// The stake required to pass. Like `stake_in_favour` and `stake_against`, it is based on the current stakes.
-    pub stake_needed: Whole,
-    /// For a closed proposal: the tally based on the stakes and parameters at the time it closed.
-    pub final_tally: Option<Tally>,
-    /// A dry run of the next election with the changes applied. Present only for an open proposal that can take effect,
-    /// and omitted in lists.
-    pub election: Option<TrialElection>,
-    /// Risks and unmet prerequisites, for example that the next validator set would have no quorum. Present only for an
-    /// open proposal, and omitted in lists.
-    pub warnings: Vec<String>,
+extended! {
+    /// A proposal to change the consortium.
+    pub struct Proposal {
+        /// The proposal number, starting at 1.
+        pub number: Whole,
+        /// The proposing institution.
+        pub by: String,
+        /// The transaction that created the proposal.
+        pub transaction: String,
+        /// The creation time, in milliseconds since 1970.
+        pub proposed: Whole,
+        /// The voting deadline (exclusive).
+        pub until: Whole,
+        /// The proposer's reason, if one was given.
+        pub reason: Option<String>,
+        /// The current status.
+        pub status: ProposalStatus,
+        /// When the proposal was decided.
+        pub decided: Option<Whole>,
+        /// A human-readable description of each change.
+        pub differences: Vec<Difference>,
+        /// The changes in structured form. In JSON it leaves out `succeed` and `assign-bank-code`, which clients of release
+        /// 0.2.0 cannot read.
+        pub changes: Vec<Change>,
+        /// The votes, sorted by institution code.
+        pub votes: Vec<Ballot>,
+        /// The stake that voted in favour.
+        pub stake_in_favour: Whole,
+        /// The stake that voted against.
+        pub stake_against: Whole,
+        /// The stake required to pass. Like `stake_in_favour` and `stake_against`, it is based on the current stakes.
+        pub stake_needed: Whole,
+        /// For a closed proposal: the tally based on the stakes and parameters at the time it closed.
+        pub final_tally: Option<Tally>,
+        /// A dry run of the next election with the changes applied. Present only for an open proposal that can take effect,
+        /// and omitted in lists.
+        pub election: Option<TrialElection>,
+        /// Risks and unmet prerequisites, for example that the next validator set would have no quorum. Present only for an
+        /// open proposal, and omitted in lists.
+        pub warnings: Vec<String>,
+    }
+    struct ProposalJson = "ProposalJson" {
+        /// All changes in structured form, in the order of `differences`. Present only if `changes` leaves some out.
+        all_changes: Option<Vec<Change>>,
+    }
+}
+
+impl From<Proposal> for ProposalJson {
+    fn from(proposal: Proposal) -> Self {
+        let is_released = |change: &Change| !matches!(change.kind, ChangeKind::Succeed | ChangeKind::AssignBankCode);
+        let mut json = Self::of(proposal);
+        json.all_changes = (!json.changes.iter().all(is_released)).then(|| json.changes.clone());
+        json.changes.retain(is_released);
+        json
+    }
+}
+
+impl From<ProposalJson> for Proposal {
+    fn from(mut json: ProposalJson) -> Self {
+        json.changes = json.all_changes.take().unwrap_or(json.changes);
+        json.released()
+    }
 }
 
 /// Proposals, newest first.

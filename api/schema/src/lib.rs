@@ -15,6 +15,7 @@ pub mod block;
 pub mod booking;
 pub mod election;
 pub mod event;
+mod extended;
 pub mod families;
 pub mod gift;
 pub mod governance;

@@ -5,14 +5,13 @@
 
 pub use crate::refusal::{Direction, Posting, Refusal};
 
+use crate::extended::extended;
 use crate::families::ReceiptEvent;
 use crate::instruction::InstructionFields;
 use crate::number::Whole;
 use crate::problem::Problem;
 use syndic_api_schema_derive::json;
 use syndic_types::instruction::Instruction;
-use utoipa::openapi::{RefOr, Schema};
-use utoipa::{PartialSchema, ToSchema};
 
 /// The most transactions of one [`BatchRequest`].
 pub const BATCH_SUBMIT_MAX: usize = 1_000;
@@ -128,37 +127,24 @@ pub struct TransactionStatus {
     pub events: Vec<ReceiptEvent>,
 }
 
-/// The content of a transaction.
-#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
-#[serde(from = "WrittenContent", into = "WrittenContent")]
-pub struct TransactionContent {
-    /// The keys that signed.
-    pub signers: Vec<String>,
-    /// The expiry time, in milliseconds since 1970.
-    pub valid_until: Whole,
-    /// The client's reference, 32 hexadecimal digits.
-    pub reference: String,
-    /// The instructions.
-    pub instructions: Vec<InstructionFields>,
-    /// A human-readable description of each instruction.
-    pub meaning: Vec<String>,
-}
-
-/// The content of a transaction.
-#[json]
-struct WrittenContent {
-    /// The keys that signed.
-    signers: Vec<String>,
-    /// The expiry time, in milliseconds since 1970.
-    valid_until: Whole,
-    /// The client's reference, 32 hexadecimal digits.
-    reference: String,
-    /// The instructions. Empty if `all_instructions` is present.
-    instructions: Vec<InstructionFields>,
-    /// The instructions, if one of them needs protocol 4 or later, which clients of release 0.2.0 cannot read.
-    all_instructions: Option<Vec<InstructionFields>>,
-    /// A human-readable description of each instruction.
-    meaning: Vec<String>,
+extended! {
+    /// The content of a transaction.
+    pub struct TransactionContent {
+        /// The keys that signed.
+        pub signers: Vec<String>,
+        /// The expiry time, in milliseconds since 1970.
+        pub valid_until: Whole,
+        /// The client's reference, 32 hexadecimal digits.
+        pub reference: String,
+        /// The instructions. In JSON it is empty if `all_instructions` is present.
+        pub instructions: Vec<InstructionFields>,
+        /// A human-readable description of each instruction.
+        pub meaning: Vec<String>,
+    }
+    struct ContentJson = "ContentJson" {
+        /// The instructions, if one of them needs protocol 4 or later, which clients of release 0.2.0 cannot read.
+        all_instructions: Option<Vec<InstructionFields>>,
+    }
 }
 
 /// Whether clients of release 0.2.0 would refuse a whole answer for this instruction.
@@ -167,33 +153,20 @@ fn needs_newer_client(fields: &InstructionFields) -> bool {
         && Instruction::try_from(fields).is_ok_and(|instruction| instruction.since() >= 4)
 }
 
-impl From<TransactionContent> for WrittenContent {
-    fn from(TransactionContent { signers, valid_until, reference, instructions, meaning }: TransactionContent) -> Self {
+impl From<TransactionContent> for ContentJson {
+    fn from(content: TransactionContent) -> Self {
+        let mut json = Self::of(content);
         // All or none, so that no index names another instruction.
-        let (instructions, all_instructions) = if instructions.iter().any(needs_newer_client) {
-            (Vec::new(), Some(instructions))
-        } else {
-            (instructions, None)
-        };
-        Self { signers, valid_until, reference, instructions, all_instructions, meaning }
+        if json.instructions.iter().any(needs_newer_client) {
+            json.all_instructions = Some(std::mem::take(&mut json.instructions));
+        }
+        json
     }
 }
 
-impl From<WrittenContent> for TransactionContent {
-    fn from(written: WrittenContent) -> Self {
-        let WrittenContent { signers, valid_until, reference, instructions, all_instructions, meaning } = written;
-        Self { signers, valid_until, reference, instructions: all_instructions.unwrap_or(instructions), meaning }
-    }
-}
-
-impl PartialSchema for TransactionContent {
-    fn schema() -> RefOr<Schema> {
-        WrittenContent::schema()
-    }
-}
-
-impl ToSchema for TransactionContent {
-    fn schemas(parts: &mut Vec<(String, RefOr<Schema>)>) {
-        <WrittenContent as ToSchema>::schemas(parts);
+impl From<ContentJson> for TransactionContent {
+    fn from(mut json: ContentJson) -> Self {
+        json.instructions = json.all_instructions.take().unwrap_or(json.instructions);
+        json.released()
     }
 }

@@ -194,8 +194,7 @@ fn describe(history: &History<'_>, number: ProposalNumber, state: &ProposalState
         status,
         decided: decided.map(|at| Whole(at.get())),
         differences: state.changes.iter().map(difference).collect(),
-        changes: state.changes.iter().filter(|change| is_readable(change)).map(Change::from).collect(),
-        all_changes: (!state.changes.iter().all(is_readable)).then(|| state.changes.iter().map(Change::from).collect()),
+        changes: state.changes.iter().map(Change::from).collect(),
         votes,
         stake_in_favour,
         stake_against,
@@ -205,11 +204,6 @@ fn describe(history: &History<'_>, number: ProposalNumber, state: &ProposalState
         election: None,
         warnings: Vec::new(),
     }
-}
-
-/// Whether clients of release 0.2.0 can read a change. They refuse a whole answer for one that they cannot.
-fn is_readable(change: &governance::Change) -> bool {
-    change.since() < 4
 }
 
 fn tally(history: &History<'_>, when: When, state: &ProposalState) -> Tally {

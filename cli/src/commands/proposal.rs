@@ -203,7 +203,7 @@ fn describe(proposal: &Proposal) -> String {
     lines.extend(proposal.election.iter().map(|election| format!("if enacted, {}", election.summary())));
     lines.extend(proposal.warnings.iter().map(|warning| format!("warning: {warning}")));
     if is_open(proposal) {
-        let changes = proposal.all_changes.as_ref().unwrap_or(&proposal.changes);
+        let changes = &proposal.changes;
         let named = |kind: ChangeKind| {
             changes.iter().filter(move |change| change.kind == kind).filter_map(|change| change.institution.as_deref())
         };

@@ -124,8 +124,12 @@ async fn a_proposal_names_its_new_changes_where_released_clients_skip_them() {
         json!([{"kind": "remove", "institution": "EE"}, {"kind": "succeed", "institution": "EE", "successor": "BB"}]);
     apply(&mut world, OPERATOR, json!({"kind": "propose", "by": "AA", "changes": changes})).await;
     let proposal: Proposal = world.get("/v1/proposals/1").await;
-    assert_eq!(proposal.changes.iter().map(|change| change.kind).collect::<Vec<_>>(), [ChangeKind::Remove]);
-    assert_eq!(json!(proposal.all_changes), changes);
+    let written: serde_json::Value = world.get("/v1/proposals/1").await;
+    assert_eq!((&written["changes"], &written["all_changes"]), (&json!([changes[0]]), &changes));
+    assert_eq!(
+        proposal.changes.iter().map(|change| change.kind).collect::<Vec<_>>(),
+        [ChangeKind::Remove, ChangeKind::Succeed]
+    );
     assert!(proposal.differences[1].meaning.contains("let BB administer"), "{proposal:?}");
     assert!(world.get::<Successors>(SUCCESSORS).await.successors.is_empty());
     for by in *b"BCD" {
