@@ -197,10 +197,15 @@ fn of_mandates(values: &Values, words: &[&str]) -> Option<Instruction> {
             remittance: None,
         }),
         ["resume"] => mandate::Action::Resume,
-        ["reclaim"] => mandate::Action::Refund(values.keys().find_map(|key| match key {
-            StateKey::Mandate(mandate::Key::Collection(id)) => Some(*id),
-            _ => None,
-        })?),
+        ["reclaim"] => mandate::Action::Refund(
+            values
+                .keys()
+                .find_map(|key| match key {
+                    StateKey::Mandate(mandate::Key::Collection(id)) => Some(*id),
+                    _ => None,
+                })
+                .unwrap_or(payment_of_step("")),
+        ),
         _ => return None,
     };
     let id = mandate::MandateId { payer, creditor, reference: "m".parse().unwrap() };

@@ -1,8 +1,9 @@
 //! The replay of mandates: their terms, limits and status; and of refundable collections, ceilings and guarantees.
 
 use crate::families::replay::Fact::Known;
-use crate::families::replay::{Applied, Entries, Fact, Rebuild, TWO_HOURS, digest};
+use crate::families::replay::{Applied, Entries, Fact, Note, Rebuild, TWO_HOURS, digest};
 use syndic_types::account::AccountId;
+use syndic_types::families::agreement::{self, Condition};
 use syndic_types::families::mandate::{
     Action, Change, Instruction, Key, Limit, MandateId, REFUND_WINDOW, Scheme, State, Status, Terms,
 };
@@ -17,8 +18,10 @@ pub(crate) type Replay = Entries<Facts>;
 #[derive(Debug, PartialEq)]
 pub(crate) enum Facts {
     Mandate(Mandate),
-    /// Its mandate, payee, asset and amount, and until when it can be refunded.
-    Collection(Digest, Fact<Timestamp>),
+    /// Its mandate, payee, asset and amount, and until when it can be refunded; and whether an agreement may have made it final.
+    Collection(Digest, Fact<Timestamp>, Note<bool>),
+    /// A payment that an agreement may expect. The replay of agreements compares it with the state.
+    Expected,
     /// The limit and the UTC offset.
     Ceiling(Limit, i16),
     /// The account that pays, and how much more.
@@ -76,7 +79,11 @@ fn act(entries: &mut Replay, id: &MandateId, action: &Action, applied: Applied<'
             if is_refundable {
                 let terms = digest(&(id.digest(), collect.payee, collect.asset, collect.amount));
                 let until = applied.now.map(|now| now.saturating_add(REFUND_WINDOW));
-                entries.put(StateKey::Mandate(Key::Collection(applied.id)), Facts::Collection(terms, until));
+                let reference = collect.end_to_end_id.as_ref().unwrap_or(&collect.order.id);
+                let expected = agreement::Key::expected(id.payer, collect.payee, collect.asset, reference.as_str());
+                let may_be_final = Note(entries.get(StateKey::Agreement(expected)).is_some());
+                entries
+                    .put(StateKey::Mandate(Key::Collection(applied.id)), Facts::Collection(terms, until, may_be_final));
             }
         }
         Action::Refund(payment) => {
@@ -101,6 +108,16 @@ fn guarantee(entries: &mut Replay, key: Key, account: AccountId, amount: Amount)
 
 impl Rebuild for Facts {
     fn replay(entries: &mut Replay, applied: Applied<'_>) {
+        if let Any::Agreement(instruction) = applied.instruction
+            && let agreement::Instruction::Sign { terms, .. } = &**instruction
+        {
+            for condition in terms.clauses.iter().flat_map(agreement::Clause::conditions) {
+                if let Condition::Paid { payment, end_to_end_id } = condition {
+                    let key = agreement::Key::expected(payment.from, payment.to, payment.asset, end_to_end_id.as_str());
+                    entries.put(StateKey::Agreement(key), Self::Expected);
+                }
+            }
+        }
         let Any::Mandate(instruction) = applied.instruction else { return };
         match **instruction {
             Instruction::Mandate(ref id, ref action) => act(entries, id, action, applied),
@@ -131,9 +148,11 @@ impl Rebuild for Facts {
                     ..granted(&mandate.id, &mandate.terms, limits_of(mandate.each, &periodic))
                 })
             }
-            State::Collection(own) => {
-                Self::Collection(digest(&(own.mandate, own.payee, own.asset, own.amount)), Known(own.until))
-            }
+            State::Collection(own) => Self::Collection(
+                digest(&(own.mandate, own.payee, own.asset, own.amount)),
+                Known(own.until),
+                Note(false),
+            ),
             State::Ceiling(meter, utc_offset) => Self::Ceiling(meter.limit, *utc_offset),
             State::Guarantee(account, left) => Self::Guarantee(*account, *left),
         })
@@ -142,8 +161,12 @@ impl Rebuild for Facts {
     fn until(&self, retention: u64) -> Timestamp {
         match self {
             Self::Mandate(mandate) => mandate.end.after(retention.max(TWO_HOURS)),
-            Self::Collection(_, until) => until.after(0),
-            Self::Ceiling(..) | Self::Guarantee(..) => Timestamp::MAX,
+            Self::Collection(_, until, _) => until.after(0),
+            Self::Ceiling(..) | Self::Guarantee(..) | Self::Expected => Timestamp::MAX,
         }
+    }
+
+    fn is_required(&self) -> bool {
+        !matches!(self, Self::Expected | Self::Collection(_, _, Note(true)))
     }
 }

@@ -32,6 +32,15 @@ fn every_payment_with_the_end_to_end_id_counts_as_paid() {
 }
 
 #[test]
+fn a_direct_debit_that_an_agreement_expected_cannot_be_refunded() {
+    let refund = "mandate A B 10CZK reclaim";
+    V4.play(&rent("r"))
+        .play(WAYS[3])
+        .play(&format!("{refund} => collection_not_refundable | show CZK of A B => 90 110"));
+    V4.play(&rent("other")).play(WAYS[3]).play(&format!("{refund} | show CZK of B => 100"));
+}
+
+#[test]
 fn a_conversion_counts_for_its_originator_in_the_asset_received() {
     let convert = "mint 1 PTS A | quote C 1PTS 10CZK | send A B 1PTS 10CZK C:CZK referenced | wait 50000 | nodes";
     V4.play(&rent("r")).play(convert).play("show CZK of A B C => 100 110 90");

@@ -95,7 +95,7 @@ refusals! { Refusal, money;
     OverCeiling(ends) => "mandate_ceiling", Transient, Public,
         "the collection exceeds the payer's ceiling for all mandates in the period that ends at {ends}", ends = utc(*ends);
     NoRefund => "collection_not_refundable", Permanent, Public,
-        "the mandate has no such refundable collection: its scheme has no refunds, eight weeks have passed, or it was refunded";
+        "the mandate has no such refundable collection: its scheme has no refunds, eight weeks have passed, an agreement expected it, or it was refunded";
     RefundUnfunded(creditor) => "refund_unfunded", Transient, Public,
         "neither {creditor} nor a guarantee of its institution can pay the refund now";
     DueTooLate(latest) => "collection_due_too_late", Permanent, Public,
