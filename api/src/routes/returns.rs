@@ -5,7 +5,6 @@ use crate::query::Api;
 use crate::query::bookings::{BookingReader, Posted};
 use crate::query::outcome::postings_of;
 use crate::server::error::Failure;
-use std::collections::BTreeMap;
 use syndic_api_schema::payment_record::Conversion;
 use syndic_types::account::AccountId;
 use syndic_types::families::payment_return::{Action, Instruction, Key, Original};
@@ -17,6 +16,8 @@ use syndic_types::receipt::{EventKind, Posting};
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::transaction::SignedTransaction;
 
+/// The first protocol with `payment-return-part`.
+const PARTS_SINCE: u32 = 4;
 const ISSUANCE: &str = "a mint or a burn cannot be returned";
 const CLAW_BACK: &str = "a claw-back cannot be returned";
 const SETTLEMENT: &str = "net settlement cannot be returned";
@@ -112,7 +113,6 @@ pub(crate) fn returns_of(signed: &SignedTransaction) -> impl Iterator<Item = &In
 impl Api {
     /// Refuses a transaction that returns or recalls a payment which was not made as it says.
     pub(crate) fn check_returns(&self, caller: &Caller, signed: &SignedTransaction) -> Result<(), Failure> {
-        let mut names_part = BTreeMap::new();
         for Instruction { original, action, .. } in returns_of(signed) {
             let signer = if *action == Action::Recall { original.payer } else { original.payee };
             // The answer confirms a guess about a payment. A credential's scope has the signer; a visitor must show the keys.
@@ -126,19 +126,13 @@ impl Api {
                 }
             }
             let refused = |failure: Failure| failure.with_instance(signed.content.id());
-            let id = self.check_return(original, *action, signer).map_err(refused)?;
-            // The ledger counts the two kinds of return apart, so together they could exceed the payment.
-            let is_part = matches!(action, Action::ReturnPart { .. });
-            if *action != Action::Recall && *names_part.entry(id).or_insert(is_part) != is_part {
-                let detail = format!("the transaction returns payment {id} both with and without its part");
-                return Err(refused(Failure::malformed(detail).with_hint("use one kind of return for a payment")));
-            }
+            self.check_return(original, *action, signer).map_err(refused)?;
         }
         Ok(())
     }
 
-    /// The payment that a return or a recall means, if it may be returned in this way.
-    fn check_return(&self, original: &Original, action: Action, signer: AccountId) -> Result<PaymentRecordId, Failure> {
+    /// Checks that the payment was made, and may be returned in this way.
+    fn check_return(&self, original: &Original, action: Action, signer: AccountId) -> Result<(), Failure> {
         let Made { returnable: mut alike, obstacle } = self.made(original, signer)?;
         alike.retain(|(_, each)| {
             (each.payer, each.payee, each.asset) == (original.payer, original.payee, original.asset)
@@ -157,28 +151,20 @@ impl Api {
                 .with_hint("copy the details from the payment's record, and use a node that retains its block"));
         };
         let id = PaymentRecordId { instruction: original.id, part };
-        let refused = |reason: &str, kind: &str| -> Result<PaymentRecordId, Failure> {
+        let refused = |reason: &str, kind: &str| -> Result<(), Failure> {
             Err(Failure::malformed(format!("payment {id} {reason}")).with_hint(format!("return it with `{kind}`")))
         };
-        match action {
-            Action::Recall => Ok(id),
-            Action::Return { .. } => match self.returned_payment(Key::of_part(original, part))? {
-                Some(_) => refused("has returns that name its part", "payment-return-part"),
-                None => Ok(id),
-            },
-            Action::ReturnPart { .. } if alike.len() == 1 => {
-                refused("is its instruction's only payment between these accounts in this asset", "payment-return-send")
-            }
-            Action::ReturnPart { .. } => {
-                // Returns without a part belong to the first payment of their amount.
-                let amount = self.returned_payment(original.key())?;
-                match alike.iter().find(|(_, each)| Some(each.amount) == amount) {
-                    Some((owner, _)) if *owner == part => {
-                        refused("has returns that do not name its part", "payment-return-send")
-                    }
-                    _ => Ok(id),
-                }
-            }
+        if action == Action::Recall || self.shared.epoch().terms.parameters.protocol < PARTS_SINCE {
+            return Ok(());
+        }
+        // The ledger counts the two kinds of return apart, so each payment has one kind, which no pending return can change.
+        // Returns without a part belong to the first payment, or to the first of the amount that the state has for them.
+        let amount = self.returned_payment(original.key())?;
+        let unnamed = alike.iter().find(|(_, each)| amount.is_none_or(|amount| each.amount == amount));
+        match (unnamed.is_some_and(|(owner, _)| *owner == part), named) {
+            (true, Some(_)) => refused("is returned without its part", "payment-return-send"),
+            (false, None) if unnamed.is_some() => refused("is returned with its part", "payment-return-part"),
+            _ => Ok(()),
         }
     }
 

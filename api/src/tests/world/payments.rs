@@ -114,13 +114,16 @@ async fn each_part_of_a_split_has_its_own_id_and_its_own_returns() {
     assert_eq!(payments(&world, "amount=5").await, found[2..]);
 
     let [rent, other, fee] = [0, 1, 2].map(|part: usize| found[part].original().unwrap());
-    assert!(refusal(&world, back(&other, Some(1))).await.contains("only payment between these accounts"));
+    assert!(refusal(&world, back(&other, Some(1))).await.contains("is returned without its part"));
     assert!(refusal(&world, back(&fee, Some(0))).await.contains("has no payment"));
+    // Before any return is final, so that two pending ones cannot both pass.
+    assert!(refusal(&world, back(&fee, None)).await.contains("is returned with its part"));
+    assert!(refusal(&world, back(&rent, Some(0))).await.contains("is returned without its part"));
     let returned = apply(&mut world, back(&fee, Some(2))).await;
     assert_eq!(payments(&world, &format!("transaction={returned}")).await[0].returns, Some(format!("{id}:0.2")));
-    assert!(refusal(&world, back(&fee, None)).await.contains("has returns that name its part"));
+    assert!(refusal(&world, back(&fee, None)).await.contains("is returned with its part"));
     apply(&mut world, back(&rent, None)).await;
-    assert!(refusal(&world, back(&rent, Some(0))).await.contains("has returns that do not name its part"));
+    assert!(refusal(&world, back(&rent, Some(0))).await.contains("is returned without its part"));
 }
 
 #[tokio::test]
