@@ -155,6 +155,7 @@ routed! {
     post mandate::COLLECTIONS_QUERY => orders::query_collections (Read, Scoped, Private);
     get standing_order::STANDING_ORDERS => mandates::list_standing_orders (Read, OfQuery(&["payer"]), Signed);
     get agreement::AGREEMENTS => agreements::list_agreements (Read, Scoped, Signed);
+    get agreement::AWARDS => agreements::list_awards (Read, Scoped, Signed);
     get attestation::ATTESTATIONS => agreements::get_attestation (Read, Open, Private);
     get contract::CONTRACTS => agreements::list_contracts (Read, Scoped, Signed);
     get contract::MODULES => agreements::get_module (Read, Open, Private);

@@ -9,7 +9,9 @@ use crate::server::extract::Arguments;
 use axum::Json;
 use axum::extract::State;
 use std::sync::Arc;
-use syndic_api_schema::families::agreement::{AGREEMENTS, Agreement, AgreementPage};
+use syndic_api_schema::families::agreement::{
+    AGREEMENTS, AWARDS, Agreement, AgreementPage, Award, Awards, AwardsQuery,
+};
 use syndic_api_schema::families::approval::SignedTermsQuery;
 use syndic_api_schema::families::attestation::{ATTESTATIONS, Attestation, AttestationQuery};
 use syndic_api_schema::families::contract::{
@@ -83,6 +85,39 @@ pub(crate) async fn list_agreements(
         Ok(AgreementPage { agreements, next })
     };
     api.scan(read).await.map(Json)
+}
+
+/// Lists an agreement's awards that wait to be paid.
+#[utoipa::path(
+    get,
+    path = AWARDS,
+    tag = "agreements",
+    params(AwardsQuery),
+    responses((status = 200, description = "The awards.", body = Awards), Problems)
+)]
+pub(crate) async fn list_awards(
+    State(api): State<Arc<Api>>,
+    caller: Caller,
+    Arguments(query): Arguments<AwardsQuery>,
+) -> Result<Json<Awards>, Failure> {
+    let read = move |api: &Api| {
+        let (snapshot, id, mut awards) = (api.shared.store.snapshot()?, query.id.0, Vec::new());
+        let entry = |key| -> Result<_, Failure> {
+            let found = snapshot.get(&StateKey::Agreement(key))?;
+            Ok(if let Some(StateValue::Agreement(state)) = found { Some(*state) } else { None })
+        };
+        if let Some(agreement::State::Agreement(found)) = entry(agreement::Key::Agreement(id))?
+            && found.terms.accounts().into_iter().any(|account| caller.scope.has(account))
+        {
+            for clause in (1..u8::MAX).take(found.clauses.len()) {
+                if let Some(agreement::State::Award(basis_points)) = entry(agreement::Key::Award(id, clause))? {
+                    awards.push(Award { clause, basis_points });
+                }
+            }
+        }
+        Ok(Awards { awards })
+    };
+    api.long_read(read).await.map(Json)
 }
 
 /// Lists contracts, or returns one by its id.

@@ -1,6 +1,7 @@
 //! Offers: what can be had for what.
 
 use super::openapi::Problems;
+use super::quotes::policy_of;
 use crate::access::caller::Caller;
 use crate::query::Api;
 use crate::query::top_k::TopK;
@@ -13,7 +14,7 @@ use syndic_api_schema::number::Whole;
 use syndic_api_schema::offer::{Leg, Offer, OfferList, OfferStatus, id_text, parse_id};
 use syndic_api_schema::routes;
 use syndic_node_core::process::clock;
-use syndic_storage::StatePrefix;
+use syndic_storage::{StatePrefix, StateSnapshot};
 use syndic_types::instruction::PaymentId;
 use syndic_types::numbers::Amount;
 use syndic_types::offer::{self, OfferState};
@@ -39,6 +40,7 @@ pub(crate) async fn list_offers(State(api): State<Arc<Api>>, caller: Caller) -> 
                 && !state.left.is_empty()
                 && now < state.offer.until
                 && state.offer.to.is_none_or(|to| caller.scope.has(to) || caller.scope.has(state.offer.from))
+                && !has_redeemed_leg(&snapshot, &state)?
             {
                 found.add((id, *state));
             }
@@ -59,12 +61,28 @@ pub(crate) async fn list_offers(State(api): State<Arc<Api>>, caller: Caller) -> 
 pub(crate) async fn get_offer(State(api): State<Arc<Api>>, Path(id): Path<String>) -> Result<Json<Offer>, Failure> {
     let id = parse_id(&id).map_err(Failure::malformed)?;
     let read = move |api: &Api| match api.shared.store.state(&StateKey::Offer(id))? {
-        Some(StateValue::Offer(state)) => Ok(describe(&id, &state)),
+        Some(StateValue::Offer(state)) => {
+            let mut offer = describe(&id, &state);
+            if offer.status == OfferStatus::Open && has_redeemed_leg(&api.shared.store.snapshot()?, &state)? {
+                offer.status = OfferStatus::Over;
+            }
+            Ok(offer)
+        }
         _ => Err(Failure::not_found(
             "offer not found: it does not exist, or it ended and its retention period has passed",
         )),
     };
     api.long_read(read).await.map(Json)
+}
+
+/// Whether it gives or wants a security that was redeemed, so that it can never be taken.
+fn has_redeemed_leg(snapshot: &StateSnapshot<'_>, state: &OfferState) -> Result<bool, Failure> {
+    for leg in state.offer.give.iter().chain(&state.offer.want) {
+        if policy_of(snapshot, leg.asset)?.is_some_and(|policy| policy.is_redeemed) {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 fn describe(id: &PaymentId, state: &OfferState) -> Offer {

@@ -145,7 +145,7 @@ fn policy_entry(snapshot: &StateSnapshot<'_>, key: policy::Key) -> Result<Option
     Ok(if let Some(StateValue::Policy(state)) = snapshot.get(&StateKey::Policy(key))? { Some(*state) } else { None })
 }
 
-fn policy_of(snapshot: &StateSnapshot<'_>, asset: AssetCode) -> Result<Option<policy::Policy>, Failure> {
+pub(super) fn policy_of(snapshot: &StateSnapshot<'_>, asset: AssetCode) -> Result<Option<policy::Policy>, Failure> {
     let found = policy_entry(snapshot, policy::Key::Policy(asset))?;
     Ok(if let Some(policy::State::Policy(own)) = found { Some(own) } else { None })
 }

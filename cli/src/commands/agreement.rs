@@ -17,7 +17,9 @@ use file::File;
 use serde_json::json;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
-use syndic_client::api::families::agreement::{AGREEMENTS, Agreement, AgreementPage, ClauseOutcome, Wording};
+use syndic_client::api::families::agreement::{
+    AGREEMENTS, AWARDS, Agreement, AgreementPage, Award, Awards, AwardsQuery, ClauseOutcome, Wording,
+};
 use syndic_client::api::families::approval::Stage;
 use syndic_client::api::mirror::Read;
 use syndic_client::api::text::AccountText;
@@ -272,6 +274,17 @@ pub(super) async fn sign_terms(
     .await
 }
 
+/// The first protocol in which an award can wait.
+const AWARDS_SINCE: u32 = 4;
+
+#[derive(serde::Serialize)]
+struct Shown<'a> {
+    #[serde(flatten)]
+    agreement: &'a Agreement,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    awards: Vec<Award>,
+}
+
 async fn show(global: &GlobalArguments, id: Digest) -> Result<(), Failure> {
     let client = global.client()?;
     let (book, (found, terms)) = (AssetBook::load(&client).await?, find(&client, id).await?);
@@ -288,7 +301,15 @@ async fn show(global: &GlobalArguments, id: Digest) -> Result<(), Failure> {
         };
         lines.push(format!("Clause {number} {}{approvals}.", decision_text(clause.outcome)));
     }
+    let mut awards = Vec::new();
     if found.clauses.iter().any(|clause| matches!(clause.outcome, ClauseOutcome::Blocked)) {
+        if client.status().await?.protocol.in_force >= AWARDS_SINCE {
+            awards = client.fetch::<Awards>(AWARDS, &AwardsQuery { id: found.id.clone() }).await?.awards;
+        }
+        lines.extend(awards.iter().map(|Award { clause, basis_points }| {
+            let share = Amount::new((*basis_points).into()).to_decimal(2);
+            format!("The arbiter has awarded {share} % of clause {clause} to its payees; the award waits to be paid.")
+        }));
         lines.push(
             "A clause is blocked while its payment cannot be made, for example because an asset is paused or has expired, or \
              an account is frozen, closed or not eligible. Nodes retry it until its time runs out; from protocol 4 on, a \
@@ -300,7 +321,7 @@ async fn show(global: &GlobalArguments, id: Digest) -> Result<(), Failure> {
     lines.extend(
         (!found.cancelled_by.is_empty()).then(|| format!("Agreed to end it: {}.", accounts(&found.cancelled_by))),
     );
-    global.answer(&found, || lines.join("\n"));
+    global.answer(&Shown { agreement: &found, awards }, || lines.join("\n"));
     Ok(())
 }
 

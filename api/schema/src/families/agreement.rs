@@ -18,6 +18,8 @@ use syndic_types::numbers::{Amount, Timestamp};
 
 /// Lists agreements ([`super::approval::SignedTermsQuery`], [`AgreementPage`]).
 pub const AGREEMENTS: &str = "/v1/agreements";
+/// Lists the awards of an agreement that wait to be paid ([`AwardsQuery`], [`Awards`]).
+pub const AWARDS: &str = "/v1/agreements/awards";
 
 mirror! {
     /// The instructions. They need protocol 3, except where noted.
@@ -285,4 +287,27 @@ pub struct AgreementPage {
     pub agreements: Vec<Agreement>,
     /// Pass it as `after` for the next page. Absent on the last page.
     pub next: Option<DigestText>,
+}
+
+/// The agreement whose awards to list.
+#[json(query)]
+pub struct AwardsQuery {
+    /// The id of the agreement.
+    pub id: DigestText,
+}
+
+/// An arbiter's division of a clause that is blocked, and is paid when the obstacle ends.
+#[json]
+pub struct Award {
+    /// The number of the clause, from 1.
+    pub clause: u8,
+    /// The payees' share, in hundredths of a per cent.
+    pub basis_points: u16,
+}
+
+/// The waiting awards of an agreement.
+#[json]
+pub struct Awards {
+    /// The awards, by clause. Empty if the credential may not see the agreement.
+    pub awards: Vec<Award>,
 }
