@@ -1,4 +1,4 @@
-//! The payment record as JSON: who paid whom, for what, and through which accounts. It has no balances.
+//! The payment record as JSON: parties, references and legs. It has no balances.
 
 use crate::number::Whole;
 use crate::text::{AccountText, AssetText, DigestText};
@@ -228,9 +228,9 @@ pub struct PaymentPage {
 pub struct Conversion {
     /// The index of its instruction.
     pub instruction: u8,
-    /// Who paid.
+    /// The paying account.
     pub originator: AccountId,
-    /// Who was paid.
+    /// The account that was paid.
     pub beneficiary: AccountId,
     /// The asset that the beneficiary received.
     pub asset: AssetCode,

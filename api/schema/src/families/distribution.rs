@@ -190,10 +190,7 @@ impl FamilyJson for InstructionJson {
             Instruction::Pay { asset, .. } => format!("pay the holders of {asset}"),
             Instruction::Limit { asset, per_date, last_date } => {
                 // Before the announcement is executed, the state does not know the currency.
-                let text = |amount: &Amount| match money.pays_in {
-                    Some(currency) => money.of(*amount, currency),
-                    None => format!("{} minor units of the currency", amount.get()),
-                };
+                let text = |amount: &Amount| money.paid(*amount);
                 format!(
                     "the payer of the distribution of {asset} pays at most {} on the last date, and at most {} on each earlier one",
                     text(last_date),

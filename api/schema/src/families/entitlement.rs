@@ -114,7 +114,7 @@ pub struct UnpaidClaim {
     pub coupons: Whole,
     /// The holder's redeemed units that are not burned yet, including reserved ones, in minor units of the security.
     pub units: Whole,
-    /// The principal of these units, with the last coupon. It is paid to whoever has them when they are free.
+    /// The principal of these units, with the last coupon. It is paid to their holder when they are free.
     pub principal: Whole,
 }
 

@@ -72,7 +72,7 @@ permissions! {
     Transfer "transfer",
     /// Refund payments that the account received.
     Refund "refund",
-    /// Reserve, capture and release holds.
+    /// Reserve, capture and release holds. Only a daily limit for the asset bounds how much a payee's key releases.
     Hold "hold",
     /// Create and return gifts.
     Gift "gift",
