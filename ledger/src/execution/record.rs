@@ -2,11 +2,9 @@
 
 use super::{Execution, Stop};
 use syndic_types::families::agreement::Key;
-use syndic_types::families::mandate;
 use syndic_types::instruction::Instruction;
 use syndic_types::payment_record::{Payment, PaymentKind, References};
 use syndic_types::receipt::Posting;
-use syndic_types::state::StateKey;
 
 impl Execution<'_, '_> {
     /// Counts the payments of the postings from an index on.
@@ -32,12 +30,10 @@ impl Execution<'_, '_> {
             // Statements show the order id as the reference of a payment that has no end-to-end id.
             let References { end_to_end_id, order, .. } = &payment.references;
             let id = end_to_end_id.as_deref().or(order.as_ref().map(|order| order.id.as_str()));
-            if let (Some(from), Some(to), Some(id)) = (payment.originator, payment.beneficiary, id)
-                && self.count_expected(Key::expected(from, to, payment.asset, id), payment.amount)?
-                && payment.kind == PaymentKind::DirectDebit
-            {
-                // The payer signed for this payment. With a refund it would keep both the money and the clause's outcome.
-                self.overlay.remove(StateKey::Mandate(mandate::Key::Collection(payment.id.instruction)))?;
+            let (Some(from), Some(to), Some(id)) = (payment.originator, payment.beneficiary, id) else { continue };
+            let key = Key::expected(from, to, payment.asset, id);
+            if payment.kind != PaymentKind::DirectDebit || self.hold_refund_right(key, payment.id.instruction)? {
+                self.count_expected(key, payment.amount)?;
             }
         }
         Ok(())

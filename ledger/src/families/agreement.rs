@@ -5,6 +5,7 @@
 
 mod checks;
 mod clauses;
+mod collections;
 mod history;
 mod parties;
 mod terms;
@@ -108,6 +109,7 @@ impl Family for Rules {
         if is_idle && matches!(instruction, Instruction::Run { .. }) {
             return Err(refused(Refusal::NotDue(due)));
         }
+        open.settle_refund_rights()?;
         let Open { state, execution, .. } = open;
         execution.put_agreement_entry(Key::Agreement(id), Some(State::Agreement(Box::new(state))))
     }
@@ -324,6 +326,7 @@ impl Expiry for Rules {
         let StateKey::Agreement(Key::Agreement(id)) = key else { return Ok(()) };
         let mut open = Open { id, state: stored(execution.overlay, id)?.ok_or(Unreadable)?, execution };
         open.return_reserving(holding)?;
+        open.settle_refund_rights()?;
         let Open { state, execution, .. } = open;
         execution.put_agreement_entry(Key::Agreement(id), Some(State::Agreement(Box::new(state))))
     }

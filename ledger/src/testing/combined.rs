@@ -204,7 +204,7 @@ fn of_mandates(values: &Values, words: &[&str]) -> Option<Instruction> {
                     StateKey::Mandate(mandate::Key::Collection(id)) => Some(*id),
                     _ => None,
                 })
-                .unwrap_or(payment_of_step("")),
+                .unwrap_or(super::reservations::UNKNOWN),
         ),
         _ => return None,
     };

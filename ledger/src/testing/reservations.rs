@@ -101,7 +101,7 @@ pub(super) fn instruction(values: &BTreeMap<StateKey, StateValue>, words: &[&str
     })
 }
 
-const UNKNOWN: PaymentId = PaymentId { transaction: TransactionId(Digest::ZERO), instruction: 0 };
+pub(super) const UNKNOWN: PaymentId = PaymentId { transaction: TransactionId(Digest::ZERO), instruction: 0 };
 
 const SALT: [u8; 32] = [9; 32];
 

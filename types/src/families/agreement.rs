@@ -6,12 +6,14 @@ use super::Described;
 use super::approval::{PARTIES_MAX, Parties, Signatures, Status, Title};
 use super::attestation::Topic;
 use super::declared::{Declared, PaymentKind, Purpose, Referenced, Visibility};
+use super::mandate::Collection;
 use super::payment::{Failure, ORDER_ID_BYTES_MAX};
 use crate::account::{AccountId, KEYS_MAX};
 use crate::asset::AssetCode;
 use crate::codec::{Decode, Encode, List, Text, Version};
 use crate::families::refusal::refusals;
 use crate::hash::{self, Context, Digest};
+use crate::ids::PaymentId;
 use crate::institution::InstitutionCode;
 use crate::numbers::{Amount, Timestamp};
 use crate::schema::Schema;
@@ -220,6 +222,9 @@ impl<'a> Declared<'a> for &'a Instruction {
     }
 }
 
+/// The most refundable direct debits that count towards one expected payment.
+pub const HELD_REFUNDS_MAX: usize = 32;
+
 /// A state key.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub enum Key {
@@ -233,6 +238,8 @@ pub enum Key {
     Party(AccountId),
     /// The arbiter's division of a clause, while a pause delays its payments.
     Award(Digest, u8),
+    /// The refund rights of the direct debits that count towards the [`Key::Expected`] with the same fields.
+    HeldRefunds(AccountId, Digest),
 }
 
 impl Key {
@@ -326,6 +333,10 @@ pub enum State {
     Party(u64),
     /// Of [`Key::Award`], in basis points.
     Award(u16),
+    /// Of [`Key::HeldRefunds`], while a clause waits for the payment.
+    HeldRefunds(List<(PaymentId, Collection), HELD_REFUNDS_MAX>),
+    /// Of [`Key::HeldRefunds`], once all clauses that waited for the payment are decided.
+    NoLongerAwaited,
 }
 
 /// What is wrong with terms.

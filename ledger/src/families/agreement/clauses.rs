@@ -55,15 +55,14 @@ fn divides(payment: &Payment, basis_points: u16) -> bool {
 }
 
 impl Execution<'_, '_> {
-    /// Counts a payment for the agreement that waits for it, if one does. Returns whether all of it was expected.
-    pub(crate) fn count_expected(&mut self, key: Key, amount: Amount) -> Result<bool, Stop> {
+    /// Counts a payment for the agreement that waits for it, if one does.
+    pub(crate) fn count_expected(&mut self, key: Key, amount: Amount) -> Result<(), Stop> {
         let Some(&State::Expected(Expected { left, met: None, .. })) = self.overlay.agreement(key)? else {
-            return Ok(false);
+            return Ok(());
         };
-        let rest = left.saturating_sub(amount.get());
-        let counted = Expected { version: Version, left: rest, met: rest.is_zero().then_some(self.now) };
-        self.put_agreement_entry(key, Some(State::Expected(counted)))?;
-        Ok(amount <= left)
+        let left = left.saturating_sub(amount.get());
+        let counted = Expected { version: Version, left, met: left.is_zero().then_some(self.now) };
+        self.put_agreement_entry(key, Some(State::Expected(counted)))
     }
 
     /// Makes some payments from what a clause reserves, and releases the rest.

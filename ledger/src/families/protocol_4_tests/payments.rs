@@ -36,8 +36,20 @@ fn a_direct_debit_that_an_agreement_expected_cannot_be_refunded() {
     let refund = "mandate A B 10CZK reclaim";
     V4.play(&rent("r"))
         .play(WAYS[3])
-        .play(&format!("{refund} => collection_not_refundable | show CZK of A B => 90 110"));
+        .play(&format!("wait 50000 | nodes | {refund} => collection_not_refundable | show CZK of A B => 90 110"));
     V4.play(&rent("other")).play(WAYS[3]).play(&format!("{refund} | show CZK of B => 100"));
+}
+
+#[test]
+fn a_direct_debit_is_refundable_if_it_did_not_count_or_its_clause_lapsed() {
+    let refund = "mandate A B 10CZK reclaim";
+    V4.play("sign A of A when paid:r:A>B:10CZK pays A>C:30CZK")
+        .play("remit A B 1 CZK r")
+        .play(WAYS[3])
+        .play(&format!("{refund} | wait 50000 | nodes | show CZK of A B C => 99 101 100"));
+    V4.play("sign A of A when paid:r:A>B:20CZK pays A>C:30CZK").play(WAYS[3]).play(&format!(
+        "{refund} => collection_not_refundable | wait 50000 | nodes | {refund} | show CZK of A B C => 100 100 100"
+    ));
 }
 
 #[test]
