@@ -21,6 +21,7 @@ use syndic_types::account::AccountId;
 use syndic_types::batch::CheckedBatch;
 use syndic_types::block::Block;
 use syndic_types::codec::Version;
+use syndic_types::families::payment_order::{OrderKind, slot};
 use syndic_types::families::payout;
 use syndic_types::genesis::ChainId;
 use syndic_types::hash::Digest;
@@ -211,7 +212,7 @@ pub fn dry_run(
 ) -> Result<Outcome, Unreadable> {
     let mut overlay = Overlay::new(state);
     let content = &transaction.signed.content;
-    overlay.read_ahead(keys_of_payment(content).into_iter().flatten())?;
+    overlay.read_ahead(keys_of_payment(content, ProtocolConfig::for_version(moment.protocol)).into_iter().flatten())?;
     Ok(run_transaction(&mut overlay, &mut None, moment, transaction.id, content)?.outcome)
 }
 
@@ -295,7 +296,9 @@ impl BlockRun<'_> {
         for (place, (signed, id)) in (0u16..).zip(content.transactions.iter().zip(&checked.ids)) {
             if usize::from(place).is_multiple_of(READ_AHEAD) {
                 let next = content.transactions.iter().skip(usize::from(place)).take(READ_AHEAD);
-                self.overlay.read_ahead(next.filter_map(|signed| keys_of_payment(&signed.content)).flatten())?;
+                let config = self.config;
+                self.overlay
+                    .read_ahead(next.filter_map(|signed| keys_of_payment(&signed.content, config)).flatten())?;
             }
             let (chain, now) = (self.block.chain, self.block.timestamp);
             let reason = self.replay.skip_reason(self.overlay.host(), chain, now, id, &signed.content)?;
@@ -350,12 +353,14 @@ impl BlockRun<'_> {
 }
 
 /// The keys to prefetch for a transaction that starts with a transfer, as most do. They never affect the outcome.
-fn keys_of_payment(content: &Transaction) -> Option<impl Iterator<Item = StateKey>> {
+fn keys_of_payment(content: &Transaction, config: &ProtocolConfig) -> Option<impl Iterator<Item = StateKey> + use<>> {
     let Instruction::Transfer(transfer) = content.instructions.first()? else { return None };
     let (from, to, asset) = (transfer.from, transfer.to, transfer.asset);
     let keys: [_; PAYMENT_KEYS] =
         [StateKey::Account(from), StateKey::Account(to), StateKey::Holding(from, asset), StateKey::Holding(to, asset)];
     let order = transfer.order.as_ref().map(|order| order.digest());
     let of_order = order.map(|order| [StateKey::Order(from, order), StateKey::Payout(payout::Key::Claim(from, order))]);
-    Some(keys.into_iter().chain(of_order.into_iter().flatten()))
+    let detailed = transfer.order.as_ref().filter(|_| config.order_keys_have_details);
+    let of_slot = detailed.map(|order| StateKey::Order(from, slot(OrderKind::Payment, order)));
+    Some(keys.into_iter().chain(of_order.into_iter().flatten()).chain(of_slot))
 }

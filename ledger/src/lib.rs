@@ -48,7 +48,13 @@ pub use context::BlockContext;
 #[doc(hidden)]
 pub use context::BlockContext as Moment;
 pub use execution::expiry::Reservation;
+#[doc(hidden)]
+pub use execution::orders::{line_details, order_record};
+#[doc(hidden)]
+pub use families::idempotency::is_repeat;
 pub use families::settlement::cycle::{Forecast, settlement_preview};
+#[doc(hidden)]
+pub use families::standing_order::standing_order_of;
 pub use families::{reservation, reservation_prefixes};
 pub use genesis::{found, genesis_state};
 pub use preview::{is_void, preview};

@@ -109,9 +109,12 @@ pub(crate) fn charge(
     Ok(fits || others == 0 || instructions.iter().all(is_exempt) || only_ends_reservations(overlay.touched()))
 }
 
-/// Whether a reservation ends, and nothing grows but holdings and the queue of entries to delete.
+/// Whether a reservation ends, and nothing grows but holdings, the queue of entries to delete, and the record that
+/// replaces a standing order.
 fn only_ends_reservations(mut touched: Vec<Touched<'_>>) -> bool {
-    touched.retain(|entry| !matches!(entry.key, StateKey::Ending(_) | StateKey::EndingItem(..)));
+    touched.retain(|entry| {
+        !matches!(entry.key, StateKey::Ending(_) | StateKey::EndingItem(..) | StateKey::PaymentOrder(_))
+    });
     let reserves =
         |key, value: Option<&StateValue>| value.is_some_and(|value| families::reservation(key, value).is_some());
     added(&touched).1 == 0

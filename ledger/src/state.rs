@@ -10,9 +10,9 @@ use syndic_types::asset::AssetCode;
 use syndic_types::auction::AuctionState;
 use syndic_types::families::{
     agreement, alias, attestation, campaign, contract, distribution, fx, kyc, mandate, payment_return, payout, policy,
-    settlement, standing_order,
+    settlement,
 };
-use syndic_types::families::{authority, entitlement, firm_quote};
+use syndic_types::families::{approvals, authority, entitlement, firm_quote};
 use syndic_types::gift::GiftState;
 use syndic_types::governance::{AssetCodeState, LastChangeState, ProposalNumber, Setting};
 use syndic_types::hash::Digest;
@@ -24,8 +24,8 @@ use syndic_types::request::RequestState;
 use syndic_types::signature::PublicKey;
 use syndic_types::state::{
     AccountState, AssetState, ChainState, EndingItemState, EndingState, FormerVoteKeysState, HoldingState,
-    InstitutionState, OrderState, ParametersState, PaymentState, ProposalState, QuotaUseState, RecordState,
-    RosterState, SlotState, SponsorshipState, StateKey, StateValue,
+    InstitutionState, ParametersState, PaymentState, ProposalState, QuotaUseState, RecordState, RosterState, SlotState,
+    SponsorshipState, StateKey, StateValue,
 };
 use syndic_types::transaction::TransactionId;
 use syndic_types::voucher::{SaleState, ShownCode, ShownState, VoucherHolderState, VoucherTermsState};
@@ -365,7 +365,6 @@ impl<'a> Overlay<'a> {
         account(account: AccountId) = StateKey::Account(account) => Account(AccountState);
         asset(asset: AssetCode) = StateKey::Asset(asset) => Asset(AssetState);
         holding(account: AccountId, asset: AssetCode) = StateKey::Holding(account, asset) => Holding(HoldingState);
-        order(payer: AccountId, order: Digest) = StateKey::Order(payer, order) => Order(OrderState);
         payment(payment: PaymentId) = StateKey::Payment(payment) => Payment(PaymentState);
         record(by: Actor, document: DocumentHash) = StateKey::Record(by, document) => Record(RecordState);
         transaction_ids(minute: u64) = StateKey::TransactionIds(minute) => TransactionIds(SlotState);
@@ -390,7 +389,6 @@ impl<'a> Overlay<'a> {
         payout(key: payout::Key) = StateKey::Payout(key) => Payout(payout::State);
         payment_return(key: payment_return::Key) = StateKey::PaymentReturn(key) => PaymentReturn(payment_return::State);
         mandate(key: mandate::Key) = StateKey::Mandate(key) => Mandate(mandate::State);
-        standing_order(key: standing_order::Key) = StateKey::StandingOrder(key) => StandingOrder(standing_order::State);
         campaign(key: campaign::Key) = StateKey::Campaign(key) => Campaign(campaign::State);
         attestation(key: attestation::Key) = StateKey::Attestation(key) => Attestation(attestation::State);
         agreement(key: agreement::Key) = StateKey::Agreement(key) => Agreement(agreement::State);
@@ -403,6 +401,7 @@ impl<'a> Overlay<'a> {
         authority(key: authority::Key) = StateKey::Authority(key) => Authority(authority::State);
         entitlement(key: entitlement::Key) = StateKey::Entitlement(key) => Entitlement(entitlement::State);
         firm_quote(key: firm_quote::Key) = StateKey::FirmQuote(key) => FirmQuote(firm_quote::State);
+        approvals(key: approvals::Key) = StateKey::Approvals(key) => Approvals(approvals::State);
         sponsorship(code: InstitutionCode) = StateKey::Sponsorship(code) => Sponsorship(SponsorshipState);
     }
 }

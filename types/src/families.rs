@@ -6,6 +6,7 @@
 pub mod agreement;
 pub mod alias;
 pub mod approval;
+pub mod approvals;
 pub mod attestation;
 pub mod auction;
 pub mod authority;
@@ -24,6 +25,7 @@ pub mod kyc;
 pub mod mandate;
 pub mod offer;
 pub mod payment;
+pub mod payment_order;
 pub mod payment_return;
 pub mod payout;
 pub mod policy;
@@ -71,7 +73,9 @@ macro_rules! with_families {
                 Campaign campaign,
                 Authority authority,
                 Entitlement entitlement,
-                FirmQuote firm_quote
+                FirmQuote firm_quote,
+                Approvals approvals,
+                PaymentOrder payment_order
             ]
             $($arguments)*
         }

@@ -4,6 +4,7 @@
 //! added since takes one further tag, and declares its instructions in its own module of [`crate::families`].
 
 mod admission;
+mod awaiting;
 mod declarations;
 
 pub use crate::families::payment::{

@@ -7,6 +7,7 @@ use crate::account::{AccountId, AccountNumber};
 use crate::asset::AssetCode;
 use crate::codec::{Bytes, List, Text, Version};
 use crate::families::payment::Failure;
+use crate::families::payout::FileChunk;
 use crate::ids::Actor;
 use crate::institution::InstitutionCode;
 use crate::receipt::Receipt;
@@ -42,6 +43,13 @@ impl NamesParties for Receipt {
     fn each_party(&self, each: &mut dyn FnMut(Actor)) {
         self.outcome.each_party(each);
         self.events.each_party(each);
+    }
+}
+
+/// A payee learns of a line when it is paid, not when it is stored.
+impl NamesParties for FileChunk {
+    fn each_party(&self, each: &mut dyn FnMut(Actor)) {
+        each(Actor::Account(self.payout.payer));
     }
 }
 

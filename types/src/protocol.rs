@@ -76,6 +76,12 @@ pub struct ProtocolConfig {
     pub corrections_have_reserve: bool,
     /// Whether what a payee's restricted key gives up of a hold counts against its daily limit for that asset.
     pub releases_count_as_spending: bool,
+    /// Whether a paid order is stored with its details, under a key by which its run and its other spellings can be listed.
+    pub order_keys_have_details: bool,
+    /// Whether an idempotency key ignores a conversion's route and limit, and a transfer's refund deadline.
+    pub idempotency_keys_compare_details: bool,
+    /// Whether a standing order that ended after paying is remembered, so that creating it again pays no date twice.
+    pub ended_standing_orders_are_kept: bool,
 }
 
 const V1: ProtocolConfig = ProtocolConfig {
@@ -110,6 +116,9 @@ const V1: ProtocolConfig = ProtocolConfig {
     returns_are_refunds: false,
     corrections_have_reserve: false,
     releases_count_as_spending: false,
+    order_keys_have_details: false,
+    idempotency_keys_compare_details: false,
+    ended_standing_orders_are_kept: false,
 };
 
 const V2: ProtocolConfig = ProtocolConfig { version: 2, proposal_retention: Some(30 * DAY), ..V1 };
@@ -151,6 +160,9 @@ const V4: ProtocolConfig = ProtocolConfig {
     returns_are_refunds: true,
     corrections_have_reserve: true,
     releases_count_as_spending: true,
+    order_keys_have_details: true,
+    idempotency_keys_compare_details: true,
+    ended_standing_orders_are_kept: true,
     ..V3
 };
 

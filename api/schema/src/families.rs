@@ -3,6 +3,7 @@
 pub mod agreement;
 pub mod alias;
 pub mod approval;
+pub mod approvals;
 pub mod attestation;
 pub mod authority;
 pub mod campaign;
@@ -16,6 +17,7 @@ pub mod idempotency;
 pub mod key_recovery;
 pub mod kyc;
 pub mod mandate;
+pub mod payment_order;
 pub mod payment_return;
 pub mod payout;
 pub mod policy;

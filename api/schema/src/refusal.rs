@@ -29,8 +29,8 @@ pub struct Refusal {
     pub payment_transaction: Option<String>,
     /// For `order_repeated` in response to a submission: the original payment, if the node still has that transaction.
     pub first_payment: Option<Box<PaidOrder>>,
-    /// With `first_payment`: which of `payee`, `asset`, `amount`, `end_to_end_id` and `remittance` differ from the
-    /// original payment. Empty if the order was repeated unchanged.
+    /// With `first_payment`, and for any key of protocol 4: which of `payee`, `asset`, `amount`, `end_to_end_id` and
+    /// `remittance` differ from the original payment. Empty if the order was repeated unchanged.
     pub differs: Option<Vec<String>>,
 }
 

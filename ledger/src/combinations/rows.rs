@@ -70,7 +70,7 @@ macro_rules! moves_no_value {
 }
 
 moves_no_value!(account, record, governance, validator, idempotency, key_recovery, alias, attestation);
-moves_no_value!(kyc, sealed, campaign, authority);
+moves_no_value!(kyc, sealed, campaign, authority, payment_order);
 
 fn asset() -> Value {
     Value::Moves(vec![row("Mint", "", "mint 10 GEM B")])
@@ -137,7 +137,16 @@ fn payout() -> Value {
             "payout N B 10GEM all until END | chunk N B 10GEM stage; line N B 10GEM",
             "chunk N B 10GEM settle; line N B 10GEM",
         ),
+        row(
+            "Scheduled file",
+            "file N B 10GEM prepare DUE END | file N B 10GEM store DUE END | file N B 10GEM release DUE END",
+            "",
+        ),
     ])
+}
+
+fn approvals() -> Value {
+    Value::Moves(vec![row("Approval request", "approval N B 10GEM submit END", "approval N B 10GEM approve END")])
 }
 
 fn payment_return() -> Value {

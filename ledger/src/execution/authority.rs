@@ -4,7 +4,7 @@
 
 use super::{Execution, Stop};
 use crate::state::{Overlay, Unreadable};
-use syndic_types::account::AccountId;
+use syndic_types::account::{AccountId, KeySet};
 use syndic_types::families::authority::{Key, Refusal, State};
 use syndic_types::hash::{self, Context, Digest};
 use syndic_types::institution::InstitutionCode;
@@ -26,6 +26,14 @@ fn put_count(overlay: &mut Overlay<'_>, key: Key, count: u64) -> Result<(), Unre
 pub(crate) fn increment(overlay: &mut Overlay<'_>, key: Key) -> Result<(), Unreadable> {
     let next = count(overlay, key)?.saturating_add(1);
     put_count(overlay, key, next)
+}
+
+/// An actor's own keys, if the actor exists.
+pub(crate) fn own_keys(overlay: &mut Overlay<'_>, actor: Actor) -> Result<Option<KeySet>, Unreadable> {
+    Ok(match actor {
+        Actor::Account(account) => overlay.account(account)?.map(|state| state.keys.clone()),
+        Actor::Institution(code) => overlay.institution(code)?.map(|state| state.operator.clone()),
+    })
 }
 
 /// The digest of an actor's own keys and of how often they have changed, if the actor exists. What is bound to it stays void

@@ -1,23 +1,82 @@
 //! Order keys, which transfers, payout lines and collections share: each is paid once within the retention.
+//!
+//! Protocols 1 to 3 store a key under its digest. Protocol 4 stores it with its details under its slot, and still honours the
+//! older entries.
 
 use super::expiry::{self, is_over};
 use super::{Execution, Stop};
+use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::codec::Version;
-use syndic_types::families::payout::{Key, PayoutId, Refusal, State, Status};
+use syndic_types::families::payment::Order;
+use syndic_types::families::payment_order::{self, Details, OrderKind, Paid, remittance_digest};
+use syndic_types::families::payout::{Key, Line, PayoutId, Refusal, State, Status};
 use syndic_types::hash::Digest;
 use syndic_types::numbers::Timestamp;
 use syndic_types::receipt::RefusalReason;
 use syndic_types::state::{EndingKey, OrderState, StateKey, StateValue};
 
+/// An order key, and the digests under which it may be stored.
+#[derive(Clone, Copy)]
+pub(crate) struct OrderKey<'a> {
+    owner: AccountId,
+    order: &'a Order,
+    digest: Digest,
+    /// None before protocol 4.
+    slot: Option<Digest>,
+}
+
+/// The payment and the end of the retention of an order key in either format; none for any other value.
+pub fn order_record(value: &StateValue) -> Option<OrderState> {
+    if let StateValue::Order(state) = value {
+        return Some(*state);
+    }
+    let StateValue::PaymentOrder(state) = value else { return None };
+    let payment_order::State::Paid(paid) = &**state else { return None };
+    Some(OrderState { version: Version, payment: paid.payment, until: paid.until })
+}
+
+/// The details of a payout line, as its order key keeps them.
+pub fn line_details(line: &Line) -> Details {
+    Details {
+        counterparty: line.payee,
+        collected_for: None,
+        asset: line.asset,
+        amount: line.amount,
+        end_to_end_id: line.end_to_end_id.clone().unwrap_or_default(),
+        remittance: remittance_digest(line.remittance.as_ref().map(|text| text.as_str())),
+    }
+}
+
+fn stored(overlay: &mut Overlay<'_>, owner: AccountId, digest: Digest) -> Result<Option<OrderState>, Unreadable> {
+    overlay.get(StateKey::Order(owner, digest))?.map(|value| order_record(value).ok_or(Unreadable)).transpose()
+}
+
+/// Whether an order key is stored under a digest or a slot, and its retention has ended.
+pub(crate) fn is_order_over(
+    overlay: &mut Overlay<'_>,
+    owner: AccountId,
+    digest: Digest,
+    now: Timestamp,
+) -> Result<bool, Unreadable> {
+    Ok(stored(overlay, owner, digest)?.is_some_and(|state| is_over(state.until, now)))
+}
+
 impl Execution<'_, '_> {
+    pub(crate) fn order_key<'k>(&self, kind: OrderKind, owner: AccountId, order: &'k Order) -> OrderKey<'k> {
+        let slot = self.config.order_keys_have_details.then(|| payment_order::slot(kind, order));
+        OrderKey { owner, order, digest: kind.digest(order), slot }
+    }
+
     /// Refuses an order that was paid, or that an all-or-nothing payout may still pay.
-    pub(crate) fn check_order(&mut self, payer: AccountId, order: Digest) -> Result<(), Stop> {
-        let now = self.now;
-        if let Some(state) = self.overlay.order(payer, order)?.filter(|state| !is_over(state.until, now)) {
-            return Err(RefusalReason::OrderRepeated(state.payment).into());
+    pub(crate) fn check_order(&mut self, key: OrderKey<'_>) -> Result<(), Stop> {
+        let (payer, now) = (key.owner, self.now);
+        for digest in key.slot.into_iter().chain([key.digest]) {
+            if let Some(state) = stored(self.overlay, payer, digest)?.filter(|state| !is_over(state.until, now)) {
+                return Err(RefusalReason::OrderRepeated(state.payment).into());
+            }
         }
-        let Some(&State::Claim(opened)) = self.overlay.payout(Key::Claim(payer, order))? else { return Ok(()) };
+        let Some(&State::Claim(opened)) = self.overlay.payout(Key::Claim(payer, key.digest))? else { return Ok(()) };
         let is_pending = match self.overlay.payout(Key::Payout(PayoutId { payer, opened }))? {
             Some(State::Payout(payout)) if payout.status == Status::Open => !is_over(payout.header.until, now),
             Some(State::Payout(payout)) => payout.status == Status::Committed,
@@ -26,18 +85,36 @@ impl Execution<'_, '_> {
         if is_pending { Err(RefusalReason::Payout(Refusal::OrderPending(opened.transaction)).into()) } else { Ok(()) }
     }
 
-    /// Records that the present instruction paid an order, and queues the record for deletion.
-    pub(crate) fn remember_order(&mut self, payer: AccountId, order: Digest) -> Result<(), Stop> {
-        let until = self.put_order(payer, order)?;
-        Ok(expiry::note(self.overlay, until, EndingKey::Order(payer, order))?)
+    /// The same for the order of a payout line.
+    pub(crate) fn check_line(&mut self, line: &Line) -> Result<(), Stop> {
+        let key = self.order_key(OrderKind::Payment, line.payer, &line.order);
+        self.check_order(key)
     }
 
-    /// The same for a caller that deletes the record itself; gives the time from which it may.
-    pub(crate) fn put_order(&mut self, payer: AccountId, order: Digest) -> Result<Timestamp, Stop> {
+    /// Records that the present instruction paid an order, and queues the record for deletion.
+    pub(crate) fn remember_order(&mut self, key: OrderKey<'_>, details: impl FnOnce() -> Details) -> Result<(), Stop> {
+        let (digest, until) = self.put_order(key, details)?;
+        Ok(expiry::note(self.overlay, until, EndingKey::Order(key.owner, digest))?)
+    }
+
+    /// Records that a payout line was paid. Gives the digest of the record's state key, because the payout deletes the record.
+    pub(crate) fn put_line(&mut self, line: &Line) -> Result<Digest, Stop> {
+        let key = self.order_key(OrderKind::Payment, line.payer, &line.order);
+        Ok(self.put_order(key, || line_details(line))?.0)
+    }
+
+    fn put_order(&mut self, key: OrderKey<'_>, details: impl FnOnce() -> Details) -> Result<(Digest, Timestamp), Stop> {
         // Saturation: remembered until the end of time.
-        let until = self.now.saturating_add(self.parameters.order_retention);
-        let state = OrderState { version: Version, payment: self.payment_id(), until };
-        self.overlay.set(StateKey::Order(payer, order), Some(StateValue::Order(state)))?;
-        Ok(until)
+        let (payment, until) = (self.payment_id(), self.now.saturating_add(self.parameters.order_retention));
+        let (digest, value) = match key.slot {
+            Some(slot) => {
+                let (order, details) = (key.order.clone(), details());
+                let paid = Paid { version: Version, order, details, payment, time: self.now, until };
+                (slot, StateValue::PaymentOrder(Box::new(payment_order::State::Paid(paid))))
+            }
+            None => (key.digest, StateValue::Order(OrderState { version: Version, payment, until })),
+        };
+        self.overlay.set(StateKey::Order(key.owner, digest), Some(value))?;
+        Ok((digest, until))
     }
 }

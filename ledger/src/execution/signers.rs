@@ -2,9 +2,10 @@
 //!
 //! - each family names who must sign for its instructions; all of them are checked, whatever was found before;
 //! - keys are those at the start of the transaction: new keys count for later transactions;
-//! - an account or asset that does not exist yet is judged by the instruction that makes it earlier in the transaction.
+//! - an account or asset that does not exist yet is judged by the instruction that makes it earlier in the transaction;
+//! - in the transaction of an approved request, its owner counts as signed and no key does.
 
-use super::authority::{administrator, keys_digest};
+use super::authority::{administrator, keys_digest, own_keys};
 use super::expiry::{Expires, is_over};
 use super::restricted::{self, Need};
 use crate::state::{Overlay, Unreadable};
@@ -27,6 +28,8 @@ pub(crate) struct Signers<'c, 'a> {
     pub(crate) instructions: &'c [Instruction],
     /// The keys that signed.
     pub(crate) keys: &'c [PublicKey],
+    /// The owner of the approved request that the transaction executes.
+    pub(crate) approved: Option<Actor>,
     /// The place of the instruction that is checked.
     pub(crate) place: u8,
     /// What a restricted key needs to sign it.
@@ -57,6 +60,7 @@ impl<'c, 'a> Signers<'c, 'a> {
             now,
             instructions,
             keys,
+            approved: None,
             place: 0,
             need: Need::OwnKeys,
             config: ProtocolConfig::for_version(protocol),
@@ -96,24 +100,56 @@ impl<'c, 'a> Signers<'c, 'a> {
         self.institution(administrator.unwrap_or(code))
     }
 
+    /// Lets the rest of the transaction act for the owner of an approved request, and for no other party. Any key may sign such a
+    /// transaction, and nodes sign it with their own, so the signatures must not count.
+    pub(crate) fn act_as_approved(&mut self, owner: Actor) -> Result<(), Unreadable> {
+        self.keys = &[];
+        self.approved = Some(owner);
+        self.actor(owner)
+    }
+
     /// Whether an account's own keys have signed. It requires nothing.
     pub(crate) fn has_keys_of(&mut self, account: AccountId) -> Result<bool, Unreadable> {
-        Ok(self.overlay.account(account)?.is_some_and(|state| state.keys.is_met_by(self.keys)))
+        let is_approved = self.approved == Some(Actor::Account(account));
+        Ok(self.overlay.account(account)?.is_some_and(|state| is_approved || state.keys.is_met_by(self.keys)))
     }
 
     /// Requires that each of some keys has signed and is one of an account's, whatever its threshold is.
     pub(crate) fn keys_of(&mut self, account: AccountId, keys: &[PublicKey]) -> Result<(), Unreadable> {
-        let signed = self.keys;
+        let (signed, is_approved) = (self.keys, self.approved == Some(Actor::Account(account)));
+        let has_signed = |key: &PublicKey| is_approved || signed.contains(key);
         self.part_of(account, |own| {
-            !keys.is_empty()
-                && keys.iter().all(|key| signed.contains(key) && own.keys.iter().any(|each| each.key == *key))
+            !keys.is_empty() && keys.iter().all(|key| has_signed(key) && own.keys.iter().any(|each| each.key == *key))
         })
     }
 
     /// Requires any one key of an account.
     pub(crate) fn any_key_of(&mut self, account: AccountId) -> Result<(), Unreadable> {
-        let signed = self.keys;
-        self.part_of(account, |own| own.keys.iter().any(|each| signed.contains(&each.key)))
+        let (signed, is_approved) = (self.keys, self.approved == Some(Actor::Account(account)));
+        self.part_of(account, |own| is_approved || own.keys.iter().any(|each| signed.contains(&each.key)))
+    }
+
+    /// Requires that a key has signed, and is one of an actor's own or a restricted key of it that meets the need. That gives no
+    /// authority over the actor.
+    pub(crate) fn key_of(&mut self, owner: Actor, key: PublicKey) -> Result<(), Unreadable> {
+        if self.named.is_some() {
+            return self.actor(owner);
+        }
+        if let Actor::Institution(code) = owner
+            && self.overlay.institution(code)?.is_some_and(|state| state.status != InstitutionStatus::Active)
+        {
+            return self.refuse(RefusalReason::InstitutionInactive(code));
+        }
+        match (own_keys(self.overlay, owner)?, owner) {
+            (None, Actor::Account(account)) => self.refuse(RefusalReason::NoAccount(account)),
+            (None, Actor::Institution(code)) => self.refuse(RefusalReason::NoInstitution(code)),
+            (Some(_), _) if !self.keys.contains(&key) => self.refuse(RefusalReason::Unauthorised(owner)),
+            (Some(own), _) if own.keys.iter().any(|each| each.key == key) => {
+                self.in_part.get_or_insert(owner);
+                Ok(())
+            }
+            (Some(_), _) => self.restricted_key_of(owner, &[key]),
+        }
     }
 
     fn part_of(&mut self, account: AccountId, is_met: impl FnOnce(&KeySet) -> bool) -> Result<(), Unreadable> {
@@ -189,20 +225,21 @@ impl<'c, 'a> Signers<'c, 'a> {
                 },
             },
         };
-        if !is_met {
-            return self.restricted_key_of(actor);
+        if !is_met && self.approved != Some(actor) {
+            let signed = self.keys;
+            return self.restricted_key_of(actor, signed);
         }
         self.met.push(actor);
         Ok(())
     }
 
-    /// Requires a restricted key of an actor whose own keys did not sign. The first signer that is permitted counts.
-    fn restricted_key_of(&mut self, owner: Actor) -> Result<(), Unreadable> {
+    /// Requires a restricted key of an actor whose own keys did not sign. The first of `signed` that is permitted counts.
+    fn restricted_key_of(&mut self, owner: Actor, signed: &[PublicKey]) -> Result<(), Unreadable> {
         let mut fault = RefusalReason::Unauthorised(owner);
-        if self.keys.len() > restricted_key::SIGNERS_MAX {
+        if signed.len() > restricted_key::SIGNERS_MAX {
             return self.refuse(fault);
         }
-        for key in self.keys.iter().map(|key| restricted_key::Key { owner, key: *key }) {
+        for key in signed.iter().map(|key| restricted_key::Key { owner, key: *key }) {
             let Some(state) = restricted::stored(self.overlay, key)? else { continue };
             if Some(state.granted_by) != keys_digest(self.overlay, owner)? {
                 continue;

@@ -1,6 +1,7 @@
 //! Idempotency keys: at most one applied transaction for each key of an owner, for `order_retention`.
 //!
-//! A transaction that is refused claims nothing, so it can be corrected and sent again with the same key.
+//! A transaction that is refused claims nothing, so it can be corrected and sent again with the same key. From protocol 4
+//! on, a key keeps the digest of its instructions' details, so a repeat may take another route or limit.
 
 mod history;
 
@@ -12,11 +13,12 @@ use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
 use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
-use syndic_types::codec::Version;
+use syndic_types::codec::{List, Version};
 use syndic_types::families::idempotency::{Instruction, Key, Refusal, State};
-use syndic_types::hash::{self, Context};
+use syndic_types::families::{approvals, fx};
+use syndic_types::hash::{self, Context, Digest};
 use syndic_types::instruction::Instruction as AnyInstruction;
-use syndic_types::numbers::Timestamp;
+use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::receipt::{Invariant, RefusalReason};
 use syndic_types::state::{EndingKey, KeyPrefix, StateKey, StateValue};
 
@@ -57,8 +59,12 @@ impl Family for Rules {
         if is_empty || conflict(execution.overlay, key, execution.instructions, now)?.is_some() {
             return Err(RefusalReason::Idempotency(Refusal::Malformed).into());
         }
-        let (key, instructions) =
-            (StateKey::Idempotency(key), hash::hash_of(Context::Instructions, &execution.instructions));
+        let instructions = if execution.config.idempotency_keys_compare_details {
+            details_digest(execution.instructions)
+        } else {
+            hash::hash_of(Context::Instructions, &execution.instructions)
+        };
+        let key = StateKey::Idempotency(key);
         let until = now.saturating_add(execution.parameters.order_retention);
         let state = State { version: Version, transaction: execution.transaction, instructions, until };
         execution.overlay.set(key, Some(StateValue::Idempotency(Box::new(state))))?;
@@ -95,10 +101,42 @@ fn conflict(
     now: Timestamp,
 ) -> Result<Option<Refusal>, Unreadable> {
     let first = stored(overlay, StateKey::Idempotency(key))?.filter(|first| !is_over(first.until, now));
-    Ok(first.map(|first| match first.instructions == hash::hash_of(Context::Instructions, &instructions) {
+    Ok(first.map(|first| match is_repeat(&first, instructions) {
         true => Refusal::Repeated(first.transaction),
         false => Refusal::Conflict(first.transaction),
     }))
+}
+
+/// Whether some instructions repeat those that claimed a key.
+///
+/// The two digests have different hash contexts, so a key that is older than protocol 4 matches only the exact instructions.
+pub fn is_repeat(first: &State, instructions: &[AnyInstruction]) -> bool {
+    first.instructions == hash::hash_of(Context::Instructions, &instructions)
+        || first.instructions == details_digest(instructions)
+}
+
+/// The digest of instructions without the fields that a client chooses anew on each attempt: the providers and the limit of a
+/// conversion, and the refund deadline of a transfer. It does not matter whether an approval request runs them.
+fn details_digest(instructions: &[AnyInstruction]) -> Digest {
+    let mut details = instructions.to_vec();
+    details.retain(|instruction| {
+        !matches!(instruction, AnyInstruction::Approvals(own) if matches!(**own, approvals::Instruction::Execute { .. }))
+    });
+    for instruction in &mut details {
+        match instruction {
+            AnyInstruction::Transfer(transfer) => transfer.refundable_until = None,
+            AnyInstruction::Fx(own) => {
+                if let fx::Instruction::Pay { from, route, pay, receive, is_receive_exact, .. } = &mut **own {
+                    let last = route.last().map(|hop| fx::Hop { provider: *from, asset: hop.asset });
+                    *route = List::try_from(Vec::from_iter(last)).unwrap_or_default();
+                    let limit = if *is_receive_exact { pay } else { receive };
+                    *limit = Amount::ZERO;
+                }
+            }
+            _ => {}
+        }
+    }
+    hash::hash_of(Context::Name, &("payment details", details))
 }
 
 fn stored(overlay: &mut Overlay<'_>, key: StateKey) -> Result<Option<State>, Unreadable> {

@@ -10,6 +10,7 @@ mod transfer;
 use crate::checks::Rule;
 use crate::execution::expiry::Reservation;
 use crate::execution::expiry::is_over;
+use crate::execution::orders::is_order_over;
 use crate::execution::restricted::Need;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
@@ -89,12 +90,11 @@ impl Expiry for Rules {
     }
 
     fn can_forget(overlay: &mut Overlay<'_>, key: StateKey, now: Timestamp) -> Result<bool, Unreadable> {
-        let until = match key {
-            StateKey::Order(payer, order) => overlay.order(payer, order)?.map(|state| state.until),
-            StateKey::Payment(payment) => overlay.payment(payment)?.map(|state| state.until),
-            _ => None,
-        };
-        Ok(until.is_some_and(|until| is_over(until, now)))
+        match key {
+            StateKey::Order(payer, order) => is_order_over(overlay, payer, order, now),
+            StateKey::Payment(payment) => Ok(overlay.payment(payment)?.is_some_and(|state| is_over(state.until, now))),
+            _ => Ok(false),
+        }
     }
 
     fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {

@@ -8,12 +8,14 @@
 
 mod checks;
 mod chunk;
+mod file;
 mod history;
 
 use super::{Class, Expiry, Family, HoldingKey, Profile};
 use crate::checks::Rule;
 use crate::execution::authority::keys_digest;
 use crate::execution::expiry::{self, Expires, Reservation, is_over};
+use crate::execution::orders::is_order_over;
 use crate::execution::restricted::Need;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop, not_zero};
@@ -39,7 +41,10 @@ impl Family for Rules {
     type Expiry = Self;
     type Audit = checks::Auditor;
     type History = history::Replay;
-    const INVARIANTS: &'static [(Invariant, Rule)] = &[(Invariant::FamilyRulesHold, checks::payouts_keep_their_totals)];
+    const INVARIANTS: &'static [(Invariant, Rule)] = &[
+        (Invariant::FamilyRulesHold, checks::payouts_keep_their_totals),
+        (Invariant::FamilyRulesHold, checks::files_keep_their_lines),
+    ];
     const USES_WORK_BUDGET: bool = false;
 
     fn profile(instruction: &Instruction) -> Profile {
@@ -48,29 +53,43 @@ impl Family for Rules {
             Instruction::Cancel(_) | Instruction::Line(_) | Instruction::Chunk(Chunk { step: Step::Settle, .. }) => {
                 Class::Releases
             }
-            Instruction::Open(_) | Instruction::Chunk(_) => Class::Ordinary,
+            Instruction::Open(_)
+            | Instruction::Chunk(_)
+            | Instruction::Prepare { .. }
+            | Instruction::Store(_)
+            | Instruction::Release { .. } => Class::Ordinary,
         };
-        Profile { class, long_entry: None }
+        let long_entry = if let Instruction::Release { payout, .. } = instruction {
+            Some(StateKey::Payout(Key::Stored(payout.opened, 0)))
+        } else {
+            None
+        };
+        Profile { class, long_entry }
     }
 
-    fn permission(_: &Instruction) -> Need {
-        Need::OwnKeys
+    fn permission(instruction: &Instruction) -> Need {
+        if matches!(instruction, Instruction::Prepare { .. }) { file::PREPARING } else { Need::OwnKeys }
     }
 
     fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         match instruction {
             Instruction::Open(header) => signers.account(header.payer),
-            Instruction::Cancel(id) => {
-                let payout = stored(signers.overlay, *id)?;
-                signers.owner_until_expiry(payout, RefusalReason::Payout(Refusal::Unknown))
-            }
-            Instruction::Chunk(_) | Instruction::Line(_) => Ok(()),
+            Instruction::Cancel(id) => file::authorise_cancel(*id, signers),
+            Instruction::Prepare { header, by } => signers.key_of(Actor::Account(header.payer), *by),
+            Instruction::Release { payout, .. } => signers.account(payout.payer),
+            Instruction::Chunk(_) | Instruction::Line(_) | Instruction::Store(_) => Ok(()),
         }
     }
 
     fn apply(instruction: &Instruction, execution: &mut Execution<'_, '_>) -> Result<(), Stop> {
         match (instruction, execution.instructions.first()) {
-            (Instruction::Open(header), _) => execution.payout_open(header),
+            (Instruction::Open(header), _) => {
+                let id = PayoutId { payer: header.payer, opened: execution.payment_id() };
+                execution.payout_open(id, header)
+            }
+            (Instruction::Prepare { header, by }, _) => execution.prepare_file(header, *by),
+            (Instruction::Store(chunk), _) => execution.store_chunk(chunk),
+            (Instruction::Release { payout, header }, _) => execution.release_file(*payout, header),
             (Instruction::Cancel(id), _) => execution.payout_cancel(*id),
             (Instruction::Chunk(chunk), _) => execution.payout_chunk(chunk),
             // That chunk has run every instruction after it.
@@ -102,6 +121,8 @@ impl Expiry for Rules {
                     ..Reservation::at(due, id.payer, name, settle.into())
                 })
             }
+            (StateKey::Payout(Key::File(id)), State::File(own)) => file::file_reservation(*id, own),
+            (_, State::Stored(chunk)) => file::chunk_reservation(chunk),
             _ => None,
         }
     }
@@ -112,12 +133,14 @@ impl Expiry for Rules {
             Some(State::Payout(payout)) => expiry::is_forgotten(overlay, Some(payout), now),
             Some(State::Done(done)) if is_over(done.until, now) => {
                 for order in &done.orders {
-                    if overlay.order(done.payer, *order)?.is_some_and(|state| is_over(state.until, now)) {
+                    if is_order_over(overlay, done.payer, *order, now)? {
                         overlay.set(StateKey::Order(done.payer, *order), None)?;
                     }
                 }
                 Ok(true)
             }
+            Some(State::File(own)) => Ok(is_over(file::kept_until(&own.header), now)),
+            Some(State::Stored(chunk)) => Ok(is_over(chunk.until, now)),
             _ => Ok(false),
         }
     }
@@ -158,15 +181,19 @@ fn stored(overlay: &mut Overlay<'_>, id: PayoutId) -> Result<Option<Payout>, Unr
     Ok(if let Some(State::Payout(payout)) = overlay.payout(Key::Payout(id))? { Some(payout.clone()) } else { None })
 }
 
+fn is_malformed(header: &Header) -> bool {
+    let is_ascending = header.totals.is_sorted_by(|left, right| left.0 < right.0);
+    header.count == 0 || header.totals.is_empty() || !is_ascending || header.from >= header.until
+}
+
 impl Execution<'_, '_> {
-    fn payout_open(&mut self, header: &Header) -> Result<(), Stop> {
+    fn payout_open(&mut self, id: PayoutId, header: &Header) -> Result<(), Stop> {
         let Header { payer, totals, .. } = header;
         let standing = self.standing(*payer)?.not_closed()?;
-        let is_ascending = totals.is_sorted_by(|left, right| left.0 < right.0);
         let reserves = header.mode == Mode::AllOrNothing;
         // Staged lines keep their payees from closing, and nodes keep trying to finish them.
         let is_too_long = reserves && header.until.since(header.from.max(self.now)) > DAY;
-        if header.count == 0 || totals.is_empty() || !is_ascending || header.from >= header.until || is_too_long {
+        if is_malformed(header) || is_too_long {
             return Err(refused(Refusal::HeaderMalformed));
         }
         self.check_deadline(header.until)?;
@@ -191,13 +218,12 @@ impl Execution<'_, '_> {
             paid: 0,
             status: Status::Open,
         };
-        let id = PayoutId { payer: *payer, opened: self.payment_id() };
         expiry::forget(self.overlay, &payout, self.now, EndingKey::Entry(StateKey::Payout(Key::Payout(id))))?;
         self.put_status(id, payout, Status::Open)
     }
 
     fn payout_cancel(&mut self, id: PayoutId) -> Result<(), Stop> {
-        let payout = stored(self.overlay, id)?.ok_or(refused(Refusal::Unknown))?;
+        let Some(payout) = stored(self.overlay, id)? else { return self.cancel_file(id) };
         match payout.status {
             Status::Open => {}
             Status::Cancelled => return Err(refused(Refusal::Cancelled)),
@@ -216,6 +242,7 @@ impl Execution<'_, '_> {
         if !payout.is_open() && is_over(payout.forgotten_at(self.overlay)?, self.now) {
             expiry::forget(self.overlay, &payout, self.now, EndingKey::Entry(StateKey::Payout(Key::Payout(id))))?;
         }
+        self.follow_payout(id, status, payout.header.until)?;
         self.report_payout(id, Change::Status(status));
         self.put_payout(Key::Payout(id), Some(State::Payout(Payout { status, ..payout })))
     }

@@ -2,14 +2,15 @@
 //!
 //! - each date is run once and in order, never early; dates that passed while the chain stood still are made up for;
 //! - a payment that fails leaves an event and is not tried again, so it can't debit the payer by surprise later;
-//! - an order ends with its last date, or when one of its accounts is closed.
+//! - an order ends with its last date, or when one of its accounts is closed;
+//! - from protocol 4 on, an order may have explicit dates, and one that has paid is remembered after its end.
 
 mod history;
 
 use super::{Class, Expiry, Family, HoldingKey, Nothing, Profile};
 use crate::checks::{Rule, TransactionChange};
 use crate::execution::authority::forget_consent;
-use crate::execution::expiry::Reservation;
+use crate::execution::expiry::{self, Reservation, is_over};
 use crate::execution::restricted::Need;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop, attempted};
@@ -18,12 +19,13 @@ use syndic_types::account::AccountId;
 use syndic_types::calendar::{DAY, UTC_OFFSET_MAX};
 use syndic_types::codec::Version;
 use syndic_types::families::payment::Failure;
+use syndic_types::families::payment_order::{self, Dated, Dates, Ended, dates_digest, due};
 use syndic_types::families::standing_order::{
     Action, Change, Event, Instruction, Refusal, StandingOrderId, State, Terms,
 };
 use syndic_types::numbers::Timestamp;
 use syndic_types::receipt::{EventKind, Invariant, RefusalReason};
-use syndic_types::state::{KeyPrefix, StateKey, StateValue};
+use syndic_types::state::{EndingKey, KeyPrefix, StateKey, StateValue};
 
 pub(crate) struct Rules;
 
@@ -53,27 +55,23 @@ impl Family for Rules {
 
     fn apply(instruction: &Instruction, execution: &mut Execution<'_, '_>) -> Result<(), Stop> {
         let id = &instruction.order;
+        if let Action::Create(terms) = &instruction.action {
+            return create(execution, id, terms, Dates::new());
+        }
         execution.concerned.push(id.payer);
-        let (change, after) = match (&instruction.action, execution.overlay.standing_order(id.key())?.cloned()) {
-            (Action::Create(terms), None) => (Some(Change::Created), Some(create(execution, id, terms)?)),
-            (Action::Create(_), Some(_)) => return Err(refused(Refusal::Exists)),
-            (Action::Cancel, Some(_)) => (None, None),
-            (Action::Resume, Some(state)) => {
+        match (&instruction.action, stored(execution.overlay, id)?) {
+            (Action::Cancel, Some(order)) => {
+                let last = order.order.next.saturating_sub(1);
+                end(execution, order, last)
+            }
+            (Action::Resume, Some(order)) => {
                 execution.standing(id.payer)?.not_closed()?.may_act()?;
                 execution.confirm_consent(id.payer, StateKey::StandingOrder(id.key()))?;
-                (None, Some(state))
+                put(execution, order)
             }
-            (Action::Run(number, terms), Some(state)) if *terms == state.terms => run(execution, state, *number)?,
-            (Action::Cancel | Action::Resume | Action::Run(..), _) => return Err(refused(Refusal::Unknown)),
-        };
-        for change in change.into_iter().chain(after.is_none().then_some(Change::Ended)) {
-            execution.emit(EventKind::StandingOrder(Event { order: id.clone(), change }));
+            (Action::Run(number, terms), Some(order)) if *terms == order.order.terms => run(execution, order, *number),
+            _ => Err(refused(Refusal::Unknown)),
         }
-        if after.is_none() {
-            forget_consent(execution.overlay, id.payer, StateKey::StandingOrder(id.key()))?;
-        }
-        let value = after.map(|state| StateValue::StandingOrder(Box::new(state)));
-        Ok(execution.overlay.set(StateKey::StandingOrder(id.key()), value)?)
     }
 }
 
@@ -81,46 +79,126 @@ const fn refused(refusal: Refusal) -> Stop {
     Stop::Refused(RefusalReason::StandingOrder(refusal))
 }
 
-fn create(execution: &mut Execution<'_, '_>, id: &StandingOrderId, terms: &Terms) -> Result<State, Stop> {
+/// A standing order of either kind with its explicit dates, which a periodic one lacks; none for any other value.
+pub fn standing_order_of(value: &StateValue) -> Option<(&State, &[Timestamp])> {
+    match value {
+        StateValue::StandingOrder(state) => Some((&**state, &[][..])),
+        StateValue::PaymentOrder(state) => match &**state {
+            payment_order::State::Dated(dated) => Some((&dated.order, &*dated.dates)),
+            _ => None,
+        },
+        _ => None,
+    }
+}
+
+/// A standing order of either kind. A periodic one has no dates.
+fn stored(overlay: &mut Overlay<'_>, id: &StandingOrderId) -> Result<Option<Dated>, Unreadable> {
+    let Some(value) = overlay.get(StateKey::StandingOrder(id.key()))? else { return Ok(None) };
+    let (order, dates) = standing_order_of(value).ok_or(Unreadable)?;
+    Ok(Some(Dated { order: order.clone(), dates: Dates::try_from(dates.to_vec()).map_err(|_| Unreadable)? }))
+}
+
+fn put(execution: &mut Execution<'_, '_>, order: Dated) -> Result<(), Stop> {
+    let key = StateKey::StandingOrder(order.order.id.key());
+    let value = if order.dates.is_empty() {
+        StateValue::StandingOrder(Box::new(order.order))
+    } else {
+        StateValue::PaymentOrder(Box::new(payment_order::State::Dated(order)))
+    };
+    Ok(execution.overlay.set(key, Some(value))?)
+}
+
+/// The record of a standing order that ended after paying, whether or not its retention is over.
+pub(super) fn ended(overlay: &mut Overlay<'_>, key: payment_order::Key) -> Result<Option<Ended>, Unreadable> {
+    let Some(value) = overlay.get(StateKey::PaymentOrder(key))? else { return Ok(None) };
+    let StateValue::PaymentOrder(state) = value else { return Err(Unreadable) };
+    if let payment_order::State::Ended(ended) = &**state { Ok(Some(ended.clone())) } else { Err(Unreadable) }
+}
+
+fn report(execution: &mut Execution<'_, '_>, id: &StandingOrderId, change: Change) {
+    execution.emit(EventKind::StandingOrder(Event { order: id.clone(), change }));
+}
+
+/// Sets up a standing order, which is periodic if it has no dates.
+pub(super) fn create(
+    execution: &mut Execution<'_, '_>,
+    id: &StandingOrderId,
+    terms: &Terms,
+    dates: Dates,
+) -> Result<(), Stop> {
+    execution.concerned.push(id.payer);
+    if stored(execution.overlay, id)?.is_some() {
+        return Err(refused(Refusal::Exists));
+    }
+    // Before the other checks, so that a repeat learns that it was paid, whatever has changed since.
+    if let Some(earlier) = ended(execution.overlay, id.key().into())?
+        && !is_over(earlier.until, execution.now)
+        && terms.first <= earlier.last_date
+    {
+        let refusal = if earlier.terms == *terms && earlier.dates == dates_digest(&dates) {
+            payment_order::Refusal::Repeated(earlier.last_date)
+        } else {
+            payment_order::Refusal::Conflict(earlier.last_date)
+        };
+        return Err(RefusalReason::PaymentOrder(refusal).into());
+    }
     execution.parties((id.payer, terms.payee), terms.asset, terms.amount)?;
     let is_valid = !id.reference.as_str().is_empty()
         && terms.count != Some(0)
         && execution.now.since(terms.first) < DAY
         && terms.utc_offset.unsigned_abs() <= UTC_OFFSET_MAX.unsigned_abs();
+    if !is_valid {
+        return Err(refused(Refusal::Malformed));
+    }
     execution.confirm_consent(id.payer, StateKey::StandingOrder(id.key()))?;
-    let state = State { version: Version, id: id.clone(), terms: terms.clone(), next: 1, failed: 0 };
-    if is_valid { Ok(state) } else { Err(refused(Refusal::Malformed)) }
+    report(execution, id, Change::Created);
+    let order = State { version: Version, id: id.clone(), terms: terms.clone(), next: 1, failed: 0 };
+    put(execution, Dated { order, dates })
 }
 
-/// Gives what became of the payment, and the order unless it has ended.
-fn run(
-    execution: &mut Execution<'_, '_>,
-    mut state: State,
-    number: u32,
-) -> Result<(Option<Change>, Option<State>), Stop> {
-    let (Terms { payee, asset, amount, count, .. }, due) = (state.terms.clone(), state.terms.due(state.next));
-    if number != state.next || execution.now < due {
-        return Err(refused(Refusal::NotDue(state.next, due)));
+fn run(execution: &mut Execution<'_, '_>, mut dated: Dated, number: u32) -> Result<(), Stop> {
+    let state = &mut dated.order;
+    let Terms { payee, asset, amount, count, .. } = state.terms;
+    let date = due(&state.terms, &dated.dates, state.next);
+    if number != state.next || execution.now < date {
+        return Err(refused(Refusal::NotDue(state.next, date)));
     }
     let consent = execution.check_not_suspended(state.id.payer, StateKey::StandingOrder(state.id.key()));
-    let change = match attempted(consent.and_then(|()| execution.pay((state.id.payer, payee), asset, amount)))? {
-        Ok(()) => Change::Paid(number),
-        Err(failure) => Change::Failed(number, failure),
-    };
+    let failure = attempted(consent.and_then(|()| execution.pay((state.id.payer, payee), asset, amount)))?.err();
+    report(execution, &state.id, failure.map_or(Change::Paid(number), |failure| Change::Failed(number, failure)));
     state.next = number.saturating_add(1);
-    state.failed = state.failed.saturating_add(u32::from(matches!(change, Change::Failed(..))));
-    let has_ended = count == Some(number) || matches!(change, Change::Failed(_, Failure::Closed(_)));
-    Ok((Some(change), (!has_ended).then_some(state)))
+    state.failed = state.failed.saturating_add(u32::from(failure.is_some()));
+    if count == Some(number) || matches!(failure, Some(Failure::Closed(_))) {
+        return end(execution, dated, number.saturating_sub(u32::from(failure.is_some())));
+    }
+    put(execution, dated)
+}
+
+/// Deletes a standing order that made no payment with a number above `last`, and remembers it if it made any.
+fn end(execution: &mut Execution<'_, '_>, Dated { order, dates }: Dated, last: u32) -> Result<(), Stop> {
+    let key = order.id.key();
+    report(execution, &order.id, Change::Ended);
+    forget_consent(execution.overlay, order.id.payer, StateKey::StandingOrder(key))?;
+    execution.overlay.set(StateKey::StandingOrder(key), None)?;
+    let has_paid = order.next.saturating_sub(1) > order.failed;
+    if !has_paid || !execution.config.ended_standing_orders_are_kept {
+        return Ok(());
+    }
+    let until = execution.now.saturating_add(execution.parameters.order_retention);
+    let (key, last_date) = (StateKey::PaymentOrder(key.into()), due(&order.terms, &dates, last));
+    let ended = Ended { version: Version, terms: order.terms, dates: dates_digest(&dates), last_date, until };
+    execution.overlay.set(key, Some(StateValue::PaymentOrder(Box::new(payment_order::State::Ended(ended)))))?;
+    Ok(expiry::note(execution.overlay, until, EndingKey::Entry(key))?)
 }
 
 impl Expiry for Rules {
     const RESERVATIONS: &'static [KeyPrefix] = &[KeyPrefix::StandingOrder];
 
     fn reservation(_: &StateKey, value: &StateValue) -> Option<Reservation> {
-        let StateValue::StandingOrder(state) = value else { return None };
+        let (state, dates) = standing_order_of(value)?;
         let run = Instruction { order: state.id.clone(), action: Action::Run(state.next, state.terms.clone()) };
         let name = format!("standing order {:?}", state.id.reference);
-        Some(Reservation::at(state.terms.due(state.next), state.id.payer, name, run.into()))
+        Some(Reservation::at(due(&state.terms, dates, state.next), state.id.payer, name, run.into()))
     }
 
     fn can_forget(_: &mut Overlay<'_>, _: StateKey, _: Timestamp) -> Result<bool, Unreadable> {

@@ -8,12 +8,15 @@
 //! - `payout A B 5CZK each` or `all` opens a payout of one line, `until 9d` by default;
 //!   `chunk A B 5CZK pay; line A B 5CZK` runs it, and so do `stage`
 //!   and `settle`;
+//! - `file A B 5CZK prepare FROM UNTIL` begins a stored file of one line, which `store` and `release` continue;
+//! - `approval A B 5CZK submit UNTIL` requests a transfer, and `approve` approves it;
 //! - `return B A 5CZK` returns a payment of A's in full, and takes `part 1`;
 //! - `permit A till transfer 5CZK` grants a restricted key, which may also be for `hold`;
 //! - `recover A KEY` starts a key recovery that `recovered A` completes after three days;
 //! - `alias A TEXT`; `consent A E` and `rely E A DOCUMENTS` share a customer check.
 
 use super::families::{agreement, contract, distribution, fx, settlement};
+use super::reservations::UNKNOWN;
 use super::{Script, account, actor, after, asset, key, money, option, payment_of_step};
 use crate::execution::listed;
 use std::collections::BTreeMap;
@@ -21,11 +24,11 @@ use syndic_types::account::KeySet;
 use syndic_types::calendar::{DAY, Period};
 use syndic_types::codec::{self, List};
 use syndic_types::families::{
-    alias, authority, entitlement, key_recovery, kyc, mandate, payment_return, payout, policy, restricted_key,
-    standing_order,
+    alias, approvals, authority, entitlement, key_recovery, kyc, mandate, payment_return, payout, policy,
+    restricted_key, standing_order,
 };
 use syndic_types::hash::{self, Context};
-use syndic_types::instruction::{Instruction, Order};
+use syndic_types::instruction::{Instruction, Order, Transfer, TransferAmount};
 use syndic_types::numbers::Timestamp;
 use syndic_types::receipt_tree::{ReceiptPath, receipts_root};
 use syndic_types::state::{StateKey, StateValue};
@@ -51,6 +54,7 @@ pub(super) fn instruction(values: &Values, words: &[&str]) -> Option<Instruction
         .or_else(|| of_payments(words))
         .or_else(|| of_mandates(values, words))
         .or_else(|| of_payouts(values, words))
+        .or_else(|| of_approvals(words))
 }
 
 fn of_assets(values: &Values, words: &[&str]) -> Option<Instruction> {
@@ -204,7 +208,7 @@ fn of_mandates(values: &Values, words: &[&str]) -> Option<Instruction> {
                     StateKey::Mandate(mandate::Key::Collection(id)) => Some(*id),
                     _ => None,
                 })
-                .unwrap_or(super::reservations::UNKNOWN),
+                .unwrap_or(UNKNOWN),
         ),
         _ => return None,
     };
@@ -214,7 +218,7 @@ fn of_mandates(values: &Values, words: &[&str]) -> Option<Instruction> {
 
 fn of_payouts(values: &Values, words: &[&str]) -> Option<Instruction> {
     const SALT: [u8; 16] = [7; 16];
-    let [verb @ ("payout" | "chunk" | "line"), payer, payee, sum, ref rest @ ..] = *words else { return None };
+    let [verb @ ("payout" | "chunk" | "line" | "file"), payer, payee, sum, ref rest @ ..] = *words else { return None };
     let (payer, (asset, amount)) = (account(payer), money(sum));
     let line = payout::Line {
         payer,
@@ -227,18 +231,39 @@ fn of_payouts(values: &Values, words: &[&str]) -> Option<Instruction> {
     };
     let roots = [receipts_root(&payout::leaves(&SALT, 0, std::iter::once(&line)))];
 
+    let header = |from: &str, until: &str, mode: &str| payout::Header {
+        payer,
+        run: "r".parse().unwrap(),
+        root: receipts_root(&roots),
+        salt: SALT,
+        count: 1,
+        totals: listed([(asset, amount)]),
+        from: after(from),
+        until: after(until),
+        mode: if mode == "all" { payout::Mode::AllOrNothing } else { payout::Mode::LineByLine },
+    };
+
     let instruction = match (verb, rest.first().copied()) {
-        ("payout", Some(mode)) => payout::Instruction::Open(payout::Header {
-            payer,
-            run: "r".parse().unwrap(),
-            root: receipts_root(&roots),
-            salt: SALT,
-            count: 1,
-            totals: listed([(asset, amount)]),
-            from: after("0"),
-            until: after(if let [.., "until", time] = rest { time } else { "9d" }),
-            mode: if mode == "all" { payout::Mode::AllOrNothing } else { payout::Mode::LineByLine },
-        }),
+        ("payout", Some(mode)) => {
+            let until = if let [.., "until", time] = *rest { time } else { "9d" };
+            payout::Instruction::Open(header("0", until, mode))
+        }
+        ("file", Some(step)) => {
+            let header = header(rest[1], rest[2], "each");
+            let file = values.keys().find_map(|key| match key {
+                StateKey::Payout(payout::Key::File(id)) => Some(*id),
+                _ => None,
+            });
+            match step {
+                "prepare" => payout::Instruction::Prepare { header, by: key(words[1]) },
+                "store" => payout::Instruction::Store(payout::FileChunk {
+                    payout: file?,
+                    path: ReceiptPath::all(&roots).remove(0),
+                    lines: listed([line]),
+                }),
+                _ => payout::Instruction::Release { payout: file?, header },
+            }
+        }
         ("chunk", Some(step)) => payout::Instruction::Chunk(payout::Chunk {
             payout: values
                 .keys()
@@ -255,6 +280,33 @@ fn of_payouts(values: &Values, words: &[&str]) -> Option<Instruction> {
             },
         }),
         _ => payout::Instruction::Line(line),
+    };
+    Some(instruction.into())
+}
+
+fn of_approvals(words: &[&str]) -> Option<Instruction> {
+    let ["approval", payer, payee, sum, step, until] = *words else { return None };
+    let (asset, amount) = money(sum);
+    let transfer = Instruction::Transfer(Transfer {
+        from: account(payer),
+        to: account(payee),
+        asset,
+        amount: TransferAmount::Exact(amount),
+        order: None,
+        end_to_end_id: "r".parse().ok(),
+        remittance: None,
+        refundable_until: None,
+    });
+    let terms = approvals::Terms {
+        owner: actor(payer),
+        reference: "r".parse().unwrap(),
+        note: "".parse().unwrap(),
+        instructions: approvals::Terms::encode_instructions(&[transfer])?,
+        expires: after(until),
+    };
+    let instruction = match step {
+        "submit" => approvals::Instruction::Submit { terms, by: key(payer) },
+        _ => approvals::Instruction::Approve { terms, keys: listed([key(payer)]) },
     };
     Some(instruction.into())
 }

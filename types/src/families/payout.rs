@@ -2,6 +2,9 @@
 //!
 //! A chunk is one transaction: a [`Chunk`] instruction, followed by its lines. Each line is an instruction of its own, so it has
 //! its own postings and its own [`PaymentId`].
+//!
+//! A *stored file* is a payout whose lines wait in the state: it is prepared, its chunks are stored, and the payer releases it.
+//! Nodes then submit the chunks when they are due.
 
 use super::Described;
 use super::declared::{Declared, PaymentKind, Purpose, Visibility, optional};
@@ -15,12 +18,24 @@ use crate::ids::{PaymentId, TransactionId};
 use crate::numbers::{Amount, Timestamp};
 use crate::receipt_tree::ReceiptPath;
 use crate::schema::Schema;
+use crate::signature::PublicKey;
 use crate::time_text::utc;
 
 /// The lines of every chunk but the last.
 pub const CHUNK_LINES: usize = 63;
 /// The most assets of one payout.
 pub const TOTALS_MAX: usize = 8;
+/// The most lines of a stored file, however large the state quota is.
+pub const STORED_LINES_MAX: u32 = 100_000;
+/// The most chunks of a stored file that are due at once.
+pub const DUE_CHUNKS_MAX: usize = 16;
+/// A stored file and its lines are kept for so many milliseconds after the end of its window: 35 days.
+pub const STORED_RETENTION: u64 = 35 * 24 * 60 * 60 * 1000;
+
+/// The most lines of a stored file under a state quota. A line takes up to four entries, and an account gets half of the quota.
+pub fn stored_lines_max(state_entries_max: u64) -> u32 {
+    u32::try_from(state_entries_max / 8).unwrap_or(u32::MAX).min(STORED_LINES_MAX)
+}
 
 /// An amount of each asset, in ascending order of the assets.
 pub type Totals = List<(AssetCode, Amount), TOTALS_MAX>;
@@ -131,6 +146,18 @@ pub struct Chunk {
     pub step: Step,
 }
 
+/// A chunk of a stored file, with its lines.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
+#[parties(by_hand)]
+pub struct FileChunk {
+    /// The file.
+    pub payout: PayoutId,
+    /// The chunk's number, from 0, and the way from its root to the header's.
+    pub path: ReceiptPath,
+    /// Its lines.
+    pub lines: List<Line, CHUNK_LINES>,
+}
+
 /// The instructions.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Instruction {
@@ -142,16 +169,26 @@ pub enum Instruction {
     Line(Line),
     /// Ends a payout that is not committed, and releases its funds. The payer signs, until it has expired.
     Cancel(PayoutId),
+    /// Begins a stored file, and authorises nothing. `by` signs: any one key of the payer, or a restricted key that may transfer.
+    Prepare { header: Header, by: PublicKey },
+    /// Stores a chunk of a prepared file. No party signs.
+    Store(FileChunk),
+    /// Authorises the lines of a file whose chunks are all stored, as `Open` does. The payer signs.
+    Release { payout: PayoutId, header: Header },
 }
 
 impl Described for Instruction {
     fn since(&self) -> u32 {
-        3
+        match self {
+            Self::Open(_) | Self::Chunk(_) | Self::Line(_) | Self::Cancel(_) => 3,
+            Self::Prepare { .. } | Self::Store(_) | Self::Release { .. } => 4,
+        }
     }
 
     fn steps(&self) -> usize {
         match self {
-            Self::Open(_) | Self::Cancel(_) => TOTALS_MAX,
+            Self::Open(_) | Self::Cancel(_) | Self::Prepare { .. } | Self::Release { .. } => TOTALS_MAX,
+            Self::Store(chunk) => chunk.lines.len().saturating_add(2),
             Self::Chunk(_) => 2,
             Self::Line(_) => 1,
         }
@@ -171,7 +208,12 @@ impl<'a> Declared<'a> for &'a Instruction {
                 remittance: optional(&line.remittance),
                 ..Purpose::of(PaymentKind::Payout)
             }),
-            Instruction::Open(_) | Instruction::Chunk(_) | Instruction::Cancel(_) => None,
+            Instruction::Open(_)
+            | Instruction::Chunk(_)
+            | Instruction::Cancel(_)
+            | Instruction::Prepare { .. }
+            | Instruction::Store(_)
+            | Instruction::Release { .. } => None,
         }
     }
 }
@@ -187,6 +229,10 @@ pub enum Key {
     Claim(AccountId, Digest),
     /// The number of staged lines in favour of an account.
     Incoming(AccountId),
+    /// A stored file.
+    File(PayoutId),
+    /// A chunk of a stored file, by the instruction that prepared the file.
+    Stored(PaymentId, u32),
 }
 
 /// The state values. A later format is a further variant.
@@ -202,6 +248,82 @@ pub enum State {
     Claim(PaymentId),
     /// The number of staged lines in favour of an account; zero is not stored.
     Incoming(u64),
+    /// A stored file. Once it is released, it also has a payout of the same name.
+    File(Box<File>),
+    /// A chunk of a stored file.
+    Stored(Box<Stored>),
+}
+
+/// A stored file.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
+pub struct File {
+    /// The format.
+    pub version: Version<1>,
+    /// What was prepared.
+    pub header: Header,
+    /// The digest of the payer's keys at that time. The file is void once they change.
+    pub keys: Digest,
+    /// The key that prepared it.
+    pub prepared_by: PublicKey,
+    /// When.
+    pub prepared: Timestamp,
+    /// The totals, less the lines that are stored.
+    pub left: Totals,
+    /// How many chunks are stored.
+    pub stored: u32,
+    /// The first chunk that has not been made due.
+    pub next: u32,
+    /// The chunks that are due and have not run, in ascending order.
+    pub due: List<u32, DUE_CHUNKS_MAX>,
+    /// The lines that were paid.
+    pub paid: u32,
+    /// The lines that were refused.
+    pub refused: u32,
+    /// How far it has come.
+    pub status: FileStatus,
+}
+
+/// How far a stored file has come. A prepared or released one may have expired or become void since.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode, Schema)]
+pub enum FileStatus {
+    /// It authorises nothing.
+    Prepared,
+    /// Its payout is open.
+    Released,
+    /// Its payout is committed.
+    Committed,
+    /// Every chunk was run.
+    Completed,
+    /// It was cancelled.
+    Cancelled,
+    /// It was ended after its window had closed.
+    Expired,
+    /// It was ended after the payer's keys had changed.
+    Void,
+}
+
+/// A chunk of a stored file.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
+pub struct Stored {
+    /// The format.
+    pub version: Version<1>,
+    /// The chunk.
+    pub chunk: FileChunk,
+    /// Whether it waits, is due, or has run.
+    pub progress: Progress,
+    /// Until when it is kept (exclusive).
+    pub until: Timestamp,
+}
+
+/// Whether a stored chunk waits, is due, or has run.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
+pub enum Progress {
+    /// Nodes do not submit it.
+    Waiting,
+    /// Nodes submit it with this step from this time on.
+    Due { step: Step, at: Timestamp },
+    /// This transaction ran it, and refused the lines with these places, counted from 0.
+    Ran { transaction: TransactionId, refused: List<(u8, Failure), CHUNK_LINES> },
 }
 
 /// A payout.
@@ -308,6 +430,18 @@ pub enum Refusal {
     OrderPending(TransactionId),
     /// An account can't be closed with this many staged lines in its favour.
     Incoming(u64),
+    /// A stored file can have at most this many lines.
+    TooManyLines(u32),
+    /// The chunk is stored already.
+    AlreadyStored,
+    /// This many chunks of the file are not stored.
+    NotStored(u32),
+    /// The header is not the one that was prepared.
+    HeaderDiffers,
+    /// The file was released before.
+    Released,
+    /// Earlier chunks of the stored file must run first.
+    NotDue,
 }
 
 refusals! { Refusal, _money;
@@ -330,6 +464,14 @@ refusals! { Refusal, _money;
     Incoming(count) => "account_has_incoming_payouts", Transient,
         Unscoped("the account cannot be closed: payout lines in its favour are staged"),
         "the account cannot be closed: it is the payee of {count} staged payout line(s)";
+    TooManyLines(most) => "payout_too_many_lines", Permanent, Public,
+        "a stored file can have at most {most} lines: split it into several files";
+    AlreadyStored => "payout_chunk_stored", Permanent, Public, "the chunk is already stored";
+    NotStored(missing) => "payout_not_stored", Transient, Public,
+        "the file cannot be released: {missing} of its chunks are not stored yet";
+    HeaderDiffers => "payout_header_differs", Permanent, Public, "the header is not that of the prepared file";
+    Released => "payout_released", Permanent, Public, "the file was already released";
+    NotDue => "payout_chunk_not_due", Transient, Public, "earlier chunks of the stored file must run first";
 }
 
 /// What happened to a payout, or to one of its lines.

@@ -59,6 +59,10 @@ macro_rules! kinds {
         impl StateKey {
             /// Whether a value is of the kind that this key holds.
             pub const fn holds_kind_of(&self, value: &StateValue) -> bool {
+                // From protocol 4 these keys can hold a value with more details.
+                if matches!(self, Self::Order(..) | Self::StandingOrder(_)) && matches!(value, StateValue::PaymentOrder(_)) {
+                    return true;
+                }
                 match self {
                     $(Self::$Kind { .. } => matches!(value, StateValue::$Kind(_)),)*
                 }

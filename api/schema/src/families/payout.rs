@@ -1,14 +1,19 @@
 //! Payouts as JSON: their instructions, their events, and the answers of their routes.
 
+pub mod stored;
+
 use super::FamilyJson;
 use crate::field_error::FieldError;
 use crate::lookup::{Details, Lookup};
 use crate::number::Whole;
 use crate::payment_failure::PaymentFailure;
-use crate::text::{AccountText, AssetText, DigestText, IdText, PaymentText, RemittanceText, RunText, listed};
+use crate::text::{
+    AccountText, AssetText, DigestText, IdText, PaymentText, PublicKeyText, RemittanceText, RunText, listed,
+};
+use stored::{PayoutHeader, PayoutLine};
 use syndic_api_schema_derive::json;
 use syndic_types::families::payout::{
-    self, Change, Chunk, Event, Header, Instruction, Line, Mode, PayoutId, Refusal, Status, Step, Totals,
+    self, Change, Chunk, Event, FileChunk, Header, Instruction, Line, Mode, PayoutId, Refusal, Status, Step, Totals,
 };
 use syndic_types::families::refusal::Money;
 use syndic_types::hash::parse_hex;
@@ -156,6 +161,57 @@ pub enum InstructionJson {
         /// The instruction that opened the payout.
         payout: PaymentText,
     },
+    /// Begins a stored file, and authorises nothing. Needs protocol 4.
+    #[serde(rename = "payout-prepare")]
+    #[schema(examples(json!({
+        "kind": "payout-prepare", "by": "ed25519:3b6a27bcceb6a42d62a3a8d02a6f0d73653215771de243a63ac048a18b59da29",
+        "header": {"payer": "AB11-1001", "run": "2026-11", "count": 2,
+        "salt": "0f".repeat(16), "root": "5e".repeat(32), "totals": [{"asset": "EUR", "amount": "500000"}],
+        "from": "1798758000000", "until": "1798761600000", "all_or_nothing": false}
+    })))]
+    Prepare {
+        /// The file's header.
+        header: PayoutHeader,
+        /// The key that signs: any one key of the payer, or a restricted key that may transfer.
+        by: PublicKeyText,
+    },
+    /// Stores a chunk of a prepared file. Any key may sign. Needs protocol 4.
+    #[serde(rename = "payout-store")]
+    #[schema(examples(json!({
+        "kind": "payout-store", "payer": "AB11-1001", "payout": format!("{}:0", "7a".repeat(32)), "index": 0, "chunks": 1,
+        "path": [], "lines": [{"payer": "AB11-1001", "payee": "CD23-2002", "asset": "EUR", "amount": "250000",
+        "run": "2026-11", "order": "17"}]
+    })))]
+    Store {
+        /// The account that pays.
+        payer: AccountText,
+        /// The instruction that prepared the file.
+        payout: PaymentText,
+        /// The chunk's number, from 0.
+        index: u32,
+        /// The number of chunks.
+        chunks: u32,
+        /// The siblings from the chunk's root upwards.
+        path: Vec<DigestText>,
+        /// The chunk's lines: 63, or fewer in the last chunk.
+        lines: Vec<PayoutLine>,
+    },
+    /// Authorises the lines of a stored file, which nodes then pay when they are due. The payer signs. Needs protocol 4.
+    #[serde(rename = "payout-release")]
+    #[schema(examples(json!({
+        "kind": "payout-release", "payer": "AB11-1001", "payout": format!("{}:0", "7a".repeat(32)),
+        "header": {"payer": "AB11-1001", "run": "2026-11", "count": 2,
+        "salt": "0f".repeat(16), "root": "5e".repeat(32), "totals": [{"asset": "EUR", "amount": "500000"}],
+        "from": "1798758000000", "until": "1798761600000", "all_or_nothing": false}
+    })))]
+    Release {
+        /// The account that pays.
+        payer: AccountText,
+        /// The instruction that prepared the file.
+        payout: PaymentText,
+        /// The file's header, unchanged.
+        header: PayoutHeader,
+    },
 }
 
 /// The events.
@@ -193,6 +249,51 @@ fn totals_of(totals: &Totals) -> Vec<PayoutTotal> {
     totals.iter().map(|(asset, amount)| PayoutTotal { asset: AssetText(*asset), amount: Whole(amount.get()) }).collect()
 }
 
+fn header_of(json: PayoutHeader) -> Result<Header, FieldError> {
+    let PayoutHeader { payer, run, root, salt, count, totals, from, until, all_or_nothing } = json;
+    let reason = "expected 32 hexadecimal digits".to_owned();
+    Ok(Header {
+        payer: payer.0,
+        run: run.0,
+        root: root.0,
+        salt: parse_hex(&salt).ok_or(FieldError::Invalid { field: "salt", reason })?,
+        count,
+        totals: listed("totals", totals.iter().map(|total| (total.asset.0, Amount::new(total.amount.0))))?,
+        from: Timestamp::new(from.0),
+        until: Timestamp::new(until.0),
+        mode: if all_or_nothing { Mode::AllOrNothing } else { Mode::LineByLine },
+    })
+}
+
+impl From<&Header> for PayoutHeader {
+    fn from(header: &Header) -> Self {
+        Self {
+            payer: AccountText(header.payer),
+            run: RunText(header.run.clone()),
+            root: DigestText(header.root),
+            salt: hex::encode(header.salt),
+            count: header.count,
+            totals: totals_of(&header.totals),
+            from: Whole(header.from.get()),
+            until: Whole(header.until.get()),
+            all_or_nothing: header.mode == Mode::AllOrNothing,
+        }
+    }
+}
+
+/// The count, run, totals and mode of a header in words.
+fn header_text(header: &Header, money: &Money<'_>) -> String {
+    let totals: Vec<String> = header.totals.iter().map(|(asset, amount)| money.of(*amount, *asset)).collect();
+    let mode = if header.mode == Mode::AllOrNothing { "all or nothing" } else { "line by line" };
+    format!("{} payments of run {}, {} in total, {mode}", header.count, header.run, totals.join(" and "))
+}
+
+fn window_text(header: &Header) -> String {
+    let from =
+        if header.from == Timestamp::ZERO { "on release".to_owned() } else { format!("at {}", utc(header.from)) };
+    format!("due {from} and valid until {}", utc(header.until))
+}
+
 const fn parts(id: PayoutId) -> (AccountText, PaymentText) {
     (AccountText(id.payer), PaymentText(id.opened))
 }
@@ -206,18 +307,8 @@ impl FamilyJson for InstructionJson {
     fn read(&self) -> Result<Instruction, FieldError> {
         Ok(match self.clone() {
             Self::Open { payer, run, root, salt, count, totals, from, until, all_or_nothing } => {
-                let reason = "expected 32 hexadecimal digits".to_owned();
-                Instruction::Open(Header {
-                    payer: payer.0,
-                    run: run.0,
-                    root: root.0,
-                    salt: parse_hex(&salt).ok_or(FieldError::Invalid { field: "salt", reason })?,
-                    count,
-                    totals: listed("totals", totals.iter().map(|total| (total.asset.0, Amount::new(total.amount.0))))?,
-                    from: Timestamp::new(from.0),
-                    until: Timestamp::new(until.0),
-                    mode: if all_or_nothing { Mode::AllOrNothing } else { Mode::LineByLine },
-                })
+                let header = PayoutHeader { payer, run, root, salt, count, totals, from, until, all_or_nothing };
+                Instruction::Open(header_of(header)?)
             }
             Self::Chunk { payer, payout, index, chunks, path, step } => Instruction::Chunk(Chunk {
                 payout: PayoutId { payer: payer.0, opened: payout.0 },
@@ -244,22 +335,30 @@ impl FamilyJson for InstructionJson {
                 })
             }
             Self::Cancel { payer, payout } => Instruction::Cancel(PayoutId { payer: payer.0, opened: payout.0 }),
+            Self::Prepare { header, by } => Instruction::Prepare { header: header_of(header)?, by: by.0 },
+            Self::Store { payer, payout, index, chunks, path, lines } => Instruction::Store(FileChunk {
+                payout: PayoutId { payer: payer.0, opened: payout.0 },
+                path: ReceiptPath {
+                    position: index,
+                    count: chunks,
+                    siblings: listed("path", path.iter().map(|each| each.0))?,
+                },
+                lines: listed("lines", lines.iter().map(Line::from))?,
+            }),
+            Self::Release { payer, payout, header } => Instruction::Release {
+                payout: PayoutId { payer: payer.0, opened: payout.0 },
+                header: header_of(header)?,
+            },
         })
     }
 
     fn write(instruction: &Instruction) -> Self {
         match instruction.clone() {
-            Instruction::Open(header) => Self::Open {
-                payer: AccountText(header.payer),
-                run: RunText(header.run),
-                root: DigestText(header.root),
-                salt: hex::encode(header.salt),
-                count: header.count,
-                totals: totals_of(&header.totals),
-                from: Whole(header.from.get()),
-                until: Whole(header.until.get()),
-                all_or_nothing: header.mode == Mode::AllOrNothing,
-            },
+            Instruction::Open(header) => {
+                let PayoutHeader { payer, run, root, salt, count, totals, from, until, all_or_nothing } =
+                    PayoutHeader::from(&header);
+                Self::Open { payer, run, root, salt, count, totals, from, until, all_or_nothing }
+            }
             Instruction::Chunk(Chunk { payout, path, step }) => {
                 let step = match step {
                     Step::Pay => PayoutStep::Pay,
@@ -280,6 +379,19 @@ impl FamilyJson for InstructionJson {
                 remittance: line.remittance.map(RemittanceText),
             },
             Instruction::Cancel(id) => Self::Cancel { payer: AccountText(id.payer), payout: PaymentText(id.opened) },
+            Instruction::Prepare { header, by } => Self::Prepare { header: (&header).into(), by: PublicKeyText(by) },
+            Instruction::Store(FileChunk { payout, path, lines }) => Self::Store {
+                payer: AccountText(payout.payer),
+                payout: PaymentText(payout.opened),
+                index: path.position,
+                chunks: path.count,
+                path: path.siblings.iter().copied().map(DigestText).collect(),
+                lines: lines.iter().map(PayoutLine::from).collect(),
+            },
+            Instruction::Release { payout, header } => {
+                let (payer, payout) = parts(payout);
+                Self::Release { payer, payout, header: (&header).into() }
+            }
         }
     }
 
@@ -294,15 +406,26 @@ impl FamilyJson for InstructionJson {
 
     fn describe(instruction: &Instruction, money: &Money<'_>) -> String {
         match instruction {
-            Instruction::Open(Header { payer, run, count, totals, until, mode, .. }) => {
-                let totals: Vec<String> = totals.iter().map(|(asset, amount)| money.of(*amount, *asset)).collect();
-                let mode = if *mode == Mode::AllOrNothing { "all or nothing" } else { "line by line" };
-                format!(
-                    "{payer} authorises {count} payments of run {run}, {} in total, {mode}, until {}",
-                    totals.join(" and "),
-                    utc(*until)
-                )
+            Instruction::Open(header) => {
+                format!("{} authorises {}, until {}", header.payer, header_text(header, money), utc(header.until))
             }
+            Instruction::Prepare { header, .. } => {
+                format!("{} prepares a file of {}, {}", header.payer, header_text(header, money), window_text(header))
+            }
+            Instruction::Store(FileChunk { payout, path, lines }) => format!(
+                "store {} lines as chunk {} of {} of file {}",
+                lines.len(),
+                path.position.saturating_add(1),
+                path.count,
+                payout.opened
+            ),
+            Instruction::Release { payout, header } => format!(
+                "{} releases file {} and authorises its {}, {}",
+                header.payer,
+                payout.opened,
+                header_text(header, money),
+                window_text(header)
+            ),
             Instruction::Chunk(Chunk { payout, path, step }) => {
                 let verb = match step {
                     Step::Pay => "pay",

@@ -7,6 +7,7 @@ use crate::number::Whole;
 use crate::payment_failure::PaymentFailure;
 use crate::text::{AccountText, AssetText, DigestText, IdText, PeriodText, RemittanceText, given};
 use syndic_api_schema_derive::json;
+use syndic_types::families::payment_order::due;
 use syndic_types::families::refusal::Money;
 use syndic_types::families::standing_order::{
     Action, Change, Event, Instruction, Refusal, StandingOrderId, State, Terms,
@@ -251,11 +252,19 @@ pub struct StandingOrder {
 
 impl From<&State> for StandingOrder {
     fn from(state: &State) -> Self {
+        Self::with_dates(state, &[])
+    }
+}
+
+impl StandingOrder {
+    /// A standing order with its explicit dates, if it has any. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn with_dates(state: &State, dates: &[Timestamp]) -> Self {
         Self {
             reference: IdText(state.id.reference.clone()),
             terms: (&state.terms).into(),
             next_sequence: state.next,
-            next_due: Whole(state.terms.due(state.next).get()),
+            next_due: Whole(due(&state.terms, dates, state.next).get()),
             failed: state.failed,
         }
     }

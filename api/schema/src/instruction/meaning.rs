@@ -7,6 +7,7 @@ use crate::offer::id_text;
 use syndic_types::asset::AssetCode;
 use syndic_types::auction::AuctionKind;
 use syndic_types::evidence::{Accusation, Testimony};
+use syndic_types::families::approvals;
 use syndic_types::families::refusal::Money;
 use syndic_types::gift::{GiftDivision, Receiver};
 use syndic_types::governance::{Admission, Change};
@@ -198,8 +199,22 @@ pub fn describe(instruction: &Instruction, money: &Money<'_>) -> String {
         Instruction::VoucherReverse { .. } => "reverse the redemption of a voucher".to_owned(),
         Instruction::VoucherWithdraw { .. } => "withdraw a presented voucher".to_owned(),
         Instruction::Sponsor { by, accounts } => format!("{by} sponsors {accounts} new account(s) for gift recipients"),
+        Instruction::Approvals(own) => {
+            families::describe(instruction, money).unwrap_or_default() + &requested(own, money)
+        }
         _ => families::describe(instruction, money).unwrap_or_default(),
     }
+}
+
+/// The instructions that an approval request would execute, so that a signer sees them.
+fn requested(instruction: &approvals::Instruction, money: &Money<'_>) -> String {
+    let (approvals::Instruction::Submit { terms, .. } | approvals::Instruction::Approve { terms, .. }) = instruction
+    else {
+        return String::new();
+    };
+    let Some(all) = terms.decoded() else { return ": malformed instructions".to_owned() };
+    let numbered = (1..).zip(&all).map(|(number, each): (u32, _)| format!("({number}) {}", describe(each, money)));
+    format!(": {}", numbered.collect::<Vec<_>>().join("; "))
 }
 
 /// A change of the consortium in words, such as `admit YZ`.

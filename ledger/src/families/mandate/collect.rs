@@ -12,8 +12,9 @@ use syndic_types::asset::AssetCode;
 use syndic_types::calendar::Series;
 use syndic_types::codec::List;
 use syndic_types::families::mandate::{
-    Change, Collect, Collection, Key, Mandate, MandateId, Meter, REFUND_WINDOW, Refusal, Scheme, State, order_digest,
+    Change, Collect, Collection, Key, Mandate, MandateId, Meter, REFUND_WINDOW, Refusal, Scheme, State,
 };
+use syndic_types::families::payment_order::{Details, OrderKind, remittance_digest};
 use syndic_types::families::payment_return;
 use syndic_types::instruction::PaymentId;
 use syndic_types::numbers::{Amount, Timestamp};
@@ -75,9 +76,10 @@ fn with_collection(mandate: Mandate, collect: &Collect, now: Timestamp) -> Resul
 impl Execution<'_, '_> {
     /// Collects, and gives the mandate as it is afterwards.
     pub(super) fn collect(&mut self, id: &MandateId, collect: &Collect) -> Result<Mandate, Stop> {
-        let (&Collect { payee, asset, amount, .. }, order) = (collect, order_digest(&collect.order));
+        let Collect { payee, asset, amount, .. } = *collect;
+        let order = self.order_key(OrderKind::Collection, id.creditor, &collect.order);
         // First, so that a repeat learns that it was made, whatever became of the mandate since.
-        self.check_order(id.creditor, order)?;
+        self.check_order(order)?;
         let mandate = with_collection(self.usable_mandate(id)?, collect, self.now).map_err(refused)?;
         self.check_kyc(id.payer, mandate.terms.kyc_level)?;
         let ceiling = Key::Ceiling(id.payer, asset);
@@ -88,7 +90,14 @@ impl Execution<'_, '_> {
             self.put_mandate_entry(ceiling, Some(State::Ceiling(meter, offset)))?;
         }
         self.pay((id.payer, payee), asset, amount)?;
-        self.remember_order(id.creditor, order)?;
+        self.remember_order(order, || Details {
+            counterparty: id.payer,
+            collected_for: Some(payee),
+            asset,
+            amount,
+            end_to_end_id: collect.end_to_end_id.clone().unwrap_or_default(),
+            remittance: remittance_digest(collect.remittance.as_ref().map(|text| text.as_str())),
+        })?;
         if mandate.terms.scheme != Scheme::Business {
             let (key, until) = (Key::Collection(self.payment_id()), self.now.saturating_add(REFUND_WINDOW));
             let collection = Collection { mandate: id.digest(), payee, asset, amount, until };

@@ -10,6 +10,7 @@ use crate::execution::not_zero;
 use crate::execution::{Execution, Stop};
 use syndic_types::codec::Version;
 use syndic_types::families::agreement;
+use syndic_types::families::payment_order::{Details, OrderKind, remittance_digest};
 use syndic_types::instruction::{Transfer, TransferAmount};
 use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::receipt::RefusalReason;
@@ -20,9 +21,9 @@ impl Execution<'_, '_> {
         let Transfer { from, to, asset, .. } = *transfer;
         self.existing_asset(asset)?;
         let (payer, payee) = (self.standing(from)?, self.standing(to)?);
-        let order = transfer.order.as_ref().map(|order| order.digest());
+        let order = transfer.order.as_ref().map(|order| self.order_key(OrderKind::Payment, from, order));
         if let Some(order) = order {
-            self.check_order(from, order)?;
+            self.check_order(order)?;
         }
         payer.not_closed()?;
         payee.not_closed()?;
@@ -40,7 +41,14 @@ impl Execution<'_, '_> {
             self.count_expected(agreement::Key::expected(from, to, asset, id.as_str()), amount)?;
         }
         if let Some(order) = order {
-            self.remember_order(from, order)?;
+            self.remember_order(order, || Details {
+                counterparty: to,
+                collected_for: None,
+                asset,
+                amount,
+                end_to_end_id: transfer.end_to_end_id.clone().unwrap_or_default(),
+                remittance: remittance_digest(transfer.remittance.as_ref().map(|text| text.as_str())),
+            })?;
         }
         match transfer.refundable_until {
             Some(until) => self.remember_payment(transfer, amount, until),

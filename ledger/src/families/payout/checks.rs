@@ -3,10 +3,10 @@
 
 use crate::checks::{TransactionChange, Violation};
 use crate::families::Audit;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
-use syndic_types::families::payout::{Key, Mode, Payout, State, Status, Totals};
+use syndic_types::families::payout::{FileStatus, Key, Mode, Payout, Progress, State, Status, Totals};
 use syndic_types::instruction::PaymentId;
 use syndic_types::numbers::Amount;
 use syndic_types::receipt::{Change, Place};
@@ -41,6 +41,28 @@ pub(super) fn payouts_keep_their_totals(change: &TransactionChange<'_>) -> bool 
     }
 }
 
+/// A stored file keeps its header and its lines, is released at most once, and runs only when it is whole. A chunk that has run
+/// never changes.
+pub(super) fn files_keep_their_lines(change: &TransactionChange<'_>) -> bool {
+    change.touched.iter().all(|touched| match (state_of(touched.before), state_of(touched.after)) {
+        (Some(State::File(before)), Some(State::File(after))) => {
+            let advances = match before.status {
+                FileStatus::Prepared => true,
+                FileStatus::Released => after.status != FileStatus::Prepared,
+                FileStatus::Committed => matches!(after.status, FileStatus::Committed | FileStatus::Completed),
+                FileStatus::Completed | FileStatus::Cancelled | FileStatus::Expired | FileStatus::Void => false,
+            };
+            let is_whole = after.stored == after.header.chunks() && after.left.is_empty();
+            advances && (&before.header, before.keys) == (&after.header, after.keys) && (after.next == 0 || is_whole)
+        }
+        (Some(State::Stored(before)), Some(State::Stored(after))) => {
+            before.chunk == after.chunk && !matches!(before.progress, Progress::Ran { .. })
+        }
+        (Some(State::File(_) | State::Stored(_)), _) => false,
+        _ => true,
+    })
+}
+
 fn debits_are_covered(change: &TransactionChange<'_>, before: &Payout, after: &Payout) -> bool {
     let mut debits: BTreeMap<AssetCode, i128> = BTreeMap::new();
     for posting in change.postings {
@@ -68,6 +90,17 @@ pub(crate) struct Auditor {
     /// For each payout and asset, what its staged lines add up to.
     staged: BTreeMap<(PaymentId, AssetCode), i128>,
     committed: Vec<(PaymentId, Totals)>,
+    /// What each stored file says of its chunks.
+    files: Vec<(PaymentId, Chunks)>,
+    /// The chunks that the state has of each file. They are deleted after their file.
+    chunks: BTreeMap<PaymentId, Chunks>,
+}
+
+/// How many chunks of a file are stored, and which of them are due.
+#[derive(Default, PartialEq)]
+struct Chunks {
+    count: u64,
+    due: BTreeSet<u32>,
 }
 
 impl Audit for Auditor {
@@ -84,6 +117,15 @@ impl Audit for Auditor {
             }
             (StateKey::Payout(Key::Payout(id)), Some(State::Payout(payout))) if payout.status == Status::Committed => {
                 self.committed.push((id.opened, payout.reserved.clone()));
+            }
+            (StateKey::Payout(Key::File(id)), Some(State::File(file))) => {
+                let chunks = Chunks { count: file.stored.into(), due: file.due.iter().copied().collect() };
+                self.files.push((id.opened, chunks));
+            }
+            (StateKey::Payout(Key::Stored(opened, index)), Some(State::Stored(stored))) => {
+                let chunks = self.chunks.entry(*opened).or_default();
+                chunks.count += 1;
+                chunks.due.extend(matches!(stored.progress, Progress::Due { .. }).then_some(*index));
             }
             (_, Some(State::Staged(staged))) => {
                 for line in &staged.lines {
@@ -105,6 +147,9 @@ impl Audit for Auditor {
         });
         let uncovered =
             uncovered.map(|(id, _)| format!("payout {} reserves other amounts than its staged lines", id.transaction));
-        miscounted.chain(uncovered).map(Violation::Family).collect()
+        let none = Chunks::default();
+        let damaged = self.files.iter().filter(|(id, stated)| self.chunks.get(id).unwrap_or(&none) != stated);
+        let damaged = damaged.map(|(id, _)| format!("the stored chunks of file {id} are not those that it records"));
+        miscounted.chain(uncovered).chain(damaged).map(Violation::Family).collect()
     }
 }

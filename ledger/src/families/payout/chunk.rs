@@ -6,13 +6,14 @@ use crate::execution::expiry::{self, is_over};
 use crate::execution::{Execution, Stop, attempted};
 use syndic_types::account::AccountId;
 use syndic_types::codec::List;
+use syndic_types::families::payment::Failure;
 use syndic_types::families::payout::{
-    CHUNK_LINES, Change, Chunk, Done, Instruction, Key, Line, Mode, Payout, Refusal, Staged, State, Status, Step,
-    Totals, leaves,
+    CHUNK_LINES, Change, Chunk, Done, Header, Instruction, Key, Line, Mode, Payout, Refusal, Staged, State, Status,
+    Step, Totals, leaves,
 };
 use syndic_types::hash::Digest;
 use syndic_types::instruction::{Actor, Instruction as AnyInstruction};
-use syndic_types::receipt_tree::receipts_root;
+use syndic_types::receipt_tree::{ReceiptPath, receipts_root};
 use syndic_types::state::{EndingKey, StateKey};
 
 /// The lines of a chunk's transaction, which has nothing else.
@@ -25,7 +26,7 @@ fn lines_of(instructions: &[AnyInstruction]) -> Option<Vec<&Line>> {
 }
 
 /// Totals less some lines; an asset that is used up is left out.
-fn subtract(totals: &Totals, lines: &[&Line]) -> Option<Totals> {
+pub(super) fn subtract(totals: &Totals, lines: &[&Line]) -> Option<Totals> {
     let mut left = totals.to_vec();
     for line in lines {
         let (_, total) = left.iter_mut().find(|(asset, _)| *asset == line.asset)?;
@@ -36,16 +37,16 @@ fn subtract(totals: &Totals, lines: &[&Line]) -> Option<Totals> {
 }
 
 /// Gives the root of the lines, if they are exactly those of the chunk that the payer signed.
-fn proven_root(payout: &Payout, chunk: &Chunk, lines: &[&Line]) -> Result<Digest, Stop> {
-    let (header, index) = (&payout.header, chunk.path.position);
+pub(super) fn proven_root(header: &Header, path: &ReceiptPath, lines: &[&Line]) -> Result<Digest, Stop> {
+    let index = path.position;
     let before = (index as usize).saturating_mul(CHUNK_LINES);
     let is_whole = !lines.is_empty() && lines.len() == (header.count as usize).saturating_sub(before).min(CHUNK_LINES);
-    if !is_whole || (chunk.step == Step::Pay) != (header.mode == Mode::LineByLine) {
+    if !is_whole {
         return Err(refused(Refusal::ChunkMalformed));
     }
     let root = receipts_root(&leaves(&header.salt, index, lines.iter().copied()));
-    let is_signed = chunk.path.count == header.chunks()
-        && chunk.path.root(root) == Some(header.root)
+    let is_signed = path.count == header.chunks()
+        && path.root(root) == Some(header.root)
         && lines.iter().all(|line| line.payer == header.payer && line.order.run == header.run);
     if is_signed { Ok(root) } else { Err(refused(Refusal::NotSigned)) }
 }
@@ -71,7 +72,10 @@ impl Execution<'_, '_> {
                 _ => Err(refused(Refusal::Unknown)),
             };
         };
-        let root = proven_root(&payout, chunk, &lines)?;
+        if (chunk.step == Step::Pay) != (payout.header.mode == Mode::LineByLine) {
+            return Err(refused(Refusal::ChunkMalformed));
+        }
+        let root = proven_root(&payout.header, &chunk.path, &lines)?;
         let is_staged = match self.overlay.payout(key_of(chunk))? {
             Some(State::Staged(_)) if chunk.step == Step::Settle => true,
             Some(State::Staged(Staged { transaction, .. }) | State::Done(Done { transaction, .. })) => {
@@ -93,13 +97,14 @@ impl Execution<'_, '_> {
     }
 
     /// Counts a new chunk against the header; says whether it is the last.
-    fn accept_chunk(&mut self, payout: &mut Payout, lines: &[&Line]) -> Result<bool, Stop> {
+    fn accept_chunk(&mut self, payout: &mut Payout, chunk: &Chunk, lines: &[&Line]) -> Result<bool, Stop> {
         if self.now < payout.header.from {
             return Err(refused(Refusal::NotYet(payout.header.from)));
         }
         if keys_digest(self.overlay, Actor::Account(payout.header.payer))? != Some(payout.keys) {
             return Err(refused(Refusal::KeysChanged));
         }
+        self.advance_file(chunk)?;
         payout.chunks = payout.chunks.saturating_add(1);
         let is_last = payout.chunks == payout.header.chunks();
         let left = subtract(&payout.left, lines).filter(|left| !is_last || left.is_empty());
@@ -123,26 +128,29 @@ impl Execution<'_, '_> {
     }
 
     fn pay_lines(&mut self, mut payout: Payout, chunk: &Chunk, lines: &[&Line], root: Digest) -> Result<(), Stop> {
-        let is_last = self.accept_chunk(&mut payout, lines)?;
-        let mut paid = Vec::new();
-        self.each_line(lines, |execution, line, order| {
-            let checked = execution.check_order(line.payer, order);
+        let is_last = self.accept_chunk(&mut payout, chunk, lines)?;
+        let (mut paid, mut failures) = (Vec::new(), Vec::new());
+        self.each_line(lines, |execution, line, _| {
+            let checked = execution.check_line(line);
             match attempted(checked.and_then(|()| execution.pay((line.payer, line.payee), line.asset, line.amount)))? {
                 Ok(()) => {
-                    execution.put_order(line.payer, order)?;
-                    paid.push((execution.instruction, order));
+                    let slot = execution.put_line(line)?;
+                    paid.push((execution.instruction, slot));
                 }
-                Err(failure) => execution.report_payout(chunk.payout, Change::LineRefused(failure)),
+                Err(failure) => {
+                    execution.report_payout(chunk.payout, Change::LineRefused(failure));
+                    failures.push((execution.instruction.saturating_sub(1), failure));
+                }
             }
             Ok(())
         })?;
-        self.finish_chunk(payout, chunk, root, &paid, is_last)
+        self.finish_chunk(payout, chunk, root, &paid, failures, is_last)
     }
 
     fn stage(&mut self, mut payout: Payout, chunk: &Chunk, lines: &[&Line]) -> Result<(), Stop> {
-        let is_last = self.accept_chunk(&mut payout, lines)?;
+        let is_last = self.accept_chunk(&mut payout, chunk, lines)?;
         self.each_line(lines, |execution, line, order| {
-            execution.check_order(line.payer, order)?;
+            execution.check_line(line)?;
             execution.parties((line.payer, line.payee), line.asset, line.amount)?;
             execution.put_payout(Key::Claim(line.payer, order), Some(State::Claim(chunk.payout.opened)))?;
             execution.count_staged(line.payee, 1)
@@ -164,12 +172,12 @@ impl Execution<'_, '_> {
         let mut paid = Vec::new();
         self.each_line(lines, |execution, line, order| {
             execution.pay_committed((line.payer, line.payee), line.asset, line.amount)?;
-            execution.put_order(line.payer, order)?;
-            paid.push((execution.instruction, order));
+            let slot = execution.put_line(line)?;
+            paid.push((execution.instruction, slot));
             execution.unstage(chunk, line, order)
         })?;
         let is_last = payout.reserved.is_empty();
-        self.finish_chunk(payout, chunk, root, &paid, is_last)
+        self.finish_chunk(payout, chunk, root, &paid, Vec::new(), is_last)
     }
 
     fn discard(&mut self, chunk: &Chunk, lines: &[&Line]) -> Result<(), Stop> {
@@ -201,6 +209,7 @@ impl Execution<'_, '_> {
         chunk: &Chunk,
         root: Digest,
         paid: &[(u8, Digest)],
+        failures: Vec<(u8, Failure)>,
         is_last: bool,
     ) -> Result<(), Stop> {
         let bit = |(place, _): &(u8, Digest)| 1u64.checked_shl(u32::from(place.saturating_sub(1))).unwrap_or(0);
@@ -215,6 +224,7 @@ impl Execution<'_, '_> {
             until,
         };
         payout.paid = payout.paid.saturating_add(done.paid.count_ones());
+        self.record_outcome(chunk, done.paid.count_ones(), failures)?;
         self.put_payout(key_of(chunk), Some(State::Done(done)))?;
         expiry::note(self.overlay, until, EndingKey::Entry(StateKey::Payout(key_of(chunk))))?;
         if is_last {

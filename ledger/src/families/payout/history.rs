@@ -1,8 +1,11 @@
-//! The replay of payouts: their headers and status, and the transaction that staged or paid each chunk.
+//! The replay of payouts: their headers and status, the transaction that staged or paid each chunk, and stored files.
 
 use crate::families::replay::Fact::Known;
 use crate::families::replay::{Applied, Entries, Fact, Rebuild, TWO_HOURS, digest};
-use syndic_types::families::payout::{Change, Chunk, Header, Instruction, Key, Mode, PayoutId, State, Status, Step};
+use syndic_types::calendar::DAY;
+use syndic_types::families::payout::{
+    Change, Chunk, FileChunk, Header, Instruction, Key, Mode, PayoutId, STORED_RETENTION, State, Status, Step,
+};
 use syndic_types::hash::Digest;
 use syndic_types::instruction::Instruction as Any;
 use syndic_types::numbers::Timestamp;
@@ -17,20 +20,53 @@ pub(crate) enum Facts {
     Payout(Payout),
     Staged(TransactionId),
     Done(TransactionId, Fact<Timestamp>),
+    File { header: Digest, stored: u32, is_released: bool, kept_until: Timestamp },
+    Stored { chunk: Digest, kept_until: Timestamp },
 }
 
 #[derive(Debug, PartialEq)]
 pub(crate) struct Payout {
+    /// The header without `until`, which the release of a stored file can bring forward.
     header: Digest,
     mode: Mode,
-    until: Timestamp,
+    until: Fact<Timestamp>,
     /// How many chunks were accepted.
     chunks: u32,
     status: Status,
 }
 
 fn opened(header: &Header) -> Payout {
-    Payout { header: digest(header), mode: header.mode, until: header.until, chunks: 0, status: Status::Open }
+    let rest = digest(&Header { until: Timestamp::ZERO, ..header.clone() });
+    Payout { header: rest, mode: header.mode, until: Known(header.until), chunks: 0, status: Status::Open }
+}
+
+fn file(header: &Header, stored: u32, is_released: bool) -> Facts {
+    Facts::File {
+        header: digest(header),
+        stored,
+        is_released,
+        kept_until: header.until.saturating_add(STORED_RETENTION),
+    }
+}
+
+fn store(entries: &mut Replay, chunk: &FileChunk) {
+    let mut facts = None;
+    entries.change(StateKey::Payout(Key::File(chunk.payout)), |file| {
+        if let Facts::File { stored, kept_until, .. } = file {
+            *stored = stored.saturating_add(1);
+            facts = Some(Facts::Stored { chunk: digest(chunk), kept_until: *kept_until });
+        }
+    });
+    entries.set(StateKey::Payout(Key::Stored(chunk.payout.opened, chunk.path.position)), facts);
+}
+
+fn release(entries: &mut Replay, id: PayoutId, header: &Header, now: Fact<Timestamp>) {
+    let until = match header.mode {
+        Mode::AllOrNothing => now.map(|now| now.max(header.from).saturating_add(DAY).min(header.until)),
+        Mode::LineByLine => Known(header.until),
+    };
+    entries.put(StateKey::Payout(Key::Payout(id)), Facts::Payout(Payout { until, ..opened(header) }));
+    entries.put(StateKey::Payout(Key::File(id)), file(header, header.chunks(), true));
 }
 
 fn change(entries: &mut Replay, id: PayoutId, change: impl FnOnce(&mut Payout)) {
@@ -64,6 +100,12 @@ impl Rebuild for Facts {
                     entries.put(StateKey::Payout(Key::Payout(id)), Self::Payout(opened(header)));
                 }
                 Instruction::Chunk(chunk) => take_chunk(entries, chunk, applied),
+                Instruction::Prepare { header, .. } => {
+                    let id = PayoutId { payer: header.payer, opened: applied.id };
+                    entries.put(StateKey::Payout(Key::File(id)), file(header, 0, false));
+                }
+                Instruction::Store(chunk) => store(entries, chunk),
+                Instruction::Release { payout, header } => release(entries, *payout, header, applied.now),
                 Instruction::Line(_) | Instruction::Cancel(_) => {}
             }
         }
@@ -84,6 +126,8 @@ impl Rebuild for Facts {
             }
             State::Staged(staged) => Some(Self::Staged(staged.transaction)),
             State::Done(done) => Some(Self::Done(done.transaction, Known(done.time))),
+            State::File(own) => Some(file(&own.header, own.stored, own.next > 0)),
+            State::Stored(own) => Some(Self::Stored { chunk: digest(&own.chunk), kept_until: own.until }),
             State::Claim(_) | State::Incoming(_) => None,
         }
     }
@@ -92,7 +136,8 @@ impl Rebuild for Facts {
         match self {
             Self::Payout(Payout { mode: Mode::AllOrNothing, status: Status::Open | Status::Committed, .. })
             | Self::Staged(_) => Timestamp::MAX,
-            Self::Payout(payout) => payout.until.saturating_add(retention.max(TWO_HOURS)),
+            Self::Payout(payout) => payout.until.after(retention.max(TWO_HOURS)),
+            Self::File { kept_until, .. } | Self::Stored { kept_until, .. } => *kept_until,
             Self::Done(_, time) => time.after(retention),
         }
     }

@@ -182,6 +182,9 @@ impl Model {
                     found => found.map_or_else(Need::Refusal, |header| holder(&header.payer)),
                 },
                 payout::Instruction::Chunk(_) | payout::Instruction::Line(_) => return vec![],
+                payout::Instruction::Prepare { .. }
+                | payout::Instruction::Store(_)
+                | payout::Instruction::Release { .. } => unreachable!("the model is of protocol 3"),
             },
             Any::Policy(own) => match &**own {
                 policy::Instruction::Declare { asset, .. }

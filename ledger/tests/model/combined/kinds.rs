@@ -18,6 +18,13 @@ macro_rules! kinds {
                 $($pattern => Some($name),)*
                 // Only unit tests cover this one.
                 Family::Campaign(_) => None,
+                // Scenario tests and the combinations cover these.
+                Family::Approvals(_) | Family::PaymentOrder(_)
+                | Family::Payout(
+                    payout::Instruction::Prepare { .. }
+                    | payout::Instruction::Store(_)
+                    | payout::Instruction::Release { .. }
+                ) => None,
                 // The checkers of the guarantees cover what protocol 4 adds.
                 Family::Authority(_) | Family::Entitlement(_) | Family::FirmQuote(_)
                 | Family::Agreement(agreement::Instruction::Refund { .. })

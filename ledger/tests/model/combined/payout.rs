@@ -199,6 +199,9 @@ impl Model {
                 }
                 Ok(())
             }
+            Instruction::Prepare { .. } | Instruction::Store(_) | Instruction::Release { .. } => {
+                unreachable!("the model is of protocol 3")
+            }
         }
     }
 }

@@ -6,7 +6,7 @@ use syndic_ledger::{reservation, reservation_prefixes};
 use syndic_storage::{ChainStore, StatePrefix, StorageError};
 use syndic_types::account::AccountId;
 use syndic_types::families::refusal::Money;
-use syndic_types::families::{agreement, hold};
+use syndic_types::families::{agreement, hold, payout};
 use syndic_types::instruction::Instruction;
 use syndic_types::numbers::Timestamp;
 use syndic_types::receipt::RefusalReason;
@@ -57,6 +57,11 @@ fn open_items(store: &ChainStore, account: AccountId) -> Result<Vec<String>, Sto
             let (key, value) = entry?;
             // Its hold is listed.
             if matches!(key, StateKey::Hold(hold::Key::Deferred(..))) {
+                continue;
+            }
+            // These keep no account from closing.
+            if matches!(key, StateKey::Approvals(_) | StateKey::Payout(payout::Key::File(_) | payout::Key::Stored(..)))
+            {
                 continue;
             }
             let open = reservation(&key, &value).filter(|open| open.owner == account || open.others.contains(&account));
