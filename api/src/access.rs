@@ -8,6 +8,7 @@ pub mod credentials;
 
 pub(crate) mod caller;
 pub(crate) mod enforce;
+pub(crate) mod names;
 pub(crate) mod observe;
 pub(crate) mod policy;
 
@@ -25,7 +26,7 @@ use axum_server::tls_rustls::RustlsConfig;
 use credentials::CredentialStore;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::SystemTime;
-use syndic_node_core::config::AccessConfig;
+use syndic_node_core::config::{AccessConfig, Config};
 use syndic_node_core::process::run_error::{RunError, said};
 use syndic_types::numbers::Timestamp;
 use tls::{Loaded, Tls};
@@ -60,6 +61,7 @@ pub struct Access {
     oidc: Option<oidc::Provider>,
     tls: Vec<(Listener, Tls)>,
     limits: rate_limit::Limits,
+    pub(crate) names: names::CustomerNames,
     pub(crate) public_transactions: rate_limit::Accepted,
     signed_reads: signed_read::SignedReads,
     log: Option<log::AccessLog>,
@@ -76,6 +78,7 @@ impl Default for Access {
             oidc: None,
             tls: Vec::new(),
             limits: rate_limit::Limits::default(),
+            names: names::CustomerNames::default(),
             public_transactions: rate_limit::Accepted::default(),
             signed_reads: signed_read::SignedReads::since(real_time()),
             log: None,
@@ -147,6 +150,15 @@ impl Access {
         }
         self.tls.iter().zip(loaded).for_each(|((_, tls), (_, loaded))| tls.replace(loaded));
         Ok(())
+    }
+
+    /// Reads the account holders' names that a configuration names, in place of any earlier ones. Internal to Syndic's crates.
+    ///
+    /// # Errors
+    /// The file can't be used. The names are then as before.
+    #[doc(hidden)]
+    pub fn load_names(&self, config: &Config) -> Result<(), RunError> {
+        self.names.load(config.customer_names().as_deref(), config.institution).map_err(said)
     }
 
     /// Records for the metrics whether the node's last reload succeeded.

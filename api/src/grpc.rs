@@ -1,5 +1,6 @@
 //! The gRPC listener. Its calls pass the same admission as HTTP requests, and its methods use the same queries.
 
+mod checks;
 mod messages;
 mod service;
 mod submit;
@@ -15,6 +16,7 @@ use crate::query::Api;
 use crate::routes::health::get_ready;
 use crate::server::connection_limit::Seat;
 use crate::server::error::Failure;
+use crate::server::extract::BODY_BYTES_MAX;
 use crate::server::guard;
 use axum::Router;
 use axum::body::Body;
@@ -28,6 +30,7 @@ use std::sync::Arc;
 use std::time::Duration;
 use syndic_api_schema::problem::{PROBLEM_MEDIA_TYPE, Problem, ProblemKind};
 use syndic_grpc::ledger_server::{LedgerServer, SERVICE_NAME};
+use syndic_grpc::payment_checks_server::PaymentChecksServer;
 use syndic_types::transaction::TRANSACTION_BYTES_MAX;
 use tokio::sync::Semaphore;
 use tonic::Status;
@@ -42,11 +45,12 @@ const PROBES_MAX: usize = 64;
 const PROBE_DEADLINE: Duration = Duration::from_secs(5);
 const HEALTH_INTERVAL: Duration = Duration::from_secs(1);
 
+const CHECK_KEYS: &str = "/syndic.v1.PaymentChecks/CheckKeys";
 const HEALTH_WATCH: &str = "/grpc.health.v1.Health/Watch";
 const REFLECTION: &str = "/grpc.reflection.v1.ServerReflection/ServerReflectionInfo";
 const REFLECTION_ALPHA: &str = "/grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo";
 
-/// The access rule of each method of the service. A method that is not listed is not served.
+/// The access rule of each method of the service `Ledger`. A method that is not listed is not served.
 pub(crate) const METHODS: &[(&str, Rule)] = &[
     ("/syndic.v1.Ledger/Submit", Rule(Submit, Scoped, Private)),
     (syndic_grpc::SUBMIT_STREAM, Rule(Submit, Scoped, Private)),
@@ -58,7 +62,8 @@ pub(crate) const METHODS: &[(&str, Rule)] = &[
 
 fn rule_of(_: &Method, route: &str) -> Option<Rule> {
     let standard = matches!(route, REFLECTION | REFLECTION_ALPHA | HEALTH_WATCH).then_some(Rule(Read, Open, Private));
-    METHODS.iter().find(|(path, _)| *path == route).map(|(_, rule)| *rule).or(standard)
+    let checks = (route == CHECK_KEYS).then_some(Rule(Read, Scoped, Private));
+    METHODS.iter().find(|(path, _)| *path == route).map(|(_, rule)| *rule).or(checks).or(standard)
 }
 
 pub(crate) async fn router(api: Arc<Api>, listener: Listener) -> io::Result<Router> {
@@ -75,9 +80,11 @@ pub(crate) async fn router(api: Arc<Api>, listener: Listener) -> io::Result<Rout
     let health = health.max_decoding_message_size(SMALL_MESSAGE_BYTES_MAX);
     let probes = from_fn_with_state(Arc::new(Semaphore::new(PROBES_MAX)), bound_probes);
     let (access, shared) = (api.access.clone(), api.shared.clone());
+    let checks = PaymentChecksServer::new(checks::Service(api.clone())).max_decoding_message_size(BODY_BYTES_MAX);
     let ledger = LedgerServer::new(service::Service(api)).max_decoding_message_size(MESSAGE_BYTES_MAX);
     let methods = METHODS.iter().fold(Router::new(), |router, (path, _)| router.route_service(path, ledger.clone()));
     Ok(methods
+        .route_service(CHECK_KEYS, checks)
         .route_service(REFLECTION, reflection.max_decoding_message_size(SMALL_MESSAGE_BYTES_MAX))
         .route_service(REFLECTION_ALPHA, reflection_alpha.max_decoding_message_size(SMALL_MESSAGE_BYTES_MAX))
         .route_service(HEALTH_WATCH, health.clone())

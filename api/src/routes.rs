@@ -6,6 +6,7 @@ pub(crate) mod account_keys;
 pub(crate) mod accounts;
 pub(crate) mod agreements;
 pub(crate) mod aliases;
+pub(crate) mod approval_requests;
 pub(crate) mod assets;
 pub(crate) mod auctions;
 pub(crate) mod audit;
@@ -24,12 +25,16 @@ pub(crate) mod institutions;
 pub(crate) mod kyc;
 pub(crate) mod mandates;
 pub mod metrics;
+pub(crate) mod names;
 pub(crate) mod offers;
+pub(crate) mod open_items;
 pub(crate) mod openapi;
 pub(crate) mod orders;
 pub(crate) mod pages;
 pub(crate) mod paid_orders;
+pub(crate) mod payment_checks;
 pub(crate) mod payment_requests;
+pub(crate) mod payment_statuses;
 pub(crate) mod payouts;
 pub(crate) mod proofs;
 pub(crate) mod proposals;
@@ -38,6 +43,7 @@ pub(crate) mod records;
 pub(crate) mod returns;
 pub(crate) mod settlement;
 pub(crate) mod status;
+pub(crate) mod stored_files;
 pub(crate) mod transactions;
 pub(crate) mod validators;
 pub(crate) mod vouchers;
@@ -61,12 +67,12 @@ use syndic_api_schema::families::authority::{CONSENTS, SUCCESSORS};
 use syndic_api_schema::families::kyc::KYC;
 use syndic_api_schema::families::settlement::views;
 use syndic_api_schema::families::{
-    agreement, alias, attestation, campaign, contract, distribution, entitlement, firm_quote, fx, hold, key_recovery,
-    mandate, payout, policy, restricted_key, sealed, standing_order,
+    agreement, alias, approvals, attestation, campaign, contract, distribution, entitlement, firm_quote, fx, hold,
+    key_recovery, mandate, payout, policy, restricted_key, sealed, standing_order,
 };
 use syndic_api_schema::problem::Problem;
 use syndic_api_schema::routes;
-use syndic_api_schema::{booking, payment_record, redemption, wallet};
+use syndic_api_schema::{booking, name, open_item, payment_check, payment_record, payment_status, redemption, wallet};
 use syndic_node_core::context::NodeContext;
 
 macro_rules! routed {
@@ -126,6 +132,12 @@ routed! {
     get routes::AUDIT => audit::get_audit (Audit, Everybody, Private);
     get routes::ORDERS => orders::get_order (Read, OfQuery(&["payer"]), Signed);
     post routes::ORDERS_QUERY => orders::query_orders (Read, Scoped, Private);
+    post payment_check::KEY_CHECKS => payment_checks::check_keys (Read, Scoped, Private);
+    get payment_check::ORDER_CHECK => payment_checks::check_order (Read, OfQuery(&["payer"]), Signed);
+    post payment_check::RUN_ORDERS => payment_checks::query_run_orders (Read, Scoped, Private);
+    post payment_check::RECENT_PAYMENTS_QUERY => payment_checks::query_recent_payments (Read, Scoped, Private);
+    get payment_check::RECENT_PAYMENTS => payment_checks::list_recent_payments (Read, OfQuery(&["account"]), Signed);
+    post payment_check::PAYERS => payment_checks::query_payers (Read, Scoped, Private);
     get routes::GIFT => gifts::get_gift (Read, Open, Public);
     get routes::OFFERS => offers::list_offers (Read, Scoped, Public);
     get routes::OFFER => offers::get_offer (Read, Open, Public);
@@ -146,16 +158,27 @@ routed! {
     get key_recovery::KEY_RECOVERY => account_keys::get_key_recovery (Read, OfPath, Signed);
     get booking::BOOKINGS => bookings::list_bookings (Read, Scoped, Signed);
     get payment_record::PAYMENTS => bookings::list_payments (Read, Scoped, Signed);
+    get payment_status::RETURNED_PAYMENTS => payment_statuses::list_returned_payments (Read, Scoped, Private);
+    get payment_status::REFUSED_PAYMENTS => payment_statuses::list_refused_payments (Read, Scoped, Private);
+    get payment_status::PENDING_PAYMENTS => payment_statuses::list_pending_payments (Read, Scoped, Private);
+    post payment_status::PAYMENT_STATUSES => payment_statuses::query_payment_statuses (Read, Scoped, Private);
+    get open_item::OPEN_ITEMS => open_items::list_open_items (Read, Scoped, Private);
     post booking::PROOF_TRANSACTIONS => proofs::prove_transactions (Read, Scoped, Private);
     get alias::ALIASES => aliases::list_aliases (Read, OfQuery(&["owner"]), Signed);
     post alias::ALIASES_QUERY => aliases::query_aliases (Read, Open, Private);
+    post name::NAMES_CHECK => names::check_names (Read, Scoped, Private);
+    post name::NAMES_QUERY => names::query_names (Read, Scoped, Private);
     get payout::PAYOUTS => payouts::list_payouts (Read, OfQuery(&["payer"]), Signed);
     get payout::PROOF_LINE => payouts::prove_line (Read, Scoped, Private);
+    get payout::stored::STORED_FILES => stored_files::list_stored_files (Read, OfQuery(&["payer"]), Signed);
+    get payout::stored::STORED_LINES => stored_files::list_stored_lines (Read, OfQuery(&["payer"]), Signed);
+    get approvals::APPROVALS => approval_requests::list_approvals (Read, Scoped, Signed);
+    get approvals::APPROVAL => approval_requests::get_approval (Read, OfQuery(&["owner"]), Signed);
     get mandate::MANDATES => mandates::list_mandates (Read, OfQuery(&["payer", "creditor"]), Signed);
     post mandate::COLLECTIONS_QUERY => orders::query_collections (Read, Scoped, Private);
     get standing_order::STANDING_ORDERS => mandates::list_standing_orders (Read, OfQuery(&["payer"]), Signed);
     get agreement::AGREEMENTS => agreements::list_agreements (Read, Scoped, Signed);
-    get agreement::AWARDS => agreements::list_awards (Read, Scoped, Signed);
+    get agreement::AWARDS => agreements::list_awards (Read, Scoped, Private);
     get attestation::ATTESTATIONS => agreements::get_attestation (Read, Open, Private);
     get contract::CONTRACTS => agreements::list_contracts (Read, Scoped, Signed);
     get contract::MODULES => agreements::get_module (Read, Open, Private);

@@ -5,6 +5,7 @@
 //!   nothing was sent, [`ClientError::Interrupted`] that nobody knows.
 
 mod address;
+mod approvals;
 mod consortium;
 mod following;
 #[cfg(test)]
@@ -12,6 +13,7 @@ mod growth_tests;
 mod lists;
 mod options;
 mod pages;
+mod payment_checks;
 mod reading;
 mod set_aside;
 #[cfg(test)]

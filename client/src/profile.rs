@@ -4,7 +4,7 @@ use crate::client::{Client, ClientOptions, OptionsError};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::fmt;
-use std::io::{ErrorKind, Write};
+use std::io::{ErrorKind, Read, Write};
 use std::os::unix::fs::{DirBuilderExt, OpenOptionsExt};
 use std::path::{Path, PathBuf};
 
@@ -65,6 +65,17 @@ pub enum ProfileError {
     Options(#[from] OptionsError),
 }
 
+/// Reads profiles, a token or certificates. The limit leaves room for a system's whole bundle of CA certificates.
+fn read_bytes(path: &Path) -> std::io::Result<Vec<u8>> {
+    const BYTES_MAX: u64 = 4 * 1024 * 1024;
+    let mut bytes = Vec::new();
+    std::fs::File::open(path)?.take(BYTES_MAX + 1).read_to_end(&mut bytes)?;
+    if bytes.len() as u64 > BYTES_MAX {
+        return Err(std::io::Error::other(format!("the file is larger than the limit of {} MiB", BYTES_MAX >> 20)));
+    }
+    Ok(bytes)
+}
+
 fn fault(path: &Path, reason: impl ToString) -> ProfileError {
     ProfileError::File { path: path.to_owned(), reason: reason.to_string() }
 }
@@ -83,7 +94,7 @@ impl Profile {
     /// # Errors
     /// A file can't be read, or the tokens do not fit the nodes.
     pub fn options(&self) -> Result<ClientOptions, ProfileError> {
-        let bytes = |path: &PathBuf| std::fs::read(path).map_err(|error| fault(path, error));
+        let bytes = |path: &PathBuf| read_bytes(path).map_err(|error| fault(path, error));
         let mut tokens = self.tokens.clone();
         for path in &self.token_files {
             tokens.push(String::from_utf8_lossy(&bytes(path)?).into_owned());
@@ -135,7 +146,7 @@ pub fn default_path() -> Result<PathBuf, ProfileError> {
 /// # Errors
 /// It can't be read.
 pub fn read(path: &Path) -> Result<BTreeMap<String, Profile>, ProfileError> {
-    let text = match std::fs::read_to_string(path) {
+    let text = match read_bytes(path).and_then(|bytes| String::from_utf8(bytes).map_err(std::io::Error::other)) {
         Err(error) if error.kind() == ErrorKind::NotFound => String::new(),
         other => other.map_err(|error| fault(path, error))?,
     };

@@ -44,7 +44,8 @@ enum Command {
         #[command(flatten)]
         listening: init::Listening,
     },
-    /// Run the node until it receives SIGTERM or SIGINT. SIGHUP reloads peers, log level, certificates and tokens.
+    /// Run the node until it receives SIGTERM or SIGINT. SIGHUP reloads peers, log level, certificates, tokens and
+    /// customer names.
     Run(Place),
     /// Check ports, clock, disk, certificates and the link to every other member.
     Doctor {

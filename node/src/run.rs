@@ -162,6 +162,7 @@ pub async fn run(config: Config, api_workers: &tokio::runtime::Handle) -> Result
     let watchdog = systemd::Watchdog::start();
     let identity = Identity::read(&config)?;
     let access = Arc::new(Access::open(&config.access)?);
+    access.load_names(&config)?;
     fd_limit::prepare(Listeners::handles_max(&config.access), identity.genesis.institutions.len() + ADMITTED_MAX)
         .map_err(said)?;
     state_sync::join(&config, &identity, &access).await?;

@@ -1,4 +1,4 @@
-//! The messages, client and server trait of the gRPC API, generated from `proto/syndic/v1/ledger.proto`.
+//! The messages, clients and server traits of the gRPC API, generated from the files in `proto/syndic/v1`.
 
 /// The encoded descriptors of the service, for server reflection.
 pub const DESCRIPTORS: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/descriptors.bin"));

@@ -67,7 +67,9 @@ pub enum PaymentRecordKind {
 }
 
 impl PaymentRecordKind {
-    const fn of(kind: PaymentKind) -> Option<Self> {
+    /// The JSON form of a kind, if it has one. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub const fn of(kind: PaymentKind) -> Option<Self> {
         Some(match kind {
             PaymentKind::Transfer => Self::Transfer,
             PaymentKind::Split => Self::Split,

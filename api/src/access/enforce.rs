@@ -66,6 +66,10 @@ enum Presented {
 /// What an admitted request presented, and its place among its caller's long requests.
 type Admitted = (Presented, Option<OpenRequest>);
 
+/// The name of a request's credential, for handlers with a limit of their own. Only the protected API sets it.
+#[derive(Clone)]
+pub(crate) struct CredentialName(pub(crate) String);
+
 /// A credential that is valid now.
 struct Verified {
     name: String,
@@ -126,6 +130,7 @@ impl Gate {
                 let presented = credential_of(request)?;
                 let Verified { name, role, scope, rate_limit } = self.verify(&presented).await?;
                 identified.credential = Some(name.clone());
+                request.extensions_mut().insert(CredentialName(name.clone()));
                 self.access.limits.check(name.clone(), rate_limit.unwrap_or(self.access.config.rate_limit))?;
                 ((presented, Caller { role: Some(role), scope }), enter(&name, OPEN_PER_CREDENTIAL_MAX)?)
             }

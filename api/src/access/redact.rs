@@ -15,6 +15,7 @@ use syndic_api_schema::status::Status;
 use syndic_node_core::mempool::submit::SubmitError;
 use syndic_types::account::AccountId;
 use syndic_types::codec::{List, Version};
+use syndic_types::families::approvals;
 use syndic_types::families::declared::Visibility;
 use syndic_types::families::refusal::Privacy;
 use syndic_types::instruction::{Actor, Instruction, Requirement};
@@ -197,10 +198,10 @@ impl Caller {
     /// Refuses a transaction that acts for somebody outside the scope, or asks about their balance. For a visitor the signatures
     /// alone decide who acts, but a condition would tell of an account, and needs no signature of it.
     pub(crate) fn check_transaction(&self, content: &Transaction, actors: &[Actor]) -> Result<(), Failure> {
-        let mut conditions = 0;
-        for instruction in &content.instructions {
+        // Nodes execute an approval request without a caller, so its conditions are checked when it is submitted.
+        let requested: Vec<Instruction> = content.instructions.iter().flat_map(submitted_for_approval).collect();
+        for instruction in content.instructions.iter().chain(&requested) {
             let Instruction::Require(requirement) = instruction else { continue };
-            conditions += 1;
             match (requirement, self.role) {
                 (Requirement::SupplyIs { .. } | Requirement::Time { .. }, _)
                 | (Requirement::AccountActive { .. }, Some(_)) => {}
@@ -213,7 +214,7 @@ impl Caller {
         match self.role {
             Some(_) => actors.iter().try_for_each(|actor| self.scope.check(*actor)),
             // Any key could sign it, and every node would store it.
-            None if conditions == content.instructions.len() => {
+            None if content.instructions.iter().all(|each| matches!(each, Instruction::Require(_))) => {
                 Err(forbidden("the public listener accepts no transaction that consists only of conditions"))
             }
             None => Ok(()),
@@ -237,6 +238,12 @@ impl Caller {
         }
         status
     }
+}
+
+fn submitted_for_approval(instruction: &Instruction) -> Vec<Instruction> {
+    let Instruction::Approvals(own) = instruction else { return Vec::new() };
+    let approvals::Instruction::Submit { terms, .. } = &**own else { return Vec::new() };
+    terms.decoded().unwrap_or_default()
 }
 
 fn postings(receipt: &Receipt) -> &[Posting] {

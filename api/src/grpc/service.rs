@@ -38,11 +38,11 @@ const UNREAD_MAX: usize = 64;
 pub(super) struct Service(pub(super) Arc<Api>);
 
 /// What admission left in a request.
-fn admitted<T: Clone + Send + Sync + 'static>(request: &Request<impl Sized>) -> Result<T, Failure> {
+pub(super) fn admitted<T: Clone + Send + Sync + 'static>(request: &Request<impl Sized>) -> Result<T, Failure> {
     request.extensions().get().cloned().ok_or_else(|| forbidden("the request was not authenticated"))
 }
 
-fn given(text: String) -> Option<String> {
+pub(super) fn given(text: String) -> Option<String> {
     Some(text).filter(|text| !text.is_empty())
 }
 

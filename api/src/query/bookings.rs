@@ -15,7 +15,7 @@ use syndic_types::numbers::{Height, Timestamp};
 use syndic_types::payment_record::Payment;
 use syndic_types::receipt::{Place, Receipt};
 
-/// A transaction that moved value, and what its bookings and payments are read from.
+/// A transaction, and what its bookings and payments are read from.
 pub(crate) struct Posted<'a> {
     pub(crate) block: &'a Block,
     pub(crate) receipt: &'a Receipt,
@@ -32,7 +32,7 @@ impl Posted<'_> {
     }
 }
 
-/// Reads transactions that moved value, and keeps the last block and batch.
+/// Reads transactions, and keeps the last block and batch.
 pub(crate) struct BookingReader<'a> {
     api: &'a Api,
     block: Option<Arc<ExecutedBlock>>,
@@ -55,12 +55,22 @@ impl<'a> BookingReader<'a> {
         is_wanted: impl Fn(AccountId) -> bool,
         read: impl FnOnce(&Posted<'_>) -> T,
     ) -> Result<Option<T>, Failure> {
-        let executed = self.api.executed_after(&mut self.block, height)?;
-        let Ok(receipt) = executed.receipt(position) else { return Ok(None) };
+        let Ok(receipt) = self.block(height)?.receipt(position) else { return Ok(None) };
         if !postings_of(receipt).iter().any(|each| matches!(each.place, Place::Account(account) if is_wanted(account)))
         {
             return Ok(None);
         }
+        self.any_at((height, position), read)
+    }
+
+    /// The same whether or not the transaction moved value.
+    pub(crate) fn any_at<T>(
+        &mut self,
+        (height, position): (Height, u32),
+        read: impl FnOnce(&Posted<'_>) -> T,
+    ) -> Result<Option<T>, Failure> {
+        let executed = self.api.executed_after(&mut self.block, height)?;
+        let Ok(receipt) = executed.receipt(position) else { return Ok(None) };
         let location = self.api.shared.store.transaction_location(&receipt.transaction)?;
         let signed = location.and_then(|at| self.batches.transaction(&receipt.transaction, &at));
         let instructions = signed.map(|signed| &*signed.content.instructions);

@@ -3,7 +3,9 @@
 
 use super::Api;
 use super::bookings::{BookingReader, Posted};
+use super::incidents::Reversal;
 use super::outcome::postings_of;
+use crate::access::caller::Scope;
 use crate::server::error::Failure;
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -14,14 +16,16 @@ use syndic_storage::{SearchIndex, Term};
 use syndic_types::account::AccountId;
 use syndic_types::codec::Encode;
 use syndic_types::hash::{self, Context, Digest};
+use syndic_types::instruction::Actor;
 use syndic_types::numbers::Height;
 use syndic_types::payment_record::Leg;
+use syndic_types::transaction::TransactionId;
 
 /// For how long one request indexes before it asks to be repeated.
 const INDEXING_MAX: Duration = Duration::from_secs(3);
 
 /// Raised whenever a transaction gets other terms, so that an index with the former ones is built again.
-const TERMS_VERSION: u8 = 2;
+const TERMS_VERSION: u8 = 3;
 
 /// The index, once it is open.
 #[derive(Default)]
@@ -42,6 +46,48 @@ pub(crate) fn pair_term(one: AccountId, other: AccountId) -> Term {
 
 pub(crate) fn amount_term(units: u64) -> Term {
     term((2u8, units))
+}
+
+/// The transactions that return, refund or recall a payment of this one.
+pub(crate) fn reversal_term(original: TransactionId) -> Term {
+    term((3u8, original))
+}
+
+/// The transactions that return, refund or recall a payment of this party, or of any.
+pub(crate) fn reversed_term(party: Option<Actor>) -> Term {
+    term((4u8, party))
+}
+
+/// The transactions with a refused payment of this sender, or of any.
+pub(crate) fn refused_term(sender: Option<Actor>) -> Term {
+    term((5u8, sender))
+}
+
+/// The transactions with a refused payment that has this end-to-end id or order id.
+pub(crate) fn refused_id_term(id: &str) -> Term {
+    term((6u8, id))
+}
+
+/// The transactions whose content this node lacked when it indexed them.
+pub(crate) fn lacking_term() -> Term {
+    term(7u8)
+}
+
+/// The terms by which the returns, recalls and refused payments of a transaction are found.
+fn incident_terms(api: &Api, posted: &Posted<'_>, position: u32) -> Result<BTreeSet<Term>, Failure> {
+    let parties =
+        |account: AccountId| [Some(Actor::Account(account)), Some(Actor::Institution(account.institution)), None];
+    let mut terms = BTreeSet::from_iter(posted.instructions.is_none().then(lacking_term));
+    for reversal in Reversal::all_of(posted) {
+        terms.insert(reversal_term(reversal.original.transaction));
+        let accounts = [reversal.payer, reversal.payee].into_iter().chain(reversal.creditor);
+        terms.extend(accounts.flat_map(parties).map(reversed_term));
+    }
+    for payment in api.refused_payments(posted, position, &Scope::All)? {
+        terms.extend(payment.sides().flat_map(|(sender, _)| parties(sender)).map(refused_term));
+        terms.extend(payment.end_to_end_id.iter().chain(&payment.order).map(|id| refused_id_term(id)));
+    }
+    Ok(terms)
 }
 
 fn terms_of(posted: &Posted<'_>) -> BTreeSet<Term> {
@@ -92,7 +138,8 @@ impl Api {
             let mut terms = Vec::new();
             for position in (0..u32::MAX).take(count) {
                 let own = reader.at((next, position), |_| true, terms_of)?;
-                terms.extend(own.into_iter().flatten().map(|term| (term, position)));
+                let incidents = reader.any_at((next, position), |posted| incident_terms(self, posted, position))?;
+                terms.extend(own.into_iter().chain(incidents.transpose()?).flatten().map(|term| (term, position)));
             }
             index.add(next, mark_of(digest), terms)?;
             next = next.saturating_add(1);

@@ -231,7 +231,7 @@ impl Api {
         })
     }
 
-    fn account(&self, account: AccountId) -> Result<Account, Failure> {
+    pub(crate) fn account(&self, account: AccountId) -> Result<Account, Failure> {
         let state = self.account_state(account)?;
         let (status, freeze) = match state.status {
             state::AccountStatus::Active => (AccountStatus::Active, None),

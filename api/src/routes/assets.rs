@@ -209,7 +209,7 @@ pub(crate) async fn list_reserved_units(
         prefixes.retain(|prefix| !prefix.as_bytes().starts_with(KeyPrefix::Entitlement.as_bytes()));
         prefixes.push(KeyPrefix::Entitlement);
         // These have deadlines and can be many, but reserve nothing.
-        prefixes.retain(|prefix| ![KeyPrefix::Policy, KeyPrefix::StandingOrder].contains(prefix));
+        prefixes.retain(|prefix| ![KeyPrefix::Policy, KeyPrefix::StandingOrder, KeyPrefix::Approvals].contains(prefix));
         let limit = PageLimit { listed: page_limit(query.limit), read: RESERVATIONS_READ_MAX };
         let (reservations, next) =
             scan_prefixes(&view.snapshot, &prefixes, query.after.as_deref(), limit, |key, value| {

@@ -3,12 +3,14 @@
 //!
 //! - each block follows the one before it, and its receipts give the root that was recorded;
 //! - each receipt is found under its transaction, and no other: so no id has two;
-//! - each order that is still remembered was paid by one transfer, the one that the state names;
+//! - each order that is still remembered was paid once, by the payment that the state names and with its details;
 //! - the postings give the holdings and supplies of the state, and the instructions the entries of all families (the
 //!   ledger's own audit of the history).
 
 use crate::query::Api;
 use crate::query::content::BatchReader;
+use crate::query::order_keys::{UsedKey, details_of, paid_order};
+use crate::query::outcome::postings_of;
 use crate::server::error::Failure;
 use syndic_api_schema::audit::HistoryTotals;
 use syndic_api_schema::number::Whole;
@@ -17,10 +19,13 @@ use syndic_ledger::{HistoryAudit, VIOLATIONS_LISTED_MAX};
 use syndic_storage::StateSnapshot;
 use syndic_types::account::AccountId;
 use syndic_types::block::Block;
+use syndic_types::families::mandate;
+use syndic_types::families::payment_order::OrderKind;
 use syndic_types::genesis::Genesis;
 use syndic_types::hash::Digest;
-use syndic_types::instruction::{Instruction, Order, PaymentId};
+use syndic_types::instruction::Instruction;
 use syndic_types::numbers::{Height, Timestamp};
+use syndic_types::payment_record::{Payment, PaymentKind};
 use syndic_types::receipt::{Outcome, Receipt};
 use syndic_types::receipt_tree::receipts_root;
 use syndic_types::state::{StateKey, StateValue};
@@ -140,39 +145,52 @@ impl<'a> HistoryReading<'a> {
             }
             return Ok(());
         };
-        let orders: Vec<(u8, AccountId, Order)> = (0u8..)
-            .zip(&signed.content.instructions)
-            .filter_map(|(place, instruction)| match instruction {
-                Instruction::Transfer(transfer) => Some((place, transfer.from, transfer.order.clone()?)),
-                _ => None,
-            })
-            .collect();
-        for (instruction, payer, order) in orders {
-            self.order(block, PaymentId { transaction: id, instruction }, payer, &order)?;
+        let instructions = &signed.content.instructions;
+        if instructions.iter().filter_map(Instruction::purpose).all(|purpose| purpose.order.is_none()) {
+            return Ok(());
+        }
+        let payments = Payment::all_of(id, postings_of(receipt), instructions, &mut |_| None);
+        let owned = |payment: Payment| {
+            let key = match instructions.get(usize::from(payment.id.instruction.instruction))? {
+                Instruction::Mandate(own) => match &**own {
+                    mandate::Instruction::Mandate(mandate, _) => (OrderKind::Collection, mandate.creditor),
+                    _ => return None,
+                },
+                _ => (OrderKind::Payment, payment.originator?),
+            };
+            Some((key, payment))
+        };
+        let orders: Vec<_> = payments.into_iter().filter_map(owned).collect();
+        for ((kind, owner), payment) in orders {
+            self.order(block, kind, owner, &payment)?;
         }
         Ok(())
     }
 
     /// The state names one payment of an order; another that was applied while it is remembered is one too many.
-    fn order(&mut self, block: &Block, by: PaymentId, payer: AccountId, order: &Order) -> Result<(), Failure> {
-        self.totals.orders.0 += 1;
+    fn order(&mut self, block: &Block, kind: OrderKind, payer: AccountId, payment: &Payment) -> Result<(), Failure> {
+        let Some(order) = &payment.references.order else { return Ok(()) };
+        self.totals.orders.0 += u64::from(payment.kind == PaymentKind::Transfer);
         let retention = self.api.shared.genesis.parameters.order_retention;
         let until = block.timestamp.saturating_add(retention);
         if until <= self.now {
             return Ok(());
         }
-        let named = match self.snapshot.get(&StateKey::Order(payer, order.digest()))? {
-            Some(StateValue::Order(state)) => Some(state.payment),
-            _ => None,
+        let (run, id, by) = (&order.run, &order.id, payment.id.instruction);
+        let TransactionId(transaction) = by.transaction;
+        let recorded = match paid_order(self.snapshot, payer, kind, order)? {
+            None => "none".to_owned(),
+            Some(used) if used.payment != by => used.payment.transaction.0.to_string(),
+            Some(UsedKey { paid: Some(paid), .. })
+                if paid.time != block.timestamp || Some(&paid.details) != details_of(payment, kind).as_ref() =>
+            {
+                "other details".to_owned()
+            }
+            Some(_) => return Ok(()),
         };
-        if named != Some(by) {
-            let (run, id, TransactionId(transaction)) = (&order.run, &order.id, by.transaction);
-            let other = named.map_or_else(|| "none".to_owned(), |named| named.transaction.0.to_string());
-            self.find(format!(
-                "order {id} of run {run} of {payer} was paid by transaction {transaction}, but the state \
-                 records {other}"
-            ));
-        }
+        self.find(format!(
+            "order {id} of run {run} of {payer} was paid by transaction {transaction}, but the state records {recorded}"
+        ));
         Ok(())
     }
 

@@ -70,10 +70,12 @@ fn consent(account: AccountId, key: StateKey, value: StateValue, money: &Money<'
             let is_open = provider == account && now < state.quote.expires;
             is_open.then(|| (ConsentKind::Quote, format!("quote of {}", quote_text(from, to, &state.quote, money))))
         }
-        (_, StateValue::StandingOrder(state)) => {
+        (StateKey::StandingOrder(_), value) => {
+            let (state, dates) = syndic_ledger::standing_order_of(&value)?;
             let standing_order::Terms { payee, asset, amount, period, .. } = &state.terms;
             let (reference, amount) = (&state.id.reference, money.of(*amount, *asset));
-            let description = format!("standing order {reference:?}: {amount} to {payee} every {period}");
+            let when = if dates.is_empty() { format!("every {period}") } else { format!("on {} date(s)", dates.len()) };
+            let description = format!("standing order {reference:?}: {amount} to {payee} {when}");
             Some((ConsentKind::StandingOrder, description))
         }
         (_, other) => {

@@ -6,6 +6,7 @@ use crate::access::caller::{Caller, Scope};
 use crate::query::Api;
 use crate::query::bookings::{BookingReader, Posted};
 use crate::query::search::{amount_term, id_term, pair_term};
+use crate::query::tracking::Place;
 use crate::server::error::{Failure, parsed};
 use crate::server::extract::Arguments;
 use axum::Json;
@@ -15,6 +16,7 @@ use std::sync::Arc;
 use syndic_api_schema::booking::{BOOKINGS, BOOKINGS_LIMIT_MAX, Booking, BookingPage, BookingsQuery};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::payment_record::{Conversion, PAYMENTS, PaymentPage, PaymentRecord};
+use syndic_api_schema::payment_status::TrackedPayment;
 use syndic_api_schema::refusal::Direction;
 use syndic_api_schema::text::DigestText;
 use syndic_types::account::AccountId;
@@ -27,9 +29,6 @@ use syndic_types::transaction::TransactionId;
 
 /// About how many transactions one page looks at, and how many blocks at most.
 const READ_MAX: usize = 10_000;
-
-/// A transaction, by its height and position.
-type Place = (Height, u32);
 
 /// Lists or searches bookings, oldest first.
 ///
@@ -79,17 +78,18 @@ struct Page<T> {
     missing_through: Option<Whole>,
 }
 
-struct Search {
-    query: BookingsQuery,
-    scope: Scope,
+/// The filters of a query, within the scope of a credential.
+pub(super) struct Search {
+    pub(super) query: BookingsQuery,
+    pub(super) scope: Scope,
     institution: Option<InstitutionCode>,
-    is_newest_first: bool,
+    pub(super) is_newest_first: bool,
     /// The last transaction of the page before.
     cursor: Option<Place>,
 }
 
 impl Search {
-    fn new(scope: Scope, query: BookingsQuery) -> Result<Self, Failure> {
+    pub(super) fn new(scope: Scope, query: BookingsQuery) -> Result<Self, Failure> {
         let institution: Option<InstitutionCode> =
             query.institution.as_deref().map(|code| parsed("institution", code)).transpose()?;
         let named =
@@ -143,10 +143,7 @@ impl Search {
         let (mut reader, limit) =
             (BookingReader::new(api), self.query.limit.unwrap_or(100).clamp(1, BOOKINGS_LIMIT_MAX));
         let (places, stopped) = self.places(api, &mut reader, self.heights(api, from)?)?;
-        let is_new = |place: &Place| {
-            self.cursor.is_none_or(|last| if self.is_newest_first { *place < last } else { *place > last })
-        };
-        for place in places.into_iter().filter(is_new) {
+        for place in places.into_iter().filter(|place| self.is_new(*place)) {
             let mut found =
                 reader.at(place, |account| self.shows(account), &mut read)?.transpose()?.unwrap_or_default();
             if self.is_newest_first {
@@ -161,8 +158,20 @@ impl Search {
         Ok(Page { next: stopped.map(|height| format!("{height}:{last_position}")), ..page })
     }
 
+    /// Whether a transaction follows the page before.
+    pub(super) fn is_new(&self, place: Place) -> bool {
+        self.cursor.is_none_or(|last| if self.is_newest_first { place < last } else { place > last })
+    }
+
+    /// The one account or institution that the query or the credential is limited to.
+    pub(super) fn party(&self) -> Option<Actor> {
+        let scoped = if let Scope::Institution(code) = &self.scope { Some(*code) } else { None };
+        let account = self.query.account.as_ref().map(|account| Actor::Account(account.0));
+        account.or(self.institution.or(scoped).map(Actor::Institution))
+    }
+
     /// The blocks of the period that earlier pages have not finished.
-    fn heights(&self, api: &Api, from: Timestamp) -> Result<Range<Height>, Failure> {
+    pub(super) fn heights(&self, api: &Api, from: Timestamp) -> Result<Range<Height>, Failure> {
         let kept = api.heights_kept()?;
         let until = self.query.until.map(|until| api.first_height_from(Timestamp::new(until.0), &kept)).transpose()?;
         let (start, end) = (api.first_height_from(from, &kept)?, until.unwrap_or(kept.end));
@@ -228,7 +237,7 @@ impl Search {
         Ok((places, None))
     }
 
-    fn shows(&self, account: AccountId) -> bool {
+    pub(super) fn shows(&self, account: AccountId) -> bool {
         self.scope.has(account)
             && self.query.account.as_ref().is_none_or(|wanted| wanted.0 == account)
             && self.institution.is_none_or(|code| code == account.institution)
@@ -275,6 +284,18 @@ impl Search {
                         own.is_some_and(|own| self.shows(own)) && self.matches_side(other, asset, amount)
                     })
                 }))
+    }
+
+    /// Whether a payment matches every filter but the period.
+    pub(super) fn matches_tracked(&self, payment: &TrackedPayment) -> bool {
+        let (transaction, amount) = (payment.instruction().map(|id| id.transaction.0), Amount::new(payment.amount.0));
+        self.query.transaction.as_ref().is_none_or(|wanted| Some(wanted.0) == transaction)
+            && self.matches_references(
+                payment.end_to_end_id.as_deref(),
+                payment.run.as_deref(),
+                payment.order.as_deref(),
+            )
+            && payment.sides().any(|(own, other)| self.shows(own) && self.matches_side(other, payment.asset.0, amount))
     }
 
     fn matches_references(&self, end_to_end_id: Option<&str>, run: Option<&str>, order: Option<&str>) -> bool {

@@ -12,7 +12,9 @@ use std::sync::Arc;
 use syndic_api_schema::families::mandate::{
     Ceiling, LimitUsage, MANDATES, Mandate, MandatePage, MandateStatus, MandatesQuery,
 };
-use syndic_api_schema::families::standing_order::{STANDING_ORDERS, StandingOrderPage, StandingOrdersQuery};
+use syndic_api_schema::families::standing_order::{
+    STANDING_ORDERS, StandingOrder, StandingOrderPage, StandingOrdersQuery,
+};
 use syndic_api_schema::text::{AssetText, DigestText};
 use syndic_node_core::process::clock;
 use syndic_storage::{StatePrefix, StateSnapshot};
@@ -123,8 +125,9 @@ pub(crate) async fn list_standing_orders(
     let read = move |api: &Api| {
         let (snapshot, prefix) = (api.shared.store.snapshot()?, KeyPrefix::StandingOrder.then(&payer));
         let (standing_orders, next) = scan_page(&snapshot, prefix, after, PageLimit::DENSE, |key, value| {
-            let (StateKey::StandingOrder(key), StateValue::StandingOrder(state)) = (key, value) else { return None };
-            Some((DigestText(key.1), Some((&*state).into())))
+            let StateKey::StandingOrder(key) = key else { return None };
+            let (state, dates) = syndic_ledger::standing_order_of(&value)?;
+            Some((DigestText(key.1), Some(StandingOrder::with_dates(state, dates))))
         })?;
         Ok(StandingOrderPage { standing_orders, next })
     };

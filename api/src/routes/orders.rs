@@ -3,6 +3,7 @@
 use super::openapi::Problems;
 use crate::access::caller::Caller;
 use crate::query::Api;
+use crate::query::order_keys::paid_order;
 use crate::server::error::{Failure, parsed};
 use crate::server::extract::{Arguments, JsonBody};
 use axum::Json;
@@ -14,10 +15,8 @@ use syndic_api_schema::order::{ORDERS_QUERY_MAX, OrderQuery, OrderState, OrdersA
 use syndic_api_schema::routes;
 use syndic_storage::StateSnapshot;
 use syndic_types::account::AccountId;
-use syndic_types::families::mandate;
-use syndic_types::hash::Digest;
+use syndic_types::families::payment_order::OrderKind;
 use syndic_types::instruction::Order;
-use syndic_types::state::{self, StateKey, StateValue};
 
 /// Looks up an order by its idempotency key.
 #[utoipa::path(
@@ -31,7 +30,7 @@ pub(crate) async fn get_order(
     State(api): State<Arc<Api>>,
     Arguments(query): Arguments<OrderQuery>,
 ) -> Result<Json<OrderState>, Failure> {
-    api.order(query, Order::digest, &api.shared.store.snapshot()?).map(Json)
+    api.order(query, OrderKind::Payment, &api.shared.store.snapshot()?).map(Json)
 }
 
 /// Looks up many orders by their idempotency keys.
@@ -47,7 +46,7 @@ pub(crate) async fn query_orders(
     caller: Caller,
     JsonBody(request): JsonBody<OrdersRequest>,
 ) -> Result<Json<OrdersAnswer>, Failure> {
-    look_up(&api, &caller, request, Order::digest).await
+    look_up(&api, &caller, request, OrderKind::Payment).await
 }
 
 /// Looks up many collections by their idempotency keys.
@@ -65,14 +64,14 @@ pub(crate) async fn query_collections(
     caller: Caller,
     JsonBody(request): JsonBody<OrdersRequest>,
 ) -> Result<Json<OrdersAnswer>, Failure> {
-    look_up(&api, &caller, request, mandate::order_digest).await
+    look_up(&api, &caller, request, OrderKind::Collection).await
 }
 
 async fn look_up(
     api: &Arc<Api>,
     caller: &Caller,
     request: OrdersRequest,
-    digest: fn(&Order) -> Digest,
+    kind: OrderKind,
 ) -> Result<Json<OrdersAnswer>, Failure> {
     if request.orders.len() > ORDERS_QUERY_MAX {
         let detail = format!("orders: at most {ORDERS_QUERY_MAX} are allowed per request");
@@ -84,28 +83,18 @@ async fn look_up(
     let read = move |api: &Api| {
         let snapshot = api.shared.store.snapshot()?;
         let orders: Result<Vec<OrderState>, Failure> =
-            request.orders.into_iter().map(|key| api.order(key, digest, &snapshot)).collect();
+            request.orders.into_iter().map(|key| api.order(key, kind, &snapshot)).collect();
         Ok(OrdersAnswer { height: Whole(snapshot.head().height.get()), orders: orders? })
     };
     api.long_read(read).await.map(Json)
 }
 
 impl Api {
-    fn order(
-        &self,
-        query: OrderQuery,
-        digest: fn(&Order) -> Digest,
-        snapshot: &StateSnapshot<'_>,
-    ) -> Result<OrderState, Failure> {
+    fn order(&self, query: OrderQuery, kind: OrderKind, snapshot: &StateSnapshot<'_>) -> Result<OrderState, Failure> {
         let payer: AccountId = parsed("payer", &query.payer)?;
         let order = Order { run: parsed("run", &query.run)?, id: parsed("id", &query.id)? };
-        let found = match snapshot.get(&StateKey::Order(payer, digest(&order)))? {
-            Some(StateValue::Order(found)) => Some(found),
-            _ => None,
-        };
-        // What is over but not cleared away yet counts no more.
-        let is_remembered = |found: &state::OrderState| snapshot.head().timestamp < found.until;
-        let paid = found.filter(is_remembered);
+        let used = paid_order(snapshot, payer, kind, &order)?;
+        let paid = used.as_ref();
         let location =
             paid.map(|paid| self.shared.store.transaction_location(&paid.payment.transaction)).transpose()?;
         Ok(OrderState {

@@ -1,6 +1,6 @@
 //! Orders that were paid, read back from the chain: an account's list, and the first payment of a repeated order.
 //!
-//! The state keeps only a digest of each order key, so runs and ids come from the account's history.
+//! Remittance texts come from the account's history, because the state keeps at most their digests.
 
 use super::openapi::Problems;
 use super::payouts;
@@ -8,6 +8,7 @@ use super::proposals::parameters;
 use crate::query::Api;
 use crate::query::block_cache::ExecutedBlock;
 use crate::query::content::BatchReader;
+use crate::query::order_keys::{UsedKey, differences, paid_order};
 use crate::query::outcome::postings_of;
 use crate::server::error::{Failure, parsed};
 use crate::server::extract::{Arguments, Segment, page_limit};
@@ -22,11 +23,11 @@ use syndic_api_schema::routes;
 use syndic_api_schema::transaction::{Refusal, TransactionStatus};
 use syndic_node_core::mempool::submit::SubmitError;
 use syndic_types::account::AccountId;
+use syndic_types::families::payment_order::{Details, OrderKind, remittance_digest};
 use syndic_types::families::payout;
-use syndic_types::instruction::{Instruction, Transfer, TransferAmount};
-use syndic_types::numbers::Height;
+use syndic_types::instruction::{Instruction, Order, Transfer, TransferAmount};
+use syndic_types::numbers::{Amount, Height};
 use syndic_types::receipt::{Change, Place};
-use syndic_types::state::{StateKey, StateValue};
 use syndic_types::transaction::Transaction;
 
 /// A page ends with the block in which it reaches so many orders: a transaction of a payout has up to 63.
@@ -182,31 +183,42 @@ impl<'a> OrderReader<'a> {
 
     /// Fills in what was paid for the order of a refused transfer and what differs, as far as this node can read it.
     pub(crate) fn explain(&mut self, refusal: &mut Refusal, transfer: &Transfer) {
-        let Some(first) = self.first_payment(transfer) else { return };
-        let is_amount_same = match transfer.amount {
-            TransferAmount::Exact(amount) => amount.get() == first.amount.0,
-            TransferAmount::UpTo { min, max } => (min.get()..=max.get()).contains(&first.amount.0),
-            TransferAmount::AllBut(_) => true,
+        let (Some(order), Ok(snapshot)) = (&transfer.order, self.api.shared.store.snapshot()) else { return };
+        let Ok(Some(used)) = paid_order(&snapshot, transfer.from, OrderKind::Payment, order) else { return };
+        let first = self.first_payment(transfer.from, order, &used);
+        let Some(paid) = used.paid.map(|paid| paid.details).or_else(|| details_of(first.as_ref()?)) else { return };
+        let amount = match transfer.amount {
+            TransferAmount::Exact(amount) => amount,
+            TransferAmount::UpTo { min, max } => paid.amount.max(min).min(max),
+            TransferAmount::AllBut(_) => paid.amount,
         };
-        let fields = [
-            ("payee", transfer.to.to_string() == first.payee),
-            ("asset", transfer.asset.as_str() == first.asset),
-            ("amount", is_amount_same),
-            ("end_to_end_id", transfer.end_to_end_id.as_ref().map(ToString::to_string) == first.end_to_end_id),
-            ("remittance", transfer.remittance.as_ref().map(ToString::to_string) == first.remittance),
-        ];
-        refusal.differs =
-            Some(fields.iter().filter(|(_, is_same)| !is_same).map(|(name, _)| (*name).to_owned()).collect());
-        refusal.first_payment = Some(Box::new(first));
+        let wanted = Details {
+            counterparty: transfer.to,
+            collected_for: None,
+            asset: transfer.asset,
+            amount,
+            end_to_end_id: transfer.end_to_end_id.clone().unwrap_or_default(),
+            remittance: remittance_digest(transfer.remittance.as_ref().map(|text| text.as_str())),
+        };
+        let renamed = |name: String| if name == "counterparty" { "payee".to_owned() } else { name };
+        refusal.differs = Some(differences(&wanted, &paid).into_iter().map(renamed).collect());
+        refusal.first_payment = first.map(Box::new);
     }
 
-    fn first_payment(&mut self, transfer: &Transfer) -> Option<PaidOrder> {
-        let (order, store) = (transfer.order.as_ref()?, &self.api.shared.store);
-        let StateValue::Order(state) = store.state(&StateKey::Order(transfer.from, order.digest())).ok()?? else {
-            return None;
-        };
-        let at = store.transaction_location(&state.payment.transaction).ok()??;
-        let paid = self.orders_of(transfer.from, at.height, at.position).ok()??;
+    fn first_payment(&mut self, payer: AccountId, order: &Order, used: &UsedKey) -> Option<PaidOrder> {
+        let at = self.api.shared.store.transaction_location(&used.payment.transaction).ok()??;
+        let paid = self.orders_of(payer, at.height, at.position).ok()??;
         paid.into_iter().find(|paid| paid.run == order.run.as_str() && paid.id == order.id.as_str())
     }
+}
+
+fn details_of(paid: &PaidOrder) -> Option<Details> {
+    Some(Details {
+        counterparty: paid.payee.parse().ok()?,
+        collected_for: None,
+        asset: paid.asset.parse().ok()?,
+        amount: Amount::new(paid.amount.0),
+        end_to_end_id: paid.end_to_end_id.as_deref().unwrap_or_default().parse().ok()?,
+        remittance: remittance_digest(paid.remittance.as_deref()),
+    })
 }

@@ -13,7 +13,7 @@ use syndic_api_schema::page::PAGE_LIMIT_MAX;
 use syndic_api_schema::text::AccountText;
 use syndic_api_schema::wallet::{AllReservationsQuery, RESERVATIONS, Reservation, ReservationPage, WALLET, Wallet};
 use syndic_types::account::KeySet;
-use syndic_types::families::hold;
+use syndic_types::families::{hold, payout};
 use syndic_types::gift::Receiver;
 use syndic_types::state::{StateKey, StateValue};
 
@@ -44,6 +44,11 @@ pub(crate) async fn get_wallet(State(api): State<Arc<Api>>, Segment(key): Segmen
     api.long_read(read).await.map(Json)
 }
 
+/// Approved requests and stored files reserve nothing, and have routes of their own.
+const fn is_waiting_work(key: &StateKey) -> bool {
+    matches!(key, StateKey::Approvals(_) | StateKey::Payout(payout::Key::File(_) | payout::Key::Stored(..)))
+}
+
 /// Lists an account's open gifts, offers, auctions, presented vouchers, holds and other reservations.
 #[utoipa::path(
     get,
@@ -60,7 +65,7 @@ pub(crate) async fn list_reservations(
     let read = move |api: &Api| {
         let (keys, next) = api.shared.reservations.of_account(&api.shared.store, query.account.0, after, limit)?;
         let mut reservations = Vec::new();
-        for key in &keys {
+        for key in keys.iter().filter(|key| !is_waiting_work(key)) {
             let open = api.shared.store.state(key)?.and_then(|value| syndic_ledger::reservation(key, &value));
             // Clients of release 0.2.0 cannot read the instructions of protocol 4. A deferred capture repeats its hold.
             let is_deferred = matches!(key, StateKey::Hold(hold::Key::Deferred(..)));

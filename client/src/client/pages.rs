@@ -6,8 +6,8 @@ use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 use std::marker::PhantomData;
 use syndic_api_schema::families::{
-    agreement, authority, contract, entitlement, fx, hold, mandate, payout, policy, restricted_key, settlement,
-    standing_order,
+    agreement, approvals, authority, contract, entitlement, fx, hold, mandate, payout, policy, restricted_key,
+    settlement, standing_order,
 };
 use syndic_api_schema::{account, asset, booking, governance, order, payment_record, voucher};
 
@@ -47,6 +47,7 @@ pages! {
     account::AccountPage: accounts "after",
     account::Balances: balances "after",
     agreement::AgreementPage: agreements "after",
+    approvals::ApprovalPage: requests "after",
     asset::AssetList: assets "after",
     authority::ConsentPage: consents "after",
     booking::BookingPage: bookings "after",
@@ -58,6 +59,8 @@ pages! {
     mandate::MandatePage: mandates "after",
     order::PaidOrderPage: orders "before",
     payout::PayoutPage: payouts "after",
+    payout::stored::StoredFilePage: files "after",
+    payout::stored::StoredLinePage: lines "after",
     policy::ReservationPage: reservations "after",
     restricted_key::RestrictedKeyPage: keys "after",
     settlement::views::ObligationPage: obligations "after",

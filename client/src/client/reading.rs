@@ -62,6 +62,27 @@ impl Client {
         }
     }
 
+    /// [`Self::query`] without failover, for a question that only one node may see. Internal to Syndic's crates.
+    ///
+    /// # Errors
+    /// No answer, or the node's problem.
+    #[doc(hidden)]
+    pub async fn query_at<T: serde::de::DeserializeOwned>(
+        &self,
+        node: &str,
+        route: &str,
+        request: &impl serde::Serialize,
+    ) -> Result<T, ClientError> {
+        let mut retries = Retries::new();
+        loop {
+            match self.read_from(node, route, super::json(request), Duration::ZERO).await {
+                Err(ClientError::Problem(problem)) if problem.status == 429 && retries.allow(&problem.detail).await => {
+                }
+                answer => return answer?.parse(),
+            }
+        }
+    }
+
     /// Posts a query to one node. After a timeout the caller chooses another node.
     pub(super) async fn read_from(
         &self,

@@ -212,6 +212,13 @@ impl Config {
         Self::load(path, std::iter::empty(), &flags)
     }
 
+    /// The file of the account holders' names, if one is set. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn customer_names(&self) -> Option<PathBuf> {
+        let (_, path, _) = self.effective.iter().find(|(key, path, _)| *key == "customer_names" && !path.is_empty())?;
+        Some(self.file.as_deref().and_then(Path::parent).unwrap_or(Path::new(".")).join(path))
+    }
+
     /// Reads the text of a file that nothing overrides; `path` is only where it would lie.
     ///
     /// # Errors

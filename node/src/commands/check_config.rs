@@ -22,7 +22,7 @@ pub fn execute(config: &Config) -> Result<(), RunError> {
     for (key, value, source) in &config.effective {
         println!("{key:<22} {value:<40} {source}");
     }
-    syndic_api::access::Access::load(&config.access)?;
+    syndic_api::access::Access::load(&config.access)?.load_names(config)?;
     let identity = Identity::read(config)?;
     // The accounts too, which later starts need not check.
     syndic_node_core::keys::identity::read_genesis(config)?;
@@ -73,6 +73,7 @@ mod tests {
         assert!(refused("institution", "CD").contains("a different node key for CD"));
         assert!(refused("institution", "ZZ").contains("ZZ is not in the genesis"));
         assert!(refused("node_key", "../CD/node.key").contains("a different node key for AB"));
+        assert!(refused("customer_names", "node.toml").contains("expected the columns `account` and `name`"));
         assert!(refused("genesis", "node.toml").contains("genesis file"));
         let config = load(&[("peers", "AB=x:1,ZZ=x:2,CD=x:3,EF=x:4"), ("keep", "10800"), ("snapshot_every", "10801")]);
         let without_epochs = Parameters { epoch_length: 0, ..Parameters::DEFAULT };

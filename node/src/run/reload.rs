@@ -1,4 +1,5 @@
-//! SIGHUP: the node reads its peers, log level, certificates and credentials again. If anything is invalid, it goes on as before.
+//! SIGHUP: the node reads its peers, log level, certificates, credentials and customer names again. If a file is invalid, it
+//! keeps what it had.
 
 use crate::logging;
 use std::sync::Arc;
@@ -11,8 +12,16 @@ use tokio::signal::unix::Signal;
 use tokio::sync::watch;
 
 /// The keys that take effect without a restart.
-const RELOADED: [&str; 7] =
-    ["peers", "log_level", "tls_certificate", "tls_key", "tls_client_ca", "public_tls_certificate", "public_tls_key"];
+const RELOADED: [&str; 8] = [
+    "customer_names",
+    "peers",
+    "log_level",
+    "tls_certificate",
+    "tls_key",
+    "tls_client_ca",
+    "public_tls_certificate",
+    "public_tls_key",
+];
 
 pub(super) struct Reloader {
     pub(super) started_with: Config,
@@ -46,6 +55,8 @@ impl Reloader {
         self.access.reload(&config.access)?;
         self.peers.send_replace((config.peers.clone(), named_keys));
         logging::set_level(config.log_level);
+        // Last, so that a faulty export of names does not hold up a renewed certificate.
+        self.access.load_names(&config)?;
         tracing::info!("reloaded the peers, log level, certificates and credentials");
         for ((key, before, _), (_, now, _)) in self.started_with.effective.iter().zip(&config.effective) {
             if before != now && !RELOADED.contains(key) {

@@ -1,7 +1,11 @@
 //! The protected API and the public listener, without their TLS: the system tests have that.
 
+mod back_office;
 mod grpc;
+mod names;
 mod pages;
+mod payment_checks;
+mod waiting;
 
 use super::*;
 use crate::access::credentials::{self, Credential, Proof};
@@ -169,7 +173,8 @@ const OF_AN_ACCOUNT: &str = "/v1/accounts/{account} /v1/accounts/{account}/balan
     /v1/accounts/{account}/orders /v1/accounts/{account}/key-recovery /v1/restricted-keys /v1/orders \
     /v1/requests /v1/holds/lookup /v1/events /v1/bookings /v1/aliases /v1/payouts /v1/standing-orders \
     /v1/agreements /v1/contracts /v1/contracts/records /v1/holders /v1/kyc /v1/mandates /v1/redemptions \
-    /v1/campaigns /v1/reservations /v1/payments /v1/claims /v1/consents /v1/reserved-units /v1/agreements/awards";
+    /v1/campaigns /v1/reservations /v1/payments /v1/claims /v1/consents /v1/reserved-units \
+    /v1/payment-checks/order /v1/payment-checks/recent /v1/approvals /v1/approval /v1/stored-files /v1/stored-files/lines";
 const PUBLIC: &str = "/v1/status /v1/transactions /v1/transactions/prepare /v1/transactions/{transaction} /v1/assets \
     /v1/assets/{asset} /v1/proofs/steps /v1/gifts/{gift} /v1/offers /v1/offers/{offer} /v1/vouchers /v1/vouchers/{asset} \
     /v1/requests/{request} /v1/shown/{code} /v1/auctions /v1/auctions/{auction} /v1/sealing-keys /v1/wallets/{key} \
@@ -179,7 +184,9 @@ const FOR_ANY_CREDENTIAL: &str = "/v1/accounts /v1/blocks /v1/blocks/{height} /v
     /v1/transactions/batch /v1/transactions/query /v1/validators /v1/accounts/query /v1/aliases/query \
     /v1/collections/query /v1/proofs/transactions /v1/proofs/line /v1/attestations /v1/contracts/modules /v1/settlement \
     /v1/settlement/obligations /v1/settlement/reports /v1/settlement/tariffs /v1/quotes /v1/distributions \
-    /v1/assets/{asset}/holders /v1/distributions/funding /v1/attesters /v1/successors /v1/quote-status";
+    /v1/assets/{asset}/holders /v1/distributions/funding /v1/attesters /v1/successors /v1/quote-status \
+    /v1/payment-checks/keys /v1/payment-checks/run /v1/payment-checks/recent/query /v1/payment-checks/payers \
+    /v1/names/check /v1/names/query /v1/payment-statuses /v1/open-items /v1/agreements/awards";
 
 #[tokio::test]
 async fn every_route_refuses_a_missing_wrong_expired_or_revoked_credential() {

@@ -1,10 +1,11 @@
-//! The payment record, and the returns that are checked against it.
+//! The payment record, the returns that are checked against it, and the statuses that follow.
 
 use super::access::{Doors, ask};
 use super::*;
 use crate::access::Role;
 use syndic_api_schema::booking::{BookingKind, BookingPage};
 use syndic_api_schema::payment_record::{PaymentPage, PaymentRecord, PaymentRecordKind};
+use syndic_api_schema::payment_status::{PaymentStatus, TrackedPaymentPage};
 use syndic_api_schema::text::{AccountText, DigestText};
 use syndic_types::asset::AssetCode;
 use syndic_types::families::fx::{self, Hop, Quote};
@@ -186,4 +187,67 @@ async fn a_scope_sees_only_its_own_payments_and_legs() {
         let of_another = format!("/v1/payments?account={}", account(number % 4 + 1));
         assert_eq!(ask(&doors.api, &token, &of_another, None).await.0, 403);
     }
+}
+
+/// The status and the returned amount of each payment of a transaction's first instruction.
+async fn statuses(world: &World, id: &str) -> Vec<(PaymentStatus, Option<u64>)> {
+    let request = serde_json::json!({"payments": [format!("{id}:0")]});
+    let (_, page): (_, TrackedPaymentPage) = world.post("/v1/payment-statuses", &request).await;
+    page.payments.iter().map(|each| (each.status, each.returned.map(|amount| amount.0))).collect()
+}
+
+#[tokio::test]
+async fn a_recall_and_a_return_change_the_status_of_one_part_and_only_its_parties_see_that() {
+    let mut doors = Doors::of(two_currencies(), "").await;
+    let id = apply(&mut doors.world, split(&[(PAYEE, 90), (STRANGER, 7), (PAYEE, 5)])).await;
+    let fee = payments(&doors.world, "amount=5").await[0].original().unwrap();
+    let paid = (PaymentStatus::Paid, None);
+    assert_eq!(statuses(&doors.world, &id).await, [paid; 3]);
+    let (code, reason) = ("DUPL".parse().unwrap(), "sent twice".parse().unwrap());
+    let recall = payment_return::Instruction { original: fee.clone(), action: Action::Recall, code, reason };
+    apply(&mut doors.world, recall.into()).await;
+    assert_eq!(statuses(&doors.world, &id).await, [paid, paid, (PaymentStatus::Recalled, None)]);
+    apply(&mut doors.world, back(&fee, Some(2))).await;
+    assert_eq!(statuses(&doors.world, &id).await, [paid, paid, (PaymentStatus::Returned, Some(5))]);
+
+    // Closes the search index, which one API at a time can open.
+    doors.world.router = axum::Router::new();
+    for (number, returned, seen) in [(PAYER, 1, 3), (PAYEE, 1, 2), (STRANGER, 0, 1), (PROVIDER, 0, 0)] {
+        let token = doors.token(Role::Reader, &account(number).to_string(), |_| {});
+        let request = serde_json::json!({"payments": [format!("{id}:0")]});
+        for (path, body, count) in
+            [("/v1/returned-payments", None, returned), ("/v1/payment-statuses", Some(&request), seen)]
+        {
+            let page: TrackedPaymentPage = serde_json::from_str(&ask(&doors.api, &token, path, body).await.1).unwrap();
+            assert_eq!((page.payments.len(), page.missing_through), (count, None), "{path} for account {number}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_refused_transfer_is_listed_only_for_its_payer_and_only_if_the_payer_signed() {
+    let world = World::of(two_currencies()).await;
+    let (short, keys) = (world.pay(5_000, Some("A-1")), [key(77)]);
+    let forged = Transaction { signers: signers_of(&keys), ..world.pay(1, Some("A-2")).content }.sign(&keys);
+    let id = short.content.id().to_string();
+    let time = clock::now().max(world.shared.store.head().timestamp.saturating_add(1));
+    world.execute([short, forged].map(|signed| signed.verify(world.shared.chain).unwrap()).into(), time);
+    assert_eq!(statuses(&world, &id).await, [(PaymentStatus::Refused, None)]);
+    for (query, count) in
+        [("institution=AA".to_owned(), 1), ("order=A-1".to_owned(), 1), (format!("account={}", account(2)), 0)]
+    {
+        let page: TrackedPaymentPage = world.get(&format!("/v1/refused-payments?{query}")).await;
+        let found: Vec<_> =
+            page.payments.iter().map(|each| (each.order.as_deref(), each.reason_code.as_deref())).collect();
+        assert_eq!(found, vec![(Some("A-1"), Some("short")); count], "{query}");
+    }
+}
+
+#[tokio::test]
+async fn a_node_without_the_content_says_that_returns_may_be_missing() {
+    let mut world = World::of(two_currencies()).await;
+    world.loses_batches = true;
+    apply(&mut world, split(&[(PAYEE, 90), (STRANGER, 7)])).await;
+    let page: TrackedPaymentPage = world.get("/v1/returned-payments").await;
+    assert_eq!(page.missing_through, Some(Whole(1)));
 }

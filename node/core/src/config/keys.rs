@@ -97,6 +97,12 @@ pub const KEYS: &[Key] = &[
         meaning: "requests per second for each credential that has no limit of its own; 0 disables the limit",
     },
     Key {
+        name: "customer_names",
+        default: Some(""),
+        meaning: "path of a CSV file with the columns `account` and `name`: the institution's own account holders, for \
+                  statements and payee name checks",
+    },
+    Key {
         name: "oidc_issuer",
         default: Some(""),
         meaning: "issuer URL of an OpenID Connect provider whose JWTs are accepted as credentials",

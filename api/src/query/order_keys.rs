@@ -1,0 +1,209 @@
+//! Order keys in the state, in either format: one key, its other spellings, and the keys of a run.
+
+use super::Api;
+use crate::server::error::Failure;
+use syndic_api_schema::number::Whole;
+use syndic_api_schema::payment_check::{KnownPayment, RunOrderPage, SPELLINGS_MAX};
+use syndic_api_schema::text::{AccountText, AssetText, DigestText, PaymentText};
+use syndic_ledger::order_record;
+use syndic_storage::{StatePrefix, StateSnapshot};
+use syndic_types::account::AccountId;
+use syndic_types::families::payment_order::{Details, OrderKind, Paid, State, id_prefix, remittance_digest, slot};
+use syndic_types::hash::Digest;
+use syndic_types::instruction::{Order, PaymentId};
+use syndic_types::numbers::Timestamp;
+use syndic_types::payment_record::Payment;
+use syndic_types::protocol::ProtocolConfig;
+use syndic_types::state::{KeyPrefix, StateKey, StateValue};
+
+/// The most orders on a page of a run.
+const PAGE_ORDERS_MAX: usize = 10_000;
+/// The most entries that a page of a run reads.
+const PAGE_READS_MAX: usize = 100_000;
+/// The most entries that are read for the spellings of one key.
+const SPELLING_READS_MAX: usize = 4 * SPELLINGS_MAX;
+
+/// An order key that the ledger still remembers.
+pub(crate) struct UsedKey {
+    pub(crate) payment: PaymentId,
+    pub(crate) until: Timestamp,
+    /// None if the key is older than protocol 4.
+    pub(crate) paid: Option<Paid>,
+}
+
+impl UsedKey {
+    /// None once its retention has ended, whether or not it was deleted.
+    fn of(value: StateValue, now: Timestamp) -> Option<Self> {
+        let record = order_record(&value).filter(|record| now < record.until)?;
+        let paid = match value {
+            StateValue::PaymentOrder(state) => match *state {
+                State::Paid(paid) => Some(paid),
+                _ => None,
+            },
+            _ => None,
+        };
+        Some(Self { payment: record.payment, until: record.until, paid })
+    }
+}
+
+/// The use of an order key, if the ledger remembers one.
+pub(crate) fn paid_order(
+    snapshot: &StateSnapshot<'_>,
+    owner: AccountId,
+    kind: OrderKind,
+    order: &Order,
+) -> Result<Option<UsedKey>, Failure> {
+    let read = |digest| -> Result<Option<UsedKey>, Failure> {
+        let value = snapshot.get(&StateKey::Order(owner, digest))?;
+        Ok(value.and_then(|value| UsedKey::of(value, snapshot.head().timestamp)))
+    };
+    match read(slot(kind, order))? {
+        None => read(kind.digest(order)),
+        found => Ok(found),
+    }
+}
+
+/// The details that an order key would keep of a payment; none for a mint or a burn.
+pub(crate) fn details_of(payment: &Payment, kind: OrderKind) -> Option<Details> {
+    let (payer, payee) = payment.originator.zip(payment.beneficiary)?;
+    let is_collection = kind == OrderKind::Collection;
+    Some(Details {
+        counterparty: if is_collection { payer } else { payee },
+        collected_for: is_collection.then_some(payee),
+        asset: payment.asset,
+        amount: payment.amount,
+        end_to_end_id: payment.references.end_to_end_id.as_deref().unwrap_or_default().parse().ok()?,
+        remittance: remittance_digest(payment.references.remittance.as_deref()),
+    })
+}
+
+/// The names of the fields that are not the same.
+pub(super) fn differing<const N: usize>(fields: [(&str, bool); N]) -> Vec<String> {
+    fields.into_iter().filter(|(_, is_same)| !is_same).map(|(name, _)| name.to_owned()).collect()
+}
+
+/// The names of the details in which two payments differ.
+pub(crate) fn differences(one: &Details, other: &Details) -> Vec<String> {
+    differing([
+        ("counterparty", one.counterparty == other.counterparty),
+        ("payee", one.collected_for == other.collected_for),
+        ("asset", one.asset == other.asset),
+        ("amount", one.amount == other.amount),
+        ("end_to_end_id", one.end_to_end_id == other.end_to_end_id),
+        ("remittance", one.remittance == other.remittance),
+    ])
+}
+
+/// An order as JSON. It is pending if it has no time.
+pub(super) fn known_order(
+    owner: AccountId,
+    order: &Order,
+    details: &Details,
+    payment: PaymentId,
+    time: Option<Timestamp>,
+) -> KnownPayment {
+    KnownPayment {
+        account: AccountText(owner),
+        counterparty: AccountText(details.counterparty),
+        asset: AssetText(details.asset),
+        amount: Whole(details.amount.get()),
+        run: Some(order.run.as_str().to_owned()),
+        id: Some(order.id.as_str().to_owned()),
+        end_to_end_id: Some(details.end_to_end_id.as_str()).filter(|id| !id.is_empty()).map(str::to_owned),
+        remittance_digest: details.remittance.map(DigestText),
+        kind: None,
+        payment: PaymentText(payment),
+        time: time.map(|time| Whole(time.get())),
+        approval: None,
+    }
+}
+
+fn known_paid(owner: AccountId, paid: &Paid) -> KnownPayment {
+    known_order(owner, &paid.order, &paid.details, paid.payment, Some(paid.time))
+}
+
+/// The paid orders whose run label and id have the fingerprints of a key's, apart from the key itself; and whether there may
+/// be more.
+pub(super) fn spellings(
+    snapshot: &StateSnapshot<'_>,
+    owner: AccountId,
+    kind: OrderKind,
+    order: &Order,
+) -> Result<(Vec<KnownPayment>, bool), Failure> {
+    let prefix = KeyPrefix::Order.then(&owner).then(&kind.run_prefix(order.run.as_str()));
+    let mut found = Vec::new();
+    for (read, entry) in snapshot.scan(StatePrefix::Of(prefix.then(&id_prefix(order.id.as_str()))), None)?.enumerate() {
+        let paid = UsedKey::of(entry?.1, snapshot.head().timestamp).and_then(|used| used.paid);
+        let other = paid.filter(|paid| paid.order != *order);
+        if read >= SPELLING_READS_MAX || (other.is_some() && found.len() >= SPELLINGS_MAX) {
+            return Ok((found, true));
+        }
+        found.extend(other.map(|paid| known_paid(owner, &paid)));
+    }
+    Ok((found, false))
+}
+
+fn has_details(protocol: u32) -> bool {
+    ProtocolConfig::for_version(protocol).order_keys_have_details
+}
+
+impl Api {
+    /// Whether the state may still remember a key that is older than protocol 4.
+    fn may_have_old_keys(&self, now: Timestamp) -> Result<bool, Failure> {
+        let (store, parameters) = (&self.shared.store, &self.shared.genesis.parameters);
+        if has_details(parameters.protocol) {
+            return Ok(false);
+        }
+        let kept = self.heights_kept()?;
+        let first_retained = self.first_height_from(now.saturating_sub(parameters.order_retention), &kept)?;
+        if first_retained <= kept.start {
+            return Ok(true);
+        }
+        let Some(before) = store.block(first_retained.saturating_sub(1))? else { return Ok(true) };
+        Ok(!store.epoch(before.epoch)?.is_some_and(|terms| has_details(terms.parameters.protocol)))
+    }
+
+    /// A page of the orders of a run, from the account with an index on, and within that account after a key.
+    pub(crate) fn run_orders(
+        &self,
+        accounts: &[AccountId],
+        run_prefix: [u8; 8],
+        (first, mut after): (usize, Option<Digest>),
+    ) -> Result<RunOrderPage, Failure> {
+        let snapshot = self.shared.store.snapshot()?;
+        let now = snapshot.head().timestamp;
+        // Old keys are scattered among an account's entries, so finding them means reading all of those.
+        let reads_all = self.may_have_old_keys(now)?;
+        let has_only_old_keys = !has_details(self.shared.epoch().terms.parameters.protocol);
+        let (mut page, mut reads) = (RunOrderPage::default(), 0);
+        for (index, &account) in accounts.iter().enumerate().skip(first) {
+            let (all, after) = (KeyPrefix::Order.then(&account), after.take());
+            let is_past_run = |digest: Digest| digest.as_bytes().first_chunk::<8>() > Some(&run_prefix);
+            if !reads_all && after.is_some_and(is_past_run) {
+                continue;
+            }
+            let prefix = if reads_all { all } else { all.then(&run_prefix) };
+            let after = after.map(|digest| StateKey::Order(account, digest));
+            for entry in snapshot.scan(StatePrefix::Of(prefix), after.as_ref())? {
+                let (StateKey::Order(_, digest), value) = entry? else { continue };
+                match UsedKey::of(value, now).map(|used| used.paid) {
+                    Some(Some(paid)) if digest.as_bytes().starts_with(&run_prefix) => {
+                        page.orders.push(known_paid(account, &paid));
+                    }
+                    Some(None) if page.accounts_with_old_keys.last() != Some(&AccountText(account)) => {
+                        page.accounts_with_old_keys.push(AccountText(account));
+                        if has_only_old_keys {
+                            break;
+                        }
+                    }
+                    _ => {}
+                }
+                reads += 1;
+                if reads >= PAGE_READS_MAX || page.orders.len() >= PAGE_ORDERS_MAX {
+                    return Ok(RunOrderPage { next: Some(format!("{index}.{digest}")), ..page });
+                }
+            }
+        }
+        Ok(page)
+    }
+}

@@ -1,0 +1,250 @@
+//! The payments that a new one may duplicate: the pending payments of some accounts, and those of the last five days.
+//!
+//! Accounts are taken in groups whose transactions are read in the order of the history, so a block that pays for thousands of
+//! accounts is decoded once for the group.
+
+use super::Api;
+use super::bookings::BookingReader;
+use super::order_keys::known_order;
+use super::outcome::postings_of;
+use super::requested_payments::requested_payments;
+use super::stored_files::{ledger_time, pending_lines};
+use crate::server::error::Failure;
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
+use syndic_api_schema::number::Whole;
+use syndic_api_schema::payment_check::{KnownPayment, RECENT_PERIOD, RecentPaymentPage};
+use syndic_api_schema::payment_record::PaymentRecordKind;
+use syndic_api_schema::text::{AccountText, AssetText, DigestText, PaymentText};
+use syndic_ledger::line_details;
+use syndic_storage::{StatePrefix, StateSnapshot};
+use syndic_types::account::AccountId;
+use syndic_types::families::payment_order::{self, remittance_digest};
+use syndic_types::hash::Digest;
+use syndic_types::instruction::PaymentId;
+use syndic_types::numbers::{Height, Timestamp};
+use syndic_types::payment_record::{Payment, PaymentKind};
+use syndic_types::receipt::{Change, Place, Posting};
+use syndic_types::state::{KeyPrefix, StateKey, StateValue};
+use syndic_types::transaction::TransactionId;
+
+/// A group ends after about so many transactions.
+const GROUP_TRANSACTIONS: usize = 20_000;
+/// A page ends after about so many payments.
+const PAGE_PAYMENTS: usize = 20_000;
+
+/// Where a page begins.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Cursor {
+    /// With the pending lines of the account that has this index. They come first, so that a line which is paid between two
+    /// pages is not missed.
+    Pending(usize),
+    History(Position),
+}
+
+/// A place in the accounts' history.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Position {
+    /// The start of the period, and the height before which it ends. Both are fixed on the first page of the history.
+    since: Timestamp,
+    end: Height,
+    /// The index of the group's first account, and the height from which that account is read.
+    account: usize,
+    from: Height,
+    /// How many of the group's transactions earlier pages have read.
+    done: usize,
+}
+
+impl Cursor {
+    pub(crate) fn parse(text: &str) -> Option<Self> {
+        let numbers: Vec<u64> = text.split('.').map(|number| number.parse().ok()).collect::<Option<_>>()?;
+        match numbers[..] {
+            [account] => Some(Self::Pending(account.try_into().ok()?)),
+            [since, end, account, from, done] => Some(Self::History(Position {
+                since: Timestamp::new(since),
+                end: Height::new(end),
+                account: account.try_into().ok()?,
+                from: Height::new(from),
+                done: done.try_into().ok()?,
+            })),
+            _ => None,
+        }
+    }
+
+    fn text(self) -> String {
+        match self {
+            Self::Pending(account) => account.to_string(),
+            Self::History(Position { since, end, account, from, done }) => {
+                format!("{}.{}.{account}.{}.{done}", since.get(), end.get(), from.get())
+            }
+        }
+    }
+}
+
+/// The transactions of some accounts, each account within its own heights.
+#[derive(Default)]
+struct Group {
+    heights: BTreeMap<AccountId, Range<Height>>,
+    places: BTreeSet<(Height, u32)>,
+    /// The account and the height with which the next group begins.
+    next: Option<(usize, Height)>,
+}
+
+impl Api {
+    /// A page of the recent payments of accounts, which must be distinct and in the same order for each page.
+    pub(crate) fn recent_payments(
+        &self,
+        accounts: &[AccountId],
+        collections: bool,
+        cursor: Cursor,
+    ) -> Result<RecentPaymentPage, Failure> {
+        let mut page = RecentPaymentPage::default();
+        let position = match cursor {
+            Cursor::History(position) => position,
+            Cursor::Pending(first) => {
+                let snapshot = self.shared.store.snapshot()?;
+                // Files of direct debits are never stored.
+                let payers: &[AccountId] = if collections { &[] } else { accounts };
+                for (index, &payer) in payers.iter().enumerate().skip(first) {
+                    if page.payments.len() >= PAGE_PAYMENTS {
+                        return Ok(RecentPaymentPage { next: Some(Cursor::Pending(index).text()), ..page });
+                    }
+                    for (file, line) in pending_lines(&snapshot, payer)? {
+                        let known = known_order(payer, &line.order, &line_details(&line), file.opened, None);
+                        page.payments.push(KnownPayment { kind: Some(PaymentRecordKind::Payout), ..known });
+                    }
+                    page.payments.extend(requested_payments(&snapshot, payer)?.into_iter().map(|each| each.known));
+                    page.payments.extend(due_standing_orders(&snapshot, payer)?);
+                }
+                let head = snapshot.head();
+                let (since, end) = (head.timestamp.saturating_sub(RECENT_PERIOD), head.height.saturating_add(1));
+                Position { since, end, account: 0, from: Height::ZERO, done: 0 }
+            }
+        };
+        let next = self.read_recent_group(accounts, collections, position, &mut page)?;
+        page.next = next.map(|position| Cursor::History(position).text());
+        // Last, because the node may have pruned its history meanwhile.
+        page.missing_through = page.missing_through.max(self.recent_gap(accounts, position.since)?);
+        Ok(page)
+    }
+
+    /// Adds payments to a page, and gives the position of the next page.
+    fn read_recent_group(
+        &self,
+        accounts: &[AccountId],
+        collections: bool,
+        position: Position,
+        page: &mut RecentPaymentPage,
+    ) -> Result<Option<Position>, Failure> {
+        let (group, mut reader) = (self.recent_group(accounts, position)?, BookingReader::new(self));
+        for (done, &(height, place)) in group.places.iter().enumerate().skip(position.done) {
+            if page.payments.len() >= PAGE_PAYMENTS {
+                return Ok(Some(Position { done, ..position }));
+            }
+            let is_wanted = |account: AccountId| group.heights.get(&account).is_some_and(|own| own.contains(&height));
+            let is_own_side = |posting: &Posting| {
+                matches!(posting.change, Change::Credit(_)) == collections
+                    && matches!(posting.place, Place::Account(account) if is_wanted(account))
+            };
+            if !postings_of(reader.block(height)?.receipt(place)?).iter().any(is_own_side) {
+                continue;
+            }
+            let read =
+                reader.at((height, place), |_| true, |posted| Some((posted.payments()?, posted.block.timestamp)))?;
+            let Some((payments, time)) = read.flatten() else {
+                page.missing_through = Some(Whole(height.get()));
+                continue;
+            };
+            let known = payments.into_iter().filter_map(|payment| known_payment(payment, collections, time));
+            page.payments.extend(known.filter(|payment| is_wanted(payment.account.0)));
+        }
+        Ok(group.next.map(|(account, from)| Position { account, from, done: 0, ..position }))
+    }
+
+    /// The group at a position. Later blocks do not change it.
+    fn recent_group(&self, accounts: &[AccountId], position: Position) -> Result<Group, Failure> {
+        let (start, end) = (self.first_height_from(position.since, &self.heights_kept()?)?, position.end);
+        let (mut group, mut from, mut reads) = (Group::default(), start.max(position.from), 0);
+        for (index, account) in accounts.iter().enumerate().skip(position.account) {
+            if reads >= GROUP_TRANSACTIONS {
+                return Ok(Group { next: Some((index, start)), ..group });
+            }
+            let mut places = self.shared.store.history_from(account, from, GROUP_TRANSACTIONS)?;
+            places.retain(|(height, _)| *height < end);
+            let last = places.last().filter(|_| places.len() >= GROUP_TRANSACTIONS);
+            let cut = last.map(|(height, _)| height.saturating_add(1));
+            reads += places.len();
+            group.places.extend(places);
+            group.heights.insert(*account, from..cut.unwrap_or(end));
+            if let Some(cut) = cut {
+                return Ok(Group { next: Some((index, cut)), ..group });
+            }
+            from = start;
+        }
+        Ok(group)
+    }
+
+    /// The last block that this node lacks, if one of the accounts can have paid in it within the period.
+    fn recent_gap(&self, accounts: &[AccountId], since: Timestamp) -> Result<Option<Whole>, Failure> {
+        let Some(origin) = self.shared.store.origin()?.filter(|origin| origin.timestamp >= since) else {
+            return Ok(None);
+        };
+        for account in accounts {
+            if let Some(StateValue::Account(state)) = self.shared.store.state(&StateKey::Account(*account))?
+                && state.opened <= origin.timestamp
+            {
+                return Ok(Some(Whole(origin.height.get())));
+            }
+        }
+        Ok(None)
+    }
+}
+
+/// The next payment of each of a payer's standing orders that falls due within five days.
+fn due_standing_orders(snapshot: &StateSnapshot<'_>, payer: AccountId) -> Result<Vec<KnownPayment>, Failure> {
+    let mut found = Vec::new();
+    for entry in snapshot.scan(StatePrefix::Of(KeyPrefix::StandingOrder.then(&payer)), None)? {
+        let (_, value) = entry?;
+        let Some((order, dates)) = syndic_ledger::standing_order_of(&value) else { continue };
+        let terms = &order.terms;
+        if payment_order::due(terms, dates, order.next) < ledger_time(snapshot)?.saturating_add(RECENT_PERIOD) {
+            found.push(KnownPayment {
+                account: AccountText(payer),
+                counterparty: AccountText(terms.payee),
+                asset: AssetText(terms.asset),
+                amount: Whole(terms.amount.get()),
+                run: None,
+                id: None,
+                end_to_end_id: Some(order.id.reference.as_str().to_owned()),
+                remittance_digest: remittance_digest(Some(terms.remittance.as_str())).map(DigestText),
+                kind: PaymentRecordKind::of(PaymentKind::StandingOrder),
+                payment: PaymentText(PaymentId { transaction: TransactionId(Digest::ZERO), instruction: 0 }),
+                time: None,
+                approval: None,
+            });
+        }
+    }
+    Ok(found)
+}
+
+/// A payment from its payer's side, or for `collections` from its payee's; none if a new payment cannot duplicate it.
+fn known_payment(payment: Payment, collections: bool, time: Timestamp) -> Option<KnownPayment> {
+    let (payer, payee) = payment.originator.zip(payment.beneficiary).filter(|_| !payment.kind.is_reversal())?;
+    let (account, counterparty) = if collections { (payee, payer) } else { (payer, payee) };
+    let references = payment.references;
+    let (run, id) = references.order.map(|order| (order.run.as_str().to_owned(), order.id.as_str().to_owned())).unzip();
+    Some(KnownPayment {
+        account: AccountText(account),
+        counterparty: AccountText(counterparty),
+        asset: AssetText(payment.asset),
+        amount: Whole(payment.amount.get()),
+        run,
+        id,
+        end_to_end_id: references.end_to_end_id.filter(|id| !id.is_empty()),
+        remittance_digest: remittance_digest(references.remittance.as_deref()).map(DigestText),
+        kind: PaymentRecordKind::of(payment.kind),
+        payment: PaymentText(payment.id.instruction),
+        time: Some(Whole(time.get())),
+        approval: None,
+    })
+}

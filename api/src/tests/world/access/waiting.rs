@@ -1,0 +1,160 @@
+//! Approval requests and stored files: their routes, and what a scope sees of them.
+
+use super::*;
+use crate::query::stored_files::pending_lines;
+use syndic_api_schema::families::approvals::{ApprovalPage, ApprovalRequest, ApprovalStatus};
+use syndic_api_schema::families::payout::stored::{StoredFilePage, StoredFileStatus, StoredLinePage, StoredLineStatus};
+use syndic_api_schema::payment_check::KEY_CHECKS;
+use syndic_api_schema::payment_status::{PENDING_PAYMENTS, REFUSED_PAYMENTS, TrackedPaymentPage};
+use syndic_types::families::{approvals, payout};
+use syndic_types::instruction::{Actor, Order, PaymentId};
+use syndic_types::receipt_tree::{ReceiptPath, receipts_root};
+use syndic_types::state::StateKey;
+use syndic_types::transaction::TransactionId;
+
+fn in_an_hour() -> Timestamp {
+    clock::now().saturating_add(3_600_000)
+}
+
+fn terms(instruction: Instruction) -> approvals::Terms {
+    approvals::Terms {
+        owner: Actor::Account(account(1)),
+        reference: "office-7".parse().unwrap(),
+        note: "".parse().unwrap(),
+        instructions: approvals::Terms::encode_instructions(&[instruction]).unwrap(),
+        expires: in_an_hour(),
+    }
+}
+
+/// Executes instructions that key 9 signs.
+async fn apply(world: &mut World, instructions: Vec<Instruction>) -> TransactionId {
+    let content = Transaction { instructions: List::try_from(instructions).unwrap(), ..world.pay(1, None).content };
+    let id = content.id();
+    world.submit_directly(content.sign(&[key(9)])).await;
+    world.step();
+    assert_eq!(world.state_of(&id.to_string()).await, TransactionState::Applied);
+    id
+}
+
+async fn open_items(world: &World) -> Value {
+    world.get::<Value>("/v1/open-items?institution=AA").await["items"].clone()
+}
+
+/// The order ids in one of account 1's lists of payments.
+async fn orders_in(world: &World, route: &str) -> BTreeSet<String> {
+    let page: TrackedPaymentPage = world.get(&format!("{route}?account={}", account(1))).await;
+    page.payments.into_iter().map(|payment| payment.order.unwrap()).collect()
+}
+
+/// Executes the transaction that nodes send for an entry.
+async fn run_due(world: &mut World, entry: StateKey) -> TransactionId {
+    let due = syndic_ledger::reservation(&entry, &world.shared.store.state(&entry).unwrap().unwrap()).unwrap();
+    apply(world, std::iter::once(due.release).chain(due.followed_by).collect()).await
+}
+
+#[tokio::test]
+async fn a_request_awaits_its_key_says_why_it_is_blocked_and_is_hidden_from_its_payee() {
+    let (mut doors, terms, by) = (Doors::new("").await, terms(transfer(1, 3, 1_001)), key(9).public());
+    let submit: Instruction = approvals::Instruction::Submit { terms: terms.clone(), by }.into();
+    let submitted = apply(&mut doors.world, vec![submit]).await;
+    let (one, awaiting) =
+        (format!("/v1/approval?owner={}&reference=office-7", account(1)), format!("/v1/approvals?key={by}"));
+    let listed = doors.world.get::<ApprovalPage>(&awaiting).await.requests;
+    assert_eq!((listed.len(), listed[0].status, listed[0].weight_missing), (1, ApprovalStatus::Pending, 1));
+    assert_eq!(listed[0].terms.read().unwrap(), terms);
+
+    let payee = doors.token(Role::Reader, &account(3).to_string(), |_| {});
+    assert_eq!(ask(&doors.api, &payee, &one, None).await.0, 403);
+    for path in [awaiting.clone(), format!("/v1/transactions/{submitted}")] {
+        assert!(!ask(&doors.api, &payee, &path, None).await.1.contains("office-7"), "{path}");
+    }
+
+    let keys = List::try_from(vec![by]).unwrap();
+    let approve: Instruction = approvals::Instruction::Approve { terms: terms.clone(), keys }.into();
+    let meaning = syndic_api_schema::instruction::meaning(&approve, &|_| Some(2));
+    assert!(meaning.contains("10.01 CZK") && meaning.contains(&account(3).to_string()), "{meaning}");
+    apply(&mut doors.world, vec![approve]).await;
+    assert!(doors.world.get::<ApprovalPage>(&awaiting).await.requests.is_empty());
+    let approved: ApprovalRequest = doors.world.get(&one).await;
+    assert_eq!((approved.status, approved.blocked.unwrap().code.as_str()), (ApprovalStatus::Approved, "short"));
+    assert_eq!(open_items(&doors.world).await, json!([{"account": account(1).to_string(), "kind": "approval"}]));
+
+    apply(&mut doors.world, vec![transfer(3, 1, 1)]).await;
+    let executed = run_due(&mut doors.world, StateKey::Approvals(terms.key())).await;
+    assert_eq!(doors.world.get::<ApprovalRequest>(&one).await.executed_in.unwrap().0, executed.0);
+    assert!(doors.world.get::<ApprovalPage>("/v1/approvals?open=true").await.requests.is_empty());
+    assert_eq!(open_items(&doors.world).await, json!([]));
+}
+
+#[tokio::test]
+async fn a_request_cannot_probe_a_balance_outside_the_scope() {
+    let doors = Doors::new("").await;
+    let token = doors.token(Role::Submitter, &account(1).to_string(), |_| {});
+    for (number, expected) in [(2, 403), (1, 202)] {
+        let (asset, amount) = ("CZK".parse().unwrap(), Amount::new(1));
+        let terms =
+            terms(Instruction::Require(Requirement::BalanceAtLeast { account: account(number), asset, amount }));
+        let (_, body) = doors.signed(vec![approvals::Instruction::Submit { terms, by: key(9).public() }.into()]);
+        assert_eq!(ask(&doors.api, &token, routes::TRANSACTIONS, Some(&body)).await.0, expected);
+    }
+}
+
+#[tokio::test]
+async fn a_stored_file_and_its_lines_show_their_status_at_each_stage() {
+    let (mut world, payer) = (World::new().await, account(1));
+    let lines = [("1", 2), ("2", 77)].map(|(id, payee)| payout::Line {
+        payer,
+        payee: account(payee),
+        asset: "CZK".parse().unwrap(),
+        amount: Amount::new(5),
+        order: Order { run: "r".parse().unwrap(), id: id.parse().unwrap() },
+        end_to_end_id: None,
+        remittance: None,
+    });
+    let roots = [receipts_root(&payout::leaves(&[7; 16], 0, lines.iter()))];
+    let header = payout::Header {
+        payer,
+        run: "r".parse().unwrap(),
+        root: receipts_root(&roots),
+        salt: [7; 16],
+        count: 2,
+        totals: List::try_from(vec![("CZK".parse().unwrap(), Amount::new(10))]).unwrap(),
+        from: Timestamp::ZERO,
+        until: in_an_hour(),
+        mode: payout::Mode::LineByLine,
+    };
+    let prepare = payout::Instruction::Prepare { header: header.clone(), by: key(9).public() };
+    let opened = PaymentId { transaction: apply(&mut world, vec![prepare.into()]).await, instruction: 0 };
+    let id = payout::PayoutId { payer, opened };
+    // The file's status, the statuses of its lines, and how many of them are pending.
+    let seen = async |world: &World| {
+        let files = world.get::<StoredFilePage>(&format!("/v1/stored-files?payer={payer}")).await.files;
+        assert_eq!((files[0].id(), &files[0].header.read().unwrap()), (id, &header));
+        let page: StoredLinePage = world.get(&format!("/v1/stored-files/lines?payer={payer}&payout={opened}")).await;
+        let pending = pending_lines(&world.shared.store.snapshot().unwrap(), payer).ok().unwrap().len();
+        (files[0].status, page.lines.iter().map(|line| line.status).collect::<Vec<_>>(), pending)
+    };
+    assert_eq!(seen(&world).await, (StoredFileStatus::Preparing, Vec::new(), 0));
+
+    let (path, lines) = (ReceiptPath::all(&roots).remove(0), List::try_from(lines.to_vec()).unwrap());
+    apply(&mut world, vec![payout::Instruction::Store(payout::FileChunk { payout: id, path, lines }).into()]).await;
+    assert_eq!(seen(&world).await, (StoredFileStatus::AwaitingApproval, vec![StoredLineStatus::Pending; 2], 2));
+    assert_eq!(orders_in(&world, PENDING_PAYMENTS).await, BTreeSet::from(["1", "2"].map(String::from)));
+    assert_eq!(open_items(&world).await, json!([{"account": payer.to_string(), "kind": "stored-file"}]));
+    let details = json!({"counterparty": account(2).to_string(), "asset": "CZK", "amount": "5"});
+    let keys =
+        json!({"keys": [{"kind": "order", "owner": payer.to_string(), "run": "r", "id": "1", "details": details}]});
+    assert_eq!(world.post::<Value>(KEY_CHECKS, &keys).await.1["checks"][0]["status"], "pending");
+    let foreign = format!("/v1/stored-files/lines?payer={}&payout={opened}", account(2));
+    assert_eq!(world.problem(&foreign).await.status, 404, "another payer's scope does not reach its lines");
+
+    apply(&mut world, vec![payout::Instruction::Release { payout: id, header: header.clone() }.into()]).await;
+    assert_eq!(seen(&world).await.0, StoredFileStatus::Running);
+    run_due(&mut world, StateKey::Payout(payout::Key::Stored(opened, 0))).await;
+    let outcomes = vec![StoredLineStatus::Paid, StoredLineStatus::Refused];
+    assert_eq!(seen(&world).await, (StoredFileStatus::Completed, outcomes, 0));
+    assert_eq!(world.post::<Value>(KEY_CHECKS, &keys).await.1["checks"][0]["status"], "same");
+    assert!(orders_in(&world, PENDING_PAYMENTS).await.is_empty());
+    assert_eq!(orders_in(&world, REFUSED_PAYMENTS).await, BTreeSet::from(["2".to_owned()]));
+    assert_eq!(open_items(&world).await, json!([]));
+}

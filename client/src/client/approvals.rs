@@ -1,0 +1,66 @@
+//! Approval requests, and the payment files that are stored in the ledger.
+
+use super::{Client, ClientError};
+use syndic_api_schema::families::approvals::{
+    APPROVAL, APPROVALS, ApprovalPage, ApprovalQuery, ApprovalReferenceText, ApprovalRequest, ApprovalsQuery,
+};
+use syndic_api_schema::families::payout::stored::{
+    STORED_FILES, STORED_LINES, StoredFile, StoredFilePage, StoredFilesQuery, StoredLine, StoredLinePage,
+    StoredLinesQuery,
+};
+use syndic_api_schema::text::{AccountText, PaymentText, RunText};
+use syndic_types::account::AccountId;
+use syndic_types::families::approvals::Reference;
+use syndic_types::families::payout::PayoutId;
+use syndic_types::instruction::Actor;
+
+impl Client {
+    /// One approval request.
+    ///
+    /// # Errors
+    /// No answer, or no such request.
+    pub async fn approval(&self, owner: Actor, reference: &Reference) -> Result<ApprovalRequest, ClientError> {
+        let query = ApprovalQuery { owner: owner.into(), reference: ApprovalReferenceText(reference.clone()) };
+        self.fetch(APPROVAL, &query).await
+    }
+
+    /// All approval requests that match a query, oldest first.
+    ///
+    /// # Errors
+    /// No answer.
+    pub async fn approvals(&self, query: &ApprovalsQuery) -> Result<Vec<ApprovalRequest>, ClientError> {
+        let mut all = self.pages::<ApprovalPage>(APPROVALS, query).all().await?.requests;
+        all.sort_by_key(|request| request.submitted.0);
+        Ok(all)
+    }
+
+    /// All stored files of a payer, or those of one run, by their due time.
+    ///
+    /// # Errors
+    /// No answer.
+    pub async fn stored_files(&self, payer: AccountId, run: Option<RunText>) -> Result<Vec<StoredFile>, ClientError> {
+        let query = StoredFilesQuery { payer: AccountText(payer), run, payout: None, after: None };
+        let mut all = self.pages::<StoredFilePage>(STORED_FILES, &query).all().await?.files;
+        all.sort_by_key(|file| (file.header.from.0, file.prepared.0));
+        Ok(all)
+    }
+
+    /// One stored file, if the ledger has it.
+    ///
+    /// # Errors
+    /// No answer.
+    pub async fn stored_file(&self, id: PayoutId) -> Result<Option<StoredFile>, ClientError> {
+        let payout = Some(PaymentText(id.opened));
+        let query = StoredFilesQuery { payer: AccountText(id.payer), run: None, payout, after: None };
+        Ok(self.fetch::<StoredFilePage>(STORED_FILES, &query).await?.files.pop())
+    }
+
+    /// All stored lines of a file, in their order.
+    ///
+    /// # Errors
+    /// No answer, or no such file.
+    pub async fn stored_lines(&self, id: PayoutId) -> Result<Vec<StoredLine>, ClientError> {
+        let query = StoredLinesQuery { payer: AccountText(id.payer), payout: PaymentText(id.opened), after: None };
+        Ok(self.pages::<StoredLinePage>(STORED_LINES, &query).all().await?.lines)
+    }
+}
