@@ -1,7 +1,9 @@
-//! What a command prints: output, tables, progress, errors and exit statuses.
+//! A command's input and output: the files that it reads, tables, progress, errors and exit statuses.
 
 pub(crate) mod arguments;
 pub(crate) mod failure;
 pub(crate) mod output;
 pub(crate) mod progress;
+pub(crate) mod quoting;
+pub(crate) mod reading;
 pub(crate) mod showing;

@@ -51,22 +51,3 @@ fn poll(timeout: Duration, mut condition: impl FnMut() -> Result<bool, Failure>)
     }
     Ok(true)
 }
-
-/// A path as one word of a shell command.
-pub(crate) fn shell_word(path: &Path) -> String {
-    let text = path.display().to_string();
-    let is_plain = text.chars().all(|letter| letter.is_alphanumeric() || "/._-+:@,".contains(letter));
-    if is_plain { text } else { format!("'{}'", text.replace('\'', r"'\''")) }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_path_in_a_suggested_command_is_one_shell_word() {
-        assert_eq!(shell_word(Path::new("./net-1/keys")), "./net-1/keys");
-        assert_eq!(shell_word(Path::new("my net")), "'my net'");
-        assert_eq!(shell_word(Path::new("it's $HOME")), r"'it'\''s $HOME'");
-    }
-}

@@ -1,16 +1,20 @@
 //! Tables as people save them: delimited text in any encoding, and workbooks. Payment files and books are read through this.
 //!
 //! - [`source`] says what kind of file it is, within stated limits;
-//! - [`decoding`] and [`rows`] turn bytes into rows, and [`workbook`] does so for a sheet;
-//! - [`headings`] finds the header row below any title, and [`numbers`] reads amounts without guessing.
+//! - [`decoding`] and [`rows`] turn bytes into rows, and [`workbook`] does so for a sheet of an archive;
+//! - [`headings`] finds the header row below any title, and [`numbers`] reads amounts without guessing;
+//! - [`denomination`] finds the currency and the unit that a heading or a title states.
 //!
 //! Rows are streamed: a table is read again for each pass, and never held as cells.
 
+mod archive;
 pub(crate) mod decoding;
+pub(crate) mod denomination;
 pub(crate) mod formulas;
 pub(crate) mod headings;
 pub(crate) mod numbers;
 pub(crate) mod rows;
+pub(crate) mod signatures;
 pub(crate) mod source;
 pub(crate) mod workbook;
 
@@ -33,6 +37,38 @@ pub(crate) trait Table {
     fn sheet(&self) -> Option<&str> {
         None
     }
+
+    /// The lines of the rows that a spreadsheet does not show, in ascending order.
+    fn hidden_lines(&self) -> Result<Vec<usize>, String> {
+        Ok(Vec::new())
+    }
+
+    /// Makes the date cells of a column give their time of day too. Other columns give only the date.
+    fn keep_times(&self, _place: usize) {}
+}
+
+/// Why a hidden row is not acted upon.
+pub(crate) const HIDDEN_ROW: &str =
+    "the row is hidden or filtered out: show it if it belongs in the file, and otherwise delete it";
+
+/// Refuses a table that has data in a hidden row below its header.
+pub(crate) fn refuse_hidden_rows(table: &dyn Table, header_line: usize) -> Result<(), String> {
+    let (hidden, mut found) = (table.hidden_lines()?, None);
+    if !hidden.is_empty() {
+        table.each_row(&mut |row| {
+            found = (row.line > header_line && !row.is_blank() && hidden.binary_search(&row.line).is_ok())
+                .then_some(row.line);
+            found.is_none()
+        })?;
+    }
+    found.map_or(Ok(()), |line| Err(format!("line {line}: {HIDDEN_ROW}")))
+}
+
+/// The start of a value, for a message.
+pub(crate) fn excerpt(text: &str) -> String {
+    let mut characters = text.chars();
+    let start: String = characters.by_ref().take(60).collect();
+    if characters.next().is_some() { start + "…" } else { start }
 }
 
 /// The refusal of a file with more rows than [`ROWS_MAX`].

@@ -2,6 +2,7 @@
 
 use crate::back_office::pay_file::naming::check_spelling;
 use crate::back_office::tables::headings::{best, place_among};
+use crate::back_office::tables::refuse_hidden_rows;
 use crate::back_office::tables::source::{Source, guessed_text, readings};
 use crate::clock::valid_for;
 use crate::context::{AssetBook, GlobalArguments};
@@ -111,6 +112,7 @@ fn read(path: &Path) -> Result<Vec<Instruction>, String> {
     let headed = best(tables, 1, |row| usize::from(places(row).is_some()))?;
     let ((owner, alias), mut all) =
         (places(&headed.headings).ok_or("expected the columns `account` and `alias`")?, Vec::new());
+    refuse_hidden_rows(&*headed.table, headed.headings.line)?;
     headed.each_row(|row| {
         all.push(
             instruction(row.cell(owner), row.cell(alias), Action::Add)

@@ -5,6 +5,7 @@ use crate::context::{AssetBook, GlobalArguments, amount_text};
 use crate::submission::acting::{Secret, Signed, SigningArguments, act, act_for_id, act_signed, parse, with_reference};
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
+use crate::terminal::quoting;
 use crate::terminal::showing::{table, text};
 use clap::{Args, Subcommand, ValueEnum};
 use syndic_client::api::auction::{Auction, AuctionKind as ListedKind, AuctionStatus};
@@ -232,7 +233,8 @@ async fn seal(global: &GlobalArguments, client: &Client, book: &AssetBook, bid: 
         output::note(format_args!(
             "salt:  {written}\nnote:  reveal your bid during the reveal period, or you forfeit the deposit:\n       \
              syndic auction reveal {} {} --by {by} --salt {written} --key FILE",
-            bid.auction, bid.amount
+            quoting::word(&bid.auction),
+            quoting::word(&bid.amount)
         ));
     }
     let instruction = Instruction::AuctionSeal { auction: id, by, seal: types::sealed(&id, &by, amount, &salt) };

@@ -3,9 +3,9 @@
 use crate::context::GlobalArguments;
 use crate::submission::acting::parse;
 use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::reading;
 use clap::Subcommand;
 use serde::Serialize;
-use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 use syndic_client::api::instruction::meaning;
@@ -61,7 +61,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &EvidenceCommand) -> 
 
 async fn check(global: &GlobalArguments, file: &Path, node_key: Option<String>) -> Result<(), Failure> {
     let unusable = |reason: String| Failure::usage(format!("{}: {reason}", file.display()));
-    let bytes = fs::read(file).map_err(|error| unusable(error.to_string()))?;
+    let bytes = reading::bytes(file, reading::DOCUMENT_BYTES_MAX).map_err(|error| unusable(error.to_string()))?;
     let batch = Batch::decode(&bytes).map_err(|error| unusable(format!("not a batch file: {error}")))?;
     let (author, epoch, digest) = (batch.content.author, batch.content.epoch, batch.content.digest());
     let client = global.client()?;

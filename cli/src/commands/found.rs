@@ -11,6 +11,7 @@ use crate::context::GlobalArguments;
 use crate::signing::key_file;
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
+use crate::terminal::reading;
 use crate::testnet::Programs;
 use channel::Invitation;
 use clap::{Args, Subcommand};
@@ -300,7 +301,7 @@ async fn host(own: &Own, members: &[InstitutionCode], description: Option<&Path>
         ));
     }
     let description = match description {
-        Some(path) => std::fs::read_to_string(path).map_err(at(path))?,
+        Some(path) => reading::text(path, reading::DOCUMENT_BYTES_MAX).map_err(at(path))?,
         None => format!("name = \"Consortium founded by {}\"", own.institution),
     };
     // Before anybody is invited.

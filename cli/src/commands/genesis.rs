@@ -3,6 +3,7 @@
 use super::verify::read_genesis;
 use crate::context::GlobalArguments;
 use crate::terminal::failure::Failure;
+use crate::terminal::reading;
 use crate::terminal::showing::{table, text};
 use clap::Subcommand;
 use serde::{Deserialize, Serialize};
@@ -128,7 +129,8 @@ struct Report<'a> {
 pub(crate) fn run(global: &GlobalArguments, command: &Genesis) -> Result<(), Failure> {
     match command {
         Genesis::New { description, founders, out } => {
-            let text = fs::read_to_string(description).map_err(|error| file_fault(description, &error))?;
+            let text = reading::text(description, reading::DOCUMENT_BYTES_MAX)
+                .map_err(|error| file_fault(description, &error))?;
             let founders = founders.iter().map(|path| read_founder(path)).collect::<Result<Vec<_>, _>>()?;
             let genesis = make(&text, founders).map_err(|failure| Failure {
                 error: format!("{}: {}", description.display(), failure.error),
@@ -211,7 +213,7 @@ fn file_fault(path: &Path, error: &std::io::Error) -> Failure {
 }
 
 fn read_founder(path: &Path) -> Result<InstitutionEntry, Failure> {
-    let text = fs::read_to_string(path).map_err(|error| file_fault(path, &error))?;
+    let text = reading::text(path, reading::SMALL_BYTES_MAX).map_err(|error| file_fault(path, &error))?;
     serde_json::from_str(&text).map_err(|error| {
         Failure::usage(format!("{}: {error}", path.display()))
             .hint("expected an institution.json written by `syndic-node init`")

@@ -8,6 +8,7 @@ use crate::context::{AssetBook, GlobalArguments, has_protocol_4};
 use crate::submission::acting::{SigningArguments, act, parse};
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
+use crate::terminal::reading;
 use crate::terminal::showing::{table, text};
 use clap::{Args, Subcommand};
 use serde::Serialize;
@@ -257,7 +258,7 @@ fn describe(institution: &Institution) -> String {
 
 fn read_candidate(file: &std::path::Path) -> Result<Candidate, Failure> {
     let fault = |reason: String| Failure::usage(format!("{}: {reason}", file.display()));
-    let bytes = std::fs::read(file).map_err(|error| fault(error.to_string()))?;
+    let bytes = reading::bytes(file, reading::SMALL_BYTES_MAX).map_err(|error| fault(error.to_string()))?;
     let entry: InstitutionEntry = serde_json::from_slice(&bytes).map_err(|error| fault(error.to_string()))?;
     let candidate =
         entry.candidate.ok_or_else(|| fault("no vote key: this file belongs to an observer node".to_owned()))?;

@@ -7,6 +7,7 @@ use crate::signing::sealing::{Opener, keys_of, seal};
 use crate::signing::signing_key::random;
 use crate::submission::acting::{SigningArguments, act, with_reference};
 use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::quoting;
 use crate::terms::terms_file::fault;
 use clap::Subcommand;
 use dossier::{Dossier, SEALED_FORMAT, SealedDossier, read_json, write_private};
@@ -214,7 +215,7 @@ async fn open(
     global.answer(
         &json!({"account": sealed.account, "to": sealed.to, "level": level, "documents": names, "dossier": kept}),
         || {
-            let next = format!("syndic kyc rely {to} --on {account} --dossier {}", kept.display());
+            let next = format!("syndic kyc rely {to} --on {account} --dossier {}", quoting::path(&kept));
             format!(
                 "{} document(s) match the level {level} check of {account}, and are in {}\nto adopt the check: {next}",
                 names.len(),

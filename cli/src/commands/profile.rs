@@ -2,6 +2,7 @@
 
 use crate::context::GlobalArguments;
 use crate::terminal::failure::Failure;
+use crate::terminal::quoting;
 use crate::terminal::showing::{table, text};
 use clap::Subcommand;
 use serde_json::json;
@@ -33,7 +34,14 @@ pub(crate) fn run(global: &GlobalArguments, command: &ProfileCommand) -> Result<
             given.resolve_in(&std::env::current_dir().map_err(Failure::usage)?);
             given.client()?;
             profiles.insert(name.clone(), given);
-            (name, format!("saved the profile {name} in {}; use it with --profile {name}", path.display()))
+            (
+                name,
+                format!(
+                    "saved the profile {name} in {}; use it with --profile {}",
+                    path.display(),
+                    quoting::word(name)
+                ),
+            )
         }
         ProfileCommand::Remove { name } => {
             profiles.remove(name).ok_or_else(|| ProfileError::Unknown(name.clone()))?;

@@ -5,6 +5,7 @@ use crate::context::{AssetBook, GlobalArguments};
 use crate::submission::acting::{SigningArguments, act, act_for_id, parse};
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
+use crate::terminal::reading;
 use crate::terminal::showing::{table, text};
 use clap::{Args, Subcommand};
 use std::collections::BTreeMap;
@@ -365,7 +366,7 @@ async fn changes(client: &Client, new: &New) -> Result<Vec<Change>, Failure> {
 
 fn read_institution(file: &std::path::Path) -> Result<syndic_types::governance::Admission, Failure> {
     let fault = |reason: String| Failure::usage(format!("{}: {reason}", file.display()));
-    let bytes = std::fs::read(file).map_err(|error| fault(error.to_string()))?;
+    let bytes = reading::bytes(file, reading::SMALL_BYTES_MAX).map_err(|error| fault(error.to_string()))?;
     let entry: InstitutionEntry = serde_json::from_slice(&bytes)
         .map_err(|error| fault(error.to_string()).hint("expected an institution.json written by `syndic-node init`"))?;
     let admission = entry.admission().map_err(|error| fault(error.to_string()))?;

@@ -7,6 +7,7 @@ use crate::submission::acting::parse;
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use crate::terminal::showing::{table, text};
+use crate::terminal::{quoting, reading};
 use clap::{Args, Subcommand};
 use std::path::{Path, PathBuf};
 use syndic_client::api::institution::{Institution, InstitutionStatus};
@@ -77,7 +78,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &RecoveryCommand) -> 
 
 fn read(file: &Path) -> Result<SignedRecovery, Failure> {
     let fault = |reason: String| Failure::usage(format!("{}: {reason}", file.display()));
-    let text = std::fs::read_to_string(file).map_err(|error| fault(error.to_string()))?;
+    let text = reading::text(file, reading::DOCUMENT_BYTES_MAX).map_err(|error| fault(error.to_string()))?;
     RecoveryFile::parse(&text).map_err(|error| fault(error.to_string()))
 }
 
@@ -88,7 +89,7 @@ fn write(file: &Path, recovery: &SignedRecovery) -> Result<(), Failure> {
 
 fn candidate(file: &Path) -> Result<(InstitutionCode, Candidate), Failure> {
     let fault = |reason: String| Failure::usage(format!("{}: {reason}", file.display()));
-    let text = std::fs::read_to_string(file).map_err(|error| fault(error.to_string()))?;
+    let text = reading::text(file, reading::SMALL_BYTES_MAX).map_err(|error| fault(error.to_string()))?;
     let entry: InstitutionEntry = serde_json::from_str(&text)
         .map_err(|error| fault(error.to_string()).hint("expected an institution.json written by `syndic-node init`"))?;
     let entry = entry.admission().map_err(|error| fault(error.to_string()))?;
@@ -196,7 +197,7 @@ async fn show(
                 if has_signed(institution, &signers) { "yes" } else { "no" }.to_owned(),
             ]);
         }
-        let place = file.display();
+        let place = quoting::path(file);
         let next = if syndic_types::recovery::is_enough_stake(signed, total) {
             format!(
                 "the threshold is reached. Every operator stops their node, runs `syndic-node recover {place}` in \

@@ -116,8 +116,15 @@ impl Grant {
             matches!(each, KeyPermission::Transfer | KeyPermission::Refund | KeyPermission::Gift)
         };
         if let (Some(permission), []) = (permissions.iter().find(spends), &self.daily_limit[..]) {
-            return Err(Failure::usage(format!("`{}` is of no use without a daily limit", permission.name()))
-                .hint("add --daily-limit, such as --daily-limit '200 EUR'"));
+            return Err(Failure::usage(format!("`{}` is of no use without a daily limit", permission.name())).hint(
+                "add --daily-limit, such as --daily-limit '200 EUR'; with '0 EUR' the key can only use --for-approval",
+            ));
+        }
+        let is_code = |prefix: &str| prefix.bytes().all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit());
+        if let Some(prefix) = self.asset_prefix.as_deref().filter(|prefix| !is_code(prefix)) {
+            return Err(Failure::usage(format!(
+                "--asset-prefix {prefix:?}: expected capital letters and digits, such as CAFE"
+            )));
         }
         let limit = |text: &String| {
             leg("--daily-limit", text, book)

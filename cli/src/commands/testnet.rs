@@ -7,11 +7,12 @@ use crate::context::GlobalArguments;
 use crate::submission::acting::parse;
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
+use crate::terminal::quoting;
 use crate::testnet::directory::{DEFAULT_DIRECTORY, Members, Node, Testnet, default_codes};
 use crate::testnet::first_payment::{self, FirstPayment};
 use crate::testnet::membership::Change;
 use crate::testnet::status::{self, Table};
-use crate::testnet::{Programs, failed, file_error, process, shell_word};
+use crate::testnet::{Programs, failed, file_error, process};
 use clap::{Args, Subcommand};
 use rustix::process::Signal;
 use std::collections::BTreeSet;
@@ -236,10 +237,10 @@ fn new_members(command: &TestnetCommand) -> Result<Members, Failure> {
 }
 
 fn next_steps(testnet: &Testnet, programs: &Programs, first: &Node, payment: Option<&FirstPayment>) -> String {
-    let (url, file) = (first.url(), |name: &str| shell_word(&testnet.shown.join(name)));
+    let (url, file) = (first.url(), |name: &str| quoting::path(&testnet.shown.join(name)));
     let mut lines = Vec::new();
     lines.extend(
-        programs.missing_from_path().map(|directory| format!("export PATH={}:\"$PATH\"", shell_word(directory))),
+        programs.missing_from_path().map(|directory| format!("export PATH={}:\"$PATH\"", quoting::path(directory))),
     );
     if std::env::var("SYNDIC_NODE").unwrap_or_else(|_| crate::context::DEFAULT_NODE.to_owned()) != url {
         lines.push(format!("export SYNDIC_NODE={url}"));

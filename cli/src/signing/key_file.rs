@@ -8,6 +8,7 @@ use crate::signing::pkcs11::{Token, TokenKey, Uri};
 use crate::signing::signing_key::{SigningKey, random};
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
+use crate::terminal::reading;
 use age::secrecy::{ExposeSecret, SecretString};
 use icu_normalizer::{ComposingNormalizerBorrowed, DecomposingNormalizerBorrowed};
 use std::fmt;
@@ -148,13 +149,7 @@ impl KeyFile {
     /// Reads a key file's public part.
     pub(crate) fn read(path: &Path) -> Result<Self, Failure> {
         let fault = |reason: &dyn fmt::Display| Failure::usage(format!("key file {}: {reason}", path.display()));
-        let length = fs::metadata(path).map_err(|error| fault(&error))?.len();
-        if length > FILE_BYTES_MAX {
-            return Err(fault(&format_args!(
-                "the file has {length} bytes; a key file has at most {FILE_BYTES_MAX} bytes"
-            )));
-        }
-        let text = fs::read_to_string(path).map_err(|error| fault(&error))?;
+        let text = reading::text(path, FILE_BYTES_MAX).map_err(|error| fault(&error))?;
         let hint = if text.starts_with(HEADER) || HEADER.starts_with(&text) {
             "the file is damaged: restore it from a backup, because a new key cannot sign in place of the old one"
         } else {
@@ -286,7 +281,8 @@ pub(crate) fn note_unprotected(count: usize) {
 
 fn secret_from_file(variable: &str) -> Option<Result<SecretString, Failure>> {
     let path = std::env::var_os(variable)?;
-    let read = fs::read_to_string(&path).map(|text| SecretString::from(text.trim_end_matches(['\r', '\n']).to_owned()));
+    let read = reading::text(Path::new(&path), FILE_BYTES_MAX)
+        .map(|text| SecretString::from(text.trim_end_matches(['\r', '\n']).to_owned()));
     Some(read.map_err(|error| Failure::usage(format!("{variable} {}: {error}", path.display()))))
 }
 

@@ -5,9 +5,10 @@
 //! - only a directory with the marker file `.syndic-testnet` is ever emptied or deleted.
 
 use super::programs::Programs;
-use super::{Bootstrap, NodePlan, failed, file_error, shell_word};
+use super::{Bootstrap, NodePlan, failed, file_error};
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
+use crate::terminal::quoting;
 use std::fs::{File, TryLockError};
 use std::net::SocketAddr;
 use std::os::unix::fs::MetadataExt;
@@ -144,7 +145,7 @@ impl Testnet {
         if self.shown == Path::new(DEFAULT_DIRECTORY) {
             return format!("{name} {command}");
         }
-        format!("{name} {command} --dir {}", shell_word(&self.shown))
+        format!("{name} {command} --dir {}", quoting::path(&self.shown))
     }
 
     pub(crate) fn exists(&self) -> bool {

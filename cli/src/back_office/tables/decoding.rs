@@ -112,18 +112,30 @@ fn choose<'a>(bytes: &'a [u8], name: &str) -> Result<(&'static Encoding, &'a [u8
     }
 }
 
-/// Finds the first byte that does not decode, by halving what is known to be good.
+/// Finds the first byte that does not decode. The text before it is decoded in pieces, and only its lines are counted.
 fn first_bad_byte(encoding: &'static Encoding, content: &[u8], skipped: usize, name: &str) -> DecodingError {
     let mut decoder = encoding.new_decoder_without_bom_handling();
-    let mut text = String::with_capacity(content.len().saturating_mul(3).saturating_add(16));
-    let (result, read) = decoder.decode_to_string_without_replacement(content, &mut text, true);
+    let (mut text, mut read, mut line, mut previous) = (String::with_capacity(64 * 1024), 0_usize, 1, ' ');
+    let result = loop {
+        text.clear();
+        let rest = content.get(read..).unwrap_or_default();
+        let (result, length) = decoder.decode_to_string_without_replacement(rest, &mut text, true);
+        read += length;
+        for character in text.chars() {
+            line += usize::from(character == '\r' || character == '\n' && previous != '\r');
+            previous = character;
+        }
+        if !matches!(result, encoding_rs::DecoderResult::OutputFull) {
+            break result;
+        }
+    };
     let length = match result {
         encoding_rs::DecoderResult::Malformed(length, after) => usize::from(length).saturating_add(usize::from(after)),
         _ => 0,
     };
     let place = read.saturating_sub(length);
     DecodingError::Byte {
-        line: text.replace("\r\n", "\n").replace('\r', "\n").matches('\n').count().saturating_add(1),
+        line,
         byte: place.saturating_add(skipped).saturating_add(1),
         value: content.get(place).copied().unwrap_or_default(),
         name: name.to_owned(),
@@ -163,6 +175,7 @@ mod tests {
         };
         check(b"a;b\r\nc;d\r\n\xf8;x", "utf-8", "line 3: byte 11 of the file (value 0xf8)");
         check(b"\xef\xbb\xbfab\n\xff", "utf-8", "line 2: byte 7 of the file (value 0xff)");
+        check(&[b"a\r\n".repeat(50_000), vec![0xff]].concat(), "utf-8", "line 50001: byte 150001 of the file");
         check(b"a\n\xd2", "windows-1253", "line 2: byte 3 of the file (value 0xd2)");
         check(&utf_16("a", &[0xff, 0xfe], u16::to_le_bytes), "utf-8", "a utf-16 byte order mark");
         check("\u{feff}a".as_bytes(), "windows-1250", "a utf-8 byte order mark");

@@ -8,6 +8,8 @@ use syndic_iso20022::Decimal;
 
 /// The header row is among so many rows from the top.
 const TITLE_ROWS_MAX: usize = 50;
+/// A longer cell is not recognised as a heading, in bytes.
+pub(crate) const HEADING_BYTES_MAX: usize = 512;
 /// The columns that a file of skipped rows has before the others. Its cells are guarded against formulas.
 pub(crate) const SKIPPED_HEADINGS: [&str; 3] = ["bad_line", "bad_column", "bad_reason"];
 const TOTAL_WORDS: [&str; 14] = [
@@ -83,10 +85,22 @@ pub(crate) fn best<'a>(
         .ok_or_else(|| error.unwrap_or_else(|| "the file is empty: it needs a header row".to_owned()))
 }
 
+/// The names under which a heading is recognised.
+fn names_of(heading: &str) -> [Option<String>; 2] {
+    if heading.len() > HEADING_BYTES_MAX {
+        return [None, None];
+    }
+    [Some(folded(heading)), currency_in(heading).map(|(_, name)| folded(name))]
+}
+
+/// Whether a heading has one of some names, separated by spaces.
+pub(crate) fn is_among(heading: &str, names: &str) -> bool {
+    names_of(heading).iter().flatten().any(|own| names.split_whitespace().any(|name| own == name))
+}
+
 /// The place of the heading that has the first of some names, separated by spaces.
 pub(crate) fn place_among(headings: &Row, names: &str) -> Option<usize> {
-    let names_of = |cell: &String| [Some(folded(cell)), currency_in(cell).map(|(_, name)| folded(name))];
-    let found: Vec<_> = headings.cells.iter().map(names_of).collect();
+    let found: Vec<_> = headings.cells.iter().map(|cell| names_of(cell)).collect();
     names
         .split_whitespace()
         .find_map(|name| found.iter().position(|heading| heading.iter().flatten().any(|own| own == name)))
@@ -98,6 +112,19 @@ impl Headed<'_> {
         self.headings.cells.iter().rposition(|cell| !cell.trim().is_empty()).map_or(0, |last| last + 1)
     }
 
+    /// The rows above the header that have text.
+    pub(crate) fn title_rows(&self) -> Result<Vec<Row>, String> {
+        let mut rows = Vec::new();
+        if self.titles > 0 {
+            self.table.each_row(&mut |row| {
+                let is_title = row.line < self.headings.line;
+                rows.extend(Some(row).filter(|row| is_title && !row.is_blank()));
+                is_title
+            })?;
+        }
+        Ok(rows)
+    }
+
     /// Gives each row below the header, except empty rows and repeats of the header. A sheet's rows get all their cells.
     pub(crate) fn each_row(&self, mut each: impl FnMut(Row) -> Result<(), String>) -> Result<(), String> {
         let is_guarded = self.headings.cells.iter().any(|heading| SKIPPED_HEADINGS.contains(&heading.as_str()));
@@ -107,7 +134,7 @@ impl Headed<'_> {
                 return true;
             }
             if is_guarded {
-                row.cells.iter_mut().for_each(|cell| *cell = unguard(cell).to_owned());
+                row.cells.iter_mut().for_each(|cell| *cell = unguard(cell));
             }
             if self.table.sheet().is_some() {
                 row.cells.resize(self.headings.cells.len(), String::new());

@@ -1,5 +1,7 @@
 //! Amounts as people write them. A separator counts as a thousands separator only where that is certain or was stated.
 
+/// The longest cell that can be an amount, in bytes.
+const AMOUNT_BYTES_MAX: usize = 128;
 /// Separators that never stand before decimals.
 const ONLY_THOUSANDS: [char; 6] = [' ', '\u{a0}', '\u{202f}', '\u{2009}', '\'', '\u{2019}'];
 /// Signs and words for currencies, and the codes that each can mean.
@@ -104,6 +106,9 @@ impl NumberFormat {
 
     /// A cell as a sign, digits and a decimal point; or why it is no amount. `currency` is the one that it may name, if known.
     pub(crate) fn plain(self, cell: &str, currency: Option<&str>) -> Result<String, String> {
+        if cell.len() > AMOUNT_BYTES_MAX {
+            return Err(format!("invalid amount {:?}: it has {} bytes", super::excerpt(cell), cell.len()));
+        }
         if let Some(amount) = without_exponent(cell) {
             return amount;
         }
@@ -219,6 +224,7 @@ mod tests {
         ] {
             assert!(read(column).unwrap_err().contains("invalid amount"), "{column:?}");
         }
+        assert!(read(&[&"1".repeat(100_000)]).unwrap_err().ends_with("1…\": it has 100000 bytes"));
         assert!(read(&["1.25E+03"]).unwrap_err().contains("rounded"));
         assert!(read(&["$5.00"]).unwrap_err().contains("is not in EUR"));
     }

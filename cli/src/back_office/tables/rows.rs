@@ -5,6 +5,9 @@ use super::Table;
 
 /// The most cells of a row.
 pub(crate) const CELLS_MAX: usize = 1_024;
+/// The longest cell, in bytes: more than a spreadsheet can hold.
+const CELL_BYTES_MAX: usize = 128 * 1024;
+const ROW_BYTES_MAX: usize = 1024 * 1024;
 
 /// A row and the line on which it begins, from 1.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -65,6 +68,12 @@ pub(crate) enum RowsError {
     AfterQuote { line: usize },
     #[error("line {line}: the row has more than the limit of {CELLS_MAX} cells")]
     TooWide { line: usize },
+    #[error("line {line}: cell {cell} is longer than the limit of {} KiB", CELL_BYTES_MAX >> 10)]
+    LongCell { line: usize, cell: usize },
+    #[error("line {line}: the quotation mark that opens here is never closed, or its cell is longer than {} KiB", CELL_BYTES_MAX >> 10)]
+    LongQuote { line: usize },
+    #[error("line {line}: the row is longer than the limit of {} MiB", ROW_BYTES_MAX >> 20)]
+    LongRow { line: usize },
 }
 
 /// Takes text apart; its line ends must be single newlines. Empty lines are left out.
@@ -83,13 +92,20 @@ fn stream(
     quote: Option<char>,
     each: &mut dyn FnMut(Row) -> bool,
 ) -> Result<(), RowsError> {
-    let mut splitter = Splitter { cells: Vec::new(), cell: String::new(), begin: 1, is_quoted: false };
+    let mut splitter = Splitter { cells: Vec::new(), cell: String::new(), begin: 1, is_quoted: false, bytes: 0 };
     let mut characters = text.chars().peekable();
     let mut line = 1;
     let mut open_since = None;
     while let Some(character) = characters.next() {
         if character == '\n' {
             line += 1;
+        }
+        if splitter.cell.len() > CELL_BYTES_MAX {
+            let long_cell = RowsError::LongCell { line: splitter.begin, cell: splitter.cells.len() + 1 };
+            return Err(open_since.map_or(long_cell, |line| RowsError::LongQuote { line }));
+        }
+        if splitter.bytes > ROW_BYTES_MAX {
+            return Err(RowsError::LongRow { line: splitter.begin });
         }
         if let Some(since) = open_since {
             if Some(character) != quote {
@@ -99,6 +115,8 @@ fn stream(
                 characters.next();
             } else {
                 open_since = None;
+                // Some exports put a tab there, so that a spreadsheet keeps a long number as text.
+                while characters.next_if(|next| *next != delimiter && matches!(*next, ' ' | '\t')).is_some() {}
                 if characters.peek().is_some_and(|next| *next != delimiter && *next != '\n') {
                     return Err(RowsError::AfterQuote { line: since });
                 }
@@ -145,10 +163,13 @@ struct Splitter {
     cell: String,
     begin: usize,
     is_quoted: bool,
+    /// The length of `cells` together.
+    bytes: usize,
 }
 
 impl Splitter {
     fn end_cell(&mut self) {
+        self.bytes += self.cell.len();
         self.cells.push(std::mem::take(&mut self.cell));
         self.is_quoted = false;
     }
@@ -157,6 +178,7 @@ impl Splitter {
     fn end_row(&mut self, line: usize) -> Option<Row> {
         let is_empty = self.cells.is_empty() && self.cell.trim().is_empty() && !self.is_quoted;
         self.end_cell();
+        self.bytes = 0;
         let cells = std::mem::take(&mut self.cells);
         let line = std::mem::replace(&mut self.begin, line);
         (!is_empty).then_some(Row { line, cells, numbers: 0 })
@@ -188,7 +210,17 @@ mod tests {
         check("\"\"\n;\n", &[(1, &[""]), (2, &["", ""])]);
         check("a \"b\" c;d\n", &[(1, &["a \"b\" c", "d"])]);
         check("a\0b;c", &[(1, &["a\0b", "c"])]);
+        check("\"1\"\t;\"2\" \n", &[(1, &["1", "2"])]);
         check("", &[]);
+    }
+
+    #[test]
+    fn a_cell_or_a_row_beyond_its_limit_is_refused_with_its_place() {
+        let (long, error) = ("1".repeat(CELL_BYTES_MAX), |text: String| split(&text, ';', Some('"')).err());
+        assert_eq!(error(format!("a\nb;{long};c")), None);
+        assert_eq!(error(format!("a\nb;{long}1;c")), Some(RowsError::LongCell { line: 2, cell: 2 }));
+        assert_eq!(error(format!("a\n\"b\n{long}")), Some(RowsError::LongQuote { line: 2 }));
+        assert_eq!(error(format!("{long};").repeat(10)), Some(RowsError::LongRow { line: 1 }));
     }
 
     #[test]

@@ -54,6 +54,9 @@ impl Source {
         let (mut file, mut bytes) = (File::open(path).map_err(|error| error.to_string())?, Vec::new());
         let length = file.metadata().ok().filter(std::fs::Metadata::is_file).map(|found| found.len());
         (&mut file).take(4096).read_to_end(&mut bytes).map_err(|error| error.to_string())?;
+        if bytes.len() == 4096 && bytes.iter().all(|byte| *byte == 0) {
+            return Err("the file begins with NUL bytes, so it is damaged or no table: export it again".to_owned());
+        }
         let encoding = xml_encoding(&bytes);
         match (length, encoding.as_deref()) {
             (Some(..=XML_BYTES_MAX), Some("utf-8")) => return Ok(Self::Xml(Xml::OnDisk(path.to_owned()))),

@@ -4,7 +4,7 @@
 use crate::back_office::tables::numbers::NumberFormat;
 use crate::back_office::tables::rows::Row;
 use crate::back_office::tables::source::{Source, guessed_text, readings};
-use crate::back_office::tables::{ROWS_MAX, Table, too_many_rows};
+use crate::back_office::tables::{ROWS_MAX, Table, excerpt, refuse_hidden_rows, too_many_rows};
 use std::path::Path;
 use syndic_types::families::settlement::PRIORITY_NORMAL;
 use syndic_types::numbers::Amount;
@@ -12,6 +12,8 @@ use syndic_types::numbers::Amount;
 const COLUMNS: [&str; 5] = ["debtor", "creditor", "amount", "priority", "reference"];
 /// The headings stand within so many rows, after any titles.
 const HEAD_ROWS: usize = 20;
+/// The longest name or reference, in bytes.
+const CELL_BYTES_MAX: usize = 256;
 
 /// One data row.
 pub(super) struct Owed {
@@ -54,16 +56,24 @@ pub(super) fn read(path: &Path, decimals: Option<u8>) -> Result<Vec<Owed>, Strin
     let found = tables.iter().find_map(|each| Some((each, headings(&**each)?)));
     let (source, (line, [debtor, creditor, amount, priority, reference])) =
         found.ok_or("no row has the headings debtor, creditor and amount")?;
-    let (mut rows, mut format) = (Vec::new(), NumberFormat { decimal: None, thousands: None });
+    refuse_hidden_rows(&**source, line)?;
+    let is_data = |row: &Row| row.line > line && !row.is_blank();
+    let (mut count, mut format) = (0, NumberFormat { decimal: None, thousands: None });
     source.each_row(&mut |row| {
-        rows.extend(Some(row).filter(|row| row.line > line && !row.is_blank()));
-        rows.len() <= ROWS_MAX
+        count += usize::from(is_data(&row));
+        if is_data(&row) && !row.is_number(amount) {
+            format.learn(row.cell(amount));
+        }
+        count <= ROWS_MAX
     })?;
-    if rows.len() > ROWS_MAX {
+    if count > ROWS_MAX {
         return Err(too_many_rows());
     }
-    rows.iter().filter(|row| !row.is_number(amount)).for_each(|row| format.learn(row.cell(amount)));
     let owed = |row: &Row| {
+        let cells = [debtor, creditor, amount, priority, reference].map(|place| row.cell(place));
+        if let Some((name, cell)) = COLUMNS.into_iter().zip(cells).find(|(_, cell)| cell.len() > CELL_BYTES_MAX) {
+            return Err(format!("{name} {:?}: it is longer than the limit of {CELL_BYTES_MAX} bytes", excerpt(cell)));
+        }
         let plain = if row.is_number(amount) { NumberFormat::PLAIN } else { format }.plain(row.cell(amount), None);
         let plain = plain.map(|plain| {
             if plain.contains('.') { plain.trim_end_matches('0').trim_end_matches('.').to_owned() } else { plain }
@@ -91,5 +101,13 @@ pub(super) fn read(path: &Path, decimals: Option<u8>) -> Result<Vec<Owed>, Strin
             reference: row.cell(reference).to_owned(),
         })
     };
-    rows.iter().map(|row| owed(row).map_err(|reason: String| format!("line {}: {reason}", row.line))).collect()
+    let (mut all, mut result) = (Vec::with_capacity(count), Ok(()));
+    source.each_row(&mut |row| {
+        if is_data(&row) {
+            result =
+                owed(&row).map(|one| all.push(one)).map_err(|reason: String| format!("line {}: {reason}", row.line));
+        }
+        result.is_ok()
+    })?;
+    result.map(|()| all)
 }
