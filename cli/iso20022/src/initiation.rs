@@ -1,8 +1,13 @@
 //! Reading payment initiations: credit transfers (pain.001) and direct debits (pain.008).
 
 use crate::decimal::Decimal;
-use crate::reading::{Element, ReadError, walk};
+use crate::reading::{Element, FIELD_BYTES_MAX, ReadError, walk};
 use std::io::BufRead;
+
+/// The most payment information blocks of a message.
+const BATCHES_MAX: usize = 2_000_000;
+/// The most remittance information of one kind in a transaction, in bytes.
+const REMITTANCE_BYTES_MAX: usize = 16 * FIELD_BYTES_MAX;
 
 /// An account and its bank, as the file names them.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -40,6 +45,93 @@ pub struct Transaction {
     pub mandate: String,
     /// The unstructured remittance information, or else the creditor's reference.
     pub remittance: String,
+}
+
+/// The instructions for a transaction beyond [`Transaction`], its block's included. What the file does not have is empty.
+///
+/// Internal: shared with the `syndic` program only.
+#[doc(hidden)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Details {
+    /// `ReqdExctnDt` or `ReqdColltnDt`: a date, or a time with or without an offset.
+    pub execution: String,
+    /// `PmtMtd`, or `CHK` if the transaction has instructions for a cheque.
+    pub method: String,
+    /// The line of a `BtchBookg` that asks for one entry for the whole block.
+    pub batch_booking: Option<usize>,
+    /// `Dbtr/Nm`.
+    pub debtor_name: String,
+    /// `Cdtr/Nm`.
+    pub creditor_name: String,
+    /// `DbtrAcct/Ccy`.
+    pub debtor_currency: String,
+    /// `CdtrAcct/Ccy`.
+    pub creditor_currency: String,
+    /// The creditor's references, separated by spaces. An ISO 11649 reference has no spaces of its own.
+    pub references: String,
+    /// The numbers of the documents that it pays, separated by spaces.
+    pub documents: String,
+    /// `Ustrd` and `AddtlRmtInf`.
+    pub text: String,
+    /// Whether it has instructions in words for a bank's staff.
+    pub has_bank_instructions: bool,
+}
+
+/// A creditor reference as it is sent: an ISO 11649 reference loses the spaces with which it is printed.
+///
+/// Internal: shared with the `syndic` program only.
+#[doc(hidden)]
+pub fn electronic_reference(reference: &str) -> String {
+    let compact: String = reference.split_whitespace().collect();
+    let is_iso = matches!(compact.as_bytes(), [b'R' | b'r', b'F' | b'f', b'0'..=b'9', b'0'..=b'9', _, ..]);
+    if is_iso && compact.len() <= 25 && compact.bytes().all(|byte| byte.is_ascii_alphanumeric()) {
+        compact.to_ascii_uppercase()
+    } else {
+        reference.to_owned()
+    }
+}
+
+/// Adds a text to those of the same kind.
+fn append(all: &mut String, text: &str, element: &Element<'_>) -> Result<(), ReadError> {
+    if all.len() + text.len() > REMITTANCE_BYTES_MAX {
+        return Err(
+            element.fault(format_args!("the remittance information is longer than {REMITTANCE_BYTES_MAX} bytes"))
+        );
+    }
+    all.extend([if all.is_empty() { "" } else { " " }, text]);
+    Ok(())
+}
+
+impl Details {
+    /// Takes an element of a transaction or of its block.
+    fn take(&mut self, path: &str, element: &Element<'_>) -> Result<(), ReadError> {
+        match path {
+            _ if element.text.is_empty() => {}
+            "ReqdExctnDt" | "ReqdExctnDt/Dt" | "ReqdExctnDt/DtTm" | "ReqdColltnDt" | "ReqdColltnDt/Dt"
+            | "ReqdColltnDt/DtTm" => {
+                element.field()?.clone_into(&mut self.execution);
+            }
+            "PmtMtd" => element.field()?.clone_into(&mut self.method),
+            "InstrForCdtrAgt/Cd" if element.text == "CHQB" => "CHK".clone_into(&mut self.method),
+            _ if path.starts_with("ChqInstr/") => "CHK".clone_into(&mut self.method),
+            _ if path.starts_with("InstrForDbtrAgt") || path.starts_with("InstrForCdtrAgt") => {
+                self.has_bank_instructions = true
+            }
+            "BtchBookg" => self.batch_booking = matches!(element.text, "true" | "1").then_some(element.line),
+            "Dbtr/Nm" => element.field()?.clone_into(&mut self.debtor_name),
+            "Cdtr/Nm" => element.field()?.clone_into(&mut self.creditor_name),
+            "DbtrAcct/Ccy" => element.field()?.clone_into(&mut self.debtor_currency),
+            "CdtrAcct/Ccy" => element.field()?.clone_into(&mut self.creditor_currency),
+            "RmtInf/Strd/CdtrRefInf/Ref" => {
+                append(&mut self.references, &electronic_reference(element.field()?), element)?
+            }
+            "RmtInf/Strd/RfrdDocInf/Nb" => append(&mut self.documents, element.field()?, element)?,
+            "RmtInf/Ustrd" | "RmtInf/Strd/AddtlRmtInf" => append(&mut self.text, element.text, element)?,
+            _ => {}
+        }
+        Ok(())
+    }
 }
 
 /// What a header says of its transactions, and what they come to.
@@ -117,40 +209,43 @@ impl Control {
 
 impl Transaction {
     /// Takes an element that names a party, in a transaction or in its block.
-    fn take_party(&mut self, path: &str, text: &str) {
+    fn take_party(&mut self, path: &str, element: &Element<'_>) -> Result<(), ReadError> {
         let (party, path) = match (path.strip_prefix("Dbtr"), path.strip_prefix("Cdtr")) {
             (Some(path), _) => (&mut self.debtor, path),
             (_, Some(path)) => (&mut self.creditor, path),
-            (None, None) => return,
+            (None, None) => return Ok(()),
         };
         match path {
-            "Acct/Id/IBAN" | "Acct/Id/Othr/Id" => text.clone_into(&mut party.account),
-            "Agt/FinInstnId/BIC" | "Agt/FinInstnId/BICFI" => text.clone_into(&mut party.bank),
+            "Acct/Id/IBAN" | "Acct/Id/Othr/Id" => element.field()?.clone_into(&mut party.account),
+            "Agt/FinInstnId/BIC" | "Agt/FinInstnId/BICFI" => element.field()?.clone_into(&mut party.bank),
             "Agt/FinInstnId/ClrSysMmbId/MmbId" | "Agt/FinInstnId/Othr/Id"
-                if party.bank.is_empty() && text != "NOTPROVIDED" =>
+                if party.bank.is_empty() && element.text != "NOTPROVIDED" =>
             {
-                text.clone_into(&mut party.bank);
+                element.field()?.clone_into(&mut party.bank);
             }
             _ => {}
         }
+        Ok(())
     }
 
     fn take(&mut self, path: &str, element: &Element<'_>) -> Result<(), ReadError> {
         let text = element.text;
         match path {
-            "PmtId/InstrId" => text.clone_into(&mut self.instruction_id),
-            "PmtId/EndToEndId" if text != "NOTPROVIDED" => text.clone_into(&mut self.end_to_end_id),
+            "PmtId/InstrId" => element.field()?.clone_into(&mut self.instruction_id),
+            "PmtId/EndToEndId" if text != "NOTPROVIDED" => element.field()?.clone_into(&mut self.end_to_end_id),
             "Amt/InstdAmt" | "Amt/EqvtAmt/Amt" | "InstdAmt" if !self.currency.is_empty() => {
                 return Err(element.fault("the transaction has a second amount"));
             }
             "Amt/InstdAmt" | "Amt/EqvtAmt/Amt" | "InstdAmt" => {
                 (self.amount, self.currency) = (element.decimal()?, element.currency.to_owned());
             }
-            "Amt/EqvtAmt/CcyOfTrf" if text != self.currency => text.clone_into(&mut self.transfer_currency),
-            "DrctDbtTx/MndtRltdInf/MndtId" => text.clone_into(&mut self.mandate),
-            "RmtInf/Ustrd" => self.remittance.extend([if self.remittance.is_empty() { "" } else { " " }, text]),
-            "RmtInf/Strd/CdtrRefInf/Ref" if self.remittance.is_empty() => text.clone_into(&mut self.remittance),
-            _ => self.take_party(path, text),
+            "Amt/EqvtAmt/CcyOfTrf" if text != self.currency => element.field()?.clone_into(&mut self.transfer_currency),
+            "DrctDbtTx/MndtRltdInf/MndtId" => element.field()?.clone_into(&mut self.mandate),
+            "RmtInf/Ustrd" => append(&mut self.remittance, text, element)?,
+            "RmtInf/Strd/CdtrRefInf/Ref" if self.remittance.is_empty() => {
+                element.field()?.clone_into(&mut self.remittance)
+            }
+            _ => self.take_party(path, element)?,
         }
         Ok(())
     }
@@ -159,11 +254,40 @@ impl Transaction {
 /// Gives each transaction of a message to `each`, for as long as that says so.
 ///
 /// # Errors
-/// It is no well-formed pain.001 or pain.008, or an amount is missing or malformed.
+/// It is no well-formed pain.001 or pain.008, an amount is missing or malformed, or a field is far too long.
 pub fn read(input: impl BufRead, mut each: impl FnMut(Transaction) -> bool) -> Result<Initiation, ReadError> {
+    read_with_details(input, |transaction, _| each(transaction))
+}
+
+/// The `MsgId` of a message, however broken the file is after it.
+///
+/// Internal: shared with the `syndic` program only.
+#[doc(hidden)]
+pub fn message_id(input: impl BufRead) -> Option<String> {
+    let mut id = None;
+    let walked = walk(input, |element| {
+        if element.path == "GrpHdr/MsgId" {
+            id = Some(element.field()?.to_owned());
+        }
+        Ok(id.is_none())
+    });
+    walked.ok().and(id)
+}
+
+/// Like [`read`], with the details of each transaction.
+///
+/// Internal: shared with the `syndic` program only.
+///
+/// # Errors
+/// As [`read`].
+#[doc(hidden)]
+pub fn read_with_details(
+    input: impl BufRead,
+    mut each: impl FnMut(Transaction, Details) -> bool,
+) -> Result<Initiation, ReadError> {
     let (mut initiation, mut batch) = (Initiation::default(), Batch::default());
     // What the block says of all its transactions, and the one that is being read.
-    let (mut shared, mut open) = (Transaction::default(), None::<Transaction>);
+    let (mut shared, mut open) = ((Transaction::default(), Details::default()), None::<(Transaction, Details)>);
     let message = walk(input, |element| {
         if !element.message.starts_with("pain.001.") && !element.message.starts_with("pain.008.") {
             let reason = format!("this is a {} message, but a payment file is pain.001 or pain.008", element.message);
@@ -171,34 +295,46 @@ pub fn read(input: impl BufRead, mut each: impl FnMut(Transaction) -> bool) -> R
         }
         let (top, path) = element.path.split_once('/').unwrap_or((element.path, ""));
         match (top, path.split_once('/').unwrap_or((path, ""))) {
-            ("GrpHdr", ("MsgId", "")) => element.text.clone_into(&mut initiation.id),
+            ("GrpHdr", ("MsgId", "")) => element.field()?.clone_into(&mut initiation.id),
             ("GrpHdr", _) => initiation.control.take(path, element)?,
             ("PmtInf", ("CdtTrfTxInf" | "DrctDbtTxInf", "")) => {
                 let missing = || ReadError {
                     line: element.line,
                     reason: "the transaction has no amount with a currency".to_owned(),
                 };
-                let transaction = open.take().filter(|open| !open.currency.is_empty()).ok_or_else(missing)?;
+                let (transaction, details) =
+                    open.take().filter(|(open, _)| !open.currency.is_empty()).ok_or_else(missing)?;
                 for control in [&mut initiation.control, &mut batch.control] {
                     (control.count, control.sum) = (control.count + 1, control.sum + transaction.amount);
                 }
                 let (line, number) = (element.line, batch.control.count);
-                return Ok(each(Transaction { line, number, batch: batch.id.clone(), ..transaction }));
+                return Ok(each(Transaction { line, number, batch: batch.id.clone(), ..transaction }, details));
             }
             ("PmtInf", ("CdtTrfTxInf" | "DrctDbtTxInf", path)) => {
-                open.get_or_insert_with(|| shared.clone()).take(path, element)?
+                let (transaction, details) = open.get_or_insert_with(|| shared.clone());
+                transaction.take(path, element)?;
+                details.take(path, element)?;
             }
-            ("PmtInf", ("PmtInfId", "")) => element.text.clone_into(&mut batch.id),
-            ("PmtInf", ("ReqdExctnDt" | "ReqdColltnDt", _)) if !element.text.is_empty() => {
-                batch.date = element.text.chars().take(10).collect();
+            ("PmtInf", ("PmtInfId", "")) => element.field()?.clone_into(&mut batch.id),
+            ("PmtInf", ("", _)) if initiation.batches.len() >= BATCHES_MAX => {
+                let reason = format!("the file has more than the limit of {BATCHES_MAX} payment blocks: split it");
+                return Err(ReadError { line: element.line, reason });
             }
             ("PmtInf", ("", _)) => {
-                shared = Transaction::default();
+                batch.date = shared.1.execution.chars().take(10).collect();
+                shared = (Transaction::default(), Details::default());
                 initiation.batches.push(std::mem::take(&mut batch));
             }
+            ("PmtInf", ("PmtMtd" | "ReqdExctnDt" | "ReqdColltnDt" | "DbtrAcct" | "CdtrAcct", _))
+                if batch.control.count > 0 && !element.text.is_empty() =>
+            {
+                return Err(element.fault("it must stand before the transactions of its payment block"));
+            }
+            ("PmtInf", ("RmtInf", _)) => return Err(element.fault("remittance information belongs in a transaction")),
             ("PmtInf", _) => {
                 batch.control.take(path, element)?;
-                shared.take_party(path, element.text);
+                shared.0.take_party(path, element)?;
+                shared.1.take(path, element)?;
             }
             _ => {}
         }
@@ -249,6 +385,34 @@ mod tests {
     }
 
     #[test]
+    fn the_details_of_a_block_apply_to_each_of_its_transactions() {
+        let block =
+            "<PmtMtd>TRF</PmtMtd><BtchBookg>true</BtchBookg><ReqdExctnDt><DtTm>2026-12-01T23:00:00+01:00</DtTm>";
+        let structured = "<Strd><RfrdDocInf><Nb>INV-1</Nb></RfrdDocInf><CdtrRefInf><Ref>RF18 5390 0754 7034</Ref></CdtrRefInf></Strd></RmtInf>";
+        let file = FILE
+            .replace("<ReqdExctnDt><Dt>2026-12-01</Dt>", block)
+            .replace("</DbtrAcct>", "<Ccy>GBP</Ccy></DbtrAcct>")
+            .replace("</RmtInf>", structured);
+        let mut found = Vec::new();
+        read_with_details(file.as_bytes(), |_, details| {
+            found.push(details);
+            true
+        })
+        .unwrap();
+        let shared = Details {
+            execution: "2026-12-01T23:00:00+01:00".to_owned(),
+            method: "TRF".to_owned(),
+            batch_booking: Some(4),
+            debtor_currency: "GBP".to_owned(),
+            ..Details::default()
+        };
+        let [creditor_name, references, documents, text] =
+            ["Name", "RF18539007547034", "INV-1", "R & <D>"].map(str::to_owned);
+        assert_eq!(found, [Details { creditor_name, references, documents, text, ..shared.clone() }, shared]);
+        assert_eq!(message_id(file.replace("</PmtInf>", "").as_bytes()).as_deref(), Some("M1"));
+    }
+
+    #[test]
     fn wrong_control_totals_are_reported_with_their_line() {
         let faults = all(&FILE.replace(">2.50<", ">2.51<").replace(">2<", ">3<")).unwrap().0.control_faults();
         assert!(faults[0].to_string().starts_with("line 3: the control count"), "{faults:?}");
@@ -258,6 +422,8 @@ mod tests {
     #[test]
     fn hostile_and_broken_files_are_refused_with_place_and_cause() {
         let (long, deep) = ("x".repeat(2 << 20), "<a>".repeat(99));
+        let (account, name) = ("9".repeat(2_000), format!("<{}/>", "a".repeat(200)));
+        let texts = format!("<RmtInf>{}", "<Ustrd>text</Ustrd>".repeat(4_000));
         for (from, to, expected) in [
             ("<Envelope", "<!DOCTYPE a [<!ENTITY b \"c\">]><Envelope", "line 2: a DOCTYPE"),
             ("&amp;", "&b;", "line 7: the entity &b;"),
@@ -268,6 +434,11 @@ mod tests {
             ("pain.001", "camt.053", "this is a camt.053"),
             ("Name", &long, "line 6: a text, tag or comment is longer"),
             ("Name", &deep, "nested"),
+            ("Name", &name, "line 6: the name of an element"),
+            ("CH93", &account, "it has 2000 bytes, more than the limit of 1024"),
+            ("<RmtInf>", &texts, "the remittance information is longer"),
+            (" Ccy=\"EUR\"", "", "line 8: the transaction has no amount with a currency"),
+            ("</PmtInf>", "<ReqdExctnDt>2030-01-01</ReqdExctnDt></PmtInf>", "must stand before the transactions"),
         ] {
             let error = all(&FILE.replace(from, to)).unwrap_err().to_string();
             assert!(error.contains(expected), "{error}");

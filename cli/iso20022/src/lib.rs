@@ -1,6 +1,6 @@
 //! The ISO 20022 messages of a back office, as plain data. It knows nothing of the ledger.
 //!
-//! - reading is streamed, accepts any version, national variant and envelope, and keeps no name or address;
+//! - reading is streamed, accepts any version, national variant and envelope, bounds every field that it keeps, and keeps no address;
 //! - no DOCTYPE is accepted and no entity is expanded;
 //! - what is written is valid against the schemas, whatever the texts contain.
 

@@ -10,6 +10,11 @@ use std::io::BufRead;
 const DEPTH_MAX: usize = 64;
 /// The longest text, tag or comment, in bytes.
 const PIECE_BYTES_MAX: u64 = 1024 * 1024;
+/// The longest text that a reader keeps, in bytes. The schemas allow at most 140 characters there.
+pub(crate) const FIELD_BYTES_MAX: usize = 1024;
+/// The longest name of an element or a message, and the longest currency, in bytes.
+const NAME_BYTES_MAX: usize = 128;
+const ATTRIBUTES_MAX: usize = 128;
 
 /// Why a message can't be read.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -44,6 +49,16 @@ impl Element<'_> {
         }
     }
 
+    /// Its text, if that is short enough to keep, and to repeat for every transaction.
+    pub(crate) fn field(&self) -> Result<&str, ReadError> {
+        if self.text.len() > FIELD_BYTES_MAX {
+            return Err(
+                self.fault(format_args!("it has {} bytes, more than the limit of {FIELD_BYTES_MAX}", self.text.len()))
+            );
+        }
+        Ok(self.text)
+    }
+
     pub(crate) fn decimal(&self) -> Result<Decimal, ReadError> {
         self.text.parse().map_err(|reason| self.fault(reason))
     }
@@ -61,7 +76,7 @@ pub fn message_of(input: impl BufRead) -> Result<String, ReadError> {
 fn named_by(namespace: &str) -> Option<&str> {
     let name = namespace.rsplit([':', '/']).next()?.trim_end_matches(".xsd");
     let mut parts = name.split('.');
-    let is_area = parts.next()?.len() == 4;
+    let is_area = parts.next()?.len() == 4 && name.len() <= NAME_BYTES_MAX;
     (is_area && parts.take(3).filter(|part| part.parse::<u16>().is_ok()).count() == 3).then_some(name)
 }
 
@@ -84,11 +99,26 @@ impl Walker {
         if self.open.len() >= DEPTH_MAX {
             return Err(format!("elements are nested more than {DEPTH_MAX} deep"));
         }
-        for attribute in tag.attributes() {
+        let name = tag.local_name();
+        let name: &str = name.as_ref();
+        if name.len() > NAME_BYTES_MAX {
+            return Err(format!("the name of an element is longer than {NAME_BYTES_MAX} bytes"));
+        }
+        // An amount without a currency must not take that of an earlier one.
+        if matches!(name, "Amt" | "InstdAmt") {
+            self.currency.clear();
+        }
+        for (count, attribute) in tag.attributes().enumerate() {
+            if count >= ATTRIBUTES_MAX {
+                return Err(format!("the element {name} has more than {ATTRIBUTES_MAX} attributes"));
+            }
             let attribute = attribute.map_err(|error| error.to_string())?;
             let key: &str = attribute.key.as_ref();
             let value = attribute.normalized_value(XmlVersion::Implicit1_0).map_err(|error| error.to_string())?;
             if key == "Ccy" {
+                if value.len() > NAME_BYTES_MAX {
+                    return Err(format!("the currency of {name} is longer than {NAME_BYTES_MAX} bytes"));
+                }
                 value.trim().clone_into(&mut self.currency);
             } else if let Some(name) =
                 named_by(&value).filter(|name| key.starts_with("xmlns") && !name.starts_with("head"))
@@ -98,8 +128,6 @@ impl Walker {
         }
         self.open.push((self.path.len(), line));
         self.text.clear();
-        let name = tag.local_name();
-        let name: &str = name.as_ref();
         match self.document {
             Some(depth) if self.open.len() > depth + 1 => self.path.extend(["/", name]),
             None if name == "Document" && !self.message.is_empty() => {

@@ -81,6 +81,46 @@ pub struct Entry<'a> {
     pub reason_code: &'a str,
 }
 
+/// More about a [`Period`]. Internal to Syndic's crates.
+#[doc(hidden)]
+#[derive(Debug, Clone, Copy, Default)]
+pub struct PeriodDetails<'a> {
+    /// Its electronic sequence number.
+    pub sequence: Option<u32>,
+    /// The account holder's name, or empty.
+    pub owner: &'a str,
+    /// Whether the period is not over, so that its last balance is no closing balance.
+    pub is_interim: bool,
+    /// The available balance, and its time.
+    pub available: Option<[&'a str; 2]>,
+}
+
+/// A payment between currencies. Internal to Syndic's crates.
+#[doc(hidden)]
+#[derive(Debug, Clone, Copy)]
+pub struct Conversion<'a> {
+    /// The amount and the asset that the payer paid.
+    pub sent: [&'a str; 2],
+    /// The amount and the asset that the payee got.
+    pub received: [&'a str; 2],
+    /// Received units for one sent unit, in at most 11 digits; or empty.
+    pub rate: &'a str,
+}
+
+/// More about an [`Entry`]. Internal to Syndic's crates.
+#[doc(hidden)]
+#[derive(Debug, Clone, Copy, Default)]
+pub struct EntryDetails<'a> {
+    /// The counterparty's name.
+    pub name: &'a str,
+    /// The id of the payment that it returns.
+    pub returns: &'a str,
+    /// The reason for that return in words.
+    pub reason: &'a str,
+    /// The conversion that it is a side of.
+    pub conversion: Option<Conversion<'a>>,
+}
+
 impl Entry<'_> {
     /// Domain, family and sub-family in the ISO list of bank transaction codes.
     const fn code(&self) -> [&'static str; 3] {
@@ -131,9 +171,24 @@ impl<'a, W: Write> Report<'a, W> {
     /// # Errors
     /// The output fails.
     pub fn period<'e>(&mut self, period: &Period<'_>, entries: impl Iterator<Item = Entry<'e>>) -> io::Result<()> {
+        self.detailed_period(period, &PeriodDetails::default(), entries.map(|entry| (entry, EntryDetails::default())))
+    }
+
+    /// The same with details. Internal to Syndic's crates.
+    ///
+    /// # Errors
+    /// The output fails.
+    #[doc(hidden)]
+    pub fn detailed_period<'e>(
+        &mut self,
+        period: &Period<'_>,
+        details: &PeriodDetails<'_>,
+        entries: impl Iterator<Item = (Entry<'e>, EntryDetails<'e>)>,
+    ) -> io::Result<()> {
         let writer = &mut self.writer;
         writer.open(if self.kind == Kind::Statement { "Stmt" } else { "Ntfctn" })?;
         writer.id("Id", period.id)?;
+        details.sequence.into_iter().try_for_each(|number| writer.value("ElctrncSeqNb", number))?;
         writer.value("CreDtTm", self.created)?;
         writer.open("FrToDt")?;
         ["FrDtTm", "ToDtTm"].into_iter().zip(period.times).try_for_each(|(name, time)| writer.value(name, time))?;
@@ -145,14 +200,17 @@ impl<'a, W: Write> Report<'a, W> {
             writer.value("Id/IBAN", period.iban)
         }?;
         writer.value("Ccy", period.currency)?;
+        writer.text("Ownr/Nm", details.owner, 140)?;
         writer.close()?;
-        let balances = ["OPBD", "CLBD"].into_iter().zip(period.balances).zip(period.times);
-        for ((code, amount), time) in balances.filter(|_| self.kind == Kind::Statement) {
+        let ([opening, last], [start, end]) = (period.balances, period.times);
+        let booked = [("OPBD", opening, start), (if details.is_interim { "ITBD" } else { "CLBD" }, last, end)];
+        let balances = booked.into_iter().chain(details.available.map(|[amount, time]| ("ITAV", amount, time)));
+        for (code, amount, time) in balances.filter(|_| self.kind == Kind::Statement) {
             writer.open("Bal")?;
             writer.value("Tp/CdOrPrtry/Cd", code)?;
             writer.amount(amount, period.currency)?;
             writer.value("CdtDbtInd", "CRDT")?;
-            writer.value("Dt/Dt", date(time))?;
+            if code.starts_with("IT") { writer.value("Dt/DtTm", time) } else { writer.value("Dt/Dt", date(time)) }?;
             writer.close()?;
         }
         writer.open("TxsSummry")?;
@@ -164,11 +222,11 @@ impl<'a, W: Write> Report<'a, W> {
             writer.close()?;
         }
         writer.close()?;
-        entries.into_iter().try_for_each(|entry| self.entry(&entry, period.currency))?;
+        entries.into_iter().try_for_each(|(entry, more)| self.entry(&entry, &more, period.currency))?;
         self.writer.close()
     }
 
-    fn entry(&mut self, entry: &Entry<'_>, currency: &str) -> io::Result<()> {
+    fn entry(&mut self, entry: &Entry<'_>, more: &EntryDetails<'_>, currency: &str) -> io::Result<()> {
         let (writer, [domain, family, sub_family]) = (&mut self.writer, entry.code());
         writer.open("Ntry")?;
         writer.amount(entry.amount, currency)?;
@@ -184,7 +242,7 @@ impl<'a, W: Write> Report<'a, W> {
         writer.value("SubFmlyCd", sub_family)?;
         (0..3).try_for_each(|_| writer.close())?;
         ["NtryDtls", "TxDtls"].into_iter().try_for_each(|name| writer.open(name))?;
-        details(writer, entry, currency)?;
+        details(writer, entry, more, currency)?;
         (0..2).try_for_each(|_| writer.close())?;
         writer.text("AddtlNtryInf", entry.payment, 500)?;
         writer.close()
@@ -199,27 +257,130 @@ impl<'a, W: Write> Report<'a, W> {
     }
 }
 
-fn details(writer: &mut Writer<impl Write>, entry: &Entry<'_>, currency: &str) -> io::Result<()> {
+/// The ledger has the run, the order id and the end-to-end id. It lacks the `PmtInfId` of a pain.001, and has its `InstrId` only
+/// within an order id that was made from both.
+fn references(writer: &mut Writer<impl Write>, entry: &Entry<'_>) -> io::Result<()> {
+    let (order, end_to_end_id) = (entry.order, entry.end_to_end_id);
+    let is_hash = order
+        .strip_prefix('h')
+        .is_some_and(|rest| rest.len() == 31 && rest.bytes().all(|byte| byte.is_ascii_hexdigit()));
+    let is_derived = order == end_to_end_id || (end_to_end_id.is_empty() && (is_hash || order.contains('/')));
     writer.open("Refs")?;
-    writer.id("PmtInfId", entry.run)?;
-    writer.id("InstrId", entry.order)?;
-    writer.id("EndToEndId", if entry.end_to_end_id.is_empty() { "NOTPROVIDED" } else { entry.end_to_end_id })?;
+    writer.id("MsgId", entry.run)?;
+    writer.id("InstrId", if is_derived { "" } else { order })?;
+    writer.id("EndToEndId", if end_to_end_id.is_empty() { "NOTPROVIDED" } else { end_to_end_id })?;
     writer.id("MndtId", entry.mandate)?;
+    if !order.is_empty() {
+        writer.open("Prtry")?;
+        writer.value("Tp", "ORDER")?;
+        writer.id("Ref", order)?;
+        writer.close()?;
+    }
+    writer.close()
+}
+
+/// Writes nothing if the other side is no currency, or its amount has too many digits.
+fn amounts(
+    writer: &mut Writer<impl Write>,
+    entry: &Entry<'_>,
+    conversion: &Conversion<'_>,
+    currency: &str,
+) -> io::Result<()> {
+    let ([_, source], [_, target]) = (conversion.sent, conversion.received);
+    let [amount, other] = if entry.is_credit { conversion.sent } else { conversion.received };
+    let (whole, fraction) = amount.split_once('.').unwrap_or((amount, ""));
+    let is_currency = other.len() == 3 && other.bytes().all(|byte| byte.is_ascii_uppercase());
+    if !is_currency || fraction.len() > 5 || whole.len() + fraction.len() > 18 {
+        return Ok(());
+    }
+    ["AmtDtls", "InstdAmt"].into_iter().try_for_each(|name| writer.open(name))?;
+    writer.amount(amount, other)?;
     writer.close()?;
+    writer.open("TxAmt")?;
+    writer.amount(entry.amount, currency)?;
+    if !conversion.rate.is_empty() {
+        writer.open("CcyXchg")?;
+        let fields = [("SrcCcy", source), ("TrgtCcy", target), ("UnitCcy", source), ("XchgRate", conversion.rate)];
+        fields.into_iter().try_for_each(|(name, value)| writer.value(name, value))?;
+        writer.close()?;
+    }
+    (0..2).try_for_each(|_| writer.close())
+}
+
+/// The ISO 11649 creditor reference with which a text begins, and the rest of the text.
+fn creditor_reference(text: &str) -> Option<(&str, &str)> {
+    let (word, rest) = text.split_once([' ', ';']).unwrap_or((text, ""));
+    let (start, body) = word.split_at_checked(4).filter(|_| (5..=25).contains(&word.len()))?;
+    start.strip_prefix("RF").filter(|digits| digits.bytes().all(|byte| byte.is_ascii_digit()))?;
+    let remainder = body.chars().chain(start.chars()).try_fold(0, |remainder: u32, character| {
+        let digit = character.to_digit(36)?;
+        Some((remainder * if digit < 10 { 10 } else { 100 } + digit) % 97)
+    })?;
+    (remainder == 1).then(|| (word, rest.trim_start()))
+}
+
+fn remittance(writer: &mut Writer<impl Write>, text: &str) -> io::Result<()> {
+    let Some((reference, rest)) = creditor_reference(text) else { return writer.text("RmtInf/Ustrd", text, 140) };
+    writer.open("RmtInf")?;
+    writer.text("Ustrd", rest, 140)?;
+    ["Strd", "CdtrRefInf", "Tp"].into_iter().try_for_each(|name| writer.open(name))?;
+    writer.value("CdOrPrtry/Cd", "SCOR")?;
+    writer.value("Issr", "ISO")?;
+    writer.close()?;
+    writer.value("Ref", reference)?;
+    (0..3).try_for_each(|_| writer.close())
+}
+
+fn details(
+    writer: &mut Writer<impl Write>,
+    entry: &Entry<'_>,
+    more: &EntryDetails<'_>,
+    currency: &str,
+) -> io::Result<()> {
+    references(writer, entry)?;
     writer.amount(entry.amount, currency)?;
     writer.value("CdtDbtInd", if entry.is_credit { "CRDT" } else { "DBIT" })?;
+    more.conversion.iter().try_for_each(|conversion| amounts(writer, entry, conversion, currency))?;
     // A return keeps the roles of the payment that it reverses.
     let is_return = matches!(entry.family, Family::Return | Family::DirectDebitRefund);
-    let party =
-        if entry.is_credit == is_return { "RltdPties/CdtrAcct/Id/Othr/Id" } else { "RltdPties/DbtrAcct/Id/Othr/Id" };
-    writer.text(party, entry.counterparty, 34)?;
-    writer.text("RmtInf/Ustrd", entry.remittance, 140)?;
+    if !entry.counterparty.is_empty() {
+        let is_creditor = entry.is_credit == is_return;
+        writer.open("RltdPties")?;
+        writer.text(if is_creditor { "Cdtr/Pty/Nm" } else { "Dbtr/Pty/Nm" }, more.name, 140)?;
+        writer.text(if is_creditor { "CdtrAcct/Id/Othr/Id" } else { "DbtrAcct/Id/Othr/Id" }, entry.counterparty, 34)?;
+        writer.close()?;
+    }
+    remittance(writer, entry.remittance)?;
     writer.value("RltdDts/TxDtTm", entry.time)?;
-    let code = match entry.reason_code {
-        _ if !is_return => "",
-        "" if entry.family == Family::DirectDebitRefund => "MD06",
-        "" => "MS02",
-        code => code,
+    if is_return {
+        let code = match entry.reason_code {
+            "" if entry.family == Family::DirectDebitRefund => "MD06",
+            "" => "MS02",
+            code => code,
+        };
+        writer.open("RtrInf")?;
+        writer.text("Rsn/Cd", code, 4)?;
+        writer.text("AddtlInf", more.reason, 105)?;
+        writer.close()?;
+    }
+    let note = match more.conversion {
+        Some(Conversion { sent, received, .. }) => format!("{} converted to {}", sent.join(" "), received.join(" ")),
+        None if more.returns.is_empty() => String::new(),
+        None => format!("returns payment {}", more.returns),
     };
-    writer.text("RtrInf/Rsn/Cd", code, 4)
+    writer.text("AddtlTxInf", &note, 500)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_first_word_with_right_check_digits_is_a_creditor_reference() {
+        assert_eq!(creditor_reference("RF18539007547034"), Some(("RF18539007547034", "")));
+        assert_eq!(creditor_reference("RF18539007547034 INV-7"), Some(("RF18539007547034", "INV-7")));
+        for text in ["", "RF19539007547034", "see RF18539007547034", "RF18", "RF1é39007547034", "RF18-539007547034"] {
+            assert_eq!(creditor_reference(text), None, "{text}");
+        }
+    }
 }

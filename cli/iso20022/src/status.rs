@@ -51,6 +51,47 @@ pub struct Header<'a> {
     pub status: &'a str,
 }
 
+/// Writes a report up to the original message's name, and leaves that group open.
+fn begin_group<W: Write>(output: W, header: &Header<'_>) -> io::Result<Writer<W>> {
+    let is_old = header.original_message.split('.').nth(3).is_some_and(|version| version <= "03");
+    let mut writer =
+        Writer::begin(output, if is_old { "pain.002.001.03" } else { "pain.002.001.10" }, "CstmrPmtStsRpt")?;
+    writer.open("GrpHdr")?;
+    writer.id("MsgId", header.id)?;
+    writer.value("CreDtTm", header.created)?;
+    writer.close()?;
+    writer.open("OrgnlGrpInfAndSts")?;
+    writer.id("OrgnlMsgId", header.original_id)?;
+    writer.id("OrgnlMsgNmId", header.original_message)?;
+    Ok(writer)
+}
+
+fn write_reason<W: Write>(writer: &mut Writer<W>, code: &str, reason: &str) -> io::Result<()> {
+    writer.open("StsRsnInf")?;
+    writer.value("Rsn/Cd", code)?;
+    for piece in reason.chars().collect::<Vec<_>>().chunks(105) {
+        writer.value("AddtlInf", String::from_iter(piece))?;
+    }
+    writer.close()
+}
+
+/// Writes a report on a message as a whole, with ISO reason codes and reasons in words. It states no count, because the
+/// message may be unreadable.
+///
+/// Internal: shared with the `syndic` program only.
+///
+/// # Errors
+/// The output fails.
+#[doc(hidden)]
+pub fn write_group_status(output: impl Write, header: &Header<'_>, reasons: &[(&str, &str)]) -> io::Result<()> {
+    let mut writer = begin_group(output, header)?;
+    writer.value("GrpSts", header.status)?;
+    for (code, reason) in reasons {
+        write_reason(&mut writer, code, reason)?;
+    }
+    writer.end()
+}
+
 /// A report that is being written: version 3 for the first generation of initiations, and version 10 otherwise.
 pub struct Report<W> {
     writer: Writer<W>,
@@ -63,16 +104,7 @@ impl<W: Write> Report<W> {
     /// # Errors
     /// The output fails.
     pub fn begin(output: W, header: &Header<'_>) -> io::Result<Self> {
-        let is_old = header.original_message.split('.').nth(3).is_some_and(|version| version <= "03");
-        let mut writer =
-            Writer::begin(output, if is_old { "pain.002.001.03" } else { "pain.002.001.10" }, "CstmrPmtStsRpt")?;
-        writer.open("GrpHdr")?;
-        writer.id("MsgId", header.id)?;
-        writer.value("CreDtTm", header.created)?;
-        writer.close()?;
-        writer.open("OrgnlGrpInfAndSts")?;
-        writer.id("OrgnlMsgId", header.original_id)?;
-        writer.id("OrgnlMsgNmId", header.original_message)?;
+        let mut writer = begin_group(output, header)?;
         writer.value("OrgnlNbOfTxs", header.count)?;
         writer.value("GrpSts", header.status)?;
         writer.close()?;
@@ -103,12 +135,7 @@ impl<W: Write> Report<W> {
         writer.id("OrgnlEndToEndId", if end_to_end_id.is_empty() { "NOTPROVIDED" } else { end_to_end_id })?;
         writer.value("TxSts", status.code())?;
         if let Status::Rejected(code, reason) = status {
-            writer.open("StsRsnInf")?;
-            writer.value("Rsn/Cd", code)?;
-            for piece in reason.chars().collect::<Vec<_>>().chunks(105) {
-                writer.value("AddtlInf", String::from_iter(piece))?;
-            }
-            writer.close()?;
+            write_reason(writer, code, reason)?;
         }
         writer.close()
     }

@@ -24,16 +24,13 @@ const PAGE_LIMIT: u32 = 5_000;
 /// For how long a node may say the same reason why it is not ready.
 const PATIENCE: Duration = Duration::from_secs(30);
 
-/// Gives each booking of a query to `take`, for as long as that says so; gives the height up to which the node lacks history.
-pub(crate) async fn each(
-    client: &Client,
-    mut query: BookingsQuery,
-    mut take: impl FnMut(Booking) -> bool,
-) -> Result<Option<u64>, Failure> {
-    query.limit = query.limit.or(Some(PAGE_LIMIT));
-    let (progress, mut waiting) = (Progress::start(0, "bookings read"), (String::new(), Instant::now()));
+/// Repeats a request for as long as the node makes progress in building its search index.
+pub(crate) async fn when_indexed<T, F: Future<Output = Result<T, ClientError>>>(
+    ask: impl Fn() -> F,
+) -> Result<T, ClientError> {
+    let mut waiting = (String::new(), Instant::now());
     loop {
-        let page: BookingPage = match client.fetch(BOOKINGS, &query).await {
+        match ask().await {
             Err(ClientError::Problem(problem))
                 if problem.code == ProblemKind::NotReady && waiting.1.elapsed() < PATIENCE =>
             {
@@ -41,12 +38,23 @@ pub(crate) async fn each(
                     output::note(format_args!("note:  {}", problem.detail));
                     waiting = (problem.detail, Instant::now());
                 }
-                tokio::time::sleep(Duration::from_millis(50)).await;
-                continue;
             }
-            page => page?,
-        };
-        waiting.1 = Instant::now();
+            answer => return answer,
+        }
+        tokio::time::sleep(Duration::from_millis(50)).await;
+    }
+}
+
+/// Gives each booking of a query to `take`, for as long as that says so; gives the height up to which the node lacks history.
+pub(crate) async fn each(
+    client: &Client,
+    mut query: BookingsQuery,
+    mut take: impl FnMut(Booking) -> bool,
+) -> Result<Option<u64>, Failure> {
+    query.limit = query.limit.or(Some(PAGE_LIMIT));
+    let progress = Progress::start(0, "bookings read");
+    loop {
+        let page = when_indexed(|| client.fetch::<BookingPage>(BOOKINGS, &query)).await?;
         progress.advance(page.bookings.len() as u64);
         query.after = page.next;
         if !page.bookings.into_iter().all(&mut take) || query.after.is_none() {

@@ -1,12 +1,22 @@
 //! Account statements: opening balance + credits - debits = closing balance, for each asset.
 //!
-//! [`fetching`] makes one from a node, [`formats`] writes it, and [`verifying`] checks its JSON form without a network.
+//! [`fetching`] makes one from a node, [`presenting`] adds the details that its other forms have, and [`verifying`] checks its
+//! JSON form without a network.
 
+mod bai2;
+mod camt;
 pub(crate) mod fetching;
-pub(crate) mod formats;
+mod formats;
+mod ids;
+mod mt940;
+mod narrative;
+pub(crate) mod presenting;
 pub(crate) mod verifying;
+#[cfg(test)]
+mod writing_tests;
 
 use crate::back_office::bookings::{Entry, Zone};
+use crate::terminal::failure::Failure;
 use serde::{Deserialize, Serialize};
 use syndic_client::api::booking::{Booking, TransactionEvidence};
 use syndic_client::api::number::Whole;
@@ -16,6 +26,9 @@ use syndic_types::asset::AssetCode;
 
 /// What stands in [`Statement::format`].
 pub(crate) const FORMAT: &str = "syndic statement 1";
+/// The most decimals and digits of an ISO 20022 amount.
+const ISO_DECIMALS_MAX: u8 = 5;
+const ISO_DIGITS_MAX: usize = 18;
 
 /// A statement, as its JSON file has it.
 #[derive(Debug, Serialize, Deserialize)]
@@ -36,6 +49,30 @@ impl Statement {
     /// Reads a statement's file, which may have no unknown field.
     pub(crate) fn parse(text: &str) -> Result<Self, String> {
         syndic_client::proof_file::parse_strictly(text).map_err(|error| error.to_string())
+    }
+
+    pub(crate) fn entries(&self) -> impl Iterator<Item = &Entry> {
+        self.assets.iter().flat_map(|section| &section.entries)
+    }
+
+    /// Leaves out the assets that bank formats can't express, and gives their codes.
+    pub(crate) fn keep_currencies(&mut self) -> Result<Vec<String>, Failure> {
+        let others: Vec<String> = self
+            .assets
+            .extract_if(.., |section| !section.is_currency())
+            .map(|section| section.asset.0.to_string())
+            .collect();
+        let sums = self
+            .assets
+            .iter()
+            .flat_map(|each| [&each.opening_balance, &each.credits, &each.debits, &each.closing_balance]);
+        if self.assets.is_empty()
+            || sums.into_iter().any(|sum| sum.bytes().filter(u8::is_ascii_digit).count() > ISO_DIGITS_MAX)
+        {
+            return Err(Failure::usage("this format needs an asset with a code of three letters, at most 5 decimals and amounts of at most 18 digits")
+                .hint("name such an asset with --asset, or use --format csv"));
+        }
+        Ok(others)
     }
 }
 
@@ -119,11 +156,21 @@ impl Section {
         Ok((section, opening))
     }
 
+    fn is_currency(&self) -> bool {
+        let code = self.asset.0.as_str();
+        code.len() == 3 && code.bytes().all(|byte| byte.is_ascii_uppercase()) && self.decimals <= ISO_DECIMALS_MAX
+    }
+
     /// The sum in one line.
     pub(crate) fn equation(&self) -> String {
+        self.equation_with("closing")
+    }
+
+    /// The same with another name for the last balance.
+    fn equation_with(&self, last: &str) -> String {
         let Self { asset, opening_balance, credits, debits, closing_balance, .. } = self;
         format!(
-            "opening balance {opening_balance} + credits {credits} - debits {debits} = closing balance {closing_balance} {}",
+            "opening balance {opening_balance} + credits {credits} - debits {debits} = {last} balance {closing_balance} {}",
             asset.0
         )
     }

@@ -209,6 +209,10 @@ impl Reasoned {
             Some(command) => command.action(&client, &book, &chosen, &all).await?,
             None => Action::Recall,
         };
+        // The instruction names a part only where the accounts do not tell the payments apart.
+        if returning.is_some() && all.iter().filter(|each| each.original.id == chosen.original.id).count() > 1 {
+            output::note(format_args!("note:  the payment to return is {}", chosen.describe(&book)));
+        }
         let mut reason = self.reason.clone();
         // A recall has no field for the part, so only its reason can tell the payee which of several is meant.
         let has_twin = all.iter().filter(|each| each.original.key() == chosen.original.key()).count() > 1;

@@ -1,6 +1,7 @@
 //! `syndic payments`: search for payments.
 
 use crate::back_office::bookings::{self, Entry, Period};
+use crate::back_office::statuses::{self, Statuses};
 use crate::context::{AssetBook, GlobalArguments, amount_text};
 use crate::submission::outcomes::word;
 use crate::terminal::failure::Failure;
@@ -12,6 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, Booking, BookingKind, BookingsQuery};
 use syndic_client::api::number::Whole;
 use syndic_client::api::payment_record::{PAYMENTS, PaymentLeg, PaymentPage, PaymentRecord};
+use syndic_client::api::payment_status::{PENDING_PAYMENTS, PaymentStatus, REFUSED_PAYMENTS, TrackedPayment};
 use syndic_client::api::problem::ProblemKind;
 use syndic_client::api::text::{AccountText, AssetText};
 use syndic_client::api::transaction::Direction;
@@ -19,6 +21,7 @@ use syndic_client::client::{Client, ClientError};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::instruction::PaymentId;
+use syndic_types::numbers::Amount;
 
 /// Search for payments, newest first. A payment must match all filters
 #[derive(Debug, Args)]
@@ -53,9 +56,13 @@ pub(crate) struct Payments {
 
 #[derive(Serialize)]
 struct Found {
+    /// Those that were made.
     payments: Vec<Listed>,
-    /// Whether more payments match.
+    /// Whether more of them match.
     has_more: bool,
+    /// Those that are pending or were refused. They have a list of their own, because programs take the others for paid.
+    unpaid: Vec<Unpaid>,
+    has_more_unpaid: bool,
 }
 
 #[derive(Serialize)]
@@ -64,9 +71,167 @@ struct Listed {
     entry: Entry,
     /// The id that names this payment alone; empty if the node cannot tell it.
     record: String,
-    /// Its kind in the table.
+    /// `paid`, `recalled` or `returned`; `unknown` if the node cannot tell.
+    status: &'static str,
+    /// The sum of its returns, or empty.
+    returned: String,
+    /// The code of its last return or recall, or empty.
+    status_code: String,
+    /// The run and the order id of the payment that it returns, or empty.
+    original_run: String,
+    original_order: String,
+    /// Its kind and its status in the table.
     #[serde(skip)]
+    words: [String; 2],
+}
+
+/// A payment that was not made. What it does not have is empty.
+#[derive(Serialize)]
+struct Unpaid {
+    status: &'static str,
+    /// When it was refused, or is due.
+    time: String,
+    payer: String,
+    payee: String,
+    amount: String,
+    asset: String,
     kind: String,
+    end_to_end_id: String,
+    run: String,
+    order: String,
+    remittance: String,
+    reason_code: String,
+    reason: String,
+    payment: String,
+}
+
+impl Unpaid {
+    fn of(payment: TrackedPayment, book: &AssetBook, period: &Period) -> Self {
+        let decimals = book.known_decimals(payment.asset.0.as_str()).unwrap_or_default();
+        let name = |account: Option<AccountText>| account.map(|account| account.0.to_string()).unwrap_or_default();
+        Self {
+            status: payment.status.name(),
+            time: period.timezone.text(payment.time.0),
+            payer: name(payment.originator),
+            payee: name(payment.beneficiary),
+            amount: Amount::new(payment.amount.0).to_decimal(decimals),
+            asset: payment.asset.0.to_string(),
+            kind: word(&payment.kind),
+            end_to_end_id: payment.end_to_end_id.unwrap_or_default(),
+            run: payment.run.unwrap_or_default(),
+            order: payment.order.unwrap_or_default(),
+            remittance: payment.remittance.unwrap_or_default(),
+            reason_code: payment.reason_code.unwrap_or_default(),
+            reason: payment.reason.unwrap_or_default(),
+            payment: payment.id.unwrap_or_default(),
+        }
+    }
+}
+
+/// The pending and the refused payments of a query, latest first, and whether there are more than `limit`.
+async fn unpaid(client: &Client, query: &BookingsQuery, limit: usize) -> Result<(Vec<TrackedPayment>, bool), Failure> {
+    let mut all = statuses::list(client, PENDING_PAYMENTS, query.clone(), limit).await?.payments;
+    all.extend(statuses::list(client, REFUSED_PAYMENTS, query.clone(), limit).await?.payments);
+    all.sort_by_key(|payment| std::cmp::Reverse(payment.time));
+    let has_more = all.len() > limit;
+    all.truncate(limit);
+    Ok((all, has_more))
+}
+
+/// The returns and recalls of some bookings' payments, and the payments that they return.
+struct Related {
+    undone: Statuses,
+    originals: BTreeMap<PaymentId, TrackedPayment>,
+}
+
+impl Related {
+    async fn of(client: &Client, booked: &[Booking]) -> Result<Self, Failure> {
+        let own: Vec<PaymentId> = booked.iter().map(|booking| booking.payment.0).collect();
+        let originals: Vec<PaymentId> = booked.iter().filter_map(|booking| Some(booking.returns.as_ref()?.0)).collect();
+        let undone = statuses::of(client, own, true).await?;
+        Ok(Self { undone, originals: statuses::of(client, originals, false).await?.by_instruction() })
+    }
+
+    fn listed(&self, booking: Booking, record: Option<&PaymentRecord>, book: &AssetBook, period: &Period) -> Listed {
+        let decimals = book.known_decimals(booking.asset.0.as_str()).unwrap_or_default();
+        let is_it = |payment: &&TrackedPayment| match record {
+            Some(record) => payment.id.as_ref() == Some(&record.id),
+            None => payment.instruction() == Some(booking.payment.0) && payment.amount == booking.amount,
+        };
+        let undone = self.undone.payments.iter().find(is_it);
+        let is_known =
+            !self.undone.is_unsupported && self.undone.missing_through.is_none_or(|last| booking.height.0 > last);
+        let status = match undone {
+            Some(payment) => payment.status.name(),
+            None if is_known => PaymentStatus::Paid.name(),
+            None => "unknown",
+        };
+        let returned = undone.and_then(|payment| {
+            Some(Amount::new(payment.returned?.0).to_decimal(book.known_decimals(payment.asset.0.as_str())?))
+        });
+        let original = booking.returns.as_ref().and_then(|id| self.originals.get(&id.0));
+        let exact = record.filter(|_| booking.kind == BookingKind::Other).map(|record| word(&record.kind));
+        let entry = Entry::of(booking, decimals, &period.timezone);
+        let kind = exact.unwrap_or_else(|| entry.kind_name().to_owned());
+        Listed {
+            entry,
+            record: record.map(|record| record.id.clone()).unwrap_or_default(),
+            status,
+            returned: returned.unwrap_or_default(),
+            status_code: undone.and_then(|payment| payment.reason_code.clone()).unwrap_or_default(),
+            original_run: original.and_then(|payment| payment.run.clone()).unwrap_or_default(),
+            original_order: original.and_then(|payment| payment.order.clone()).unwrap_or_default(),
+            words: [kind, undone.map_or_else(|| status.to_owned(), |payment| statuses::describe(payment, book))],
+        }
+    }
+}
+
+impl Found {
+    /// The table. The debit of a conversion names its provider, but is also found by its beneficiary, which is then `wanted`.
+    fn text(&self, wanted: Option<&str>) -> String {
+        let mut rows = table(["time", "from", "to", "amount", "kind", "status", "reference", "text", "payment"]);
+        let mut all: Vec<[String; 9]> = Vec::new();
+        for unpaid in &self.unpaid {
+            let (time, amount) = (
+                unpaid.time.get(..19).unwrap_or_default().replace('T', " "),
+                format!("{} {}", unpaid.amount, unpaid.asset),
+            );
+            let reference = if unpaid.end_to_end_id.is_empty() { &unpaid.order } else { &unpaid.end_to_end_id };
+            let words = if unpaid.reason.is_empty() { &unpaid.remittance } else { &unpaid.reason };
+            let cells: [&str; 9] = [
+                &time,
+                &unpaid.payer,
+                &unpaid.payee,
+                &amount,
+                &unpaid.kind,
+                unpaid.status,
+                reference,
+                words,
+                &unpaid.payment,
+            ];
+            all.push(cells.map(str::to_owned));
+        }
+        for Listed { entry, record, original_order, words: [kind, status], .. } in &self.payments {
+            let (own, other) = (entry.account.as_str(), wanted.unwrap_or(&entry.counterparty));
+            let (from, to) = if entry.direction == Direction::Debit { (own, other) } else { (other, own) };
+            let (time, amount) = (entry.moment(), format!("{} {}", entry.amount, entry.asset));
+            let reference = if entry.reference().is_empty() { original_order.as_str() } else { entry.reference() };
+            let id = if record.is_empty() { &entry.payment } else { record };
+            let cells: [&str; 9] = [&time, from, to, &amount, kind, status, reference, &entry.remittance, id];
+            all.push(cells.map(str::to_owned));
+        }
+        if all.is_empty() {
+            return "no payment matches".to_owned();
+        }
+        all.sort_by(|[one, ..], [other, ..]| other.cmp(one));
+        rows.add_rows(all);
+        let more = if self.has_more || self.has_more_unpaid {
+            "\nmore payments match: add a filter, or raise --limit"
+        } else {
+            ""
+        };
+        format!("{}{more}", text(&rows))
+    }
 }
 
 /// All payments of a query.
@@ -149,6 +314,7 @@ pub(crate) async fn run(global: &GlobalArguments, search: &Payments) -> Result<(
             "warning: this node has no history up to block {height}, so older payments are missing"
         ));
     }
+    let (not_made, has_more_unpaid) = unpaid(&client, &query, search.limit as usize).await?;
     let records = match booked.first().zip(booked.last()) {
         Some((newest, oldest)) => {
             let (from, until) = (Some(oldest.time), Some(Whole(newest.time.0.saturating_add(1))));
@@ -157,39 +323,11 @@ pub(crate) async fn run(global: &GlobalArguments, search: &Payments) -> Result<(
         }
         None => Vec::new(),
     };
-    let paired = records_of(&booked, &records);
-    let listed = |(booking, record): (Booking, Option<&PaymentRecord>)| {
-        let decimals = book.known_decimals(booking.asset.0.as_str()).unwrap_or_default();
-        let exact = record.filter(|_| booking.kind == BookingKind::Other).map(|record| word(&record.kind));
-        let entry = Entry::of(booking, decimals, &search.period.timezone);
-        let kind = exact.unwrap_or_else(|| entry.kind_name().to_owned());
-        Listed { entry, record: record.map(|record| record.id.clone()).unwrap_or_default(), kind }
-    };
-    let found = Found { payments: booked.into_iter().zip(paired).map(listed).collect(), has_more };
-    // The debit of a conversion names its provider, but is also found by its beneficiary.
-    let wanted = search.counterparty.map(|account| account.to_string());
-    global.answer(&found, || {
-        let mut rows = table(["time", "from", "to", "amount", "kind", "reference", "text", "payment"]);
-        for Listed { entry, record, kind } in &found.payments {
-            let (own, other) = (entry.account.as_str(), wanted.as_deref().unwrap_or(&entry.counterparty));
-            let (from, to) = if entry.direction == Direction::Debit { (own, other) } else { (other, own) };
-            let amount = format!("{} {}", entry.amount, entry.asset);
-            rows.add_row([
-                &entry.moment(),
-                from,
-                to,
-                &amount,
-                kind,
-                entry.reference(),
-                &entry.remittance,
-                if record.is_empty() { &entry.payment } else { record },
-            ]);
-        }
-        match (found.payments.is_empty(), found.has_more) {
-            (true, _) => "no payment matches".to_owned(),
-            (_, true) => format!("{}\nmore payments match: add a filter, or raise --limit", text(&rows)),
-            (false, false) => text(&rows),
-        }
-    });
+    let (paired, related) = (records_of(&booked, &records), Related::of(&client, &booked).await?);
+    let listed =
+        booked.into_iter().zip(paired).map(|(booking, record)| related.listed(booking, record, &book, &search.period));
+    let unpaid = not_made.into_iter().map(|payment| Unpaid::of(payment, &book, &search.period)).collect();
+    let found = Found { payments: listed.collect(), has_more, unpaid, has_more_unpaid };
+    global.answer(&found, || found.text(search.counterparty.map(|account| account.to_string()).as_deref()));
     Ok(())
 }

@@ -68,5 +68,11 @@ pub(crate) async fn run(global: &GlobalArguments, refund: &Refund) -> Result<(),
         sequence: refund.sequence,
         reason: parse("--reason", &refund.reason)?,
     };
-    act(global, &client, &refund.signing, &book.paying_in(&asset), vec![instruction]).await
+    act(global, &client, &refund.signing, &book.paying_in(&asset), vec![instruction]).await.map_err(|failure| {
+        failure.hint_for(
+            "refund_sequence",
+            "if this was a retry, nothing is left to do. Only to refund a further amount, give the next number with \
+             --sequence: the refunds of a payment are numbered from 1, and `syndic payments` lists them",
+        )
+    })
 }

@@ -1,17 +1,24 @@
 //! `syndic statement`: an account's entries and balances for a period.
 
 use crate::back_office::bookings::{Export, Period, note_default_format};
+use crate::back_office::names::{NameArguments, Names};
 use crate::back_office::statement::fetching::Request;
+use crate::back_office::statement::presenting::{Background, Presented};
+use crate::back_office::statement::{Statement, verifying};
+use crate::back_office::statuses;
 use crate::context::GlobalArguments;
 use crate::signing::sealing::Opener;
-use crate::terminal::failure::Failure;
+use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::output;
 use clap::{Args, ValueEnum};
 use std::path::PathBuf;
+use syndic_client::api::booking::BookingKind;
 use syndic_client::api::families::alias::{ALIASES, Aliases, AliasesQuery};
+use syndic_client::client::Client;
 use syndic_iso20022::report::Kind;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
+use syndic_types::instruction::PaymentId;
 
 /// Write an account's statement. The period is the current month unless you give one
 #[derive(Debug, Args)]
@@ -35,6 +42,15 @@ pub(crate) struct StatementCommand {
     /// Open sealed names and remittance texts with this key file; repeat for earlier keys. Implies --no-evidence
     #[arg(long, value_name = "FILE", value_delimiter = ',')]
     sealing_key: Vec<PathBuf>,
+    #[command(flatten)]
+    names: NameArguments,
+    /// Sequence number in camt, MT940 and BAI2 [default: derived from the period]
+    #[arg(long, value_name = "NUMBER", value_parser = clap::value_parser!(u32).range(1..=99_999))]
+    sequence: Option<u32>,
+    /// In JSON, name the provider of a conversion as its credit's counterparty instead of the payer, as release 0.2.0 did. Only
+    /// then can that release verify the statement
+    #[arg(long, conflicts_with_all = ["no_evidence", "sealing_key"])]
+    name_providers: bool,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
@@ -46,13 +62,71 @@ enum Format {
     Statement,
     #[value(name = "camt.054", alias = "camt054")]
     Notification,
+    Mt940,
+    Bai2,
     Json,
+}
+
+impl Format {
+    /// Whether it is a bank's format, which has only currencies.
+    const fn is_of_banks(self) -> bool {
+        matches!(self, Self::Statement | Self::Notification | Self::Mt940 | Self::Bai2)
+    }
+}
+
+impl StatementCommand {
+    /// Adds what the formats other than JSON show besides the bookings.
+    async fn complete(
+        &self,
+        client: &Client,
+        statement: &Statement,
+        background: &mut Background,
+    ) -> Result<(), Failure> {
+        let related = statement
+            .entries()
+            .map(|entry| if entry.kind == BookingKind::Fx { &entry.payment } else { &entry.returns });
+        let related: Vec<PaymentId> = related.filter_map(|id| id.parse().ok()).collect();
+        let found = statuses::of(client, related, false).await?;
+        if found.is_unsupported || found.missing_through.is_some() {
+            output::note(format_args!(
+                "warning: the references of returned payments and the details of conversions may be missing, because this \
+                 node lacks older history or is of an earlier release"
+            ));
+        }
+        background.payments = found.by_instruction();
+        let counterparties = statement.entries().filter_map(|entry| entry.counterparty.parse::<AccountId>().ok());
+        let beneficiaries = background.payments.values().filter_map(|each| Some(each.beneficiary.as_ref()?.0));
+        let accounts: Vec<AccountId> = counterparties.chain(beneficiaries).chain([self.account]).collect();
+        background.names = Names::load(&self.names, client, accounts).await?;
+        background.sequence = self.sequence;
+        Ok(())
+    }
+
+    /// Names the providers of conversions if that is wanted, and otherwise says that release 0.2.0 needs them.
+    fn settle_providers(&self, statement: &mut Statement) -> Result<(), Failure> {
+        let credits = verifying::provided_credits(statement)
+            .map_err(|reason| Failure::new(Exit::Unreachable, reason).hint("try another node"))?;
+        if self.name_providers {
+            for (entry, provider) in credits {
+                entry.counterparty = provider;
+            }
+        } else if !credits.is_empty() {
+            output::note(format_args!(
+                "note:  `syndic verify` of release 0.2.0 rejects this statement, because it names the payer of a conversion; \
+                 for that release, add --name-providers"
+            ));
+        }
+        Ok(())
+    }
 }
 
 pub(crate) async fn run(global: &GlobalArguments, command: &StatementCommand) -> Result<(), Failure> {
     let format = command.format.unwrap_or(if global.json { Format::Json } else { Format::Table });
     if command.format.is_none() {
         note_default_format(command.output.as_deref(), if global.json { "json" } else { "table" });
+    }
+    if command.name_providers && format != Format::Json {
+        return Err(Failure::usage("--name-providers applies only to --format json"));
     }
     let (client, mut export) = (global.client()?, Export::begin(command.output.as_deref(), format == Format::Xlsx)?);
     let with_evidence = format == Format::Json && !command.no_evidence && command.sealing_key.is_empty();
@@ -70,25 +144,36 @@ pub(crate) async fn run(global: &GlobalArguments, command: &StatementCommand) ->
         with_evidence,
         openers: &openers,
     };
-    let mut statement = request.statement().await?;
+    let (mut statement, mut background) = request.statement().await?;
+    if format.is_of_banks() {
+        for asset in statement.keep_currencies()? {
+            output::note(format_args!(
+                "note:  {asset} is left out, because this format cannot express it; use --format csv for it"
+            ));
+        }
+        let own: Aliases = client.fetch(ALIASES, &AliasesQuery { owner: command.account.to_string() }).await?;
+        background.iban = own.aliases.into_iter().find(|alias| alias.parse::<iban::Iban>().is_ok()).unwrap_or_default();
+    }
+    if format == Format::Json {
+        command.settle_providers(&mut statement)?;
+    } else {
+        command.complete(&client, &statement, &mut background).await?;
+    }
+    let presented = Presented::of(&statement, &background, &command.period.timezone);
+    if format.is_of_banks() {
+        presented.check_begun()?;
+    }
     let output = export.writer();
     let written = match format {
-        Format::Table => writeln!(output, "{}", output::escaped(&statement.table())),
-        Format::Csv => statement.write_csv(output),
-        Format::Xlsx => statement.write_workbook(output),
+        Format::Table => writeln!(output, "{}", output::escaped(&presented.table())),
+        Format::Csv => presented.write_csv(output),
+        Format::Xlsx => presented.write_workbook(output),
+        Format::Statement => presented.write_message(output, Kind::Statement),
+        Format::Notification => presented.write_message(output, Kind::Notification),
+        Format::Mt940 => output.write_all(presented.mt940()?.as_bytes()),
+        Format::Bai2 => output.write_all(presented.bai2()?.as_bytes()),
         Format::Json => {
             serde_json::to_writer(&mut *output, &statement).map_err(Into::into).and_then(|()| writeln!(output))
-        }
-        Format::Statement | Format::Notification => {
-            for asset in statement.keep_currencies()? {
-                output::note(format_args!(
-                    "note:  {asset} is left out, because ISO 20022 cannot express it; use --format csv for it"
-                ));
-            }
-            let own: Aliases = client.fetch(ALIASES, &AliasesQuery { owner: command.account.to_string() }).await?;
-            let iban = own.aliases.into_iter().find(|alias| alias.parse::<iban::Iban>().is_ok()).unwrap_or_default();
-            let kind = if format == Format::Statement { Kind::Statement } else { Kind::Notification };
-            statement.write_message(output, kind, &command.period.timezone, &iban)
         }
     };
     export.end(written)?;
@@ -96,7 +181,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &StatementCommand) ->
         let sums: Vec<String> = statement
             .assets
             .iter()
-            .map(|section| format!("{} entries: {}", section.entries.len(), section.equation()))
+            .map(|section| format!("{} entries: {}", section.entries.len(), presented.equation(section)))
             .collect();
         let answer = serde_json::json!({"output": path, "summary": sums});
         global.answer(&answer, || format!("{}\nwritten to {}", sums.join("\n"), path.display()));

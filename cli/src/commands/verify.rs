@@ -5,6 +5,7 @@ use crate::back_office::statement::{Statement, verifying};
 use crate::context::{AssetBook, GlobalArguments};
 use crate::submission::outcomes::told;
 use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::reading;
 use clap::Args;
 use serde::Serialize;
 use std::fs;
@@ -119,14 +120,15 @@ fn verify_statement(
 
 /// Reads UTF-8, or UTF-16 with a byte order mark as PowerShell saves it; none if the file is neither.
 fn read_text(path: &Path) -> Result<Option<String>, Failure> {
-    let bytes = fs::read(path).map_err(|error| Failure::usage(format!("{}: {error}", path.display())))?;
+    let bytes = reading::proof(path).map_err(|error| Failure::usage(format!("{}: {error}", path.display())))?;
     let (text, _, is_malformed) = encoding_rs::UTF_8.decode(&bytes);
     Ok((!is_malformed).then(|| text.into_owned()))
 }
 
 /// Reads a genesis file.
 pub(crate) fn read_genesis(path: &Path) -> Result<Genesis, Failure> {
-    let text = fs::read_to_string(path).map_err(|error| Failure::usage(format!("{}: {error}", path.display())))?;
+    let text = reading::text(path, reading::DOCUMENT_BYTES_MAX)
+        .map_err(|error| Failure::usage(format!("{}: {error}", path.display())))?;
     genesis_file::parse(&text).map_err(|error| Failure::usage(format!("{}: {error}", path.display())))
 }
 

@@ -6,7 +6,6 @@
 //! - a sum of several records matches only if no other choice of them gives it.
 
 use super::{Key, Origin, Record, key};
-use crate::back_office::statement::formats::short_reference;
 use jiff::civil::Date;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet, HashSet};
@@ -304,6 +303,12 @@ fn only_sum<'a>(among: &[(u32, &'a Record)], total: Decimal) -> Option<Placed<'a
 
 /// Gives one kind of reference of a record.
 type KeyOf<'a> = &'a dyn Fn(&Record) -> Option<Key>;
+
+/// The reference by which a statement names a payment.
+fn short_reference(payment: &str) -> String {
+    let (transaction, instruction) = payment.split_once(':').unwrap_or_default();
+    format!("{transaction:.32}-{instruction}")
+}
 
 #[cfg(test)]
 mod tests {

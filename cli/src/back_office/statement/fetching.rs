@@ -1,19 +1,26 @@
 //! Making a statement from a node's bookings, with its evidence if that is wanted.
 
+use super::presenting::Background;
 use super::{Anchor, BalanceEvidence, Evidence, FORMAT, Section, Statement};
 use crate::back_office::bookings::{self, Period};
+use crate::back_office::statuses;
 use crate::context::AssetBook;
 use crate::signing::sealing::{Details, Opener};
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::output;
 use crate::terminal::progress::Progress;
 use std::collections::{BTreeMap, BTreeSet};
-use syndic_client::api::booking::{self, Booking, BookingsQuery, EVIDENCE_MAX, EvidenceRequest, PROOF_TRANSACTIONS};
+use syndic_client::api::booking::{
+    self, Booking, BookingKind, BookingsQuery, EVIDENCE_MAX, EvidenceRequest, PROOF_TRANSACTIONS,
+};
 use syndic_client::api::number::Whole;
+use syndic_client::api::payment_record::PaymentRecordKind;
 use syndic_client::api::text::{AccountText, AssetText, DigestText};
+use syndic_client::api::transaction::Direction;
 use syndic_client::client::Client;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
+use syndic_types::instruction::PaymentId;
 use syndic_types::transaction::TransactionId;
 
 /// What a statement is asked for.
@@ -29,7 +36,7 @@ pub(crate) struct Request<'a> {
     pub(crate) openers: &'a [Opener],
 }
 
-/// The evidence while it is gathered.
+/// The evidence and the background while they are gathered.
 #[derive(Default)]
 struct Wanted {
     transactions: BTreeSet<(u64, TransactionId)>,
@@ -37,11 +44,15 @@ struct Wanted {
     balances: Vec<(String, Whole)>,
     /// Why there is none.
     obstacle: Option<String>,
+    background: Background,
 }
 
 impl Request<'_> {
-    pub(crate) async fn statement(&self) -> Result<Statement, Failure> {
+    pub(crate) async fn statement(&self) -> Result<(Statement, Background), Failure> {
         let (client, book) = (self.client, AssetBook::load(self.client).await?);
+        // Read first: no booking before this block's time can be missing from the answers that follow.
+        let status = client.status().await?;
+        client.require_height(status.height.0);
         let query = BookingsQuery {
             account: Some(AccountText(self.account)),
             asset: self.asset.map(AssetText),
@@ -61,6 +72,13 @@ impl Request<'_> {
         };
         bookings::all(client, query.clone(), add).await?;
         let (mut assets, mut wanted) = (Vec::new(), Wanted::default());
+        let others = by_asset.values().flatten().filter(|booking| booking.kind == BookingKind::Other);
+        let others: Vec<PaymentId> = others.map(|booking| booking.payment.0).collect();
+        let others = statuses::of(client, others, false).await?.by_instruction();
+        let captures = others.into_iter().filter(|(_, payment)| matches!(payment.kind, PaymentRecordKind::Hold));
+        wanted.background.captures = captures.map(|(id, _)| id.to_string()).collect();
+        wanted.background.now = status.block_time.0;
+        wanted.background.is_final = query.until.is_some_and(|until| status.block_time >= until);
         for (asset, entries) in by_asset {
             let anchor = self.anchor(asset, book.decimals(asset.as_str())?, &mut wanted).await?;
             assets.push(
@@ -73,6 +91,7 @@ impl Request<'_> {
                 .await?,
             );
         }
+        let background = Background { book, ..std::mem::take(&mut wanted.background) };
         let evidence = if self.with_evidence { Some(self.evidence(wanted).await) } else { None };
         let evidence = evidence.and_then(|found| {
             found
@@ -83,7 +102,7 @@ impl Request<'_> {
         });
         let [from, to] = [self.period.from, self.period.to].map(|day| day.unwrap_or_default().to_string());
         let (format, chain) = (FORMAT.to_owned(), client.chain().await?.to_string());
-        Ok(Statement {
+        let statement = Statement {
             format,
             chain,
             account: AccountText(self.account),
@@ -92,7 +111,8 @@ impl Request<'_> {
             timezone: self.period.timezone.name.clone(),
             assets,
             evidence,
-        })
+        };
+        Ok((statement, background))
     }
 
     /// The present balance: an attested one where evidence is wanted.
@@ -111,6 +131,7 @@ impl Request<'_> {
         }
         let all = self.client.balances(&account).await?;
         let found = all.balances.iter().find(|each| each.asset == asset.as_str());
+        wanted.background.available.extend(found.map(|each| (asset, each.available.0)));
         Ok(Anchor {
             asset,
             decimals,
@@ -135,6 +156,7 @@ impl Request<'_> {
         };
         bookings::all(self.client, BookingsQuery { from, ..query.clone() }, add).await?;
         entries.retain(|booking| booking.height.0 <= anchor.height);
+        wanted.background.now = wanted.background.now.max(entries.last().map_or(0, |last| last.time.0));
         let later = self.first(BookingsQuery { from: query.until, until: None, ..query.clone() }).await?.0;
         let later = later.filter(|booking| booking.height.0 <= anchor.height);
         if self.with_evidence {
@@ -152,6 +174,11 @@ impl Request<'_> {
         for booking in entries.iter_mut().filter(|_| !self.openers.is_empty()) {
             let Some((note, payment)) = booking.sealed.as_ref().zip(booking.original()) else { continue };
             let opened = Details::open(note, (chain, payment.payer, payment.payee), self.openers);
+            if let Ok(details) = &opened {
+                let name =
+                    if booking.direction == Direction::Debit { &details.payee_name } else { &details.payer_name };
+                wanted.background.sealed_names.insert(booking.payment.0.to_string(), name.clone());
+            }
             let parts = booking
                 .remittance
                 .take()

@@ -15,6 +15,7 @@ use syndic_types::block::Block;
 use syndic_types::codec::{self, Decode, ENCODED_BYTES_MAX, Encode};
 use syndic_types::genesis::Genesis;
 use syndic_types::instruction::Instruction;
+use syndic_types::payment_record::Leg;
 use syndic_types::proof::{Proof, Statement as Proven};
 use syndic_types::transaction::Transaction;
 use syndic_types::validator_set::ValidatorSet;
@@ -35,6 +36,36 @@ fn attested(proof: &str, block: &str, trusted: &ValidatorSet) -> Result<(Proof, 
         ));
     }
     Ok((proof, block, validators))
+}
+
+/// The provider that credited a conversion whose booking names its originator, with the booking's payment and asset.
+fn provider_of(booking: &Booking, leg: &Leg) -> Option<((String, String), String)> {
+    let provider = leg.from.filter(|_| booking.direction == Direction::Credit)?;
+    booking.counterparty.as_ref().filter(|originator| originator.0 != provider)?;
+    Some(((booking.payment.0.to_string(), booking.asset.0.to_string()), provider.to_string()))
+}
+
+/// The credits of conversions in a statement with evidence, each with its provider. Release 0.2.0 verifies such an entry only
+/// if it names the provider as its counterparty. The evidence is read, not verified.
+pub(crate) fn provided_credits(statement: &mut Statement) -> Result<Vec<(&mut Entry, String)>, String> {
+    let is_credit = |entry: &Entry| {
+        entry.direction == Direction::Credit && matches!(entry.kind, BookingKind::Fx | BookingKind::Unknown)
+    };
+    let (account, mut providers) = (statement.account.0, BTreeMap::<(String, String), String>::new());
+    let evidence = statement.evidence.as_ref().filter(|_| statement.entries().any(is_credit));
+    for evidence in evidence.into_iter().flat_map(|evidence| &evidence.transactions) {
+        let (proof, block): (Proof, Block) = (decoded(&evidence.proof)?, decoded(&evidence.block)?);
+        let Proven::Receipt { receipt, .. } = proof.statement else { continue };
+        let bookings = Booking::with_legs(&block, &receipt, None, |each| each == account, Lookup(&|_| None));
+        providers.extend(bookings.iter().filter_map(|(booking, leg)| provider_of(booking, leg)));
+    }
+    let mut credits = Vec::new();
+    for entry in statement.assets.iter_mut().flat_map(|section| &mut section.entries).filter(|entry| is_credit(entry)) {
+        if let Some(provider) = providers.get(&(entry.payment.clone(), entry.asset.clone())) {
+            credits.push((entry, provider.clone()));
+        }
+    }
+    Ok(credits)
 }
 
 /// What the evidence says of an account.
@@ -63,12 +94,7 @@ fn proven_bookings(all: &[TransactionEvidence], account: AccountId, trusted: &Va
         let instructions = content.as_ref().map(|content| &*content.instructions);
         let bookings = Booking::with_legs(&block, &receipt, instructions, |each| each == account, Lookup(&|_| None));
         for (booking, leg) in &bookings {
-            if booking.direction == Direction::Credit
-                && let Some(provider) = leg.from
-                && booking.counterparty.as_ref().is_some_and(|originator| originator.0 != provider)
-            {
-                providers.insert((booking.payment.0.to_string(), booking.asset.0.to_string()), provider.to_string());
-            }
+            providers.extend(provider_of(booking, leg));
             // These take their references from state entries.
             let instruction = instructions.and_then(|all| all.get(usize::from(booking.payment.0.instruction)));
             if matches!(booking.kind, BookingKind::Agreement | BookingKind::Contract | BookingKind::Other)
@@ -171,7 +197,16 @@ impl Check<'_> {
         }));
         let unproven = claimed.entries.iter().filter(|entry| self.unproven.contains(&entry.payment)).count();
         lines.extend((unproven > 0).then(|| format!("the references and texts of {unproven} entries are not proven")));
+        let provided = claimed.entries.iter().filter(|entry| self.names_provider(entry)).count();
+        lines.extend(
+            (provided > 0).then(|| format!("{provided} credits of conversions name the provider, not the payer")),
+        );
         Ok(lines)
+    }
+
+    fn names_provider(&self, entry: &Entry) -> bool {
+        entry.direction == Direction::Credit
+            && self.providers.get(&(entry.payment.clone(), entry.asset.clone())) == Some(&entry.counterparty)
     }
 
     fn founding_balance(&self, section: &Section) -> u64 {
@@ -185,9 +220,7 @@ impl Check<'_> {
     fn compare(&self, claimed: &Section, mut proven: Section) -> Result<(), String> {
         let asset = claimed.asset.0;
         for (number, (claimed, proven)) in (1..).zip(claimed.entries.iter().zip(&mut proven.entries)) {
-            if proven.direction == Direction::Credit
-                && self.providers.get(&(proven.payment.clone(), proven.asset.clone())) == Some(&claimed.counterparty)
-            {
+            if self.names_provider(claimed) {
                 proven.counterparty.clone_from(&claimed.counterparty);
             }
             if self.unproven.contains(&proven.payment) {
