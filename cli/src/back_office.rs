@@ -1,10 +1,13 @@
 //! The back office: payment files, reconciliation, statements, and the tables that they read and write.
 
 pub(crate) mod bookings;
+pub(crate) mod calendar;
+pub(crate) mod exceptions;
 pub(crate) mod names;
 pub(crate) mod pay_file;
 pub(crate) mod reconcile;
 pub(crate) mod similar;
 pub(crate) mod statement;
 pub(crate) mod statuses;
+pub(crate) mod stored_files;
 pub(crate) mod tables;

@@ -3,6 +3,7 @@
 pub(crate) mod account;
 pub(crate) mod agreement;
 pub(crate) mod alias;
+pub(crate) mod approval;
 pub(crate) mod asset;
 pub(crate) mod attestation;
 pub(crate) mod auction;
@@ -18,6 +19,7 @@ pub(crate) mod delegate;
 pub(crate) mod distribution;
 pub(crate) mod escrow;
 pub(crate) mod evidence;
+pub(crate) mod exceptions;
 pub(crate) mod file;
 pub(crate) mod found;
 pub(crate) mod fx;
@@ -45,6 +47,7 @@ pub(crate) mod recovery;
 pub(crate) mod refund;
 pub(crate) mod request;
 pub(crate) mod restricted_key;
+pub(crate) mod scheduled;
 pub(crate) mod sealing_key;
 pub(crate) mod settlement;
 pub(crate) mod sign;
@@ -179,6 +182,12 @@ pub(crate) enum Command {
     Request(request::RequestCommand),
     /// Pay the orders in a payment file, each exactly once
     PayFile(pay_file::PayFile),
+    /// Show, approve and reject transactions and payment files that wait for approval
+    #[command(subcommand)]
+    Approval(approval::ApprovalCommand),
+    /// Show and cancel payment files that wait for approval or for their date
+    #[command(subcommand)]
+    Scheduled(scheduled::ScheduledCommand),
     /// Inspect payment files
     #[command(subcommand)]
     File(file::FileCommand),
@@ -202,6 +211,8 @@ pub(crate) enum Command {
     Journal(journal::Journal),
     /// Match your own records against the ledger; exit status 1 means that there are breaks
     Reconcile(reconcile::Reconcile),
+    /// List everything that needs a person: returns, recalls, refused payments, waiting approvals
+    Exceptions(exceptions::Exceptions),
     /// Show the outcome of a transaction
     Tx(tx::Tx),
     /// Show a block and its transactions
@@ -286,6 +297,8 @@ async fn run_command(global: &GlobalArguments, command: Command) -> Result<(), F
         Command::Voucher(command) => voucher::run(global, &command).await,
         Command::Request(command) => request::run(global, &command).await,
         Command::PayFile(pay_file) => pay_file::run(global, &pay_file, pay_file::Purpose::Pay).await,
+        Command::Approval(command) => approval::run(global, &command).await,
+        Command::Scheduled(command) => scheduled::run(global, &command).await,
         Command::File(command) => file::run(global, &command),
         Command::Alias(command) => alias::run(global, &command).await,
         Command::Return(command) => payment_return::send(global, &command).await,
@@ -296,6 +309,7 @@ async fn run_command(global: &GlobalArguments, command: Command) -> Result<(), F
         Command::Statement(command) => statement::run(global, &command).await,
         Command::Journal(command) => journal::run(global, &command).await,
         Command::Reconcile(command) => reconcile::run(global, &command).await,
+        Command::Exceptions(command) => exceptions::run(global, &command).await,
         Command::Balance(balance) => balance::run(global, &balance).await,
         Command::History(history) => history::run(global, &history).await,
         Command::Tx(tx) => tx::run(global, &tx).await,

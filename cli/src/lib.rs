@@ -4,6 +4,7 @@
 //! - notes, progress and errors go to standard error;
 //! - the exit status says what became of it: see [`failure::Exit`].
 
+mod account_aliases;
 mod back_office;
 mod clock;
 mod commands;
@@ -18,6 +19,7 @@ pub mod decoders;
 #[doc(hidden)]
 pub mod testnet;
 
+use account_aliases::Unusable;
 use clap::{CommandFactory, FromArgMatches};
 use commands::CommandLine;
 use std::pin::Pin;
@@ -26,14 +28,16 @@ use terminal::{arguments, failure};
 
 /// Does what the command line says.
 pub fn run() -> ExitCode {
-    let parsed = CommandLine::command().try_get_matches().and_then(|matches| {
-        let mut line = CommandLine::from_arg_matches(&matches)?;
+    let typed: Vec<_> = std::env::args_os().collect();
+    let parsed = account_aliases::parse(CommandLine::command, &typed).and_then(|matches| {
+        let mut line = CommandLine::from_arg_matches(&matches).map_err(Unusable::Syntax)?;
         line.global.connection.note_typed(&matches);
         Ok(line)
     });
     let line = match parsed {
         Ok(line) => line,
-        Err(error) => return arguments::refuse(&commands::help::arranged(error), std::env::args_os()),
+        Err(Unusable::Syntax(error)) => return arguments::refuse(&commands::help::arranged(error), typed.into_iter()),
+        Err(Unusable::Alias { failure, is_json }) => return failure.report(is_json),
     };
     let is_json = line.global.json;
     let runtime = match tokio::runtime::Builder::new_multi_thread().enable_all().build() {

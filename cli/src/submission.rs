@@ -1,6 +1,7 @@
 //! Signing and submitting a transaction, or writing it to a file, and reporting its outcome.
 
 pub(crate) mod acting;
+pub(crate) mod approving;
 pub(crate) mod ordering;
 pub(crate) mod outcomes;
 pub(crate) mod unsigned;

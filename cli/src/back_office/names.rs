@@ -1,7 +1,9 @@
 //! Account holders' names, which are not on the chain: for statements, and to check the payees of a file.
 
 mod file;
+mod payees;
 
+pub(crate) use payees::{PayeeCheckArguments, check_payees};
 
 use crate::terminal::failure::Failure;
 use clap::Args;

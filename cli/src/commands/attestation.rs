@@ -26,7 +26,7 @@ pub(crate) enum AttestationCommand {
         #[arg(long, value_name = "CODE")]
         by: InstitutionCode,
         #[command(flatten)]
-        signing: SigningArguments,
+        signing: Box<SigningArguments>,
     },
     /// Show an attestation
     Show {
@@ -46,7 +46,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &AttestationCommand) 
             act(
                 global,
                 &client,
-                &SigningArguments { is_idempotent: true, ..signing.clone() },
+                &SigningArguments { is_idempotent: true, ..(**signing).clone() },
                 &AssetBook::default(),
                 vec![publish.into()],
             )

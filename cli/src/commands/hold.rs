@@ -3,6 +3,7 @@
 //! Every command can be run again: one that finds its work done says so and succeeds, and one that finds something else done
 //! under the same name fails.
 
+use crate::back_office::similar::single::Single;
 use crate::context::{AssetBook, GlobalArguments, amount_text};
 use crate::submission::acting::parse;
 use crate::submission::acting::{SigningArguments, act};
@@ -96,6 +97,10 @@ pub(crate) struct Reserve {
     /// Purpose of the hold, at most 140 characters
     #[arg(long, value_name = "TEXT")]
     remittance: Option<String>,
+    /// Reserve even if a payment of the last five days has the same parties, amount and reference, or the node cannot check
+    /// that
+    #[arg(long)]
+    allow_similar: bool,
     #[command(flatten)]
     signing: SigningArguments,
 }
@@ -258,7 +263,22 @@ impl Work<'_> {
                 && (asset_of(hold), hold.total.0) == (reserve.asset.clone(), amount.get())
                 && flags == (reserve.multiple_captures, reserve.allow_increase, reserve.payer_may_release)
         };
-        self.once(reserve.name.id()?, Action::Reserve { amount, terms }, &reserve.signing, "hold_exists", is_done).await
+        let id = reserve.name.id()?;
+        if !reserve.allow_similar && self.find(&id).await?.is_none() {
+            let payment = Single {
+                payer: id.payer,
+                payee: Some(id.payee),
+                credited: None,
+                asset: terms.asset,
+                amount: Some(amount),
+                order: None,
+                end_to_end_id: Some(id.reference.as_str()),
+                remittance: reserve.remittance.as_deref(),
+            };
+            let signing = SigningArguments { is_idempotent: true, ..reserve.signing.clone() };
+            payment.check(&self.client, &self.book, &signing).await?;
+        }
+        self.once(id, Action::Reserve { amount, terms }, &reserve.signing, "hold_exists", is_done).await
     }
 
     async fn capture(&self, capture: &Capture) -> Result<(), Failure> {

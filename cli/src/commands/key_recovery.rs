@@ -93,11 +93,13 @@ async fn complete(
 ) -> Result<(), Failure> {
     let (account, signing, book) = (step.account, &step.signing, AssetBook::default());
     let by_hand = format!("run `syndic account suspend-consents {account}` with the new keys");
-    if suspension.suspend_consents && signing.unsigned.is_some() {
-        return Err(Failure::usage("--suspend-consents takes a second transaction, so it cannot go with --unsigned")
-            .hint(format!("complete the recovery first, and then {by_hand}")));
+    if suspension.suspend_consents && signing.is_deferred() {
+        return Err(Failure::usage(
+            "--suspend-consents takes a second transaction, so it cannot go with --unsigned or --for-approval",
+        )
+        .hint(format!("complete the recovery first, and then {by_hand}")));
     }
-    let suspends = suspension.decide(client, account, signing.unsigned.is_none()).await?;
+    let suspends = suspension.decide(client, account, !signing.is_deferred()).await?;
     let signed = Signed { signing, keys: signing.keys()?, secret: None };
     act_signed(global, client, &signed, &book, vec![Instruction { account, action: Action::Complete }.into()]).await?;
     if !suspends {

@@ -2,9 +2,11 @@
 
 use crate::context::{AssetBook, GlobalArguments};
 use crate::submission::acting::{SigningArguments, act};
+use crate::submission::approving::RequestArguments;
 use crate::terminal::failure::{Exit, Failure};
 use clap::Args;
 use std::fs::File;
+use std::os::unix::fs::FileTypeExt;
 use std::path::{Path, PathBuf};
 use syndic_client::api::instruction::{document_text, parse_actor, parse_document};
 use syndic_client::api::problem::ProblemKind;
@@ -47,6 +49,11 @@ struct OptionalSigning {
     /// signer by key file or public key, and the transaction is valid for an hour by default
     #[arg(long, value_name = "FILE")]
     unsigned: Option<PathBuf>,
+    /// Execute nothing, but submit a request under this name for `syndic approval approve`. Needs protocol 4
+    #[arg(long, value_name = "REFERENCE", conflicts_with = "check")]
+    for_approval: Option<String>,
+    #[command(flatten)]
+    approval: RequestArguments,
     /// Retry reference printed by an earlier attempt; a retry with the same arguments and keys is idempotent
     #[arg(long, value_name = "HEX")]
     reference: Option<String>,
@@ -74,6 +81,8 @@ pub(crate) async fn run(global: &GlobalArguments, notarise: &Notarise) -> Result
     };
     let signing = SigningArguments {
         unsigned: notarise.signing.unsigned.clone(),
+        for_approval: notarise.signing.for_approval.clone(),
+        approval: notarise.signing.approval.clone(),
         key: notarise.signing.key.clone(),
         reference: notarise.signing.reference.clone(),
         timeout: notarise.signing.timeout,
@@ -113,6 +122,10 @@ fn document(notarise: &Notarise) -> Result<DocumentHash, Failure> {
 fn hash_of_file(path: &Path) -> Result<DocumentHash, Failure> {
     let fault = |error: std::io::Error| Failure::usage(format!("{}: {error}", path.display()));
     let mut hasher = blake3::Hasher::new();
-    hasher.update_reader(File::open(path).map_err(fault)?).map_err(fault)?;
+    let file = File::open(path).map_err(fault)?;
+    if file.metadata().map_err(fault)?.file_type().is_char_device() {
+        return Err(Failure::usage(format!("{}: this is a device, not a document", path.display())));
+    }
+    hasher.update_reader(file).map_err(fault)?;
     Ok(DocumentHash::Blake3(*hasher.finalize().as_bytes()))
 }

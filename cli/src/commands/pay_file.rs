@@ -1,10 +1,14 @@
 //! `syndic pay-file`: pay a file of orders, each exactly once. `docs/integrate/payment-files.md` says all about it.
 
 mod checking;
+mod judging;
+mod rejection;
+mod stored;
 
+use crate::back_office::names::{PayeeCheckArguments, check_payees};
 use crate::back_office::pay_file::accounts::{Accounts, no_operator, payers_of};
 use crate::back_office::pay_file::columns::Fault;
-use crate::back_office::pay_file::forecast::Forecast;
+use crate::back_office::pay_file::forecast::{Forecast, lacking_funds};
 use crate::back_office::pay_file::input::{FileArguments, Input};
 use crate::back_office::pay_file::journal::{Journal, Noted};
 use crate::back_office::pay_file::orders::Order;
@@ -14,7 +18,6 @@ use crate::back_office::pay_file::report::{self, Summary, beside};
 use crate::back_office::pay_file::sending::{Placed, Sender};
 use crate::back_office::pay_file::status_report::Results;
 use crate::back_office::pay_file::{outputs, payouts};
-use crate::back_office::similar::{self, Findings};
 use crate::context::{AssetBook, GlobalArguments};
 use crate::signing::key_file;
 use crate::signing::signing_key::SigningKey;
@@ -23,8 +26,9 @@ use crate::terminal::output;
 use crate::terminal::progress::Progress;
 use checking::Checked;
 use clap::Args;
+use judging::{EarlierRows, Judged};
 use serde::Serialize;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::Mutex;
 use std::time::{Duration, Instant};
@@ -48,7 +52,7 @@ pub(crate) struct PayFile {
     /// run never pays an order twice [default for ISO 20022: the message id]
     #[arg(long, value_name = "LABEL")]
     run: Option<String>,
-    /// Key file that signs for payers; repeat for several keys
+    /// Key file that signs for payers, or a restricted key of theirs; repeat for several keys
     #[arg(long, visible_alias = "key", env = "SYNDIC_KEY", value_name = "FILE", value_delimiter = ',')]
     payer_key: Vec<PathBuf>,
     /// Directory whose *.key files sign for payers
@@ -72,13 +76,16 @@ pub(crate) struct PayFile {
     /// Continue even if rows were edited after they were sent; completed payments are not changed
     #[arg(long)]
     accept_changes: bool,
-    /// Pay orders even if their run and id resemble those of paid orders, or look mangled by a spreadsheet
+    /// Skip the rows that were paid under another id or run, as in a renumbered or re-exported file, and pay the others
+    #[arg(long)]
+    only_new: bool,
+    /// Pay orders even if they look like earlier payments or have mangled ids, or if the node cannot check that
     #[arg(long)]
     allow_similar: bool,
     /// Pay every order or none. The file must have one payer; needs protocol 3
     #[arg(long, conflicts_with = "skip_bad")]
     all_or_nothing: bool,
-    /// Execute an ISO 20022 file although it requests a later date
+    /// Pay now although the file requests a later date
     #[arg(long)]
     early: bool,
     /// Write the outcomes as a pain.002 status report [default for ISO 20022: FILE.RUN.pain.002.xml]
@@ -90,14 +97,12 @@ pub(crate) struct PayFile {
     /// Give up after this many seconds without progress; the command can safely be run again
     #[arg(long, value_name = "SECONDS", default_value_t = 120)]
     timeout: u64,
-}
-
-/// What is decided before anything is sent.
-struct Judged {
-    /// By place in the orders.
-    outcomes: BTreeMap<usize, Outcome>,
-    /// How many rows say something else than when they were sent or paid.
-    edited: usize,
+    #[command(flatten)]
+    payee_check: PayeeCheckArguments,
+    #[arg(skip)]
+    rejection: rejection::Rejection,
+    #[command(flatten)]
+    stored: stored::StoredArguments,
 }
 
 /// Which way the money of a file goes.
@@ -116,13 +121,18 @@ struct Written {
 }
 
 pub(crate) async fn run(global: &GlobalArguments, command: &PayFile, purpose: Purpose) -> Result<(), Failure> {
+    pay(global, command, purpose).await.map_err(|failure| command.reject(failure))
+}
+
+async fn pay(global: &GlobalArguments, command: &PayFile, purpose: Purpose) -> Result<(), Failure> {
     let started = Instant::now();
     command.run.as_deref().map(run_label).transpose()?;
     let (client, mut input) = (global.client()?, command.input.open()?);
     let book = AssetBook::load(&client).await?;
     let decimals_of = |asset: AssetCode| book.known_decimals(asset.as_str()).unwrap_or_default();
-    let Checked { run, written, orders, faults, mut accounts, keys, mut warnings, protocol } =
+    let Checked { run, written, mut orders, faults, mut accounts, keys, mut warnings, protocol } =
         command.check(&client, &book, &input, purpose).await?;
+    let plan = command.plan(&input, &orders, purpose, protocol, &mut warnings)?;
     input.forget_rows();
     let chain = client.chain().await?;
     let noted = Noted::load(&written.journal, &chain.to_string(), run.as_str())?;
@@ -138,71 +148,88 @@ pub(crate) async fn run(global: &GlobalArguments, command: &PayFile, purpose: Pu
         patience: Duration::from_secs(command.timeout),
         in_flight: command.in_flight.map_or(2_000, |count| count as usize),
     };
-    let earlier;
-    if command.all_or_nothing && !command.dry_run {
-        earlier = (accounts.signers(&orders, &keys), open_journal()?, Progress::start(0, "orders"));
-        for payer in earlier.0.keys() {
-            sender(&earlier.0, &earlier.1, &earlier.2).end_interrupted(*payer).await?;
+    let interrupted;
+    if command.all_or_nothing && !command.dry_run && !plan.stores_any() {
+        if let Some(payer) = accounts.delegated.keys().next() {
+            return Err(Failure::usage(format!(
+                "--all-or-nothing needs the own keys of {payer}, not a restricted key"
+            ))
+            .hint("add --for-approval, so that its keys can approve the file"));
+        }
+        interrupted = (accounts.signers(&orders, &keys), open_journal()?, Progress::start(0, "orders"));
+        for payer in interrupted.0.keys() {
+            sender(&interrupted.0, &interrupted.1, &interrupted.2).end_interrupted(*payer).await?;
         }
     }
     let payments = Payments { client: &client, run: &run, noted: &noted, assets: &book };
-    let Judged { mut outcomes, edited } = command.judge(&payments, &orders, &input).await?;
+    let Judged { mut outcomes, mut earlier, edited, similar, warnings: of_rows, verdict: judged } =
+        command.judge(&payments, &mut orders, (&input, &accounts), plan.stores_any()).await?;
+    let judged = match judged {
+        Ok(()) => command.check_waiting(&plan, &payments, &orders, &outcomes).await,
+        stopped => stopped,
+    };
     let mut to_send: Vec<Placed<'_>> =
         orders.iter().enumerate().filter(|(place, _)| !outcomes.contains_key(place)).collect();
     accounts.keep_missing_of(to_send.iter().map(|(_, order)| *order));
     let to_pay: Vec<&Order> = to_send.iter().map(|(_, order)| *order).collect();
-    let findings = Findings::of(&client, &book, run.as_str(), &orders, &to_pay).await?;
+    let payees = check_payees(&command.payee_check, &client, &to_pay).await?;
     drop(to_pay);
-    warnings.extend(command.show_findings(&findings, &input));
+    command.show(&input, payees.stops.iter().cloned());
+    warnings.extend(of_rows.into_iter().chain(payees.warnings.iter().cloned()));
+    let stopped = command.check_faults(&faults).and(judged).and_then(|()| payees.verdict());
+    let stopped = stopped.and_then(|()| command.check_operators(&accounts, &keys));
     let opened: Vec<String> = accounts.missing.iter().map(ToString::to_string).collect();
-    let sum_up = |outcomes: &BTreeMap<usize, Outcome>| Summary {
+    let sum_up = |outcomes: &BTreeMap<usize, Outcome>, earlier: &EarlierRows, warnings: Vec<String>| Summary {
         run: run.to_string(),
         skipped: faults.len(),
         edited,
-        similar: findings.stops.len(),
-        warnings: warnings.clone(),
+        similar,
+        returned: earlier.returned,
+        recalled: earlier.recalled,
+        warnings,
         opened: opened.clone(),
         ..report::sum_up(&orders, outcomes, &decimals_of)
     };
-    let stopped =
-        command.stop(&faults, edited, findings.stops.len()).and_then(|()| command.check_operators(&accounts, &keys));
     if command.dry_run {
-        let Forecast { refused, shortfalls } = Forecast::of(&client, &book, &accounts, &to_send).await?;
-        let line = |place: &usize| orders.get(*place).map_or(0, |order| order.line);
-        command.show(
-            &input,
-            refused.iter().map(|(place, reason)| format!("line {}: would be refused: {reason}", line(place))),
-        );
-        let predicted = match refused.len() {
-            0 => Ok(()),
-            count if command.all_or_nothing => Err(Failure::new(
-                Exit::Refused,
-                format!("{count} of the orders would be refused, so none would be paid"),
-            )),
-            count => Err(Failure::new(Exit::Refused, format!("{count} of the orders would be refused"))),
-        };
+        let due: Vec<Placed<'_>> = to_send.iter().copied().filter(|(place, _)| plan.is_due_now(*place)).collect();
+        plan.note_dry_run();
+        let Forecast { refused, shortfalls } = Forecast::of(&client, &book, &accounts, &due).await?;
+        let predicted = command.predict(&input, &orders, &refused);
         outcomes.extend(refused.into_iter().map(|(place, detail)| (place, Outcome::not_sent(detail))));
+        warnings.extend(command.track(&payments, &orders, &input, &mut earlier).await);
         note_opened(&opened, "would be opened first");
-        let summary = Summary { is_dry_run: true, shortfalls, ..sum_up(&outcomes) };
+        let summary = Summary { is_dry_run: true, shortfalls, ..sum_up(&outcomes, &earlier, warnings) };
         return answer(global, &summary, stopped.and(predicted));
     }
     stopped?;
+    let unscheduled: Vec<Placed<'_>> = to_send.iter().copied().filter(|(place, _)| !plan.is_later(*place)).collect();
+    let lacking = lacking_funds(&client, &book, &accounts, &unscheduled, command.stored.for_approval).await?;
+    drop(unscheduled);
+    note_warnings(&lacking);
+    warnings.extend(lacking);
     note_opened(&opened, "will be opened first");
+    command.rejection.rule_out();
     command.open_accounts(&client, &to_send, &mut accounts, &keys).await?;
+    let context = stored::Context { client: &client, book: &book, run: &run, keys: &keys, accounts: &accounts };
+    let stored::Stored { files, outcomes: mut pending } = command.store(&plan, &context, &mut to_send).await?;
+    outcomes.append(&mut pending);
     let (signers, journal) = (accounts.signers(&orders, &keys), open_journal()?);
     let progress = Progress::start(u64::try_from(to_send.len()).unwrap_or(u64::MAX), "orders");
-    let mut sent = command.send(sender(&signers, &journal, &progress), &mut to_send, protocol).await?;
+    let mut sent = command.send(sender(&signers, &journal, &progress), &mut to_send, &accounts, protocol).await?;
     progress.finish();
     payments.settle(&orders, &mut sent).await;
     outcomes.append(&mut sent);
-    let result = report::write_result(&written.result, &orders, &outcomes, &decimals_of);
-    let results = Results { run: run.as_str(), orders: &orders, outcomes: &outcomes, faults: &faults };
+    warnings.extend(command.track(&payments, &orders, &input, &mut earlier).await);
+    let result = report::write_result(&written.result, &orders, &outcomes, &earlier.remarks, &decimals_of);
+    let results =
+        Results { run: run.as_str(), orders: &orders, outcomes: &outcomes, returned: &earlier.undone, faults: &faults };
     let reported = written.status_report.as_deref().map_or(Ok(()), |path| results.write(path, input.message()));
     let summary = Summary {
         result: result.is_ok().then(|| written.result.display().to_string()),
         status_report: written.status_report.filter(|_| reported.is_ok()).map(|path| path.display().to_string()),
         milliseconds: u64::try_from(started.elapsed().as_millis()).ok(),
-        ..sum_up(&outcomes)
+        stored_files: files,
+        ..sum_up(&outcomes, &earlier, warnings)
     };
     answer(global, &summary, result.and(reported).and_then(|()| verdict(&summary, &written.result)))
 }
@@ -255,6 +282,7 @@ impl PayFile {
         &self,
         sender: Sender<'_>,
         orders: &mut [Placed<'_>],
+        accounts: &Accounts,
         protocol: u32,
     ) -> Result<BTreeMap<usize, Outcome>, Failure> {
         if protocol < checking::PAYOUTS_SINCE {
@@ -267,10 +295,10 @@ impl PayFile {
             return sender.send(orders).await;
         }
         orders.sort_unstable_by_key(|(place, order)| (order.payer, *place));
-        let (groups, mut singles) = payouts::divide(orders, mode);
+        let (groups, mut singles) = payouts::divide(orders, mode, |payer| !accounts.delegated.contains_key(payer));
         if self.all_or_nothing && !singles.is_empty() {
             return Err(Failure::usage(
-                "--all-or-nothing: a payout can have at most 8 assets, each with a total below 2^64 minor units",
+                "--all-or-nothing: a payout can have at most 8 assets, and the total of each must fit 64 bits",
             ));
         }
         singles.sort_unstable_by_key(|(place, _)| *place);
@@ -311,97 +339,34 @@ impl PayFile {
         let more = faults.len().saturating_sub(FAULTS_SHOWN);
         for fault in faults.take(FAULTS_SHOWN) {
             output::note(format_args!("{} {}", self.input.file.display(), input.placed(&fault)));
+            self.rejection.note(input.placed(&fault));
         }
         if more > 0 {
             output::note(format_args!("and {more} more"));
         }
     }
 
-    /// Shows similar orders, and returns the warnings among them.
-    fn show_findings(&self, findings: &Findings, input: &Input<'_>) -> Vec<String> {
-        let text = |(line, reason): &(usize, String)| format!("line {line}: {reason}");
-        self.show(input, findings.stops.iter().map(text));
-        let is_stopped: BTreeSet<usize> = findings.stops.iter().map(|(line, _)| *line).collect();
-        let rows = findings.warnings.iter().filter(|(line, _)| !is_stopped.contains(line));
-        let warnings: Vec<String> =
-            findings.general_warnings().into_iter().chain(rows.map(|row| input.placed(&text(row)))).collect();
-        warnings.iter().take(FAULTS_SHOWN).for_each(|warning| output::note(format_args!("warning: {warning}")));
-        if warnings.len() > FAULTS_SHOWN {
-            output::note(format_args!("and {} more warnings (--json lists all)", warnings.len() - FAULTS_SHOWN));
+    /// Fails if invalid rows keep the command from paying anything.
+    fn check_faults(&self, faults: &[Fault]) -> Result<(), Failure> {
+        if faults.is_empty() || self.skip_bad.is_some() {
+            return Ok(());
         }
-        warnings
+        Err(Failure::usage(format!("{}: {} invalid rows; nothing was paid", self.input.file.display(), faults.len()))
+            .hint("correct the rows, or add --skip-bad FILE to skip them and write them to FILE"))
     }
 
-    /// Whether bad, edited or similar rows keep the command from paying anything.
-    fn stop(&self, faults: &[Fault], edited: usize, similar: usize) -> Result<(), Failure> {
-        let file = self.input.file.display();
-        if !faults.is_empty() && self.skip_bad.is_none() {
-            return Err(Failure::usage(format!("{file}: {} invalid rows; nothing was paid", faults.len()))
-                .hint("correct the rows, or add --skip-bad FILE to skip them and write them to FILE"));
-        }
-        if edited > 0 && !self.accept_changes {
-            return Err(Failure::usage(format!(
-                "{file}: {edited} rows were edited after they were sent; no new payment was made"
-            ))
-            .hint(format!(
-                "restore the rows, or add --accept-changes to leave completed payments unchanged and pay the rest as \
-                 the file now specifies; {NEW_ID_HINT}"
-            )));
-        }
-        if similar > 0 && !self.allow_similar {
-            return Err(similar::refusal(&format!(
-                "{file}: {similar} order(s) may already have been paid under a differently spelled run or id"
-            )));
-        }
-        Ok(())
-    }
-
-    /// Finds the orders that were paid, and the rows that were edited since they were sent or paid. Only looks.
-    async fn judge(&self, payments: &Payments<'_>, orders: &[Order], input: &Input<'_>) -> Result<Judged, Failure> {
-        let all: Vec<(usize, &Order)> = orders.iter().enumerate().collect();
-        let mut outcomes = payments.find(&all).await?;
-        // Rows may have moved to other ids since: then those that look new are the ones that were paid.
-        let uncompared = outcomes.values().filter(|outcome| matches!(outcome, Outcome::Unknown { .. })).count();
-        if uncompared > 0 && !self.accept_changes {
-            let error = format!(
-                "{uncompared} orders were already paid, but no node can confirm that the payments match the file; no \
-                 new payment was made"
-            );
-            return Err(Failure::new(Exit::Unreachable, error).hint(
-                "use --node to choose a node that retains the full history, or add --accept-changes to skip these \
-                 orders and pay the rest",
-            ));
-        }
-        let comparison = payments.noted.compare(orders);
-        for (id, payer) in comparison.gone.iter().take(FAULTS_SHOWN) {
-            output::note(format_args!("note:  order {id} of {payer} was sent earlier and is no longer in the file"));
-        }
-        let mut edited: BTreeMap<usize, String> = BTreeMap::new();
-        for (place, outcome) in &outcomes {
-            if let Outcome::PaidOtherwise { detail, .. } = outcome {
-                edited.insert(*place, format!("the order was already paid: {detail}"));
-            }
-        }
-        for (place, sent) in comparison.changed {
-            // What was paid is compared with its payment, whatever else was sent for it.
-            if outcomes.contains_key(&place) {
-                continue;
-            }
-            let Some(sent) = sent else {
-                edited.insert(
-                    place,
-                    "the order was sent earlier with different details, and that version may still be paid".to_owned(),
-                );
-                continue;
-            };
-            // The ledger knows an order by payer and id: under another of them it would pay the same row again.
-            let detail = format!("not paid again: it was sent earlier as {sent}");
-            edited.insert(place, detail.clone());
-            outcomes.insert(place, Outcome::not_sent(detail));
-        }
+    /// Shows the refusals that a dry run predicts, and fails if there are any.
+    fn predict(&self, input: &Input<'_>, orders: &[Order], refused: &BTreeMap<usize, String>) -> Result<(), Failure> {
         let line = |place: &usize| orders.get(*place).map_or(0, |order| order.line);
-        self.show(input, edited.iter().map(|(place, reason)| format!("line {}: {reason}", line(place))));
-        Ok(Judged { outcomes, edited: edited.len() })
+        self.show(
+            input,
+            refused.iter().map(|(place, reason)| format!("line {}: would be refused: {reason}", line(place))),
+        );
+        let consequence = if self.all_or_nothing { ", so none would be paid" } else { "" };
+        match refused.len() {
+            0 => Ok(()),
+            count => Err(Failure::new(Exit::Refused, format!("{count} of the orders would be refused{consequence}"))),
+        }
     }
 
     /// Fails if an account is to be opened and no operator key is named for it. A dry run without any key only looks.
@@ -438,6 +403,14 @@ impl PayFile {
         key_file::note_unprotected(unprotected);
         let payers = payers_of(to_send.iter().map(|(_, order)| *order));
         accounts.open_missing(client, &payers, keys.first(), &operators).await
+    }
+}
+
+/// Shows warnings; beyond some, only how many there are.
+fn note_warnings(warnings: &[String]) {
+    warnings.iter().take(FAULTS_SHOWN).for_each(|warning| output::note(format_args!("warning: {warning}")));
+    if warnings.len() > FAULTS_SHOWN {
+        output::note(format_args!("and {} more warnings (--json lists all)", warnings.len() - FAULTS_SHOWN));
     }
 }
 

@@ -341,9 +341,9 @@ impl OweFile {
     /// Each thousand rows are a transaction with an idempotency key of the settlement account.
     async fn queue(&self, global: &GlobalArguments, client: &Client, book: &AssetBook) -> Result<(), Failure> {
         let (&Self { currency, from: debtor, .. }, signing) = (self, &self.signing);
-        if signing.unsigned.is_some() || signing.reference.is_some() || signing.idempotency_key.is_some() {
+        if signing.is_deferred() || signing.reference.is_some() || signing.idempotency_key.is_some() {
             return Err(Failure::usage(
-                "owe-file takes no --unsigned, --reference or --idempotency-key: --run makes it safe to repeat",
+                "owe-file takes no --unsigned, --for-approval, --reference or --idempotency-key: --run makes it safe to repeat",
             ));
         }
         let rows = file::read(&self.file, Some(book.decimals(currency.as_str())?))

@@ -1,9 +1,11 @@
 //! `syndic standing-order`: payments that the nodes make by themselves on their dates.
 
+mod creating;
+
 use super::account::consents::note_suspended;
 use crate::back_office::bookings::Zone;
-use crate::context::{AssetBook, GlobalArguments, amount_text};
-use crate::submission::acting::{SigningArguments, act, parse, with_reference};
+use crate::context::{AssetBook, GlobalArguments};
+use crate::submission::acting::{SigningArguments, act, parse};
 use crate::terminal::failure::Failure;
 use crate::terminal::showing::{table, text};
 use clap::{Args, Subcommand};
@@ -13,16 +15,14 @@ use syndic_client::api::text::AccountText;
 use syndic_client::client::Client;
 use syndic_client::time_text::{self, utc};
 use syndic_types::account::AccountId;
-use syndic_types::asset::AssetCode;
-use syndic_types::calendar::Period;
-use syndic_types::families::standing_order::{Action, Instruction, StandingOrderId, Terms};
+use syndic_types::families::standing_order::{Action, Instruction, StandingOrderId};
 use syndic_types::numbers::Timestamp;
 
 /// The commands.
 #[derive(Debug, Subcommand)]
 pub(crate) enum StandingOrderCommand {
     /// Set up a standing order; the payer signs
-    Create(Box<Create>),
+    Create(Box<creating::Create>),
     /// End a standing order; the payer signs
     Cancel(Box<Name>),
     /// Confirm a suspended standing order, without making up for missed dates; the payer signs. Needs protocol 4
@@ -45,33 +45,10 @@ pub(crate) struct Name {
     signing: SigningArguments,
 }
 
-#[derive(Debug, Args)]
-pub(crate) struct Create {
-    #[command(flatten)]
-    name: Name,
-    /// Amount of each payment, such as 900.00
-    #[arg(allow_negative_numbers = true, value_parser = amount_text)]
-    amount: String,
-    /// Asset code
-    asset: AssetCode,
-    /// Payee's account
-    #[arg(long, value_name = "ACCOUNT")]
-    to: AccountId,
-    /// Interval: day, week, fortnight, month, quarter, half-year or year
-    #[arg(long, value_name = "PERIOD", default_value = "month")]
-    every: Period,
-    /// Date or time of the first payment, such as 2027-01-31 or 2027-01-31T09:00Z [default: now]
-    #[arg(long, value_name = "DATE")]
-    first: Option<String>,
-    /// Number of payments [default: until it is cancelled]
-    #[arg(long, value_parser = clap::value_parser!(u32).range(1..))]
-    count: Option<u32>,
-    /// Time zone of the dates. Its offset at the first payment holds for all, without daylight saving time
-    #[arg(long, value_name = "ZONE", default_value = "UTC", allow_hyphen_values = true)]
-    timezone: Zone,
-    /// Text for the payee
-    #[arg(long, default_value = "", hide_default_value = true)]
-    remittance: String,
+impl Name {
+    fn id(&self) -> Result<StandingOrderId, Failure> {
+        Ok(StandingOrderId { payer: self.from, reference: parse("reference", &self.name)? })
+    }
 }
 
 /// The start of a day in a time zone, or a time with its offset.
@@ -85,31 +62,13 @@ pub(super) fn moment(option: &str, text: &str, zone: &Zone) -> Result<Timestamp,
 pub(crate) async fn run(global: &GlobalArguments, command: &StandingOrderCommand) -> Result<(), Failure> {
     let client = global.client()?;
     let book = AssetBook::load(&client).await?;
-    let (name, signing, action) = match command {
+    let (name, action) = match command {
         StandingOrderCommand::List { account } => return list(global, &client, &book, *account).await,
-        StandingOrderCommand::Cancel(name) => (&**name, name.signing.clone(), Action::Cancel),
-        StandingOrderCommand::Resume(name) => (&**name, name.signing.clone(), Action::Resume),
-        StandingOrderCommand::Create(create) => {
-            let signing = with_reference(&create.name.signing)?;
-            let first = create
-                .first
-                .as_deref()
-                .map_or_else(|| Ok(signing.begun()), |text| moment("--first", text, &create.timezone))?;
-            let terms = Terms {
-                payee: create.to,
-                asset: create.asset,
-                amount: book.amount(&create.amount, create.asset.as_str())?,
-                first,
-                period: create.every,
-                utc_offset: create.timezone.offset(first.get()),
-                count: create.count,
-                remittance: parse("--remittance", &create.remittance)?,
-            };
-            (&create.name, signing, Action::Create(terms))
-        }
+        StandingOrderCommand::Create(create) => return create.run(global, &client, &book).await,
+        StandingOrderCommand::Cancel(name) => (name, Action::Cancel),
+        StandingOrderCommand::Resume(name) => (name, Action::Resume),
     };
-    let order = StandingOrderId { payer: name.from, reference: parse("reference", &name.name)? };
-    act(global, &client, &signing, &book, vec![Instruction { order, action }.into()]).await
+    act(global, &client, &name.signing, &book, vec![Instruction { order: name.id()?, action }.into()]).await
 }
 
 async fn list(global: &GlobalArguments, client: &Client, book: &AssetBook, payer: AccountId) -> Result<(), Failure> {

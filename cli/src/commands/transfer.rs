@@ -1,14 +1,12 @@
 //! `syndic transfer`: pay one account.
 
-use crate::back_office::pay_file;
-use crate::back_office::similar::{self, Findings};
+use crate::back_office::similar::single::Single;
 use crate::clock::valid_for;
 use crate::context::{AssetBook, GlobalArguments, amount_text};
 use crate::signing::sealing::{Details, keys_of};
 use crate::submission::acting::{Signed, SigningArguments, act_signed, parse, with_reference};
 use crate::submission::ordering;
 use crate::terminal::failure::Failure;
-use crate::terminal::output;
 use clap::Args;
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -16,7 +14,7 @@ use syndic_client::client::Client;
 use syndic_types::codec::Text;
 use syndic_types::families::sealed;
 use syndic_types::instruction::{self, Instruction, Order, REMITTANCE_BYTES_MAX, TransferAmount};
-use syndic_types::numbers::{Amount, Timestamp};
+use syndic_types::numbers::Timestamp;
 
 /// Pay one account
 #[derive(Debug, Args)]
@@ -44,8 +42,8 @@ pub(crate) struct Transfer {
     /// Order id within the run
     #[arg(long, value_name = "ID", requires = "run")]
     order: Option<String>,
-    /// Pay even if the run and order id resemble those of a paid order, or look mangled by a spreadsheet
-    #[arg(long, requires = "order")]
+    /// Pay even if this looks like an earlier payment, or the node cannot check that
+    #[arg(long)]
     allow_similar: bool,
     /// Your own payment id, passed on to the payee
     #[arg(long, value_name = "ID")]
@@ -72,10 +70,7 @@ pub(crate) struct Transfer {
 pub(crate) async fn run(global: &GlobalArguments, transfer: &Transfer) -> Result<(), Failure> {
     let client = global.client()?;
     let book = AssetBook::load(&client).await?;
-    // The time for refunds follows from the reference. An order is paid once whatever that is.
-    let needs_reference = transfer.refundable_days.is_some() && transfer.order.is_none() || transfer.seal;
-    let signing = if needs_reference { with_reference(&transfer.signing)? } else { transfer.signing.clone() };
-    let payment = instruction::Transfer {
+    let mut payment = instruction::Transfer {
         from: parse("--from", &transfer.from)?,
         to: parse("--to", &transfer.to)?,
         asset: parse("asset", &transfer.asset)?,
@@ -91,11 +86,15 @@ pub(crate) async fn run(global: &GlobalArguments, transfer: &Transfer) -> Result
             .filter(|_| !transfer.seal)
             .map(|text| parse("--remittance", text))
             .transpose()?,
-        refundable_until: transfer.refundable_days.map(|days| refundable_until(days, &signing)),
+        refundable_until: None,
     };
     if !transfer.allow_similar {
-        check_similar(&client, &book, &payment).await?;
+        check_similar(&client, &book, &payment, &transfer.signing).await?;
     }
+    // The time for refunds follows from the reference. An order is paid once whatever that is.
+    let needs_reference = transfer.refundable_days.is_some() && transfer.order.is_none() || transfer.seal;
+    let signing = if needs_reference { with_reference(&transfer.signing)? } else { transfer.signing.clone() };
+    payment.refundable_until = transfer.refundable_days.map(|days| refundable_until(days, &signing));
     let keys = signing.keys()?;
     let note = if transfer.seal {
         Some(sealed_note(&client, transfer, &payment, &signing.secret(&keys)?).await?)
@@ -133,34 +132,28 @@ async fn sealed_note(
     .into())
 }
 
-/// Stops a new order that looks like one that was paid.
-async fn check_similar(client: &Client, book: &AssetBook, payment: &instruction::Transfer) -> Result<(), Failure> {
-    let Some(key) = &payment.order else { return Ok(()) };
+/// Stops a new payment that looks like an earlier one.
+async fn check_similar(
+    client: &Client,
+    book: &AssetBook,
+    payment: &instruction::Transfer,
+    signing: &SigningArguments,
+) -> Result<(), Failure> {
     // The very same order is the ledger's to refuse.
     if ordering::state_of(client, payment).await.is_some_and(|state| state.is_paid) {
         return Ok(());
     }
-    let orders = [pay_file::orders::Order {
-        debit: None,
-        line: 0,
-        id: key.id.clone(),
+    let single = Single {
         payer: payment.from,
-        payee: payment.to,
+        payee: Some(payment.to),
+        credited: None,
         asset: payment.asset,
-        amount: match payment.amount {
-            TransferAmount::Exact(amount) | TransferAmount::UpTo { max: amount, .. } => amount,
-            TransferAmount::AllBut(_) => Amount::ZERO,
-        },
-        remittance: payment.remittance.clone(),
-        end_to_end_id: payment.end_to_end_id.clone(),
-    }];
-    let findings = Findings::of(client, book, key.run.as_str(), &orders, &orders.each_ref()).await?;
-    if let Some((_, reason)) = findings.stops.first() {
-        return Err(similar::refusal(reason));
-    }
-    let own = findings.warnings.iter().map(|(_, warning)| warning.clone());
-    own.chain(findings.general_warnings()).for_each(|warning| output::note(format_args!("warning: {warning}")));
-    Ok(())
+        amount: if let TransferAmount::Exact(amount) = payment.amount { Some(amount) } else { None },
+        order: payment.order.as_ref(),
+        end_to_end_id: payment.end_to_end_id.as_ref().map(Text::as_str),
+        remittance: payment.remittance.as_ref().map(Text::as_str),
+    };
+    single.check(client, book, signing).await
 }
 
 /// Rounded up to a whole hour from the reference's own time, so that a repeated command says the same.

@@ -4,12 +4,13 @@ use crate::clock::{now, valid_for};
 use crate::context::{AssetBook, GlobalArguments};
 use crate::signing::key_file;
 use crate::signing::signing_key::{SigningKey, random};
+use crate::submission::approving::RequestArguments;
 use crate::submission::ordering::{Payment, Repeated};
 use crate::submission::outcomes::{Made, short_meaning, told};
 use crate::submission::unsigned;
 pub(crate) use crate::submission::unsigned::Secret;
 use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::output;
+use crate::terminal::{output, quoting};
 use clap::Args;
 use serde::Serialize;
 use std::path::PathBuf;
@@ -44,6 +45,14 @@ pub(crate) struct SigningArguments {
     /// signer by key file or public key, and the transaction is valid for an hour by default
     #[arg(long, value_name = "FILE")]
     pub(crate) unsigned: Option<PathBuf>,
+
+    /// Execute nothing, but submit a request under this name for `syndic approval approve`. One key of the account or
+    /// institution, or a restricted key of it, is enough. Needs protocol 4
+    #[arg(long, value_name = "REFERENCE")]
+    pub(crate) for_approval: Option<String>,
+
+    #[command(flatten)]
+    pub(crate) approval: RequestArguments,
 
     /// Retry reference printed by an earlier attempt. A retry with the same arguments and keys is idempotent. A node
     /// that has recently seen the first attempt refuses a retry with different arguments
@@ -146,10 +155,20 @@ pub(crate) async fn act_signed(
         instructions.insert(if is_taken { 0 } else { instructions.len() }, key.into());
     }
     let reference = reference(signing)?;
+    let mut keys = keys.clone();
+    if let Some(name) = &signing.for_approval {
+        let request = signing.approval.request(client, (name.as_str(), signing.begun()), &keys, &instructions).await?;
+        if signing.unsigned.is_none() {
+            request.submit_and_answer((global, client, assets), Duration::from_secs(signing.timeout), *secret).await?;
+            return Err(Failure::reported(Exit::Deferred));
+        }
+        instructions = vec![request.instruction()];
+        keys = vec![request.key];
+    }
     if let Some(path) = &signing.unsigned {
         let public: Vec<_> = keys.iter().map(SigningKey::public).collect();
         let content = build(client.chain().await?, instructions, &public, reference, valid_until_of(&reference));
-        unsigned::create(global, path, content.map_err(SubmitError::from)?, keys, assets, *secret)?;
+        unsigned::create(global, path, content.map_err(SubmitError::from)?, &keys, assets, *secret)?;
         return Err(Failure::reported(Exit::Deferred));
     }
     let signers: Vec<&dyn Signer> = keys.iter().map(|key| key as &dyn Signer).collect();
@@ -315,6 +334,7 @@ fn explain(error: SubmitError, node: &str, id: &str, reference: &str, is_once: b
             } else {
                 format!("retry safely by running the same command with --reference {reference}")
             };
+            let node = quoting::word(node);
             Failure::from(error)
                 .hint(format!("check the outcome with `syndic tx {id} --wait 30 --node {node}`, or {repeating}"))
         }
@@ -331,6 +351,11 @@ impl SigningArguments {
     /// Whether an earlier command may have sent the same transaction.
     pub(crate) const fn is_repeat(&self) -> bool {
         self.reference.is_some() && !self.is_new
+    }
+
+    /// Whether the command ends with a transaction file or an approval request, and executes nothing.
+    pub(crate) const fn is_deferred(&self) -> bool {
+        self.unsigned.is_some() || self.for_approval.is_some()
     }
 
     /// The time in the reference that was given: a repeated command counts from it, so that it says the same.

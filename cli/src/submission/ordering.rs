@@ -9,7 +9,9 @@ use std::time::Duration;
 use syndic_client::api::instruction::InstructionFields;
 use syndic_client::api::number::Whole;
 use syndic_client::api::order::{OrderQuery, OrderState, OrdersRequest};
+use syndic_client::api::payment_check::{KeyStatus, KeyToCheck, OrderDetails};
 use syndic_client::api::refusal::ORDER_REPEATED;
+use syndic_client::api::text::{AccountText, AssetText, IdText, RemittanceText, RunText};
 use syndic_client::api::transaction::{Direction, Posting, TransactionStatus};
 use syndic_client::client::Client;
 use syndic_types::account::AccountId;
@@ -55,6 +57,24 @@ pub(crate) async fn state_of(client: &Client, transfer: &Transfer) -> Option<Ord
     client.orders(&OrdersRequest { orders: vec![query] }).await.ok()?.orders.into_iter().next()
 }
 
+/// Whether the ledger keeps this transfer's details with its order key; none if the node cannot tell.
+async fn is_same_by_key(client: &Client, transfer: &Transfer) -> Option<bool> {
+    let (Some(order), TransferAmount::Exact(amount)) = (&transfer.order, transfer.amount) else { return None };
+    let details = OrderDetails {
+        counterparty: AccountText(transfer.to),
+        asset: AssetText(transfer.asset),
+        amount: Whole(amount.get()),
+        end_to_end_id: transfer.end_to_end_id.clone().map(IdText),
+        remittance: transfer.remittance.clone().map(RemittanceText),
+    };
+    let (payer, run, id) = (AccountText(transfer.from), RunText(order.run.clone()), IdText(order.id.clone()));
+    match client.check_keys(&[KeyToCheck::Order { payer, run, id, details }], false).await.ok()?.pop()?.status {
+        KeyStatus::Same => Some(true),
+        KeyStatus::Different => Some(false),
+        KeyStatus::New | KeyStatus::DetailsUnknown | KeyStatus::Pending => None,
+    }
+}
+
 /// An order that was paid before.
 #[derive(Debug)]
 pub(crate) struct Repeated {
@@ -63,6 +83,8 @@ pub(crate) struct Repeated {
     pub(crate) payment: Payment,
     /// The transfer that paid it, if the node still has its text.
     paid: Option<InstructionFields>,
+    /// The result of the key check, for a payment that was no transfer or whose text is lost.
+    is_same_by_key: Option<bool>,
 }
 
 impl Repeated {
@@ -73,12 +95,15 @@ impl Repeated {
         let status = client.transaction(state.transaction?.parse().ok()?, None, Duration::ZERO).await.ok()?;
         let payment = Payment::of(&status, place)?;
         let paid = status.content.as_ref().and_then(|content| content.instructions.get(usize::from(place)).cloned());
-        Some(Self { status, payment, paid })
+        let is_transfer =
+            paid.as_ref().is_some_and(|paid| matches!(Instruction::try_from(paid), Ok(Instruction::Transfer(_))));
+        let is_same_by_key = if is_transfer { None } else { is_same_by_key(client, transfer).await };
+        Some(Self { status, payment, paid, is_same_by_key })
     }
 
     /// Fails if something else was paid than the transfer asks for.
     pub(crate) fn compare(&self, transfer: &Transfer, assets: &AssetBook) -> Result<(), Failure> {
-        if self.is_same(transfer) {
+        if self.is_same_by_key.unwrap_or_else(|| self.is_same(transfer)) {
             return Ok(());
         }
         let order = transfer.order.as_ref().map(|order| format!("order {} of run {}", order.id, order.run));
@@ -164,7 +189,7 @@ mod tests {
             content: None::<TransactionContent>,
         };
         let payment = Payment::of(&status, 0).unwrap();
-        Repeated { status, payment, paid: has_text.then_some(fields) }
+        Repeated { status, payment, paid: has_text.then_some(fields), is_same_by_key: None }
     }
 
     #[test]

@@ -3,6 +3,7 @@
 use crate::context::{AssetBook, GlobalArguments};
 use crate::signing::signing_key::SigningKey;
 use crate::terminal::failure::Failure;
+use crate::terminal::quoting;
 use serde::Serialize;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -106,7 +107,7 @@ impl<'a> Summary<'a> {
 
     /// What to do next.
     pub(crate) fn next_step(&self) -> String {
-        match (self.missing.len(), self.file.display()) {
+        match (self.missing.len(), quoting::path(self.file)) {
             (0, file) => format!("all signatures are present; send it with: syndic submit {file}"),
             (count, file) => format!(
                 "{count} signature(s) missing; each signer runs `syndic sign {file} --key FILE`, and `syndic submit` combines signed copies"

@@ -1,6 +1,7 @@
 //! The accounts of a file: which are missing, who can sign for the payers, and opening those that are missing.
 
 use super::orders::Order;
+use crate::back_office::similar::is_unavailable;
 use crate::clock::valid_for;
 use crate::signing::signing_key::SigningKey;
 use crate::submission::acting::parse;
@@ -10,7 +11,11 @@ use futures::StreamExt;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use syndic_client::api::account::{Account, AccountStatus, AccountsAnswer, AccountsRequest, FreezeGrade};
+use syndic_client::api::families::restricted_key::{
+    KeyPermission, RESTRICTED_KEYS, RestrictedKey, RestrictedKeyPage, RestrictedKeysQuery,
+};
 use syndic_client::api::page::PAGE_LIMIT_MAX;
+use syndic_client::api::payment_check::PayerQuery;
 use syndic_client::api::problem::ProblemKind;
 use syndic_client::api::routes::ACCOUNTS_QUERY;
 use syndic_client::api::text::AccountText;
@@ -20,7 +25,7 @@ use syndic_client::submission::{VALIDITY_DEFAULT, fresh_reference};
 use syndic_types::account::{AccountId, KeySet, Label, WeightedKey};
 use syndic_types::codec::List;
 use syndic_types::institution::InstitutionCode;
-use syndic_types::instruction::Instruction;
+use syndic_types::instruction::{Actor, Instruction};
 
 /// How many accounts are asked for at once.
 const QUESTIONS_AT_ONCE: usize = 32;
@@ -42,11 +47,13 @@ pub(crate) struct Accounts {
     pub(crate) missing: BTreeSet<AccountId>,
     /// Those outside the credential's scope.
     pub(crate) hidden: BTreeSet<AccountId>,
+    /// The payers for which only a restricted key was given, with that key. It signs transfers, but no payout.
+    pub(crate) delegated: BTreeMap<AccountId, RestrictedKey>,
 }
 
 impl Accounts {
-    /// Asks for every account of the orders.
-    pub(crate) async fn look_up(client: &Client, orders: &[Order]) -> Result<Self, Failure> {
+    /// Asks for every account of the orders, and which of the keys are restricted keys of their payers.
+    pub(crate) async fn look_up(client: &Client, orders: &[Order], keys: &[SigningKey]) -> Result<Self, Failure> {
         let mut all = BTreeSet::new();
         all.extend(orders.iter().flat_map(|order| [order.payer, order.payee]));
         let progress = Progress::start(u64::try_from(all.len()).unwrap_or(u64::MAX), "accounts looked up");
@@ -64,17 +71,26 @@ impl Accounts {
             some.iter().for_each(|account| _ = all.remove(account));
             progress.advance(some.len() as u64);
         }
+        let queries: Vec<PayerQuery> =
+            payers.iter().map(|payer| PayerQuery { account: AccountText(*payer), assets: Vec::new() }).collect();
+        let states = match client.payers(&queries).await {
+            Err(error) if is_unavailable(&error) => Vec::new(),
+            states => states?,
+        };
+        for (payer, state) in payers.iter().zip(states) {
+            match state.account {
+                Some(found) => accounts.add(*payer, &found)?,
+                None => _ = accounts.missing.insert(*payer),
+            }
+            all.remove(payer);
+            progress.advance(1);
+        }
         let ask = async |account: AccountId| (account, client.account(&account.to_string()).await);
         let mut answers = futures::stream::iter(all).map(ask).buffer_unordered(QUESTIONS_AT_ONCE);
         while let Some((account, answer)) = answers.next().await {
             progress.advance(1);
             match answer {
-                Ok(found) => {
-                    accounts.known.insert(account, key_set(&found)?);
-                    if found.status != AccountStatus::Active {
-                        accounts.restricted.insert(account, (found.status, found.freeze_grade));
-                    }
-                }
+                Ok(found) => accounts.add(account, &found)?,
                 Err(ClientError::Problem(problem)) if problem.code == ProblemKind::NotFound => {
                     accounts.missing.insert(account);
                 }
@@ -86,7 +102,41 @@ impl Accounts {
             }
         }
         progress.finish();
+        if !keys.is_empty() && orders.iter().all(|order| order.debit.is_none()) {
+            accounts.find_delegated(client, orders, keys).await?;
+        }
         Ok(accounts)
+    }
+
+    fn add(&mut self, account: AccountId, found: &Account) -> Result<(), Failure> {
+        self.known.insert(account, key_set(found)?);
+        if found.status != AccountStatus::Active {
+            self.restricted.insert(account, (found.status, found.freeze_grade));
+        }
+        Ok(())
+    }
+
+    /// Looks for a restricted key with the transfer permission for each payer whose own keys were not given.
+    async fn find_delegated(&mut self, client: &Client, orders: &[Order], keys: &[SigningKey]) -> Result<(), Failure> {
+        let (able, given) = (self.signers(orders, keys), BTreeSet::from_iter(keys.iter().map(SigningKey::public)));
+        let mut others = payers_of(orders);
+        others.retain(|payer| self.known.contains_key(payer) && !able.contains_key(payer));
+        let ask = async |payer: AccountId| {
+            let query = RestrictedKeysQuery { owner: Actor::Account(payer).into(), after: None };
+            (payer, client.pages::<RestrictedKeyPage>(RESTRICTED_KEYS, &query).all().await)
+        };
+        let mut answers = futures::stream::iter(others).map(ask).buffer_unordered(QUESTIONS_AT_ONCE);
+        while let Some((payer, answer)) = answers.next().await {
+            let granted = match answer {
+                Err(error) if is_unavailable(&error) => continue,
+                page => page?.keys,
+            };
+            let may_pay = |each: &RestrictedKey| {
+                given.contains(&each.key.0) && each.terms.permissions.contains(&KeyPermission::Transfer)
+            };
+            self.delegated.extend(granted.into_iter().find(may_pay).map(|key| (payer, key)));
+        }
+        Ok(())
     }
 
     /// Leaves out missing accounts that no order names: nobody asked for them.
@@ -99,10 +149,14 @@ impl Accounts {
 
     /// For each payer the given keys that act for it; payers for whom none suffice are left out.
     pub(crate) fn signers(&self, orders: &[Order], keys: &[SigningKey]) -> BTreeMap<AccountId, Vec<SigningKey>> {
+        let by_public: BTreeMap<_, _> = keys.iter().map(|key| (key.public(), key)).collect();
         let signers_of = |payer: AccountId| {
+            if let Some(granted) = self.delegated.get(&payer) {
+                return Some((payer, vec![by_public.get(&granted.key.0).copied()?.clone()]));
+            }
             let set = self.known.get(&payer)?;
             let fitting: Vec<SigningKey> =
-                keys.iter().filter(|key| set.keys.iter().any(|known| known.key == key.public())).cloned().collect();
+                set.keys.iter().filter_map(|known| by_public.get(&known.key).copied()).cloned().collect();
             let public: Vec<_> = fitting.iter().map(SigningKey::public).collect();
             set.is_met_by(&public).then_some((payer, fitting))
         };
@@ -208,6 +262,8 @@ mod tests {
             remittance: None,
             end_to_end_id: None,
             debit: None,
+            execution: None,
+            payee_name: None,
         };
         let missing = BTreeSet::from([account(2), account(3)]);
         let mut accounts = Accounts { missing, ..Accounts::default() };

@@ -1,11 +1,19 @@
 //! The cells of a row by their headings, and the faults of a row that need no ledger to be seen.
 
-use super::layout::Layout;
-use crate::back_office::tables::headings::{Headed, Totals};
+use super::execution::{self, Execution};
+use super::layout::{ColumnLayout, Layout};
+use super::stated::Stated;
+use crate::back_office::reconcile::dates::{DateOrder, order_of};
+use crate::back_office::tables::denomination::scaled;
+use crate::back_office::tables::headings::{HEADING_BYTES_MAX, Headed, Totals};
 use crate::back_office::tables::numbers::{NumberFormat, currency_code};
 use crate::back_office::tables::rows::Row;
+use crate::back_office::tables::{HIDDEN_ROW, excerpt};
 use std::fmt::Display;
 use syndic_iso20022::Decimal;
+
+/// The longest cell that can be part of an order, in bytes.
+const CELL_BYTES_MAX: usize = 1_024;
 
 /// A row that is no order.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -18,7 +26,7 @@ pub(crate) struct Fault {
 
 impl Fault {
     pub(crate) fn at(row: &Row, column: &str, reason: impl Display) -> Self {
-        Self { line: row.line, column: column.to_owned(), reason: reason.to_string() }
+        Self { line: row.line, column: excerpt(column), reason: reason.to_string() }
     }
 }
 
@@ -37,25 +45,48 @@ pub(crate) struct Columns<'a> {
     headed: &'a Headed<'a>,
     numbers: NumberFormat,
     places: Vec<(&'a str, usize)>,
+    stated: Stated,
+    date_order: Option<DateOrder>,
 }
 
 impl<'a> Columns<'a> {
     pub(crate) fn find(headed: &'a Headed<'a>, layout: &'a Layout, numbers: NumberFormat) -> Result<Self, String> {
         let place = |(_, name)| Ok((name, place_of(name, &headed.headings.cells)?));
-        Ok(Self {
-            layout,
-            headed,
-            numbers,
-            places: layout.columns().into_iter().map(place).collect::<Result<_, String>>()?,
-        })
+        let places = layout.columns().into_iter().map(place).collect::<Result<_, String>>()?;
+        let mut columns =
+            Self { layout, headed, numbers, places, stated: Stated::of(headed, layout)?, date_order: None };
+        for column in [&layout.execution, &layout.execution_time].into_iter().flatten() {
+            columns.place(&column.column).into_iter().for_each(|place| headed.table.keep_times(place));
+        }
+        columns.date_order = columns.find_date_order()?;
+        Ok(columns)
     }
 
-    /// The headings that the layout does not use.
+    /// The order of day and month that the layout gives, or else the first execution date that proves one.
+    fn find_date_order(&self) -> Result<Option<DateOrder>, String> {
+        if let Some(order) = &self.layout.date_order {
+            return Ok(Some(if order == "mdy" { DateOrder::Mdy } else { DateOrder::Dmy }));
+        }
+        let (table, mut found) = (&self.headed.table, None);
+        // A message has only ISO dates.
+        let is_message = table.delimiter().is_none() && table.sheet().is_none();
+        if let Some(ColumnLayout { column }) = self.layout.execution.as_ref().filter(|_| !is_message) {
+            table.each_row(&mut |row| {
+                found = if row.line > self.headed.headings.line { order_of(self.cell(&row, column)) } else { None };
+                found.is_none()
+            })?;
+        }
+        Ok(found)
+    }
+
+    /// The headings of the columns that are neither read nor checked, unless the layout says to ignore them.
     pub(crate) fn unused(&self) -> Vec<String> {
         let headings = self.headed.headings.cells.iter().enumerate();
-        let unused = headings
-            .filter(|(place, name)| !name.trim().is_empty() && self.places.iter().all(|(_, used)| used != place));
-        unused.map(|(_, name)| name.replace('\n', " ")).collect()
+        let unused = headings.filter(|(place, name)| {
+            let is_used = self.places.iter().any(|(_, used)| used == place) || self.stated.checks(*place);
+            !name.trim().is_empty() && !is_used && !self.layout.ignore.iter().any(|ignored| ignored == name.trim())
+        });
+        unused.map(|(_, name)| excerpt(name).replace('\n', " ")).collect()
     }
 
     fn place(&self, column: &str) -> Option<usize> {
@@ -82,7 +113,19 @@ impl<'a> Columns<'a> {
             self.numbers
         };
         let asset = self.asset(row).filter(|asset| !asset.is_empty());
-        format.plain(self.cell(row, column), asset).map_err(|reason| Fault::at(row, column, reason))
+        let plain = format.plain(self.cell(row, column), asset).map_err(|reason| Fault::at(row, column, reason))?;
+        Ok(if self.stated.power == 0 { plain } else { scaled(&plain, self.stated.power) })
+    }
+
+    /// When a row is to be executed, if it says so.
+    pub(crate) fn execution(&self, row: &Row) -> Result<Option<Execution>, Fault> {
+        let columns = [&self.layout.execution, &self.layout.execution_time]
+            .map(|column| column.as_ref().map(|own| own.column.as_str()));
+        let Some(column) = columns.into_iter().flatten().next() else { return Ok(None) };
+        let [date, time] = columns.map(|column| column.map_or("", |column| self.cell(row, column)));
+        // A column of times may repeat the date.
+        let text = if time.starts_with(date) { time.to_owned() } else { format!("{date} {time}") };
+        execution::read(text.trim(), self.date_order).map_err(|reason| Fault::at(row, column, reason))
     }
 
     /// Gives each row that is meant as an order, with its amount or with what is wrong with its shape or its amount. Total rows
@@ -100,7 +143,7 @@ impl<'a> Columns<'a> {
             .into_iter()
             .filter_map(|name| self.place(name?))
             .collect();
-        let mut totals = Totals::default();
+        let (mut totals, hidden) = (Totals::default(), self.headed.table.hidden_lines()?);
         self.headed.each_row(|row| {
             let plain = self.amount(&row);
             let value = plain.as_ref().ok().and_then(|plain| plain.parse::<Decimal>().ok());
@@ -111,11 +154,39 @@ impl<'a> Columns<'a> {
                     None => {}
                 }
             }
+            if hidden.binary_search(&row.line).is_ok() {
+                // A total may or may not include it.
+                totals.add(None);
+                each(&row, Err(Fault::at(&row, "", HIDDEN_ROW)));
+                return Ok(());
+            }
             totals.add(value);
-            each(&row, self.check_shape(&row).and(plain));
+            each(&row, self.check_shape(&row).and_then(|()| self.check_cells(&row)).and(plain));
             Ok(())
         })?;
         Ok(totals.confirmed)
+    }
+
+    /// Refuses a row with a cell that is far too long, that contradicts the order, or that is no execution date.
+    fn check_cells(&self, row: &Row) -> Result<(), Fault> {
+        if let Some((column, cell)) = self
+            .places
+            .iter()
+            .map(|(column, place)| (column, row.cell(*place)))
+            .find(|(_, cell)| cell.len() > CELL_BYTES_MAX)
+        {
+            let reason =
+                format!("{:?} has {} bytes, more than the limit of {CELL_BYTES_MAX}", excerpt(cell), cell.len());
+            return Err(Fault::at(row, column, reason));
+        }
+        let asset = self.asset(row).unwrap_or_default();
+        if let Some(reason) = self.stated.contradiction_above(asset) {
+            return Err(Fault::at(row, self.layout.amount.asset_column.as_deref().unwrap_or_default(), reason));
+        }
+        if let Some((place, reason)) = self.stated.contradiction_in(row, asset) {
+            return Err(Fault::at(row, self.headed.headings.cell(place), reason));
+        }
+        self.execution(row).map(drop)
     }
 
     fn check_shape(&self, row: &Row) -> Result<(), Fault> {
@@ -156,7 +227,11 @@ pub(crate) fn place_of(wanted: &str, headings: &[String]) -> Result<usize, Strin
         headings.iter().enumerate().filter(|(_, name)| is_it(name.trim())).map(|(place, _)| place).collect()
     };
     let exact = places(&|name| name == wanted);
-    let found = if exact.is_empty() { places(&|name| name.to_lowercase() == wanted.to_lowercase()) } else { exact };
+    let found = if exact.is_empty() {
+        places(&|name| name.len() <= HEADING_BYTES_MAX && name.to_lowercase() == wanted.to_lowercase())
+    } else {
+        exact
+    };
     match found.as_slice() {
         [place] => Ok(*place),
         [] => {

@@ -1,15 +1,18 @@
-//! What the ledger would refuse, for a dry run: orders are applied in the file's order to the present balances.
+//! What the ledger would refuse. A dry run applies the orders in the file's order to the present balances; a real run only
+//! compares each payer's total with its funds.
 
 use super::accounts::Accounts;
 use super::orders::Order;
+use crate::back_office::similar::is_unavailable;
 use crate::context::AssetBook;
 use crate::terminal::failure::Failure;
 use crate::terminal::progress::Progress;
 use futures::StreamExt;
 use std::collections::{BTreeMap, BTreeSet};
-use syndic_client::api::account::{AccountStatus, FreezeGrade};
+use syndic_client::api::account::{AccountStatus, Balance, FreezeGrade};
 use syndic_client::api::families::mandate::{LimitUsage, MANDATES, Mandate, MandatePage, MandateStatus, MandatesQuery};
-use syndic_client::api::text::{AccountText, IdText};
+use syndic_client::api::payment_check::PayerQuery;
+use syndic_client::api::text::{AccountText, AssetText, IdText};
 use syndic_client::client::Client;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
@@ -42,7 +45,9 @@ impl Forecast {
         accounts: &Accounts,
         orders: &[(usize, &Order)],
     ) -> Result<Self, Failure> {
-        let mut holdings = read_holdings(client, accounts, orders).await?;
+        let mut named = BTreeSet::new();
+        named.extend(orders.iter().flat_map(|(_, order)| [(order.payer, order.asset), (order.payee, order.asset)]));
+        let mut holdings = read_holdings(client, accounts, named.into_iter()).await?;
         let mut forecast = Self::default();
         let mut mandates = read_mandates(client, orders).await?;
         for (place, order) in orders {
@@ -67,24 +72,91 @@ impl Forecast {
     }
 }
 
-type Holdings = BTreeMap<(AccountId, AssetCode), Holding>;
-
-async fn read_holdings(client: &Client, accounts: &Accounts, orders: &[(usize, &Order)]) -> Result<Holdings, Failure> {
-    let (named, mut existing) = (orders.iter().flat_map(|(_, order)| [order.payer, order.payee]), BTreeSet::new());
-    existing.extend(named.filter(|account| !accounts.missing.contains(account) && !accounts.hidden.contains(account)));
-    let progress = Progress::start(u64::try_from(existing.len()).unwrap_or(u64::MAX), "balances read");
-    let ask = async |account: AccountId| (account, client.balances(&account.to_string()).await);
-    let mut answers = futures::stream::iter(existing).map(ask).buffer_unordered(QUESTIONS_AT_ONCE);
-    let mut holdings = Holdings::new();
-    while let Some((account, answer)) = answers.next().await {
-        progress.advance(1);
-        for balance in answer?.balances {
-            let holding = Holding { available: balance.available.0, frozen: balance.frozen, uncovered: 0 };
-            holdings.insert((account, crate::submission::acting::parse("asset", &balance.asset)?), holding);
+/// One sentence for each payer whose funds, or whose restricted key's daily limit, do not cover its credit transfers.
+pub(crate) async fn lacking_funds(
+    client: &Client,
+    assets: &AssetBook,
+    accounts: &Accounts,
+    orders: &[(usize, &Order)],
+    is_for_approval: bool,
+) -> Result<Vec<String>, Failure> {
+    // What each payer pays, and what it receives from the other rows.
+    let mut totals: BTreeMap<(AccountId, AssetCode), (u64, u64)> = BTreeMap::new();
+    for (_, order) in orders.iter().filter(|(_, order)| order.debit.is_none()) {
+        let (paid, _) = totals.entry((order.payer, order.asset)).or_default();
+        *paid = paid.saturating_add(order.amount.get());
+    }
+    for (_, order) in orders {
+        if let Some((_, received)) = totals.get_mut(&(order.payee, order.asset)) {
+            *received = received.saturating_add(order.amount.get());
         }
     }
-    progress.finish();
+    let (holdings, mut lacking) = (read_holdings(client, accounts, totals.keys().copied()).await?, Vec::new());
+    for ((payer, asset), (paid, received)) in totals {
+        let text = |units: u64| assets.text(units, asset.as_str());
+        let available = holdings.get(&(payer, asset)).map_or(0, |holding| holding.available);
+        let required = paid.saturating_sub(received);
+        if required > available {
+            let (has, needs) = (text(available), text(required));
+            lacking.push(format!("insufficient funds: {payer} has {has} available, and its orders require {needs}"));
+        }
+        // An approved file is paid by the payer's own keys.
+        if let Some(key) = accounts.delegated.get(&payer).filter(|_| !is_for_approval) {
+            let [limit, spent] = [&key.terms.daily_limits, &key.spent_today]
+                .map(|list| list.iter().find(|each| each.asset.0 == asset).map_or(0, |each| each.amount.0));
+            if paid > limit.saturating_sub(spent) {
+                let (left, needs) = (text(limit.saturating_sub(spent)), text(paid));
+                lacking.push(format!(
+                    "the restricted key of {payer} may pay {left} more today, and its orders require {needs}"
+                ));
+            }
+        }
+    }
+    Ok(lacking)
+}
+
+type Holdings = BTreeMap<(AccountId, AssetCode), Holding>;
+
+async fn read_holdings(
+    client: &Client,
+    accounts: &Accounts,
+    wanted: impl Iterator<Item = (AccountId, AssetCode)>,
+) -> Result<Holdings, Failure> {
+    let mut queries: Vec<PayerQuery> = Vec::new();
+    for (account, asset) in
+        wanted.filter(|(account, _)| !accounts.missing.contains(account) && !accounts.hidden.contains(account))
+    {
+        match queries.last_mut().filter(|last| last.account.0 == account) {
+            Some(last) => last.assets.push(AssetText(asset)),
+            None => queries.push(PayerQuery { account: AccountText(account), assets: vec![AssetText(asset)] }),
+        }
+    }
+    let balances: Vec<Vec<Balance>> = match client.payers(&queries).await {
+        Err(error) if is_unavailable(&error) => read_each(client, &queries).await?,
+        states => states?.into_iter().map(|state| state.balances).collect(),
+    };
+    let mut holdings = Holdings::new();
+    for (query, balances) in queries.iter().zip(balances) {
+        for balance in balances {
+            let holding = Holding { available: balance.available.0, frozen: balance.frozen, uncovered: 0 };
+            holdings.insert((query.account.0, crate::submission::acting::parse("asset", &balance.asset)?), holding);
+        }
+    }
     Ok(holdings)
+}
+
+/// The balances of each account by itself, for a node of an older release.
+async fn read_each(client: &Client, queries: &[PayerQuery]) -> Result<Vec<Vec<Balance>>, Failure> {
+    let progress = Progress::start(queries.len() as u64, "balances read");
+    let ask = async |account: AccountId| client.balances(&account.to_string()).await;
+    let accounts = queries.iter().map(|query| query.account.0);
+    let (mut answers, mut all) = (futures::stream::iter(accounts).map(ask).buffered(QUESTIONS_AT_ONCE), Vec::new());
+    while let Some(answer) = answers.next().await {
+        progress.advance(1);
+        all.push(answer?.balances);
+    }
+    progress.finish();
+    Ok(all)
 }
 
 async fn read_mandates(client: &Client, orders: &[(usize, &Order)]) -> Result<BTreeMap<MandateId, Mandate>, Failure> {

@@ -1,7 +1,9 @@
 //! Proposing a layout from the headings of a file, in English or Chinese. A proposal is shown and saved, and never paid by.
 
 use super::layout::{AmountLayout, ColumnLayout, Layout, Party};
-use crate::back_office::tables::headings::{Headed, currency_in, place_among};
+use super::stated::stated_for;
+use crate::back_office::tables::denomination::{Unit, unit_text};
+use crate::back_office::tables::headings::{Headed, place_among};
 use crate::back_office::tables::numbers::NumberFormat;
 use crate::back_office::tables::rows::Row;
 
@@ -30,6 +32,31 @@ const PAYEE_BANK: &str =
 /// The account and bank of the other side: the payee of a transfer, and the payer of a direct debit.
 const ACCOUNT: &str = "iban accountnumber accountno account bankaccount accountid 银行账号 银行卡号 卡号 账号 账户";
 const BANK: &str = "bic swift swiftcode bankcode bank institution 银行代码 开户行 开户银行 银行";
+const EXECUTION: &str = "executiondate requestedexecutiondate reqdexctndt executiondatetime executeon executeat collectiondate \
+     requestedcollectiondate reqdcolltndt scheduleddate paymentdate paydate payon transferdate valuedate dateofpayment \
+     ausführungsdatum ausführungstermin 执行日期 预约日期 预约付款日期 付款日期 支付日期 转账日期 发放日期 扣款日期";
+const EXECUTION_TIME: &str = "executiontime scheduledtime paymenttime ausführungszeit 执行时间 预约时间 付款时间";
+const CREDITOR_REFERENCE: &str = "creditorreference creditorref structuredreference cdtrrefinf rfreference qrreference";
+const PAYEE_NAME: &str = "payeename beneficiaryname creditorname recipientname employeename 收款人姓名 收款人名称 收款人户名 收款户名 \
+     收款方名称 payee beneficiary creditor recipient 收款人 accountholder accountname name 户名 姓名";
+const DEBTOR_NAME: &str =
+    "payername debtorname 付款人姓名 付款人名称 付款户名 payer debtor accountholder accountname name 户名 姓名";
+
+/// Adds the columns that any layout reads if a file has them, so that a layout made for an earlier file overlooks none.
+pub(crate) fn add_optional_columns(layout: &mut Layout, headings: &Row) {
+    let cells =
+        headings.cells.iter().map(|heading| if layout.leaves_open(heading) { heading.clone() } else { String::new() });
+    let open = Row { line: headings.line, cells: cells.collect(), numbers: 0 };
+    let column =
+        |names: &str| place_among(&open, names).map(|place| ColumnLayout { column: open.cell(place).to_owned() });
+    let is_unique =
+        |found: &ColumnLayout| open.cells.iter().filter(|heading| heading.trim() == found.column).count() == 1;
+    let names = if layout.mandate.is_some() { DEBTOR_NAME } else { PAYEE_NAME };
+    layout.payee_name = layout.payee_name.take().or_else(|| column(names).filter(is_unique));
+    layout.creditor_reference = layout.creditor_reference.take().or_else(|| column(CREDITOR_REFERENCE));
+    layout.execution = layout.execution.take().or_else(|| column(EXECUTION));
+    layout.execution_time = layout.execution_time.take().or_else(|| column(EXECUTION_TIME));
+}
 
 /// How many headings of a row are known; none unless one is that of an amount.
 pub(crate) fn score(row: &Row) -> usize {
@@ -84,8 +111,12 @@ pub(crate) fn layout_of(headed: &Headed<'_>) -> Result<(Layout, NumberFormat), S
         }
         Ok(())
     })?;
-    let in_heading = currency_in(row.cell(amounts)).map(|(code, _)| code.to_owned());
-    let layout = Layout {
+    let stated = stated_for(headed, row.cell(amounts))?;
+    let in_heading = stated.iter().find_map(|(_, found)| found.code()).map(str::to_owned);
+    let unit = stated
+        .iter()
+        .find_map(|(_, found)| if let Some(Unit::Power(power)) = found.unit { Some(unit_text(power)) } else { None });
+    let mut layout = Layout {
         delimiter: headed.table.delimiter().map(String::from),
         sheet: headed.table.sheet().map(str::to_owned),
         decimal: numbers.decimal.map(String::from),
@@ -96,6 +127,7 @@ pub(crate) fn layout_of(headed: &Headed<'_>) -> Result<(Layout, NumberFormat), S
             column: row.cell(amounts).to_owned(),
             asset: in_heading.filter(|_| heading(ASSET).is_none()),
             asset_column: heading(ASSET),
+            unit,
         },
         order: column(heading(ORDER).or_else(|| heading(END_TO_END)).or_else(|| heading(ROW_NUMBER))),
         remittance: column(heading(REMITTANCE)),
@@ -103,5 +135,6 @@ pub(crate) fn layout_of(headed: &Headed<'_>) -> Result<(Layout, NumberFormat), S
         mandate: column(heading(MANDATE)),
         ..Layout::default()
     };
+    add_optional_columns(&mut layout, row);
     Ok((layout, numbers))
 }

@@ -9,9 +9,11 @@ use crate::back_office::tables::decoding::{decode, detect, may_be_utf_8};
 use crate::back_office::tables::headings::{Headed, best};
 use crate::back_office::tables::numbers::NumberFormat;
 use crate::back_office::tables::rows::Row;
+use crate::back_office::tables::signatures::BankFormat;
 use crate::back_office::tables::source::{Source, guessed_text, readings};
 use crate::back_office::tables::workbook::Workbook;
 use crate::terminal::failure::Failure;
+use crate::terminal::reading::{self, SMALL_BYTES_MAX};
 use clap::Args;
 use std::path::{Path, PathBuf};
 use syndic_types::institution::InstitutionCode;
@@ -39,6 +41,9 @@ pub(crate) struct FileArguments {
     /// Without a layout: the same for the payee
     #[arg(long, value_name = "ACCOUNT|CODE", conflicts_with = "layout")]
     payee: Option<String>,
+    /// Accept one statement entry for each payment although an ISO 20022 file asks for batch booking
+    #[arg(long)]
+    pub(crate) book_separately: bool,
 }
 
 enum Content {
@@ -69,7 +74,7 @@ fn named(path: &Path, reason: impl std::fmt::Display) -> Failure {
 }
 
 fn read_layout(path: &Path) -> Result<Layout, Failure> {
-    let bytes = std::fs::read(path).map_err(|error| named(path, error))?;
+    let bytes = reading::bytes(path, SMALL_BYTES_MAX).map_err(|error| named(path, error))?;
     let encoding = Some(detect(&bytes)).filter(|name| name.starts_with("utf"));
     let text = encoding.and_then(|name| decode(&bytes, &name).ok());
     Layout::parse(&text.ok_or_else(|| named(path, "the layout is not valid UTF-8: save it as UTF-8"))?)
@@ -186,7 +191,14 @@ impl Input<'_> {
         };
         let reading = tables
             .and_then(|tables| if self.given.is_some() { Reading::by(layout, tables) } else { self.propose(tables) });
-        reading.map_err(|error| arguments.fault(error))
+        reading.map_err(|error| arguments.fault(self.unsupported().unwrap_or(error)))
+    }
+
+    /// The refusal of a file in a bank format that is recognised.
+    fn unsupported(&self) -> Option<String> {
+        let Content::Text { text, .. } = &self.content else { return None };
+        let name = BankFormat::of(text)?.name();
+        Some(format!("this is {name}, which is not supported as a payment file: export CSV, .xlsx or pain.001"))
     }
 
     fn propose<'a>(&self, tables: Vec<Box<dyn Table + 'a>>) -> Result<Reading<'a>, String> {
@@ -204,10 +216,11 @@ impl Input<'_> {
 
 impl<'a> Reading<'a> {
     /// The one of some tables that has most of a layout's columns.
-    pub(crate) fn by(layout: Layout, tables: Vec<Box<dyn Table + 'a>>) -> Result<Self, String> {
+    pub(crate) fn by(mut layout: Layout, tables: Vec<Box<dyn Table + 'a>>) -> Result<Self, String> {
         let wanted = layout.columns();
         let score = |row: &Row| wanted.iter().filter(|(_, name)| place_of(name, &row.cells).is_ok()).count();
         let headed = best(tables, wanted.len(), score)?;
+        inferring::add_optional_columns(&mut layout, &headed.headings);
         Ok(Self { headed, numbers: layout.numbers(), layout, is_proposed: false })
     }
 
@@ -227,6 +240,7 @@ impl<'a> Reading<'a> {
             ("payee", payee.account.clone()),
             ("payee's bank", payee.institution.clone()),
             ("asset", amount.asset.clone()),
+            ("unit", amount.unit.clone()),
         ];
         let columns = self.layout.columns().into_iter().map(|(name, heading)| (name, format!("column {heading:?}")));
         fixed.into_iter().filter_map(|(name, value)| Some((name, value?))).chain(columns).collect()
@@ -235,8 +249,9 @@ impl<'a> Reading<'a> {
     /// Saves the layout, unless the path has another one. Says whether it has this one now.
     pub(crate) fn save_layout(&self, path: &Path) -> Result<bool, Failure> {
         let text = toml::to_string(&self.layout).map_err(|error| named(path, error))?;
-        match std::fs::read(path) {
+        match reading::bytes(path, SMALL_BYTES_MAX) {
             Ok(found) => Ok(found == text.as_bytes()),
+            Err(error) if error.kind() == std::io::ErrorKind::FileTooLarge => Ok(false),
             Err(_) => std::fs::write(path, text).map(|()| true).map_err(|error| named(path, error)),
         }
     }

@@ -131,6 +131,27 @@ impl Noted {
         Some(sending.row == order.digest().to_string())
     }
 
+    /// The ids and payers of the orders for which a transaction may still be executed that the file no longer has in
+    /// that form, each with the end of that possibility.
+    pub(crate) fn open_and_altered(&self, orders: &[Order], now: Timestamp) -> Vec<(&str, &str, Timestamp)> {
+        let is_open = |sending: &&Sending| now < sending.until;
+        if !self.0.values().flatten().any(|sending| is_open(&sending)) {
+            return Vec::new();
+        }
+        let rows: BTreeSet<String> = orders.iter().map(|order| order.digest().to_string()).collect();
+        let mut altered = Vec::new();
+        for ((id, payer), sendings) in &self.0 {
+            let open = sendings.iter().filter(is_open).filter(|sending| !rows.contains(&sending.row));
+            altered.extend(open.map(|sending| sending.until).max().map(|until| (id.as_str(), payer.as_str(), until)));
+        }
+        altered
+    }
+
+    /// Whether an order was sent as it is now.
+    pub(crate) fn has_sent(&self, order: &Order) -> bool {
+        self.sent(order).iter().any(|sending| sending.row == order.digest().to_string())
+    }
+
     /// Compares a file's orders with what was last sent for them.
     pub(crate) fn compare(&self, orders: &[Order]) -> Comparison {
         let mut comparison = Comparison::default();
@@ -260,6 +281,8 @@ mod tests {
             remittance: None,
             end_to_end_id: None,
             debit: None,
+            execution: None,
+            payee_name: None,
         }
     }
 
@@ -343,6 +366,9 @@ mod tests {
         assert_eq!(comparison.changed, [(2, None), (3, Some(format!("order 3 of {payer}")))]);
         assert_eq!(comparison.gone, [("4".to_owned(), payer)]);
         assert_eq!(comparison.new, 1);
+        let open: Vec<&str> = noted.open_and_altered(&edited, Timestamp::ZERO).iter().map(|(id, ..)| *id).collect();
+        assert_eq!(open, ["2", "3", "4"]);
+        assert!(noted.open_and_altered(&edited, Timestamp::MAX).is_empty());
         assert_eq!(noted.compare(&orders), Comparison::default());
         std::fs::remove_file(&path).unwrap();
     }

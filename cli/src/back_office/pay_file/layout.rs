@@ -1,5 +1,6 @@
 //! The layout of a file of orders, in TOML: where in it is what. `docs/integrate/payment-files.md` has the whole description.
 
+use crate::back_office::tables::denomination::unit_text;
 use crate::back_office::tables::numbers::NumberFormat;
 use serde::{Deserialize, Serialize};
 
@@ -19,6 +20,11 @@ pub(crate) struct Layout {
     pub(crate) decimal: Option<String>,
     /// Their thousands separator.
     pub(crate) thousands: Option<String>,
+    /// `dmy` or `mdy`, for dates that end with the year.
+    pub(crate) date_order: Option<String>,
+    /// Columns that are neither read nor checked, although their headings are recognised.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) ignore: Vec<String>,
     /// Who pays.
     pub(crate) payer: Party,
     /// Who is paid.
@@ -33,6 +39,14 @@ pub(crate) struct Layout {
     pub(crate) end_to_end_id: Option<ColumnLayout>,
     /// For direct debits: the reference of the mandate.
     pub(crate) mandate: Option<ColumnLayout>,
+    /// The requested execution date, with or without a time.
+    pub(crate) execution: Option<ColumnLayout>,
+    /// The time of day, if it has a column of its own.
+    pub(crate) execution_time: Option<ColumnLayout>,
+    /// The creditor's structured reference.
+    pub(crate) creditor_reference: Option<ColumnLayout>,
+    /// The name of the payee, or of the debtor of a direct debit.
+    pub(crate) payee_name: Option<ColumnLayout>,
 }
 
 /// Where an account stands.
@@ -59,6 +73,16 @@ pub(crate) struct AmountLayout {
     pub(crate) asset: Option<String>,
     /// The column of the asset's code.
     pub(crate) asset_column: Option<String>,
+    /// What 1 in the column is worth, such as `0.01` for cents. Without it, one whole unit of the asset.
+    pub(crate) unit: Option<String>,
+}
+
+impl AmountLayout {
+    /// The unit as a power of ten; none if it is not stated, or no such power.
+    pub(crate) fn power(&self) -> Option<i8> {
+        let unit = self.unit.as_deref()?;
+        (-12..=12).find(|power| unit_text(*power) == unit)
+    }
 }
 
 /// One column.
@@ -92,8 +116,12 @@ pub(crate) enum LayoutError {
 impl Layout {
     /// Reads a layout.
     pub(crate) fn parse(text: &str) -> Result<Self, LayoutError> {
-        let layout: Self =
-            toml::from_str(text).map_err(|error| LayoutError::Toml(error.to_string().trim_end().to_owned()))?;
+        let layout: Self = toml::from_str(text).map_err(|error| {
+            // The parser quotes the line at fault, however long it is.
+            let lines: Vec<String> =
+                error.to_string().lines().take(20).map(|line| line.chars().take(400).collect()).collect();
+            LayoutError::Toml(lines.join("\n").trim_end().to_owned())
+        })?;
         layout.check()?;
         Ok(layout)
     }
@@ -132,6 +160,16 @@ impl Layout {
     /// Refuses a layout that does not say all that paying needs.
     pub(crate) fn check(&self) -> Result<(), LayoutError> {
         self.check_signs()?;
+        if let Some(found) = self.amount.unit.clone().filter(|_| self.amount.power().is_none()) {
+            return Err(LayoutError::Sign {
+                field: "unit",
+                found,
+                expected: "a power of ten, such as \"0.01\" or \"10000\"",
+            });
+        }
+        if let Some(found) = self.date_order.clone().filter(|order| order != "dmy" && order != "mdy") {
+            return Err(LayoutError::Sign { field: "date_order", found, expected: "\"dmy\" or \"mdy\"" });
+        }
         self.order.as_ref().ok_or(LayoutError::NoId)?;
         self.payer.check("payer")?;
         self.payee.check("payee")?;
@@ -156,6 +194,13 @@ impl Layout {
         NumberFormat { decimal: decimal.or(Some(if thousands == Some('.') { ',' } else { '.' })), thousands }
     }
 
+    /// Whether it neither uses nor ignores the column with this heading.
+    pub(crate) fn leaves_open(&self, heading: &str) -> bool {
+        let (heading, used) = (heading.trim().to_lowercase(), self.columns());
+        let mut known = used.iter().map(|(_, name)| *name).chain(self.ignore.iter().map(String::as_str));
+        known.all(|name| name.to_lowercase() != heading)
+    }
+
     /// Each column that it uses: what is in it, and its heading.
     pub(crate) fn columns(&self) -> Vec<(&'static str, &str)> {
         let single = [
@@ -163,6 +208,10 @@ impl Layout {
             ("remittance", &self.remittance),
             ("end-to-end id", &self.end_to_end_id),
             ("mandate", &self.mandate),
+            ("execution date", &self.execution),
+            ("execution time", &self.execution_time),
+            ("creditor ref.", &self.creditor_reference),
+            ("name", &self.payee_name),
         ];
         let parties = [
             ("payer's bank", &self.payer.institution_column),
@@ -237,6 +286,8 @@ column = "k_symbol"
         check("delimiter = \";\"", "decimal = \"x\"", "decimal");
         check("institution = \"KA\"", "account = \"KA12-1\"", "[payer]");
         check("asset = \"CZK\"", "", "[amount]");
+        check("asset = \"CZK\"", "asset = \"CZK\"\nunit = \"0.05\"", "a power of ten");
+        check("delimiter = \";\"", "date_order = \"ymd\"", "date_order");
         check("[order]\ncolumn = \"order_id\"", "", "each row needs an id");
     }
 }

@@ -3,15 +3,28 @@
 //! A message may stand on one line, so the "line" of such a row is the transaction's number, from 1.
 
 use super::layout::{AmountLayout, ColumnLayout, Layout, Party};
-use crate::back_office::tables::Table;
 use crate::back_office::tables::rows::Row;
 use crate::back_office::tables::source::Xml;
+use crate::back_office::tables::{Table, excerpt};
 use std::cell::RefCell;
-use syndic_iso20022::initiation::{self, Initiation, Transaction};
+use syndic_iso20022::initiation::{self, Details, Initiation, Transaction};
 use syndic_types::instruction::ORDER_ID_BYTES_MAX;
 
-const HEADINGS: [&str; 10] =
-    ["OrderId", "DbtrAcct", "DbtrAgt", "CdtrAcct", "CdtrAgt", "InstdAmt", "Ccy", "Ustrd", "EndToEndId", "MndtId"];
+const HEADINGS: [&str; 12] = [
+    "OrderId",
+    "DbtrAcct",
+    "DbtrAgt",
+    "CdtrAcct",
+    "CdtrAgt",
+    "InstdAmt",
+    "Ccy",
+    "RmtInf",
+    "EndToEndId",
+    "MndtId",
+    "ReqdExctnDt",
+    "Nm",
+];
+const REMITTANCE_CHARACTERS_MAX: usize = 140;
 const AMOUNT: usize = 5;
 
 /// A message.
@@ -29,8 +42,95 @@ pub(crate) struct Found {
     pub(crate) initiation: Initiation,
     /// The line on which each transaction begins.
     pub(crate) lines: Vec<usize>,
-    /// The first transaction that asks for a currency conversion.
-    pub(crate) conversion: Option<usize>,
+    /// The first request that cannot be honoured.
+    objection: Option<Objection>,
+    /// The lines of the first text that is cut, of the first request for batch booking, and of the first instruction in words.
+    cut: Option<usize>,
+    batch_booking: Option<usize>,
+    bank_instructions: Option<usize>,
+}
+
+/// Why a message is refused as a whole.
+#[derive(Debug, Clone)]
+pub(crate) struct Objection {
+    pub(crate) code: &'static str,
+    /// The place and the cause.
+    pub(crate) reason: String,
+    pub(crate) hint: &'static str,
+}
+
+impl Objection {
+    fn to(transaction: &Transaction, details: &Details, is_debit: bool) -> Option<Self> {
+        let Transaction { line, currency, .. } = transaction;
+        let methods: &[&str] = if is_debit { &["", "DD"] } else { &["", "TRF", "TRA"] };
+        if !methods.contains(&details.method.as_str()) {
+            let wanted = if is_debit { "a direct debit (DD)" } else { "a credit transfer (TRF)" };
+            let reason = format!(
+                "line {line}: the transaction's payment method (PmtMtd) is {:?}, not {wanted}",
+                excerpt(&details.method)
+            );
+            return Some(Self {
+                code: "payment_method",
+                reason,
+                hint: "export the file again without these transactions",
+            });
+        }
+        let others = [
+            ("the currency of transfer (CcyOfTrf)", &transaction.transfer_currency),
+            ("the currency of the debtor's account (DbtrAcct/Ccy)", &details.debtor_currency),
+            ("the currency of the creditor's account (CdtrAcct/Ccy)", &details.creditor_currency),
+        ];
+        // ISO 4217's code of three X's marks an account in several currencies.
+        let (name, other) = others
+            .into_iter()
+            .find(|(_, other)| other.as_str() != currency.as_str() && other.bytes().any(|letter| letter != b'X'))?;
+        let reason = format!(
+            "line {line}: the transaction asks for a currency conversion: its amount is in {currency}, but {name} is {}",
+            excerpt(other)
+        );
+        let hint = "export the file again without these transactions, and make conversions with `syndic fx pay`";
+        Some(Self { code: "currency_conversion", reason, hint })
+    }
+}
+
+impl Found {
+    /// Why the message is refused as a whole, if it is.
+    pub(crate) fn objection(&self, may_book_separately: bool) -> Option<Objection> {
+        self.objection.clone().or_else(|| {
+            let line = self.batch_booking.filter(|_| !may_book_separately)?;
+            Some(Objection {
+                code: "batch_booking",
+                reason: format!("line {line}: the payment block asks for one booking (BtchBookg), but the ledger books each payment separately"),
+                hint: "add --book-separately to accept one statement entry for each payment, or export the file without batch booking",
+            })
+        })
+    }
+
+    /// What the message asks for that makes no difference to its payments, and is not done.
+    pub(crate) fn warnings(&self) -> Vec<String> {
+        let all = [
+            (
+                self.cut,
+                "the remittance text of this transaction, and perhaps of later ones, is cut to 140 characters; structured references are kept whole",
+            ),
+            (
+                self.bank_instructions,
+                "the transaction has instructions for a bank (InstrForDbtrAgt or InstrForCdtrAgt), which are not sent",
+            ),
+        ];
+        all.into_iter().filter_map(|(line, text)| Some(format!("line {}: {text}", line?))).collect()
+    }
+
+    /// The creditor's references, the document numbers and the free text. Only the free text is ever cut, so references that
+    /// are too long make the row invalid.
+    fn remittance(&mut self, line: usize, details: &Details) -> String {
+        let parts = [&details.references, &details.documents, &details.text].map(String::as_str);
+        let whole = parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" ");
+        let length = whole.chars().count();
+        let kept = REMITTANCE_CHARACTERS_MAX.max(length - details.text.chars().count());
+        self.cut = self.cut.or((length > kept).then_some(line));
+        whole.chars().take(kept).collect()
+    }
 }
 
 /// The order id of a transaction: its end-to-end id, or else what names it within its block.
@@ -53,24 +153,42 @@ impl Message {
         Ok(Self { xml, name, found: RefCell::default() })
     }
 
+    fn is_debit(&self) -> bool {
+        self.name.starts_with("pain.008")
+    }
+
     pub(crate) fn headings() -> Row {
         Row { line: 0, cells: HEADINGS.map(str::to_owned).to_vec(), numbers: 0 }
     }
 
     pub(crate) fn layout(&self) -> Layout {
-        let [order, payer, payer_bank, payee, payee_bank, amount, asset, remittance, end_to_end_id, mandate] =
-            HEADINGS.map(str::to_owned);
+        let [
+            order,
+            payer,
+            payer_bank,
+            payee,
+            payee_bank,
+            amount,
+            asset,
+            remittance,
+            end_to_end_id,
+            mandate,
+            execution,
+            name,
+        ] = HEADINGS.map(str::to_owned);
         let party =
             |account, bank| Party { account_column: Some(account), institution_column: Some(bank), ..Party::default() };
         let column = |column| Some(ColumnLayout { column });
         Layout {
             payer: party(payer, payer_bank),
             payee: party(payee, payee_bank),
-            amount: AmountLayout { column: amount, asset: None, asset_column: Some(asset) },
+            amount: AmountLayout { column: amount, asset: None, asset_column: Some(asset), unit: None },
             order: column(order),
             remittance: column(remittance),
             end_to_end_id: column(end_to_end_id),
-            mandate: column(mandate).filter(|_| self.name.starts_with("pain.008")),
+            mandate: column(mandate).filter(|_| self.is_debit()),
+            execution: column(execution),
+            payee_name: column(name),
             ..Layout::default()
         }
     }
@@ -89,14 +207,17 @@ impl Message {
 
 impl Table for &Message {
     fn each_row(&self, each: &mut dyn FnMut(Row) -> bool) -> Result<(), String> {
-        let mut found = Found::default();
-        let row = |transaction: Transaction| {
+        let (mut found, is_debit) = (Found::default(), self.is_debit());
+        let row = |transaction: Transaction, details: Details| {
             let id = order_id(&transaction);
-            let Transaction { line, debtor, creditor, amount, currency, remittance, end_to_end_id, mandate, .. } =
+            found.objection = found.objection.take().or_else(|| Objection::to(&transaction, &details, is_debit));
+            let Transaction { line, number, debtor, creditor, amount, currency, end_to_end_id, mandate, .. } =
                 transaction;
             found.lines.push(line);
-            found.conversion = found.conversion.or((!transaction.transfer_currency.is_empty()).then_some(line));
-            let (amount, remittance) = (amount.to_string(), remittance.chars().take(140).collect());
+            // One payment is one entry anyway.
+            found.batch_booking = found.batch_booking.or(details.batch_booking.filter(|_| number > 1));
+            found.bank_instructions = found.bank_instructions.or(details.has_bank_instructions.then_some(line));
+            let (amount, remittance) = (amount.to_string(), found.remittance(line, &details));
             let cells = vec![
                 id,
                 debtor.account,
@@ -108,10 +229,12 @@ impl Table for &Message {
                 remittance,
                 end_to_end_id,
                 mandate,
+                details.execution,
+                if is_debit { details.debtor_name } else { details.creditor_name },
             ];
             each(Row { line: found.lines.len(), cells, numbers: 1 << AMOUNT })
         };
-        let initiation = initiation::read(self.xml.reader()?, row).map_err(|error| error.to_string())?;
+        let initiation = initiation::read_with_details(self.xml.reader()?, row).map_err(|error| error.to_string())?;
         self.found.replace(Found { initiation, ..found });
         Ok(())
     }

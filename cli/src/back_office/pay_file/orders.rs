@@ -9,6 +9,7 @@ use super::naming::{Directory, Part};
 use crate::back_office::tables::rows::Row;
 use std::cell::RefCell;
 use std::collections::HashMap;
+use syndic_iso20022::initiation::electronic_reference;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::codec::{self, Text};
@@ -20,6 +21,8 @@ use syndic_types::instruction::{
     TransferAmount,
 };
 use syndic_types::numbers::{Amount, DecimalError};
+
+pub(crate) use super::execution::Execution;
 
 /// One order: a credit transfer, or a direct debit.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -36,6 +39,10 @@ pub(crate) struct Order {
     pub(crate) remittance: Option<Text<REMITTANCE_BYTES_MAX>>,
     pub(crate) end_to_end_id: Option<Text<ORDER_ID_BYTES_MAX>>,
     pub(crate) debit: Option<Box<Debit>>,
+    /// When the file wants it executed. `None` is as soon as possible.
+    pub(crate) execution: Option<Execution>,
+    /// The name that the file gives for `payee`. It never goes on the chain.
+    pub(crate) payee_name: Option<Box<str>>,
 }
 
 /// What only a direct debit has.
@@ -182,10 +189,21 @@ impl Cells<'_> {
         if from == to {
             return Err(Fault::at(row, "", format!("payer and payee are the same account, {from}")));
         }
-        let (remittance, end_to_end_id) =
-            (self.text(layout.remittance.as_ref())?, self.text(layout.end_to_end_id.as_ref())?);
-        let order =
-            Order { line: row.line, id, payer: from, payee: to, asset, amount, remittance, end_to_end_id, debit: None };
+        let order = Order {
+            line: row.line,
+            id,
+            payer: from,
+            payee: to,
+            asset,
+            amount,
+            remittance: self.remittance()?,
+            end_to_end_id: self.text(layout.end_to_end_id.as_ref(), "")?,
+            debit: None,
+            execution: self.columns.execution(row)?,
+            payee_name: Some(self.cell(layout.payee_name.as_ref()))
+                .filter(|name| !name.is_empty())
+                .map(String::into_boxed_str),
+        };
         let Some(column) = &layout.mandate else { return Ok(order) };
         let debit = Debit { mandate: self.required(Some(column), "the direct debit names no mandate")?, to };
         Ok(Order { payer: self.known.creditor.unwrap_or(to), payee: from, debit: Some(Box::new(debit)), ..order })
@@ -230,10 +248,23 @@ impl Cells<'_> {
     }
 
     /// A text for people: line ends and tabs within a quoted cell become blanks, and nothing else is changed.
-    fn text<const MAX: usize>(&self, column: Option<&ColumnLayout>) -> Result<Option<Text<MAX>>, Fault> {
-        let Some(ColumnLayout { column }) = column else { return Ok(None) };
-        let text = Some(self.columns.cell(self.row, column).replace(['\n', '\t'], " ")).filter(|text| !text.is_empty());
-        text.map(Text::try_from).transpose().map_err(|reason| Fault::at(self.row, column, reason))
+    fn cell(&self, column: Option<&ColumnLayout>) -> String {
+        column.map_or("", |column| self.columns.cell(self.row, &column.column)).replace(['\n', '\t'], " ")
+    }
+
+    /// The creditor's reference, and then the remittance text.
+    fn remittance(&self) -> Result<Option<Text<REMITTANCE_BYTES_MAX>>, Fault> {
+        let layout = self.columns.layout;
+        let reference = electronic_reference(&self.cell(layout.creditor_reference.as_ref()));
+        self.text(layout.remittance.as_ref(), &reference)
+    }
+
+    /// A cell after another text, which may be empty.
+    fn text<const MAX: usize>(&self, column: Option<&ColumnLayout>, before: &str) -> Result<Option<Text<MAX>>, Fault> {
+        let cell = self.cell(column);
+        let text = if before.is_empty() { cell } else { format!("{before} {cell}").trim_end().to_owned() };
+        let parsed = Some(text).filter(|text| !text.is_empty()).map(Text::try_from).transpose();
+        parsed.map_err(|reason| Fault::at(self.row, column.map_or("", |column| column.column.as_str()), reason))
     }
 }
 

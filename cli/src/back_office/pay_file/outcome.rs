@@ -20,6 +20,8 @@ pub(crate) enum Outcome {
     PaidBefore { transaction: Id, height: Option<u64> },
     /// Paid before, but not as the file says now.
     PaidOtherwise { transaction: Id, height: Option<u64>, payment: Box<Payment>, detail: String },
+    /// Not paid yet: it is in a stored file that awaits approval or its date.
+    Pending { detail: String },
     /// Not paid, with the ledger's code if the ledger refused it.
     Refused { transaction: Option<Id>, detail: String, code: Option<Box<str>> },
     /// Not known; giving the command again is safe.

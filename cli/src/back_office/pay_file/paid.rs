@@ -1,12 +1,13 @@
 //! What the ledger has paid for the orders of a run, and whether that is what the file says.
 //!
-//! The order key alone says that an order was paid, not how much and to whom. The journal knows which row the paying
-//! transaction was to pay; where it does not, what moved is read from the ledger. So no row is ever reported as paid
-//! before that was paid otherwise.
+//! From protocol 4 on, the ledger keeps the details of each payment with its key, so any node can compare a whole file.
+//! For an older key, the journal knows which row the paying transaction was to pay, or else a node with history has the
+//! postings. So no row is ever reported as paid before that was paid otherwise.
 
 use super::journal::Noted;
 use super::orders::Order;
 use super::outcome::{Id, Outcome};
+use crate::back_office::similar::{is_unavailable, unicode_forms};
 use crate::context::AssetBook;
 use crate::submission::ordering::Payment;
 use crate::terminal::failure::{Exit, Failure};
@@ -14,12 +15,16 @@ use futures::StreamExt;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use syndic_client::api::families::mandate::COLLECTIONS_QUERY;
+use syndic_client::api::number::Whole;
 use syndic_client::api::order::{ORDERS_QUERY_MAX, OrderQuery, OrderState, OrdersAnswer, OrdersRequest};
+use syndic_client::api::payment_check::{KEY_CHECKS_MAX, KeyCheck, KeyStatus, KeyToCheck, KnownPayment, OrderDetails};
 use syndic_client::api::routes::ORDERS_QUERY;
+use syndic_client::api::text::{AccountText, AssetText, IdText, RemittanceText, RunText};
 use syndic_client::api::transaction::{Direction, TransactionStatus};
 use syndic_client::client::Client;
 use syndic_types::codec::Text;
-use syndic_types::instruction::RUN_LABEL_BYTES_MAX;
+use syndic_types::instruction::{PaymentId, RUN_LABEL_BYTES_MAX};
+use syndic_types::numbers::Amount;
 
 /// How many transactions are asked for at once.
 const QUESTIONS_AT_ONCE: usize = 32;
@@ -28,6 +33,7 @@ const LOOKUPS_AT_ONCE: usize = 3;
 /// How often what is not known is asked for once more at the end.
 const LAST_QUESTIONS: usize = 5;
 const PAUSE: Duration = Duration::from_secs(1);
+const TEXTS_DIFFER: &str = "the payment's remittance text or end-to-end id differs from the file";
 
 /// Everything that asking for payments needs.
 pub(crate) struct Payments<'a> {
@@ -37,9 +43,153 @@ pub(crate) struct Payments<'a> {
     pub(crate) assets: &'a AssetBook,
 }
 
+/// What the ledger knows about the keys of some orders, by the orders' places.
+#[derive(Debug, Default)]
+pub(crate) struct Found {
+    /// Those that were paid, as the file says or otherwise, or that a stored file has.
+    pub(crate) outcomes: BTreeMap<usize, Outcome>,
+    /// The payments of those that were paid as the file says.
+    pub(crate) payments: Vec<(usize, PaymentId)>,
+    /// Those that a stored file has with other details.
+    pub(crate) pending_otherwise: BTreeSet<usize>,
+}
+
+/// Whether a payment has a row's remittance text in another Unicode form.
+fn has_other_form(order: &Order, paid: &KnownPayment) -> bool {
+    let mut forms = order.remittance.iter().flat_map(|text| unicode_forms(text.as_str()));
+    forms.any(|form| paid.has_remittance(Some(form.as_str())))
+}
+
+/// Whether a row and its payment differ only in texts that one of them lacks or has in another Unicode form, as after a
+/// change of the file's format.
+fn only_lacks_texts(order: &Order, paid: &KnownPayment, differs: &[String]) -> bool {
+    let is_lacking = |name: &String| match name.as_str() {
+        "end_to_end_id" => order.end_to_end_id.is_none() || paid.end_to_end_id.is_none(),
+        "remittance" => order.remittance.is_none() || paid.remittance_digest.is_none() || has_other_form(order, paid),
+        _ => false,
+    };
+    !differs.is_empty() && differs.iter().all(is_lacking)
+}
+
 impl Payments<'_> {
-    /// Those of some orders that were paid, by their place: as the file says, or otherwise.
-    pub(crate) async fn find(&self, orders: &[(usize, &Order)]) -> Result<BTreeMap<usize, Outcome>, Failure> {
+    /// Looks the keys of some orders up.
+    pub(crate) async fn find(&self, orders: &[(usize, &Order)]) -> Result<Found, Failure> {
+        let ask = async |chunk: &[(usize, &Order)]| {
+            let keys: Vec<KeyToCheck> = chunk.iter().map(|(_, order)| self.key_of(order)).collect();
+            self.client.check_keys(&keys, false).await
+        };
+        let mut answers = futures::stream::iter(orders.chunks(KEY_CHECKS_MAX)).map(ask).buffered(LOOKUPS_AT_ONCE);
+        let (mut found, mut undecided, mut last) = (Found::default(), Vec::new(), Id::default());
+        for chunk in orders.chunks(KEY_CHECKS_MAX) {
+            match answers.next().await {
+                Some(Ok(checks)) => {
+                    for (placed, check) in chunk.iter().zip(checks) {
+                        if !self.take(*placed, &check, &mut last, &mut found) {
+                            undecided.push(*placed);
+                        }
+                    }
+                }
+                Some(Err(error)) if !is_unavailable(&error) => return Err(error.into()),
+                _ => undecided.extend_from_slice(chunk),
+            }
+        }
+        found.outcomes.append(&mut self.find_in_history(&undecided).await?);
+        Ok(found)
+    }
+
+    fn key_of(&self, order: &Order) -> KeyToCheck {
+        let details = OrderDetails {
+            counterparty: AccountText(order.payee),
+            asset: AssetText(order.asset),
+            amount: Whole(order.amount.get()),
+            end_to_end_id: order.end_to_end_id.clone().map(IdText),
+            remittance: order.remittance.clone().map(RemittanceText),
+        };
+        let (owner, run, id) = (AccountText(order.payer), RunText(self.run.clone()), IdText(order.id.clone()));
+        match &order.debit {
+            Some(debit) => {
+                KeyToCheck::Collection { creditor: owner, run, id, details, payee: Some(AccountText(debit.to)) }
+            }
+            None => KeyToCheck::Order { payer: owner, run, id, details },
+        }
+    }
+
+    /// Notes the check of an order's key, and says whether that decides it. `last` is the transaction id of the order
+    /// before, which the lines of a chunk share.
+    fn take(&self, (place, order): (usize, &Order), check: &KeyCheck, last: &mut Id, found: &mut Found) -> bool {
+        if let Some(id) = check.transaction.as_ref().map(|id| id.0.to_string()).filter(|id| id.as_str() != &**last) {
+            *last = id.into();
+        }
+        let (transaction, height) = (last.clone(), check.height.map(|height| height.0));
+        let outcome = match (check.status, &check.first) {
+            // The ledger answers for the line of an unfinished all-or-nothing payout when it is sent again.
+            (KeyStatus::New, _) | (KeyStatus::Pending, None) => return true,
+            (KeyStatus::Same, first) => {
+                found.payments.extend(first.as_ref().map(|first| (place, first.payment.0)));
+                Outcome::PaidBefore { transaction, height }
+            }
+            (KeyStatus::Different, Some(first)) if only_lacks_texts(order, first, &check.differs) => {
+                found.payments.push((place, first.payment.0));
+                Outcome::PaidBefore { transaction, height }
+            }
+            (KeyStatus::Different, Some(first)) => {
+                let payment =
+                    Payment { payee: first.counterparty.0, asset: first.asset.0, amount: Amount::new(first.amount.0) };
+                let detail = self.difference(order, &payment).unwrap_or_else(|| {
+                    let is_payee = check.differs.iter().any(|name| name == "payee");
+                    String::from(if is_payee { "the collection was credited to another account" } else { TEXTS_DIFFER })
+                });
+                Outcome::PaidOtherwise { transaction, height, payment: Box::new(payment), detail }
+            }
+            (KeyStatus::Pending, Some(first)) => {
+                let (holder, awaited) = match &first.approval {
+                    Some(request) => (format!("the approval request {request:?}"), "approval or execution"),
+                    None => (format!("the stored file {transaction}"), "approval or its date"),
+                };
+                let is_resaved = check.differs == ["remittance"] && has_other_form(order, first);
+                let detail = if check.differs.is_empty() || is_resaved {
+                    format!("in {holder}, which awaits {awaited}")
+                } else {
+                    found.pending_otherwise.insert(place);
+                    format!("{holder} has this order with another {}", check.differs.join(", "))
+                };
+                Outcome::Pending { detail }
+            }
+            (KeyStatus::Different, None) | (KeyStatus::DetailsUnknown, _) => return false,
+        };
+        found.outcomes.insert(place, outcome);
+        true
+    }
+
+    /// How the parties or the amount of a payment differ from an order's.
+    fn difference(&self, order: &Order, payment: &Payment) -> Option<String> {
+        let wanted = Payment { payee: order.payee, asset: order.asset, amount: order.amount };
+        (*payment != wanted).then(|| {
+            let [wanted, paid] = [&wanted, payment].map(|each| match order.debit {
+                Some(_) => each.text(self.assets).replace(" to ", " from "),
+                None => each.text(self.assets),
+            });
+            format!("the file specifies {wanted}, but {paid} was paid")
+        })
+    }
+
+    /// Those of some order ids and payers that are not paid, by their places in the list.
+    pub(crate) async fn unpaid(&self, keys: &[(&str, &str)], are_collections: bool) -> Result<Vec<usize>, Failure> {
+        let (route, mut states) = (if are_collections { COLLECTIONS_QUERY } else { ORDERS_QUERY }, Vec::new());
+        for chunk in keys.chunks(ORDERS_QUERY_MAX) {
+            let queries = chunk.iter().map(|&(id, payer)| OrderQuery {
+                payer: payer.to_owned(),
+                run: self.run.to_string(),
+                id: id.to_owned(),
+            });
+            let answer: OrdersAnswer = self.client.query(route, &OrdersRequest { orders: queries.collect() }).await?;
+            states.extend(answer.orders.iter().map(|state| state.is_paid));
+        }
+        Ok((0..keys.len()).filter(|place| states.get(*place) != Some(&true)).collect())
+    }
+
+    /// Those of some orders that were paid, compared with the journal or with the postings of their transactions.
+    async fn find_in_history(&self, orders: &[(usize, &Order)]) -> Result<BTreeMap<usize, Outcome>, Failure> {
         let ask = async |chunk: &[(usize, &Order)]| {
             let queries = chunk.iter().map(|(_, order)| OrderQuery {
                 payer: order.payer.to_string(),
@@ -97,15 +247,10 @@ impl Payments<'_> {
             );
             return Outcome::Unknown { transaction: None, detail };
         };
-        let wanted = Payment { payee: order.payee, asset: order.asset, amount: order.amount };
-        let detail = if payment != wanted {
-            let [wanted, paid] = [&wanted, &payment].map(|each| match order.debit {
-                Some(_) => each.text(self.assets).replace(" to ", " from "),
-                None => each.text(self.assets),
-            });
-            format!("the file specifies {wanted}, but {paid} was paid")
+        let detail = if let Some(difference) = self.difference(order, &payment) {
+            difference
         } else if is_unchanged == Some(false) {
-            "the payment's remittance text or end-to-end id differs from the file".to_owned()
+            TEXTS_DIFFER.to_owned()
         } else {
             return Outcome::PaidBefore { transaction, height };
         };
@@ -148,7 +293,7 @@ impl Payments<'_> {
                 // One answer is enough for these.
                 open.retain(|place| !matches!(outcomes.get(place), Some(Outcome::Refused { .. })));
             }
-            for (place, found) in answer.unwrap_or_default() {
+            for (place, found) in answer.unwrap_or_default().outcomes {
                 let outcome = match outcomes.get(&place) {
                     Some(before) => own(before, found),
                     None => found,

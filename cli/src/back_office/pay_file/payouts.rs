@@ -47,13 +47,17 @@ fn totals_of(orders: &[Placed<'_>]) -> Option<Totals> {
     List::try_from(Vec::from_iter(totals)).ok()
 }
 
-/// Divides orders, which must be sorted by payer, into payouts and orders that go alone.
-pub(crate) fn divide<'a>(orders: &'a [Placed<'a>], mode: Mode) -> (Vec<Group<'a>>, Vec<Placed<'a>>) {
+/// Divides orders, which must be sorted by payer, into payouts and orders that go alone. Only some payers can sign a payout.
+pub(crate) fn divide<'a>(
+    orders: &'a [Placed<'a>],
+    mode: Mode,
+    can_sign: impl Fn(&AccountId) -> bool,
+) -> (Vec<Group<'a>>, Vec<Placed<'a>>) {
     let (mut groups, mut singles) = (Vec::new(), Vec::new());
     for orders in orders.chunk_by(|one, next| one.1.payer == next.1.payer) {
         let totals = totals_of(orders).filter(|_| orders.len() >= ORDERS_MIN || mode == Mode::AllOrNothing);
         match (orders.first(), totals) {
-            (Some((_, Order { payer, debit: None, .. })), Some(totals)) => {
+            (Some((_, Order { payer, debit: None, .. })), Some(totals)) if can_sign(payer) => {
                 groups.push(Group { payer: *payer, orders, totals })
             }
             _ => singles.extend_from_slice(orders),

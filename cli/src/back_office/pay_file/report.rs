@@ -1,7 +1,8 @@
 //! What became of a file: the result file, one line an order, and what it sums to, exactly.
 
 use super::orders::Order;
-use super::outcome::Outcome;
+use super::outcome::{Id, Outcome};
+use crate::back_office::stored_files::FileSummary;
 use crate::back_office::tables::formulas::guard;
 use crate::submission::ordering::Payment;
 use crate::terminal::failure::{Exit, Failure};
@@ -38,6 +39,15 @@ pub(crate) struct Summary {
     pub(crate) paid_otherwise: usize,
     pub(crate) refused: usize,
     pub(crate) unknown: usize,
+    /// In a stored file that awaits approval or its date.
+    #[serde(skip_serializing_if = "is_zero")]
+    pub(crate) pending: usize,
+    /// Paid before, and returned since, in full or in part.
+    #[serde(skip_serializing_if = "is_zero")]
+    pub(crate) returned: usize,
+    /// Paid before, and recalled since without an answer.
+    #[serde(skip_serializing_if = "is_zero")]
+    pub(crate) recalled: usize,
     /// Bad rows that were left out.
     pub(crate) skipped: usize,
     /// Rows that say something else than when they were sent or paid.
@@ -46,6 +56,9 @@ pub(crate) struct Summary {
     pub(crate) similar: usize,
     /// Warnings that did not stop the run.
     pub(crate) warnings: Vec<String>,
+    /// The files that were stored for approval or for their date.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(crate) stored_files: Vec<FileSummary>,
     /// At a dry run: the payers that lack funds.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(crate) shortfalls: Vec<String>,
@@ -64,12 +77,17 @@ pub(crate) struct Summary {
     pub(crate) milliseconds: Option<u64>,
 }
 
+const fn is_zero(count: &usize) -> bool {
+    *count == 0
+}
+
 impl Outcome {
     const fn name(&self) -> &'static str {
         match self {
             Self::Paid { .. } => "paid",
             Self::PaidBefore { .. } => "paid before",
             Self::PaidOtherwise { .. } => "paid otherwise",
+            Self::Pending { .. } => "pending",
             Self::Refused { .. } => "refused",
             Self::Unknown { .. } => "unknown",
         }
@@ -106,6 +124,7 @@ pub(crate) fn sum_up(
             Some(Outcome::Paid { .. }) => (Some(&mut summary.paid), true),
             Some(Outcome::PaidBefore { .. }) => (Some(&mut summary.paid_before), true),
             Some(Outcome::PaidOtherwise { .. }) => (Some(&mut summary.paid_otherwise), true),
+            Some(Outcome::Pending { .. }) => (Some(&mut summary.pending), false),
             Some(Outcome::Refused { .. }) => (Some(&mut summary.refused), false),
             Some(Outcome::Unknown { .. }) => (Some(&mut summary.unknown), false),
         };
@@ -128,11 +147,13 @@ impl Summary {
             0 => String::new(),
             count => format!("{count} paid with different details, "),
         };
+        let pending = if self.pending > 0 { format!(", {} pending", self.pending) } else { String::new() };
         let head = if self.is_dry_run {
-            let decided = [self.paid_before, self.paid_otherwise, self.refused, self.unknown].into_iter().sum();
+            let decided =
+                [self.paid_before, self.paid_otherwise, self.pending, self.refused, self.unknown].into_iter().sum();
             let refused = if self.refused > 0 { format!(", {} would be refused", self.refused) } else { String::new() };
             format!(
-                "run {}: {} orders; {} paid before, {otherwise}{} would be paid{refused}; nothing was sent",
+                "run {}: {} orders; {} paid before, {otherwise}{} would be paid{refused}{pending}; nothing was sent",
                 self.run,
                 self.orders,
                 self.paid_before,
@@ -140,7 +161,7 @@ impl Summary {
             )
         } else {
             format!(
-                "run {}: {} orders; {} paid, {} paid before, {otherwise}{} refused, {} unknown",
+                "run {}: {} orders; {} paid, {} paid before, {otherwise}{} refused, {} unknown{pending}",
                 self.run, self.orders, self.paid, self.paid_before, self.refused, self.unknown
             )
         };
@@ -148,10 +169,17 @@ impl Summary {
         if self.skipped > 0 {
             lines.push(format!("{} invalid rows skipped", self.skipped));
         }
+        if self.returned > 0 || self.recalled > 0 {
+            lines.push(format!(
+                "of the orders paid before, {} were returned and {} are recalled",
+                self.returned, self.recalled
+            ));
+        }
         lines.extend(self.amounts.iter().map(|(name, amount)| format!("  {name:<14} {amount:>20}")));
         lines.extend((!self.totals.is_empty()).then(|| "by payee's institution:".to_owned()));
         lines.extend(self.totals.iter().map(|(name, amount)| format!("  {name:<14} {amount:>20}")));
         lines.extend(self.shortfalls.iter().cloned());
+        lines.extend(self.stored_files.iter().map(FileSummary::text));
         lines.extend(self.result.iter().map(|path| format!("result file {path}")));
         lines.extend(self.status_report.iter().map(|path| format!("status report {path}")));
         lines.join("\n")
@@ -170,11 +198,12 @@ pub(crate) fn beside(path: &Path, suffix: &str) -> PathBuf {
     PathBuf::from(name)
 }
 
-/// Writes the result file, whole or not at all.
+/// Writes the result file, whole or not at all. `remarks` are the details of orders that were paid before, by their place.
 pub(crate) fn write_result(
     path: &Path,
     orders: &[Order],
     outcomes: &BTreeMap<usize, Outcome>,
+    remarks: &BTreeMap<usize, String>,
     decimals_of: &dyn Fn(AssetCode) -> u8,
 ) -> Result<(), Failure> {
     // The orders are paid all the same, which the status for wrong usage denies.
@@ -197,8 +226,9 @@ pub(crate) fn write_result(
                 (transaction.clone(), *height, detail.clone())
             }
             Outcome::Paid { transaction, height } | Outcome::PaidBefore { transaction, height } => {
-                (transaction.clone(), *height, String::new())
+                (transaction.clone(), *height, remarks.get(&place).cloned().unwrap_or_default())
             }
+            Outcome::Pending { detail } => (Id::default(), None, detail.clone()),
             Outcome::Refused { transaction, detail, .. } | Outcome::Unknown { transaction, detail } => {
                 (transaction.clone().unwrap_or_default(), None, detail.clone())
             }
@@ -245,6 +275,8 @@ mod tests {
             remittance: None,
             end_to_end_id: None,
             debit: None,
+            execution: None,
+            payee_name: None,
         }
     }
 
@@ -277,7 +309,7 @@ mod tests {
         let path = std::env::temp_dir().join(format!("syndic-result-{}.csv", std::process::id()));
         let orders = [order("YZ", 1250, "CZK")];
         let outcomes = BTreeMap::from([(0, Outcome::not_sent("a \"b\", c".to_owned()))]);
-        write_result(&path, &orders, &outcomes, &|_| 2).unwrap();
+        write_result(&path, &orders, &outcomes, &BTreeMap::new(), &|_| 2).unwrap();
         let text = std::fs::read_to_string(&path).unwrap();
         let expected = format!("1,2,{},{},12.50,CZK,refused,,,\"a \"\"b\"\", c\"", orders[0].payer, orders[0].payee);
         assert_eq!(text.lines().nth(1), Some(expected.as_str()));
@@ -288,7 +320,7 @@ mod tests {
     fn a_device_is_written_to_and_never_replaced() {
         let path = std::env::temp_dir().join(format!("syndic-device-{}", std::process::id()));
         std::os::unix::fs::symlink("/dev/null", &path).unwrap();
-        let written = write_result(&path, &[order("YZ", 1250, "CZK")], &BTreeMap::new(), &|_| 2);
+        let written = write_result(&path, &[order("YZ", 1250, "CZK")], &BTreeMap::new(), &BTreeMap::new(), &|_| 2);
         let target = std::fs::read_link(&path);
         std::fs::remove_file(&path).unwrap();
         written.unwrap();
@@ -306,7 +338,7 @@ mod tests {
         let summary = sum_up(&orders, &outcomes, &|_| 2);
         assert_eq!((summary.paid_otherwise, summary.refused, summary.paid_before), (1, 0, 0));
         assert_eq!((summary.totals["YZ"].as_str(), summary.amounts["paid otherwise"].as_str()), ("1.00", "1.00"));
-        write_result(&path, &orders, &outcomes, &|_| 2).unwrap();
+        write_result(&path, &orders, &outcomes, &BTreeMap::new(), &|_| 2).unwrap();
         let text = std::fs::read_to_string(&path).unwrap();
         assert!(text.ends_with(",1.00,CZK,paid otherwise,t1,7,the file says 3.00\n"), "{text}");
         std::fs::remove_file(&path).unwrap();

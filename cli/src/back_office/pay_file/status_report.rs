@@ -20,6 +20,8 @@ pub(crate) struct Results<'a> {
     pub(crate) run: &'a str,
     pub(crate) orders: &'a [Order],
     pub(crate) outcomes: &'a BTreeMap<usize, Outcome>,
+    /// The orders whose payment was returned in full, each with that in words.
+    pub(crate) returned: &'a BTreeMap<usize, String>,
     /// The rows that were skipped, in the order of their lines.
     pub(crate) faults: &'a [Fault],
 }
@@ -27,13 +29,16 @@ pub(crate) struct Results<'a> {
 impl Results<'_> {
     fn status(&self, line: usize) -> Status<'_> {
         let place = self.orders.binary_search_by_key(&line, |order| order.line);
+        if let Some(reason) = place.ok().and_then(|place| self.returned.get(&place)) {
+            return Status::Rejected(NARRATIVE, reason);
+        }
         match place.ok().and_then(|place| self.outcomes.get(&place)) {
             Some(Outcome::Paid { .. } | Outcome::PaidBefore { .. }) => Status::Settled,
             Some(Outcome::PaidOtherwise { detail, .. }) => Status::Rejected(iso_code("order_repeated"), detail),
             Some(Outcome::Refused { detail, code, .. }) => {
                 Status::Rejected(code.as_deref().map_or(NARRATIVE, iso_code), detail)
             }
-            Some(Outcome::Unknown { .. }) => Status::Pending,
+            Some(Outcome::Unknown { .. } | Outcome::Pending { .. }) => Status::Pending,
             None => {
                 let fault = self
                     .faults

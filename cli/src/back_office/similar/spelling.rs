@@ -1,6 +1,6 @@
 //! What spreadsheets and keyboards do to run labels and order ids.
 
-use icu_normalizer::ComposingNormalizerBorrowed;
+use icu_normalizer::{ComposingNormalizerBorrowed, DecomposingNormalizerBorrowed};
 
 /// A spreadsheet keeps this many digits of a number and replaces the rest by zeros.
 const DIGITS_KEPT: usize = 15;
@@ -37,6 +37,22 @@ pub(super) fn fold(text: &str) -> String {
     let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
     let text = text.trim_start_matches('\'');
     plain_number(text).unwrap_or_else(|| without_padding(text))
+}
+
+/// A text in the Unicode forms NFC and NFD, which look the same; nothing for ASCII, which has one form.
+pub(crate) fn unicode_forms(text: &str) -> Vec<String> {
+    if text.is_ascii() {
+        return Vec::new();
+    }
+    vec![
+        ComposingNormalizerBorrowed::new_nfc().normalize(text).into_owned(),
+        DecomposingNormalizerBorrowed::new_nfd().normalize(text).into_owned(),
+    ]
+}
+
+/// An end-to-end id in a form to compare; none if it identifies nothing.
+pub(super) fn reference(text: &str) -> Option<String> {
+    Some(fold(text)).filter(|folded| !matches!(folded.as_str(), "" | "notprovided"))
 }
 
 /// A number without its plus sign, padding, thousands separators and zeros at the end of its fraction.

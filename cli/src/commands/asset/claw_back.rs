@@ -98,7 +98,7 @@ impl ClawBack {
                 output::note(format_args!("note:  the claw-back ends {}, which reserves {units}", each.name));
             }
             let ended: Vec<String> = reservations.iter().take(count).map(|each| each.entry.clone()).collect();
-            if !ended.is_empty() && signing.unsigned.is_none() {
+            if !ended.is_empty() && !signing.is_deferred() {
                 output::note(format_args!(
                     "note:  a retry with --reference also needs --end-reservation {}",
                     ended.join(",")

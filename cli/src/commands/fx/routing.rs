@@ -3,10 +3,10 @@
 //! A payment goes on to the next route only after the node's dry run has refused the one before, when nothing is queued. All
 //! attempts have the same reference or the same idempotency key.
 
-use super::repeating::{applied_before, check_unused};
 use super::{Exchange, Route};
+use crate::back_office::similar::single::{Single, first_use, instructions_of};
 use crate::context::{AssetBook, GlobalArguments};
-use crate::submission::acting::{Signed, SigningArguments, act_signed, with_reference};
+use crate::submission::acting::{Signed, SigningArguments, act_signed, parse, with_reference};
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use std::collections::BTreeMap;
@@ -23,6 +23,7 @@ use syndic_types::families::fx::{Hop, Instruction};
 use syndic_types::hash::parse_hex;
 use syndic_types::instruction::{ORDER_ID_BYTES_MAX, REMITTANCE_BYTES_MAX};
 use syndic_types::numbers::Amount;
+use syndic_types::transaction::TransactionId;
 
 /// The refusals that a provider or its quote can cause.
 const PROVIDER_FAULTS: &[&str] = &[
@@ -118,6 +119,7 @@ pub(super) struct Paying<'a> {
     pub(super) worst: Option<(u64, u64)>,
     pub(super) end_to_end_id: Option<Text<ORDER_ID_BYTES_MAX>>,
     pub(super) remittance: Option<Text<REMITTANCE_BYTES_MAX>>,
+    pub(super) allow_similar: bool,
 }
 
 impl Paying<'_> {
@@ -176,14 +178,17 @@ impl Paying<'_> {
         Ok(None)
     }
 
-    /// Whether an instruction has this payment's payer, payee, assets and fixed amount.
+    /// Whether an instruction has this payment's payer, payee, assets, fixed amount and texts.
     fn is_made_by(&self, instruction: &syndic_types::instruction::Instruction, amount: Amount) -> bool {
         let syndic_types::instruction::Instruction::Fx(own) = instruction else { return false };
-        let Instruction::Pay { from, to, asset, route, pay, receive, is_receive_exact, .. } = &**own else {
+        let Instruction::Pay { from, to, asset, route, pay, receive, is_receive_exact, end_to_end_id, remittance } =
+            &**own
+        else {
             return false;
         };
         let fixed = if *is_receive_exact { *receive } else { *pay };
         (*from, *to, fixed, *is_receive_exact) == (self.from, self.to, amount, self.exchange.paying.is_some())
+            && (end_to_end_id, remittance) == (&self.end_to_end_id, &self.remittance)
             && route.last().is_some_and(|last| (*asset, last.asset) == self.exchange.assets())
     }
 
@@ -205,25 +210,62 @@ impl Paying<'_> {
         signing: &SigningArguments,
     ) -> Result<(), Failure> {
         let amount = book.amount(&self.exchange.amount, self.exchange.asset.as_str())?;
+        if let Some(first) = first_use(client, signing).await?.filter(|_| !signing.is_deferred()) {
+            return self.repeat((global, client, book), signing, first, amount).await;
+        }
+        if !self.allow_similar {
+            self.single(amount).check(client, book, signing).await?;
+        }
         let routes = self.exchange.routes(client, book, &[self.from, self.to]).await;
-        let routes = match routes.map_err(|failure| self.warn_of_earlier(failure, signing)) {
-            Err(failure) if signing.idempotency_key.is_none() || signing.unsigned.is_some() => return Err(failure),
-            routes => routes,
-        };
+        let routes = routes.map_err(|failure| self.warn_of_earlier(failure, signing))?;
         // The ledger applies an idempotency key once, so such a payment needs no note about its reference.
         let signing = if signing.idempotency_key.is_some() { signing.clone() } else { with_reference(signing)? };
         let signed = Signed { signing: &signing, keys: signing.keys()?, secret: None };
-        // The ledger checks the key before anything else, so any attempt reveals an earlier use of it.
-        let outcome = match routes {
-            Ok(routes) => self.pay_by((global, client, book), &signed, &routes).await,
-            Err(failure) => check_unused(client, &signed).await.and(Err(failure)),
-        };
-        let Err(failure) = outcome else { return Ok(()) };
-        match applied_before(client, &failure).await?.filter(|first| self.is_made_by(first, amount)) {
-            // The ledger answers the same instruction with its first outcome.
-            Some(first) => act_signed(global, client, &signed, book, vec![first]).await.map(drop),
+        let Err(failure) = self.pay_by((global, client, book), &signed, &routes).await else { return Ok(()) };
+        // A copy of this command may have won the race, and a node of an older release cannot look a key up.
+        let is_conflict = failure.code.as_deref() == Some("idempotency_key_conflict");
+        match failure.payment_transaction.clone().filter(|_| is_conflict) {
+            Some(first) => self.repeat((global, client, book), &signing, parse("transaction", &first)?, amount).await,
             None => Err(failure),
         }
+    }
+
+    /// The payment as the payee receives it.
+    fn single(&self, amount: Amount) -> Single<'_> {
+        Single {
+            payer: self.from,
+            payee: Some(self.to),
+            credited: None,
+            asset: self.exchange.assets().1,
+            amount: self.exchange.paying.map(|_| amount),
+            order: None,
+            end_to_end_id: self.end_to_end_id.as_ref().map(Text::as_str),
+            remittance: self.remittance.as_ref().map(Text::as_str),
+        }
+    }
+
+    /// Has the ledger say whether this is the payment that used the idempotency key. That needs no quote: the ledger
+    /// checks the key before anything else, and from protocol 4 on it ignores the route. An older key needs the very
+    /// same instruction.
+    async fn repeat(
+        &self,
+        (global, client, book): (&GlobalArguments, &Client, &AssetBook),
+        signing: &SigningArguments,
+        first: TransactionId,
+        amount: Amount,
+    ) -> Result<(), Failure> {
+        let applied = instructions_of(client, first).await?.into_iter().find(|each| self.is_made_by(each, amount));
+        let instruction = match applied {
+            Some(instruction) => instruction,
+            None => {
+                // The payer cannot be its own provider, so this route never pays.
+                let assets = self.exchange.assets();
+                let hops = vec![Hop { provider: self.from, asset: assets.1 }];
+                self.instruction(&Route { assets, hops, outputs: Vec::new(), paid: amount, received: amount })?.into()
+            }
+        };
+        let signed = Signed { signing, keys: signing.keys()?, secret: None };
+        act_signed(global, client, &signed, book, vec![instruction]).await.map(drop)
     }
 
     async fn pay_by(
@@ -242,7 +284,7 @@ impl Paying<'_> {
             return pay(self.taken(client, signed, routes).await?.unwrap_or(preferred)).await;
         }
         // A transaction file has no dry run.
-        if signing.unsigned.is_some() && self.accepts(preferred, preferred) {
+        if signing.is_deferred() && self.accepts(preferred, preferred) {
             return pay(preferred).await;
         }
         let mut refused: Option<Failure> = None;

@@ -1,5 +1,6 @@
 //! Reading a payment file, and checking it and its accounts before anything is sent.
 
+use super::rejection::{INVALID_FILE, SIGNING_KEY};
 use super::{PayFile, Purpose, Written, run_label};
 use crate::back_office::pay_file::accounts::{Accounts, payers_of};
 use crate::back_office::pay_file::columns::Fault;
@@ -15,8 +16,8 @@ use crate::context::AssetBook;
 use crate::signing::key_file;
 use crate::signing::signing_key::SigningKey;
 use crate::terminal::failure::Failure;
-use crate::terminal::output;
 use crate::terminal::progress::Progress;
+use crate::terminal::{output, quoting};
 use std::collections::BTreeSet;
 use syndic_client::client::Client;
 use syndic_types::account::AccountId;
@@ -102,8 +103,8 @@ impl PayFile {
         if self.all_or_nothing && payers_of(&orders).len() > 1 {
             return Err(self.input.fault("--all-or-nothing needs a file with one payer; nothing was paid"));
         }
-        let keys = self.keys()?;
-        let accounts = Accounts::look_up(client, &orders).await?;
+        let keys = self.keys().map_err(|failure| failure.code(SIGNING_KEY))?;
+        let accounts = Accounts::look_up(client, &orders, &keys).await?;
         let able: BTreeSet<AccountId> = accounts.signers(&orders, &keys).into_keys().collect();
         orders.retain(|order| {
             let fault = self.fault_of(order, &accounts, &keys, &able);
@@ -163,11 +164,10 @@ impl PayFile {
             other => self.input.fault(other),
         })?;
         let path = beside(&self.input.file, ".layout.toml");
+        let (shown, word) = (path.display(), quoting::path(&path));
         let next = match reading.save_layout(&path)? {
-            true => format!("this layout is saved as {0}: check it, and pass --layout {0}", path.display()),
-            false => {
-                format!("{0} has another layout: pass --layout {0}, or delete it to save this one", path.display())
-            }
+            true => format!("this layout is saved as {shown}: check it, and pass --layout {word}"),
+            false => format!("{shown} has another layout: pass --layout {word}, or delete it to save this one"),
         };
         if self.dry_run {
             output::note(format_args!("note:  {next}"));
@@ -198,7 +198,7 @@ impl PayFile {
             );
             let file = orders::read(reading, &known, || progress.advance(1));
             progress.finish();
-            file.map_err(|error| self.input.fault(error))
+            file.map_err(|error| self.input.fault(error).code(INVALID_FILE))
         };
         let file = read(&directory)?;
         if !directory.fetch(client).await? {
@@ -208,7 +208,7 @@ impl PayFile {
         read(&directory)
     }
 
-    /// Refuses a message whose control totals are wrong, or that asks for what can't be done now.
+    /// Refuses a message whose control totals are wrong, or that asks for what cannot be done.
     fn check_message(&self, message: &Message, warnings: &mut Vec<String>) -> Result<(), Failure> {
         let found = message.found.borrow();
         if let Some(fault) = found.initiation.control_faults().first() {
@@ -218,32 +218,11 @@ impl PayFile {
                 .hint("export the file again")
                 .code("control_totals_differ"));
         }
-        if let Some(line) = found.conversion {
-            return Err(self
-                .input
-                .fault(format!("line {line}: the transaction asks for a currency conversion; nothing was paid")));
+        if let Some(objection) = found.objection(self.input.book_separately) {
+            let failure = self.input.fault(format!("{}; nothing was paid", objection.reason));
+            return Err(failure.hint(objection.hint).code(objection.code));
         }
-        let now = jiff::Timestamp::from_millisecond(i64::try_from(crate::clock::now().get()).unwrap_or_default())
-            .unwrap_or_default();
-        let today = now.to_zoned(jiff::tz::TimeZone::system()).date().to_string();
-        let dates = || found.initiation.batches.iter().map(|batch| &batch.date).filter(|date| !date.is_empty());
-        if let Some(date) = dates().max().filter(|date| **date > today && !self.early) {
-            let reason = format!("the file requests execution on {date}");
-            if !self.dry_run {
-                return Err(self
-                    .input
-                    .fault(format!("{reason}; nothing was paid"))
-                    .hint("run the command on that day, or add --early to execute it now"));
-            }
-            warnings.push(format!("{reason}, so it is refused before that day without --early"));
-        }
-        // Files say 1999-01-01 for "as soon as possible".
-        warnings.extend(
-            dates()
-                .min()
-                .filter(|date| **date < today && *date != "1999-01-01")
-                .map(|date| format!("the file requests execution on {date}, which has passed: it is executed now")),
-        );
+        warnings.extend(found.warnings());
         Ok(())
     }
 
@@ -268,8 +247,8 @@ impl PayFile {
         if accounts.missing.contains(&order.payer) || able.contains(&order.payer) {
             return None;
         }
-        // Whoever only looks needs no key.
-        if self.dry_run && keys.is_empty() {
+        // A dry run needs no key, and the ledger checks the key that submits a file for approval.
+        if self.dry_run && keys.is_empty() || self.stored.for_approval {
             return None;
         }
         Some(format!("the given keys cannot sign for {}", order.payer))

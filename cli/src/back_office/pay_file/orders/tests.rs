@@ -2,6 +2,7 @@ use super::*;
 use crate::back_office::pay_file::layout::Layout;
 use crate::back_office::pay_file::layout::tests::BERKA;
 use crate::back_office::tables::source::readings;
+use crate::back_office::tables::workbook::{self, Cell, SheetWriter, Workbook};
 
 const HEAD: &str = "order_id;account_id;bank_to;account_to;amount;k_symbol\n";
 
@@ -15,9 +16,90 @@ pub(crate) fn reading<'a>(text: &'a str, layout: &str) -> Result<Reading<'a>, St
 }
 
 pub(crate) fn read_as(text: &str, layout: &str) -> Result<OrderFile, String> {
+    orders_of(&reading(text, layout)?)
+}
+
+fn orders_of(reading: &Reading<'_>) -> Result<OrderFile, String> {
     let directory = &Directory::of(["KA", "YZ", "ST"].map(|code| code.parse().unwrap()));
     let known = Known { decimals_of: &|asset| (asset == "CZK").then_some(2), directory, creditor: None };
-    read(&reading(text, layout)?, &known, || ())
+    read(reading, &known, || ())
+}
+
+/// A file with one more column than its layout knows, and one row for each of its cells.
+fn with_column(heading: &str, cells: &[&str]) -> String {
+    let rows: Vec<String> = cells.iter().enumerate().map(|(id, cell)| format!("{id};1;YZ;5;1.00;x;{cell}\n")).collect();
+    format!("{};{heading}\n{}", HEAD.trim(), rows.concat())
+}
+
+#[test]
+fn a_currency_or_unit_above_the_amounts_must_be_that_of_the_layout() {
+    let read = |title: &str, heading: &str, unit: &str| {
+        let layout = BERKA.replace("column = \"amount\"", &format!("column = {heading:?}\n{unit}"));
+        let text = format!("{title}\n{}1;1;YZ;5;350;x\n", HEAD.replace("amount", heading));
+        read_as(&text, &layout).map(|file| file.orders[0].amount.get())
+    };
+    assert_eq!(read("", "Amount (CZK)", ""), Ok(35_000));
+    assert_eq!(read("", "Amount (cents)", "unit = '0.01'"), Ok(350));
+    assert_eq!(read("Amounts in thousands", "amount", "unit = '1000'"), Ok(35_000_000));
+    for (title, heading, unit, expected) in [
+        ("", "Amount (USD)", "", "the heading \"Amount (USD)\" on line 2 states another currency than CZK"),
+        ("", "Amount (cents)", "", "set unit = \"0.01\""),
+        ("", "金额(分)", "unit = '1'", "set unit = \"0.01\""),
+        ("", "Amount (minor units)", "", "smallest unit"),
+        ("Currency: EUR", "amount", "", "the title \"Currency: EUR\" on line 1"),
+        ("单位：万", "amount", "", "set unit = \"10000\""),
+    ] {
+        let error = read(title, heading, unit).unwrap_err();
+        assert!(error.contains(expected), "{error}");
+    }
+}
+
+#[test]
+fn a_column_that_the_layout_lacks_cannot_contradict_an_order() {
+    for (heading, cells) in [
+        ("Currency", ["czk", "Kč", "", "USD"]),
+        ("币种", ["CZK", "CZK", "CZK", "DEM"]),
+        ("Unit", ["Sales", "CZK", "", "cents"]),
+        ("Payment method", ["SEPA transfer", "TRF", "银行转账", "Bank cheque"]),
+        ("Execution date", ["2027-03-01", "ASAP", "", "next week"]),
+    ] {
+        let text = with_column(heading, &cells);
+        let file = read_text(&text).unwrap();
+        let [fault] = file.faults.as_slice() else { panic!("{file:?}") };
+        assert_eq!((file.orders.len(), fault.line, fault.column.as_str()), (3, 5, heading));
+        assert!(fault.reason.contains(cells[3]) && file.unused_columns.is_empty(), "{file:?}");
+        assert_eq!(read_as(&text, &format!("ignore = [{heading:?}]{BERKA}")).unwrap().orders.len(), 4);
+    }
+}
+
+#[test]
+fn a_layout_reads_dates_names_and_references_that_it_does_not_name() {
+    let first = |heading: &str, cells: &[&str]| read_text(&with_column(heading, cells)).unwrap().orders.remove(0);
+    let march = Some(Execution::Date(jiff::civil::date(2027, 3, 1)));
+    assert_eq!(first("Execution date", &["01/03/2027", "13/03/2027"]).execution, march);
+    assert_eq!(first("付款日期", &["03/01/2027", "03/13/2027"]).execution, march);
+    assert_eq!(first("Beneficiary name", &["Ann Lee"]).payee_name.as_deref(), Some("Ann Lee"));
+    assert_eq!(
+        first("Creditor reference", &["RF18 5390 0754 7034"]).remittance.unwrap().as_str(),
+        "RF18539007547034 x"
+    );
+}
+
+#[test]
+fn a_workbook_keeps_its_execution_times_and_its_hidden_rows_are_not_paid() {
+    let headings: Vec<&str> = HEAD.trim().split(';').chain(["Execution date"]).collect();
+    let mut sheet = SheetWriter::new("Orders", &headings).unwrap();
+    for id in ["1", "2"] {
+        sheet.add([id, "1", "YZ", "5", "2000.00", "x"].map(Cell::Text)).unwrap();
+    }
+    let format = rust_xlsxwriter::Format::new().set_num_format("yyyy-mm-dd hh:mm");
+    sheet.sheet.write_number_with_format(1, 6, 46_447.75, &format).unwrap().set_row_hidden(2).unwrap();
+    let workbook = Workbook::open(workbook::bytes_of([sheet]).unwrap()).unwrap();
+    let reading = Reading::by(Layout::parse(BERKA).unwrap(), workbook.sheets(None).unwrap()).unwrap();
+    let file = orders_of(&reading).unwrap();
+    let ([order], [fault]) = (file.orders.as_slice(), file.faults.as_slice()) else { panic!("{file:?}") };
+    assert_eq!(order.execution, Some(Execution::Local(jiff::civil::date(2027, 3, 1).at(18, 0, 0, 0))));
+    assert!(fault.to_string().starts_with("line 3: the row is hidden"), "{fault}");
 }
 
 #[test]
@@ -89,6 +171,7 @@ fn each_fault_names_line_column_and_reason() {
     check("2;1;YZ;5;1;x;y", "", "7 cells");
     check("2;1;YZ;5;1;x\0", "k_symbol", "NUL");
     check(&format!("2;1;YZ;5;1;{}", "x".repeat(141)), "k_symbol", "at most 140");
+    check(&format!("2;1;YZ;{};1;x", "5".repeat(9_000)), "account_to", "5…\" has 9000 bytes");
     check("2;1;YZ;5;1;a\u{7}", "k_symbol", "control character");
 }
 

@@ -8,6 +8,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use syndic_client::api::number::Whole;
 use syndic_client::api::order::{OrderQuery, OrderState, OrdersAnswer, OrdersRequest};
+use syndic_client::api::payment_check::KEY_CHECKS;
 use syndic_client::api::routes;
 use syndic_client::api::transaction::{BatchAnswer, BatchItem, Direction, Posting, StatusesAnswer, StatusesRequest};
 use syndic_types::hash::Digest;
@@ -131,6 +132,10 @@ impl Toy {
     }
 
     fn answer(&mut self, path: &str, body: &[u8], fate: Fate) -> String {
+        // Like a node of release 0.2.0, the toy cannot check keys.
+        if path == KEY_CHECKS {
+            return serde_json::to_string(&Problem::new(ProblemKind::NotFound, "no such route")).unwrap();
+        }
         if path == routes::ORDERS_QUERY {
             let request: OrdersRequest = serde_json::from_slice(body).unwrap();
             let orders = request.orders.into_iter().map(|query| self.order_state(query)).collect();
@@ -183,7 +188,9 @@ async fn serve(toy: Arc<Mutex<Toy>>) -> String {
                 answer.filter(|_| fate != Fate::LostAfter)
             };
             if let Some(answer) = answer {
-                let head = format!("HTTP/1.1 200 OK\r\ncontent-length: {}\r\nconnection: close\r\n\r\n", answer.len());
+                let status = if path == KEY_CHECKS { "404 Not Found" } else { "200 OK" };
+                let head =
+                    format!("HTTP/1.1 {status}\r\ncontent-length: {}\r\nconnection: close\r\n\r\n", answer.len());
                 stream.write_all(head.as_bytes()).await.unwrap();
                 stream.write_all(answer.as_bytes()).await.unwrap();
             }
@@ -204,6 +211,8 @@ fn order(id: usize, amount: u64) -> Order {
         remittance: None,
         end_to_end_id: None,
         debit: None,
+        execution: None,
+        payee_name: None,
     }
 }
 
@@ -332,7 +341,7 @@ async fn a_row_that_was_edited_is_never_said_to_be_paid_when_its_old_content_was
             assert_eq!((payment.amount, *height), (Amount::new(100), Some(7)));
         }
     };
-    check(&payments.find(&all).await.unwrap());
+    check(&payments.find(&all).await.unwrap().outcomes);
     // What comes out of sending is compared too.
     let by = |transaction: &str| Outcome::PaidBefore { transaction: transaction.into(), height: None };
     let mut sent: BTreeMap<usize, Outcome> = (0..4).map(|place| (place, by("x"))).collect();
@@ -413,6 +422,9 @@ async fn a_payment_that_a_node_has_forgotten_is_asked_of_the_others_and_holds_up
     for (asked, expected) in [(1, (0, 0, 0, 1)), (2, (0, 1, 0, 0))] {
         let client = Client::of_nodes(&nodes[..asked]).unwrap();
         let payments = Payments { client: &client, run: &"run".parse().unwrap(), noted: &noted, assets: &assets };
-        assert_eq!(count(&payments.find(&orders.iter().enumerate().collect::<Vec<_>>()).await.unwrap()), expected);
+        assert_eq!(
+            count(&payments.find(&orders.iter().enumerate().collect::<Vec<_>>()).await.unwrap().outcomes),
+            expected
+        );
     }
 }

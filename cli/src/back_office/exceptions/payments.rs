@@ -1,0 +1,192 @@
+//! The payments of a period that were returned, recalled or refused.
+
+use super::{Exception, Findings, Inquiry};
+use crate::back_office::statuses::{self, Statuses};
+use crate::terminal::failure::Failure;
+use crate::terminal::quoting::word;
+use std::collections::{BTreeMap, BTreeSet};
+use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
+use syndic_client::api::families::mandate::COLLECTIONS_QUERY;
+use syndic_client::api::order::{ORDERS_QUERY_MAX, OrderQuery, OrdersAnswer, OrdersRequest};
+use syndic_client::api::payment_record::PaymentRecordKind;
+use syndic_client::api::payment_status::{PaymentStatus, REFUSED_PAYMENTS, RETURNED_PAYMENTS, TrackedPayment};
+use syndic_client::api::refusal::ORDER_REPEATED;
+use syndic_client::api::routes::ORDERS_QUERY;
+use syndic_client::api::text::AccountText;
+use syndic_types::instruction::{Actor, PaymentId};
+
+const NEW_ORDER: &str =
+    "settle it in your books. If it is still owed, correct the cause and pay it under a new order id";
+
+fn name(account: Option<&AccountText>) -> String {
+    account.map(|account| account.0.to_string()).unwrap_or_default()
+}
+
+fn order_key(payment: &TrackedPayment) -> Option<OrderQuery> {
+    let payer = name(payment.creditor.as_ref().or(payment.originator.as_ref()));
+    Some(OrderQuery { payer, run: payment.run.clone()?, id: payment.order.clone()? })
+}
+
+/// Whether two payments move the same money.
+fn is_same(one: &TrackedPayment, other: &TrackedPayment) -> bool {
+    (&one.originator, &one.beneficiary, &one.asset, one.amount)
+        == (&other.originator, &other.beneficiary, &other.asset, other.amount)
+}
+
+/// Keeps only the last refusal of each order.
+fn last_attempts(mut refused: Vec<TrackedPayment>) -> Vec<TrackedPayment> {
+    let mut seen = BTreeSet::new();
+    refused.reverse();
+    refused.retain(|payment| order_key(payment).is_none_or(|key| seen.insert((payment.creditor.is_some(), key))));
+    refused.reverse();
+    refused
+}
+
+impl Inquiry<'_> {
+    pub(super) async fn add_payments(&self, findings: &mut Findings) -> Result<(), Failure> {
+        let (account, institution) = match self.owner {
+            Actor::Account(account) => (Some(AccountText(account)), None),
+            Actor::Institution(code) => (None, Some(code.to_string())),
+        };
+        let query = BookingsQuery { account, institution, limit: Some(BOOKINGS_LIMIT_MAX), ..self.period.query()? };
+        let returned = statuses::list(self.client, RETURNED_PAYMENTS, query.clone(), usize::MAX).await?;
+        let refused = statuses::list(self.client, REFUSED_PAYMENTS, query, usize::MAX).await?;
+        for Statuses { missing_through, is_unsupported, .. } in [&returned, &refused] {
+            if *is_unsupported {
+                findings.add_gap(
+                    "this node is of an earlier release, and lists no returned or refused payments".to_owned(),
+                );
+            }
+            if let Some(height) = missing_through {
+                findings.add_gap(format!(
+                    "this node lacks history up to block {height}, which the period needs; use --node to choose a node that \
+                     retains the full history"
+                ));
+            }
+        }
+        findings.exceptions.extend(returned.payments.iter().filter_map(|payment| self.of_returned(payment)));
+        let unpaid = self.still_unpaid(last_attempts(refused.payments)).await?;
+        findings.exceptions.extend(unpaid.iter().map(|payment| self.of_refused(payment)));
+        Ok(())
+    }
+
+    fn owns(&self, account: Option<&AccountText>) -> bool {
+        account.is_some_and(|account| match self.owner {
+            Actor::Account(own) => own == account.0,
+            Actor::Institution(code) => code == account.0.institution,
+        })
+    }
+
+    /// Leaves out the refused orders that were paid since, and those that were refused as repeats of the same payment.
+    async fn still_unpaid(&self, refused: Vec<TrackedPayment>) -> Result<Vec<TrackedPayment>, Failure> {
+        let mut paid_by: BTreeMap<usize, PaymentId> = BTreeMap::new();
+        for (route, is_collection) in [(ORDERS_QUERY, false), (COLLECTIONS_QUERY, true)] {
+            let own = refused.iter().enumerate().filter(|(_, payment)| payment.creditor.is_some() == is_collection);
+            let keys: Vec<(usize, OrderQuery)> =
+                own.filter_map(|(place, payment)| Some((place, order_key(payment)?))).collect();
+            for some in keys.chunks(ORDERS_QUERY_MAX) {
+                let request = OrdersRequest { orders: some.iter().map(|(_, key)| key.clone()).collect() };
+                let answer: OrdersAnswer = self.client.query(route, &request).await?;
+                for ((place, _), state) in some.iter().zip(answer.orders) {
+                    let transaction = state.transaction.and_then(|id| id.parse().ok());
+                    if let Some((transaction, instruction)) = transaction.zip(state.instruction) {
+                        paid_by.insert(*place, PaymentId { transaction, instruction });
+                    }
+                }
+            }
+        }
+        let is_repeat = |payment: &TrackedPayment| payment.reason_code.as_deref() == Some(ORDER_REPEATED);
+        let firsts: Vec<PaymentId> = paid_by
+            .iter()
+            .filter(|(place, _)| refused.get(**place).is_some_and(is_repeat))
+            .map(|(_, id)| *id)
+            .collect();
+        let firsts = statuses::of(self.client, firsts, false).await?.by_instruction();
+        let is_settled = |place: usize, payment: &TrackedPayment| {
+            paid_by
+                .get(&place)
+                .is_some_and(|id| !is_repeat(payment) || firsts.get(id).is_some_and(|first| is_same(first, payment)))
+        };
+        Ok(refused
+            .into_iter()
+            .enumerate()
+            .filter(|(place, payment)| !is_settled(*place, payment))
+            .map(|(_, payment)| payment)
+            .collect())
+    }
+
+    /// The exception about a payment, for the owner as its sender or as its receiver.
+    fn of_payment(&self, kind: &'static str, payment: &TrackedPayment, is_payer: bool, action: String) -> Exception {
+        let (payer, payee) = (name(payment.originator.as_ref()), name(payment.beneficiary.as_ref()));
+        let amount = self.book.text(payment.amount.0, payment.asset.0.as_str());
+        let reason = payment.reason.as_ref().map(|reason| format!(": {reason}")).unwrap_or_default();
+        let detail = format!("{amount} from {payer} to {payee}, {}{reason}", statuses::describe(payment, self.book));
+        let receiver = payment.creditor.as_ref().map_or_else(|| payee.clone(), |creditor| creditor.0.to_string());
+        let (account, counterparty) = if is_payer { (payer, payee) } else { (receiver, payer) };
+        Exception {
+            time: self.period.timezone.text(payment.changed.unwrap_or(payment.time).0),
+            account,
+            counterparty,
+            run: payment.run.clone().unwrap_or_default(),
+            order: payment.order.clone().unwrap_or_default(),
+            end_to_end_id: payment.end_to_end_id.clone().unwrap_or_default(),
+            reference: payment.mandate.clone().unwrap_or_default(),
+            payment: payment.id.clone().unwrap_or_default(),
+            reason_code: payment.reason_code.clone().unwrap_or_default(),
+            detail,
+            action,
+            ..self.about(kind, payment.amount.0, payment.asset.0)
+        }
+    }
+
+    /// None for the party that gave the money back: it has nothing left to do.
+    fn of_returned(&self, payment: &TrackedPayment) -> Option<Exception> {
+        let is_payer = self.owns(payment.originator.as_ref());
+        let is_payee = self.owns(payment.beneficiary.as_ref()) || self.owns(payment.creditor.as_ref());
+        let (kind, is_payer, action) = match (payment.status, payment.kind) {
+            (PaymentStatus::Recalled, _) if is_payee => {
+                let id = word(payment.id.as_deref().unwrap_or_default());
+                let next = if payment.returned.is_some() { " --sequence NEXT" } else { "" };
+                (
+                    "recalled",
+                    false,
+                    format!(
+                        "return it with `syndic return {id}{next} --code FOCR --key KEY`, or tell the payer why not"
+                    ),
+                )
+            }
+            (PaymentStatus::Recalled, _) => {
+                ("recalled", true, "ask the payee to return it; until then it stays paid".to_owned())
+            }
+            (_, PaymentRecordKind::DirectDebit) if is_payee => (
+                "collection-refunded",
+                false,
+                "settle it in your books, and ask the payer before you collect it again".to_owned(),
+            ),
+            (_, PaymentRecordKind::DirectDebit) => return None,
+            _ if is_payer => ("returned", true, NEW_ORDER.to_owned()),
+            _ => return None,
+        };
+        Some(self.of_payment(kind, payment, is_payer, action))
+    }
+
+    fn of_refused(&self, payment: &TrackedPayment) -> Exception {
+        let kind = match payment.kind {
+            PaymentRecordKind::StandingOrder => "standing-order-failed",
+            PaymentRecordKind::DirectDebit => "collection-failed",
+            _ => "refused",
+        };
+        let action = match (payment.reason_code.as_deref(), payment.order.as_deref()) {
+            (Some(ORDER_REPEATED), Some(order)) => format!(
+                "its order id was used before: compare it with `syndic payments --order={}`, and give it a new id only if it is \
+                 another payment",
+                word(order)
+            ),
+            (_, Some(_)) => "correct the cause, and send it again with the same run and order id".to_owned(),
+            _ => "it is not tried again: check with `syndic payments` that it was not paid in another way \
+                  before you pay it"
+                .to_owned(),
+        };
+        self.of_payment(kind, payment, payment.creditor.is_none(), action)
+    }
+}

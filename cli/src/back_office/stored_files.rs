@@ -1,0 +1,203 @@
+//! Stored files: payment files whose lines wait in the ledger for approval or for their date.
+//!
+//! This file shows one. [`comparing`] finds the rows that are stored already, and [`storing`] stores the others.
+
+pub(crate) mod comparing;
+pub(crate) mod storing;
+
+use crate::back_office::calendar::local_text;
+use crate::context::AssetBook;
+use crate::submission::approving::command_for;
+use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::showing::{table, text};
+use jiff::tz::TimeZone;
+use serde::Serialize;
+use syndic_client::api::families::payout::PayoutTotal;
+use syndic_client::api::families::payout::stored::{StoredFile, StoredFileStatus, StoredLine, StoredLineStatus};
+use syndic_client::api::number::Whole;
+use syndic_client::api::text::{AccountText, PaymentText};
+use syndic_client::client::Client;
+use syndic_types::families::payout::{CHUNK_LINES, Header, Line, PayoutId, leaves};
+use syndic_types::hash::Digest;
+use syndic_types::instruction::Actor;
+use syndic_types::numbers::Timestamp;
+use syndic_types::receipt_tree::receipts_root;
+
+/// A stored file as the commands show it.
+#[derive(Debug, Clone, Serialize)]
+pub(crate) struct FileSummary {
+    file: PaymentText,
+    payer: AccountText,
+    run: String,
+    status: StoredFileStatus,
+    count: u32,
+    totals: Vec<PayoutTotal>,
+    all_or_nothing: bool,
+    /// Absent if it is paid as soon as it is approved.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    due: Option<Whole>,
+    valid_until: Whole,
+    paid: u32,
+    refused: u32,
+    /// While it awaits approval: the reference under which `pay-file` submits it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    approval_reference: Option<String>,
+    /// Why it cannot run now.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    blocked: Option<String>,
+    #[serde(skip)]
+    totals_text: String,
+    #[serde(skip)]
+    due_text: String,
+}
+
+impl FileSummary {
+    pub(crate) fn of(file: &StoredFile, book: &AssetBook, zone: &TimeZone) -> Self {
+        let header = &file.header;
+        let (run, due) = (header.run.0.as_str(), Some(header.from).filter(|from| from.0 > 0));
+        let totals: Vec<String> =
+            header.totals.iter().map(|total| book.text(total.amount.0, total.asset.0.as_str())).collect();
+        Self {
+            file: file.payout.clone(),
+            payer: header.payer.clone(),
+            run: run.to_owned(),
+            status: file.status,
+            count: header.count,
+            totals: header.totals.clone(),
+            all_or_nothing: header.all_or_nothing,
+            due,
+            valid_until: header.until,
+            paid: file.paid,
+            refused: file.refused,
+            approval_reference: (file.status == StoredFileStatus::AwaitingApproval)
+                .then(|| approval_reference(run, file.id())),
+            blocked: file.blocked.as_ref().map(|refusal| refusal.message.clone()),
+            totals_text: totals.join(" and "),
+            due_text: due.map_or_else(|| "on approval".to_owned(), |due| local_text(Timestamp::new(due.0), zone)),
+        }
+    }
+
+    pub(crate) const fn status(&self) -> &'static str {
+        match self.status {
+            StoredFileStatus::Preparing => "preparing",
+            StoredFileStatus::AwaitingApproval => "awaiting approval",
+            StoredFileStatus::Scheduled => "scheduled",
+            StoredFileStatus::Running => "running",
+            StoredFileStatus::Completed => "completed",
+            StoredFileStatus::Cancelled => "cancelled",
+            StoredFileStatus::Expired => "expired",
+            StoredFileStatus::Void => "void",
+        }
+    }
+
+    /// Its row in a [`list`].
+    fn row(&self) -> [String; 8] {
+        [
+            self.due_text.clone(),
+            self.run.clone(),
+            self.status().to_owned(),
+            self.count.to_string(),
+            self.totals_text.clone(),
+            self.paid.to_string(),
+            self.refused.to_string(),
+            self.file.0.to_string(),
+        ]
+    }
+
+    /// Its description, with the command that approves it.
+    pub(crate) fn text(&self) -> String {
+        let Some(reference) = &self.approval_reference else { return self.description() };
+        let approve = command_for("approve", Actor::Account(self.payer.0), reference);
+        format!("{}\n  each approver runs: {approve} --key FILE", self.description())
+    }
+
+    /// A few lines for people.
+    pub(crate) fn description(&self) -> String {
+        let mode = if self.all_or_nothing { ", all or nothing" } else { "" };
+        let mut lines = vec![
+            format!("stored file {} of {}: {}", self.file.0, self.payer.0, self.status()),
+            format!(
+                "  run {}: {} payments, {} in total{mode}, due {}",
+                self.run, self.count, self.totals_text, self.due_text
+            ),
+        ];
+        if self.paid > 0 || self.refused > 0 {
+            lines.push(format!("  {} paid, {} refused", self.paid, self.refused));
+        }
+        lines.extend(self.blocked.iter().map(|reason| format!("  it cannot run now: {reason}")));
+        lines.join("\n")
+    }
+}
+
+/// A table of files.
+pub(crate) fn list(files: &[FileSummary]) -> String {
+    let mut rows = table(["due", "run", "status", "payments", "total", "paid", "refused", "file"]);
+    for file in files {
+        rows.add_row(file.row());
+    }
+    text(&rows)
+}
+
+/// The reference of a file's approval request. It follows from the file, so an interrupted command submits no second request.
+pub(crate) fn approval_reference(run: &str, file: PayoutId) -> String {
+    let start: String = file.opened.to_string().chars().take(8).collect();
+    // A command line would take a leading hyphen for an option.
+    format!("{}.{start}", run.trim_start_matches(['-', ' ']))
+}
+
+/// The command that cancels a file, without its keys.
+pub(crate) fn cancel_command(file: PayoutId) -> String {
+    format!("syndic scheduled cancel {} --payer {}", file.opened, file.payer)
+}
+
+/// The Merkle root of each chunk of some lines.
+fn chunk_roots(salt: &[u8; 16], lines: &[Line]) -> Vec<Digest> {
+    let chunks = (0u32..).zip(lines.chunks(CHUNK_LINES));
+    chunks.map(|(index, chunk)| receipts_root(&leaves(salt, index, chunk.iter()))).collect()
+}
+
+/// Whether these are exactly the lines that a header commits to.
+fn are_lines_of(header: &Header, lines: &[Line]) -> bool {
+    lines.len() == header.count as usize && receipts_root(&chunk_roots(&header.salt, lines)) == header.root
+}
+
+/// All lines of a file, checked against the Merkle root of its header.
+pub(crate) async fn checked_lines(
+    client: &Client,
+    file: PayoutId,
+    header: &Header,
+) -> Result<Vec<StoredLine>, Failure> {
+    let stored = client.stored_lines(file).await?;
+    let lines: Vec<Line> = stored.iter().map(|each| Line::from(&each.line)).collect();
+    if are_lines_of(header, &lines) {
+        return Ok(stored);
+    }
+    if lines.len() < header.count as usize {
+        let error = format!("the node has only {} of the {} lines of file {}", lines.len(), header.count, file.opened);
+        return Err(Failure::usage(error).hint("if `syndic pay-file` was interrupted, run it again to store the rest"));
+    }
+    let error = format!("the lines that the node gave for file {} do not match its Merkle root", file.opened);
+    Err(Failure::new(Exit::Unreachable, error).hint("do not rely on this node: choose another with --node"))
+}
+
+/// A table of a file's lines.
+pub(crate) fn lines_text(lines: &[StoredLine], book: &AssetBook) -> String {
+    let mut rows = table(["order", "payee", "amount", "end-to-end id", "remittance", "status"]);
+    for StoredLine { line, status, failure, .. } in lines {
+        let status = match status {
+            StoredLineStatus::Pending => "pending",
+            StoredLineStatus::Paid => "paid",
+            StoredLineStatus::Refused => "refused",
+            StoredLineStatus::NotRun => "not run",
+        };
+        rows.add_row([
+            line.order.0.to_string(),
+            line.payee.0.to_string(),
+            book.text(line.amount.0, line.asset.0.as_str()),
+            line.end_to_end_id.as_ref().map(|id| id.0.to_string()).unwrap_or_default(),
+            line.remittance.as_ref().map(|words| words.0.to_string()).unwrap_or_default(),
+            failure.as_ref().map_or_else(|| status.to_owned(), |failure| format!("{status}: {}", failure.message())),
+        ]);
+    }
+    text(&rows)
+}

@@ -1,0 +1,352 @@
+//! `syndic approval`: transactions and payment files that wait for the keys of an account or institution.
+
+use crate::back_office::similar::requested;
+use crate::back_office::stored_files::{self, FileSummary};
+use crate::context::{AssetBook, GlobalArguments, has_protocol_4};
+use crate::signing::key_file;
+use crate::signing::signing_key::SigningKey;
+use crate::submission::acting::{Signed, SigningArguments, act_signed};
+use crate::submission::approving::{self, Shown};
+use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::output;
+use crate::terminal::showing::{table, text};
+use crate::terms::signed_terms::confirm;
+use clap::{Args, Subcommand};
+use jiff::tz::TimeZone;
+use serde::Serialize;
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Path, PathBuf};
+use std::time::{Duration, Instant};
+use syndic_client::api::families::approvals::{ApprovalStatus, ApprovalsQuery};
+use syndic_client::api::families::payout::stored::{StoredFile, StoredFileStatus, StoredLine};
+use syndic_client::api::text::PublicKeyText;
+use syndic_client::client::Client;
+use syndic_client::time_text::utc;
+use syndic_types::families::approvals::{Instruction, Keys, Reference};
+use syndic_types::families::payout::{self, Header, PayoutId};
+use syndic_types::instruction::{Actor, Instruction as AnyInstruction};
+use syndic_types::signature::PublicKey;
+
+/// How long the last approver waits to see the request executed.
+const EXECUTION_WAIT: Duration = Duration::from_secs(10);
+
+/// The commands.
+#[derive(Debug, Subcommand)]
+pub(crate) enum ApprovalCommand {
+    /// List the requests that are pending or approved
+    List {
+        /// List only the requests of this account or institution
+        #[arg(long, value_name = "OWNER", value_parser = approving::owner)]
+        owner: Option<Actor>,
+        /// List only the requests that await this key: a key file or a public key
+        #[arg(long, value_name = "KEY")]
+        key: Option<PathBuf>,
+        /// Also list the requests that have ended
+        #[arg(long, conflicts_with = "key")]
+        all: bool,
+    },
+    /// Show a request and its approvals
+    Show {
+        #[command(flatten)]
+        name: Name,
+        /// Also list every line of a payment file, checked against the Merkle root that the approvers sign
+        #[arg(long)]
+        lines: bool,
+    },
+    /// Approve a request with some of its owner's keys; nodes execute it once the threshold is reached
+    Approve(Box<Approve>),
+    /// Reject a request, and cancel its payment file; any one key of the owner, or the key that submitted it, signs
+    Reject(Box<Reject>),
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct Name {
+    /// Account id or institution code
+    #[arg(value_name = "OWNER", value_parser = approving::owner)]
+    owner: Actor,
+    /// The owner's name for the request
+    #[arg(value_name = "REFERENCE")]
+    request: Reference,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct Approve {
+    #[command(flatten)]
+    name: Name,
+    /// Approve only if the request is a payment file with this number of payments
+    #[arg(long, value_name = "NUMBER")]
+    count: Option<u32>,
+    /// Approve only if the request is a payment file with this total, such as '1200.00 EUR'; repeat for other assets
+    #[arg(long, value_name = "AMOUNT ASSET")]
+    total: Vec<String>,
+    /// Approve even if a payment of the request looks like one that was made since, or if the node cannot check that
+    #[arg(long)]
+    allow_similar: bool,
+    /// Approve without asking for confirmation
+    #[arg(long, short)]
+    yes: bool,
+    #[command(flatten)]
+    signing: SigningArguments,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct Reject {
+    #[command(flatten)]
+    name: Name,
+    #[command(flatten)]
+    signing: SigningArguments,
+}
+
+/// A request with its payment files.
+#[derive(Serialize)]
+struct Answer<'a> {
+    #[serde(flatten)]
+    request: &'a Shown,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    files: Vec<FileSummary>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    lines: Vec<StoredLine>,
+}
+
+/// What every step of a command needs.
+struct Session<'a> {
+    global: &'a GlobalArguments,
+    client: Client,
+    book: AssetBook,
+}
+
+pub(crate) async fn run(global: &GlobalArguments, command: &ApprovalCommand) -> Result<(), Failure> {
+    let client = global.client()?;
+    if !has_protocol_4(&client).await? {
+        return Err(Failure::usage("approval requests need protocol 4, which is not in force on this network")
+            .hint("collect signatures with --unsigned FILE, `syndic sign` and `syndic submit`"));
+    }
+    let session = Session { global, book: AssetBook::load(&client).await?, client };
+    match command {
+        ApprovalCommand::List { owner, key, all } => session.list(*owner, key.as_deref(), *all).await,
+        ApprovalCommand::Show { name, lines } => session.show(name, *lines).await,
+        ApprovalCommand::Approve(approve) => session.approve(approve).await,
+        ApprovalCommand::Reject(reject) => session.reject(reject).await,
+    }
+}
+
+/// The payment files that some instructions release.
+fn releases(instructions: &[AnyInstruction]) -> Vec<(PayoutId, &Header)> {
+    let mut found = Vec::new();
+    for instruction in instructions {
+        if let AnyInstruction::Payout(inner) = instruction
+            && let payout::Instruction::Release { payout, header } = &**inner
+        {
+            found.push((*payout, header));
+        }
+    }
+    found
+}
+
+impl Session<'_> {
+    async fn fetch(&self, name: &Name) -> Result<Shown, Failure> {
+        Shown::fetch(&self.client, &self.book, name.owner, &name.request).await
+    }
+
+    /// The payment files of a request that the ledger still has.
+    async fn files(&self, shown: &Shown) -> Result<Vec<StoredFile>, Failure> {
+        let mut files = Vec::new();
+        for (id, _) in releases(&shown.instructions) {
+            files.extend(self.client.stored_file(id).await?);
+        }
+        Ok(files)
+    }
+
+    async fn list(&self, owner: Option<Actor>, key: Option<&Path>, all: bool) -> Result<(), Failure> {
+        let key = key.map(key_file::public_key).transpose()?.map(PublicKeyText);
+        let query = ApprovalsQuery { owner: owner.map(Into::into), key, open: (!all).then_some(true), after: None };
+        let found = self.client.approvals(&query).await?.into_iter();
+        let requests = found.map(|request| Shown::of(request, &self.book)).collect::<Result<Vec<_>, _>>()?;
+        self.global.answer(&serde_json::json!({ "requests": requests }), || {
+            let mut rows = table(["owner", "reference", "status", "approvals", "valid until", "description"]);
+            for shown in &requests {
+                rows.add_row([
+                    shown.terms.owner.to_string(),
+                    shown.terms.reference.to_string(),
+                    shown.status().to_owned(),
+                    shown.request.approved_by.len().to_string(),
+                    utc(shown.terms.expires),
+                    shown.request.meaning.join("; "),
+                ]);
+            }
+            if requests.is_empty() { "there are no such approval requests".to_owned() } else { text(&rows) }
+        });
+        Ok(())
+    }
+
+    async fn show(&self, name: &Name, with_lines: bool) -> Result<(), Failure> {
+        let (shown, mut lines) = (self.fetch(name).await?, Vec::new());
+        for (id, header) in releases(&shown.instructions).into_iter().filter(|_| with_lines) {
+            lines.extend(stored_files::checked_lines(&self.client, id, header).await?);
+        }
+        let zone = TimeZone::system();
+        let files = self.files(&shown).await?.iter().map(|file| FileSummary::of(file, &self.book, &zone)).collect();
+        let answer = Answer { request: &shown, files, lines };
+        self.global.answer(&answer, || {
+            let mut parts = vec![shown.text()];
+            parts.extend(answer.files.iter().map(FileSummary::description));
+            parts.extend((!answer.lines.is_empty()).then(|| stored_files::lines_text(&answer.lines, &self.book)));
+            parts.push(shown.next_step());
+            parts.join("\n\n")
+        });
+        Ok(())
+    }
+
+    async fn approve(&self, approve: &Approve) -> Result<(), Failure> {
+        let (shown, signing) = (self.fetch(&approve.name).await?, &approve.signing);
+        approve.check_totals(&shown.instructions, &self.book)?;
+        let has_approved = |key: &SigningKey| shown.request.approved_by.iter().any(|given| given.0 == key.public());
+        let keys: Vec<SigningKey> = signing.keys()?.into_iter().filter(|key| !has_approved(key)).collect();
+        let is_alive = matches!(
+            shown.request.status,
+            ApprovalStatus::Pending | ApprovalStatus::Approved | ApprovalStatus::Executed
+        );
+        if keys.is_empty() && is_alive {
+            self.answer("already approved", &shown);
+            return Ok(());
+        }
+        if shown.request.status != ApprovalStatus::Pending {
+            let error = format!("the request takes no more approvals: {}", shown.next_step());
+            return Err(Failure::new(Exit::Refused, error).code("approval_not_pending"));
+        }
+        if let Some(file) = self.files(&shown).await?.iter().find(|file| !file.status.is_live()) {
+            let status = FileSummary::of(file, &self.book, &TimeZone::UTC).status();
+            return Err(Failure::usage(format!("stored file {} is {status}; nothing was approved", file.payout.0))
+                .hint(format!("end the request with `{} --key FILE`", approving::command("reject", &shown.terms))));
+        }
+        if !approve.allow_similar {
+            self.check_similar(&shown).await?;
+        }
+        // A transaction file shows the request when it is signed.
+        if signing.unsigned.is_none() {
+            output::note(shown.text());
+            if !approve.yes {
+                confirm("Approve this request? Type yes:")?;
+            }
+        }
+        let public: BTreeSet<PublicKey> = keys.iter().map(SigningKey::public).collect();
+        let public =
+            Keys::try_from(Vec::from_iter(public)).map_err(|reason| Failure::usage(format!("--key: {reason}")))?;
+        self.send(signing, keys, vec![Instruction::Approve { terms: shown.terms.clone(), keys: public }.into()])
+            .await?;
+        let (started, patience) = (Instant::now(), EXECUTION_WAIT.min(Duration::from_secs(signing.timeout)));
+        loop {
+            let shown = self.fetch(&approve.name).await?;
+            let is_executing = shown.request.status == ApprovalStatus::Approved && shown.request.blocked.is_none();
+            if !is_executing || started.elapsed() > patience {
+                self.answer("approved", &shown);
+                return Ok(());
+            }
+            tokio::time::sleep(Duration::from_millis(200)).await;
+        }
+    }
+
+    /// Stops if a payment of the request, or of its file, was made meanwhile under another key.
+    async fn check_similar(&self, shown: &Shown) -> Result<(), Failure> {
+        let pays = |each: &AnyInstruction| {
+            matches!(
+                each,
+                AnyInstruction::Transfer(_)
+                    | AnyInstruction::Fx(_)
+                    | AnyInstruction::Hold(_)
+                    | AnyInstruction::Payout(_)
+            )
+        };
+        let (Actor::Account(payer), true) = (shown.terms.owner, shown.instructions.iter().any(pays)) else {
+            return Ok(());
+        };
+        let files: Vec<_> = releases(&shown.instructions).into_iter().map(|(id, _)| id.opened).collect();
+        requested::check(&self.client, &self.book, (payer, shown.terms.reference.as_str()), &files).await
+    }
+
+    async fn reject(&self, Reject { name, signing }: &Reject) -> Result<(), Failure> {
+        let (shown, keys) = (self.fetch(name).await?, signing.keys()?);
+        let files = self.files(&shown).await?;
+        match (shown.request.status, files.iter().find(|file| file.status.is_live())) {
+            (ApprovalStatus::Rejected, _) => {
+                self.answer("already rejected", &shown);
+                return Ok(());
+            }
+            (ApprovalStatus::Executed, Some(file)) => {
+                let cancel = stored_files::cancel_command(file.id());
+                return Err(Failure::new(Exit::Refused, format!("the request was {}", shown.next_step()))
+                    .hint(format!("until its payment file has run, the payer's keys can cancel it with `{cancel}`"))
+                    .code("approval_executed"));
+            }
+            _ => {}
+        }
+        let by = keys.first().map(SigningKey::public).ok_or_else(|| Failure::usage("no signing key was given"))?;
+        let mut instructions: Vec<AnyInstruction> =
+            vec![Instruction::Reject { owner: name.owner, reference: name.request.clone(), by }.into()];
+        let is_unreleased = |file: &&StoredFile| {
+            matches!(file.status, StoredFileStatus::Preparing | StoredFileStatus::AwaitingApproval)
+        };
+        let cancel = |file: &StoredFile| AnyInstruction::from(payout::Instruction::Cancel(file.id()));
+        instructions.extend(files.iter().filter(is_unreleased).map(cancel));
+        self.send(signing, keys, instructions).await?;
+        self.answer("rejected", &self.fetch(name).await?);
+        Ok(())
+    }
+
+    /// Sends a transaction and leaves the answer to the caller, or writes it to a file and ends the command.
+    async fn send(
+        &self,
+        signing: &SigningArguments,
+        keys: Vec<SigningKey>,
+        instructions: Vec<AnyInstruction>,
+    ) -> Result<(), Failure> {
+        let global = if signing.is_deferred() { self.global.clone() } else { self.global.quiet() };
+        let signing = &SigningArguments { is_idempotent: true, ..signing.clone() };
+        let signed = Signed { signing, keys, secret: None };
+        act_signed(&global, &self.client, &signed, &self.book, instructions).await.map(drop)
+    }
+
+    fn answer(&self, done: &str, shown: &Shown) {
+        let terms = &shown.terms;
+        self.global.answer_done(shown, || {
+            format!("{done}: request {} of {}\n{}", terms.reference, terms.owner, shown.next_step())
+        });
+    }
+}
+
+impl Approve {
+    /// Compares the control totals that the approver was given with those that the approval would sign.
+    fn check_totals(&self, instructions: &[AnyInstruction], book: &AssetBook) -> Result<(), Failure> {
+        if self.count.is_none() && self.total.is_empty() {
+            return Ok(());
+        }
+        let differs = |reason: String| {
+            Failure::usage(format!("{reason}; nothing was approved"))
+                .hint("`syndic approval show --lines` shows the request, and `syndic approval reject` ends it")
+                .code("control_totals_differ")
+        };
+        // Any further instruction could move money that the totals do not include.
+        let (Some(&(_, header)), 1) = (releases(instructions).first(), instructions.len()) else {
+            return Err(differs(
+                "--count and --total need a request that is one payment file and nothing else".to_owned(),
+            ));
+        };
+        if let Some(count) = self.count.filter(|count| *count != header.count) {
+            return Err(differs(format!("the file has {} payments, not {count}", header.count)));
+        }
+        let mut given = BTreeMap::new();
+        for total in &self.total {
+            let (amount, asset) = total.trim().split_once(' ').ok_or_else(|| {
+                Failure::usage(format!("--total {total:?}: expected an amount and an asset, such as '1200.00 EUR'"))
+            })?;
+            given.insert(asset.trim(), book.amount(amount, asset.trim())?);
+        }
+        let is_given = header.totals.iter().all(|(asset, amount)| given.get(asset.as_str()) == Some(amount));
+        if self.total.is_empty() || (is_given && self.total.len() == header.totals.len()) {
+            return Ok(());
+        }
+        let totals: Vec<String> =
+            header.totals.iter().map(|(asset, amount)| book.text(amount.get(), asset.as_str())).collect();
+        Err(differs(format!("the file's total is {}, not {}", totals.join(" and "), self.total.join(" and "))))
+    }
+}

@@ -1,0 +1,62 @@
+//! `syndic exceptions`: everything about an account's or an institution's payments that needs a person.
+
+use crate::back_office::bookings::Period;
+use crate::back_office::exceptions::Inquiry;
+use crate::context::{AssetBook, GlobalArguments};
+use crate::terminal::failure::Failure;
+use clap::Args;
+use syndic_client::api::instruction::parse_actor;
+use syndic_types::instruction::Actor;
+
+/// How many days the period has unless it is given.
+const DAYS: i32 = 30;
+
+/// List everything that needs a person: returns, recalls, refused payments, waiting approvals. The period is the last 30 days
+/// unless you give one
+#[derive(Debug, Args)]
+pub(crate) struct Exceptions {
+    /// Account id, or an institution's code for all its accounts
+    #[arg(value_name = "ACCOUNT|CODE", value_parser = owner)]
+    owner: Actor,
+    #[command(flatten)]
+    period: Period,
+}
+
+fn owner(text: &str) -> Result<Actor, &'static str> {
+    parse_actor(text)
+        .map_err(|_| "expected an account id such as AB11-1001, with the right check digits, or an institution code")
+}
+
+pub(crate) async fn run(global: &GlobalArguments, command: &Exceptions) -> Result<(), Failure> {
+    let client = global.client()?;
+    let book = AssetBook::load(&client).await?;
+    match command.owner {
+        Actor::Account(account) => drop(client.account(&account.to_string()).await?),
+        Actor::Institution(code) => {
+            if client.institutions().await?.institutions.iter().all(|each| each.code != code.as_str()) {
+                return Err(Failure::usage(format!("there is no institution {code}")));
+            }
+        }
+    }
+    let (status, given) = (client.status().await?, &command.period);
+    let last = given.to.unwrap_or_else(|| given.timezone.date(status.block_time.0));
+    let first = given.from.unwrap_or_else(|| last.saturating_sub(jiff::Span::new().days(DAYS - 1)));
+    let inquiry = Inquiry {
+        client: &client,
+        book: &book,
+        owner: command.owner,
+        period: Period { from: Some(first), ..given.clone() },
+        now: status.block_time.0,
+        protocol: status.protocol.in_force,
+    };
+    let mut findings = inquiry.findings().await?;
+    if !status.is_synced {
+        findings.add_gap(format!(
+            "this node is behind the network: its last block is of {}",
+            given.timezone.text(inquiry.now)
+        ));
+    }
+    let period = given.to.map_or_else(|| format!("since {first}"), |last| format!("from {first} to {last}"));
+    global.answer(&findings, || findings.text(&format!("{} {period} ({})", command.owner, given.timezone.name)));
+    Ok(())
+}

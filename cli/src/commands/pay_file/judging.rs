@@ -1,0 +1,284 @@
+//! Deciding, before anything is sent, which rows of a file were paid before, edited, moved or are new.
+
+use super::{FAULTS_SHOWN, PayFile};
+use crate::back_office::pay_file::accounts::Accounts;
+use crate::back_office::pay_file::input::Input;
+use crate::back_office::pay_file::orders::Order;
+use crate::back_office::pay_file::outcome::Outcome;
+use crate::back_office::pay_file::paid::{Found, Payments};
+use crate::back_office::similar::{self, Allowed, Comparison, Findings, KeyState, Resolution};
+use crate::back_office::statuses;
+use crate::clock::now;
+use crate::terminal::failure::{Exit, Failure, NEW_ID_HINT};
+use crate::terminal::output;
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+use syndic_client::api::payment_status::PaymentStatus;
+use syndic_client::time_text::utc;
+use syndic_types::instruction::PaymentId;
+
+/// The decisions about a file. Rows are named by their place in its orders.
+pub(super) struct Judged {
+    /// The rows that are not to be sent.
+    pub(super) outcomes: BTreeMap<usize, Outcome>,
+    /// The rows that were paid before.
+    pub(super) earlier: EarlierRows,
+    /// How many rows say something else than when they were sent or paid.
+    pub(super) edited: usize,
+    /// How many rows look like a payment under another key, or have a mangled id.
+    pub(super) similar: usize,
+    pub(super) warnings: Vec<String>,
+    /// Whether the other rows may be paid.
+    pub(super) verdict: Result<(), Failure>,
+}
+
+/// The payments of the rows that were paid before, and their details for the result file.
+#[derive(Default)]
+pub(super) struct EarlierRows {
+    payments: Vec<(usize, PaymentId)>,
+    pub(super) remarks: BTreeMap<usize, String>,
+    /// The rows whose payment was returned in full, each with that in words.
+    pub(super) undone: BTreeMap<usize, String>,
+    pub(super) returned: usize,
+    pub(super) recalled: usize,
+}
+
+impl PayFile {
+    /// Compares the file with the ledger and the journal, and sends nothing. With `--only-new`, an unpaid row whose id
+    /// is taken gets another. If the file `is_stored`, its pending rows get no outcome, because storing resumes them.
+    pub(super) async fn judge(
+        &self,
+        payments: &Payments<'_>,
+        orders: &mut [Order],
+        (input, accounts): (&Input<'_>, &Accounts),
+        is_stored: bool,
+    ) -> Result<Judged, Failure> {
+        let mut found = payments.find(&orders.iter().enumerate().collect::<Vec<_>>()).await?;
+        self.check_compared(&found)?;
+        let mut findings = self.compare(payments, orders, accounts, &found).await?;
+        if is_stored {
+            found.outcomes.retain(|_, outcome| !matches!(outcome, Outcome::Pending { .. }));
+        }
+        let Found { mut outcomes, payments: paid, pending_otherwise } = found;
+        let mut earlier = EarlierRows { payments: paid, ..EarlierRows::default() };
+        let resolutions = std::mem::take(&mut findings.resolutions);
+        for (place, resolution) in resolutions.into_iter().filter(|_| self.only_new) {
+            match (resolution, orders.get_mut(place)) {
+                (Resolution::Skip { outcome, remark, payment }, _) => {
+                    outcomes.insert(place, outcome);
+                    earlier.remarks.insert(place, remark);
+                    earlier.payments.extend(payment.map(|payment| (place, payment)));
+                }
+                (Resolution::Rename(id), Some(order)) => {
+                    outcomes.remove(&place);
+                    order.id = id;
+                }
+                (Resolution::Stored { id, remark }, Some(order)) => {
+                    outcomes.remove(&place);
+                    outcomes.extend((!is_stored).then_some((place, Outcome::Pending { detail: remark })));
+                    order.id = id;
+                }
+                (Resolution::Rename(_) | Resolution::Stored { .. }, None) => {}
+            }
+        }
+        let mut edited = self.edited_rows(payments, orders, &mut outcomes);
+        for place in pending_otherwise {
+            if let Some(Outcome::Pending { detail }) = outcomes.get(&place) {
+                edited.insert(place, detail.clone());
+            }
+        }
+        let warnings = self.show_findings(&findings, orders, &edited, input);
+        let allowed = Allowed { similar: self.allow_similar, only_new: self.only_new };
+        let mut verdict =
+            findings.verdict(&self.input.file.display(), allowed).and_then(|()| self.check_edited(edited.len()));
+        if verdict.is_ok() {
+            verdict = check_nothing_open(payments, orders, &outcomes).await;
+        }
+        let similar = findings.similar.len() + findings.doubtful.len();
+        Ok(Judged { outcomes, earlier, edited: edited.len(), similar, warnings, verdict })
+    }
+
+    /// Fails if a paid order cannot be compared with its row.
+    fn check_compared(&self, found: &Found) -> Result<(), Failure> {
+        let uncompared = found.outcomes.values().filter(|outcome| matches!(outcome, Outcome::Unknown { .. })).count();
+        if uncompared == 0 || self.accept_changes {
+            return Ok(());
+        }
+        let error = format!(
+            "{uncompared} orders were already paid before protocol 4, but no node can confirm that the payments match the \
+             file; no new payment was made"
+        );
+        Err(Failure::new(Exit::Unreachable, error).hint(
+            "use --node to choose a node that retains the full history, with a credential that may read both sides of the \
+             payments; --accept-changes reports these orders as unknown",
+        ))
+    }
+
+    async fn compare(
+        &self,
+        payments: &Payments<'_>,
+        orders: &[Order],
+        accounts: &Accounts,
+        found: &Found,
+    ) -> Result<Findings, Failure> {
+        let state_of = |place: usize| match found.outcomes.get(&place) {
+            None => KeyState::Free,
+            Some(Outcome::PaidOtherwise { .. }) => KeyState::Taken,
+            Some(_) if found.pending_otherwise.contains(&place) => KeyState::Taken,
+            Some(_) => KeyState::Settled,
+        };
+        let states: Vec<KeyState> = (0..orders.len()).map(state_of).collect();
+        if !self.allow_similar && states.iter().any(|state| *state != KeyState::Settled) {
+            similar::wait_until_current(payments.client, Duration::from_secs(self.timeout)).await?;
+        }
+        let (run, is_run_chosen) = (payments.run, self.run.is_some());
+        let comparison = Comparison { run, is_run_chosen, orders, states: &states, missing: &accounts.missing };
+        comparison.findings(payments.client, payments.assets).await
+    }
+
+    /// The rows that were edited since they were sent or paid, each with the reason.
+    fn edited_rows(
+        &self,
+        payments: &Payments<'_>,
+        orders: &[Order],
+        outcomes: &mut BTreeMap<usize, Outcome>,
+    ) -> BTreeMap<usize, String> {
+        let comparison = payments.noted.compare(orders);
+        for (id, payer) in comparison.gone.iter().take(FAULTS_SHOWN).filter(|_| !self.only_new) {
+            output::note(format_args!("note:  order {id} of {payer} was sent earlier and is no longer in the file"));
+        }
+        let mut edited: BTreeMap<usize, String> = BTreeMap::new();
+        for (place, outcome) in outcomes.iter() {
+            if let Outcome::PaidOtherwise { detail, .. } = outcome {
+                edited.insert(*place, format!("the order was already paid: {detail}"));
+            }
+        }
+        for (place, sent) in comparison.changed {
+            // What was paid is compared with its payment, whatever else was sent for it.
+            let Some(order) = orders.get(place).filter(|_| !outcomes.contains_key(&place)) else { continue };
+            let Some(sent) = sent else {
+                let reason = "the order was sent earlier with different details, and that version may still be paid";
+                edited.insert(place, reason.to_owned());
+                continue;
+            };
+            // The payer's own payments were compared by their details, which say more than a similar id.
+            if self.only_new && sent.ends_with(&format!(" of {}", order.payer)) {
+                continue;
+            }
+            // The ledger knows an order by payer and id: under another of them it would pay the same row again.
+            let detail = format!("not paid again: it was sent earlier as {sent}");
+            edited.insert(place, detail.clone());
+            outcomes.insert(place, Outcome::not_sent(detail));
+        }
+        edited
+    }
+
+    fn check_edited(&self, edited: usize) -> Result<(), Failure> {
+        if edited == 0 || self.accept_changes || self.only_new {
+            return Ok(());
+        }
+        let file = self.input.file.display();
+        let error = format!("{file}: {edited} rows were edited after they were sent; no new payment was made");
+        let hint = format!(
+            "restore the rows, or add --accept-changes to leave completed payments unchanged and pay the rest as the file \
+             now specifies; {NEW_ID_HINT}"
+        );
+        Err(Failure::usage(error).hint(hint).code("edited_rows"))
+    }
+
+    /// Shows similar and edited rows, and returns the warnings.
+    fn show_findings(
+        &self,
+        findings: &Findings,
+        orders: &[Order],
+        edited: &BTreeMap<usize, String>,
+        input: &Input<'_>,
+    ) -> Vec<String> {
+        let mut rows: BTreeMap<usize, &String> = BTreeMap::new();
+        rows.extend(edited.iter().filter_map(|(place, reason)| Some((orders.get(*place)?.line, reason))));
+        rows.extend(findings.doubtful.iter().chain(&findings.similar).map(|(line, reason)| (*line, reason)));
+        self.show(input, rows.iter().map(|(line, reason)| format!("line {line}: {reason}")));
+        let others = findings.warnings.iter().filter(|(line, _)| !rows.contains_key(line));
+        let others = others.map(|(line, reason)| input.placed(&format!("line {line}: {reason}")));
+        let warnings: Vec<String> = findings.general_warnings.iter().cloned().chain(others).collect();
+        super::note_warnings(&warnings);
+        warnings
+    }
+
+    /// Finds and shows the rows whose payment was returned or recalled since. Gives a warning if the node cannot tell.
+    pub(super) async fn track(
+        &self,
+        payments: &Payments<'_>,
+        orders: &[Order],
+        input: &Input<'_>,
+        earlier: &mut EarlierRows,
+    ) -> Option<String> {
+        if earlier.payments.is_empty() {
+            return None;
+        }
+        let undone = match statuses::undone(payments.client, earlier.payments.iter().map(|(_, payment)| *payment)).await
+        {
+            Ok(undone) => undone,
+            Err(failure) => {
+                let warning = format!("returns and recalls of the orders paid before are not shown: {}", failure.error);
+                output::note(format_args!("warning: {warning}"));
+                return Some(warning);
+            }
+        };
+        let mut lines = Vec::new();
+        for (place, payment) in &earlier.payments {
+            let (Some(tracked), Some(order)) = (undone.get(payment), orders.get(*place)) else { continue };
+            let state = statuses::describe(tracked, payments.assets);
+            if tracked.status == PaymentStatus::Returned {
+                earlier.returned += 1;
+            } else {
+                earlier.recalled += 1;
+            }
+            lines.push(format!("line {}: order {} was paid before, and is {state}", order.line, order.id));
+            if tracked.returned.is_some_and(|sum| sum.0 >= tracked.amount.0) {
+                earlier.undone.insert(*place, format!("the order was paid, and then {state}"));
+            }
+            earlier.remarks.insert(*place, state);
+        }
+        self.show(input, lines.into_iter());
+        if earlier.returned > 0 {
+            output::note(
+                "note:  a returned order is not paid again; to repay one that was returned in full, use a new order id",
+            );
+        }
+        None
+    }
+}
+
+/// Fails while an earlier version of a row may still be paid, and another row that was never sent may be the same payment.
+async fn check_nothing_open(
+    payments: &Payments<'_>,
+    orders: &[Order],
+    outcomes: &BTreeMap<usize, Outcome>,
+) -> Result<(), Failure> {
+    let altered = payments.noted.open_and_altered(orders, now());
+    if altered.is_empty() {
+        return Ok(());
+    }
+    let unsent = orders
+        .iter()
+        .enumerate()
+        .filter(|(place, order)| !outcomes.contains_key(place) && !payments.noted.has_sent(order));
+    // Of two such rows, at least one has another key than any given order.
+    let unsent: BTreeSet<(&str, String)> =
+        unsent.take(2).map(|(_, order)| (order.id.as_str(), order.payer.to_string())).collect();
+    if unsent.is_empty() {
+        return Ok(());
+    }
+    let keys: Vec<(&str, &str)> = altered.iter().map(|&(id, payer, _)| (id, payer)).collect();
+    let unpaid = payments.unpaid(&keys, orders.iter().any(|order| order.debit.is_some())).await?;
+    let open = unpaid.into_iter().filter_map(|place| altered.get(place).copied());
+    let open = open.filter(|(id, payer, _)| unsent.iter().any(|(own, owner)| own != id || owner.as_str() != *payer));
+    let Some((id, payer, until)) = open.max_by_key(|(_, _, until)| *until) else { return Ok(()) };
+    let error = format!(
+        "an earlier version of order {id} of {payer} may still be paid until {}, and a new row may be the same payment; no new \
+         payment was made",
+        utc(until)
+    );
+    Err(Failure::new(Exit::Unknown, error).hint("run the same command again after that time"))
+}

@@ -1,0 +1,356 @@
+//! The rows of a payment file that are not paid now: when each is due, and storing them for approval or for their date.
+
+use super::{PayFile, Purpose};
+use crate::back_office::calendar::{self, CalendarArguments, local_text};
+use crate::back_office::pay_file::accounts::Accounts;
+use crate::back_office::pay_file::input::Input;
+use crate::back_office::pay_file::orders::{Execution, Order};
+use crate::back_office::pay_file::outcome::Outcome;
+use crate::back_office::pay_file::paid::Payments;
+use crate::back_office::pay_file::sending::Placed;
+use crate::back_office::stored_files::comparing::{Row, Wanted};
+pub(super) use crate::back_office::stored_files::storing::Stored;
+use crate::back_office::stored_files::storing::Storer;
+use crate::clock::now;
+use crate::context::{AssetBook, needs_protocol_4};
+use crate::signing::signing_key::SigningKey;
+use crate::terminal::failure::Failure;
+use crate::terminal::output;
+use clap::Args;
+use jiff::civil::DateTime;
+use jiff::tz::TimeZone;
+use std::collections::BTreeMap;
+use std::time::Duration;
+use syndic_client::api::families::payout::stored::{StoredFileStatus, StoredLineStatus};
+use syndic_client::api::text::RunText;
+use syndic_client::client::Client;
+use syndic_types::account::AccountId;
+use syndic_types::codec::Text;
+use syndic_types::families::payout::Mode;
+use syndic_types::instruction::RUN_LABEL_BYTES_MAX;
+use syndic_types::numbers::Timestamp;
+
+/// The first protocol version with stored files.
+const STORED_FILES_SINCE: u32 = 4;
+/// How many dates a dry run lists.
+const DATES_SHOWN: usize = 20;
+
+/// The options for approval and for future dates.
+#[derive(Debug, Args)]
+pub(super) struct StoredArguments {
+    /// Pay nothing, but store the file for `syndic approval approve`. One key of the payer, or a restricted key that may
+    /// transfer, is enough. Needs protocol 4
+    #[arg(long)]
+    pub(super) for_approval: bool,
+    /// Store rows with a later execution date, which the nodes then pay on that date. Needs protocol 4
+    #[arg(long, conflicts_with = "early")]
+    schedule: bool,
+    /// Execution date or time of all rows, such as 2027-01-29 or 2027-01-29T09:00, in place of the file's
+    #[arg(long, value_name = "DATE", value_parser = execution, conflicts_with = "early")]
+    date: Option<Execution>,
+    /// Time zone of execution dates, such as Europe/Berlin or +08:00 [default: this machine's]
+    #[arg(long, visible_alias = "time-zone", value_name = "ZONE")]
+    #[arg(allow_hyphen_values = true, value_parser = calendar::time_zone)]
+    timezone: Option<TimeZone>,
+    #[command(flatten)]
+    business_days: CalendarArguments,
+}
+
+fn execution(text: &str) -> Result<Execution, &'static str> {
+    // A date and a local time would ignore whatever follows them.
+    let read = match text.parse() {
+        Ok(time) => Some(Execution::Instant(time)),
+        Err(_) if text.len() <= 10 => text.parse().ok().map(Execution::Date),
+        Err(_) if text.contains('[') => None,
+        Err(_) => text.parse().ok().map(Execution::Local),
+    };
+    read.ok_or("expected a date or a time, such as 2027-01-29, 2027-01-29T09:00 or 2027-01-29T09:00+01:00")
+}
+
+/// When the rows of a file are paid.
+#[derive(Debug)]
+pub(super) struct Plan {
+    /// The time of each order that is due later, by its place.
+    later: BTreeMap<usize, Timestamp>,
+    zone: TimeZone,
+    is_for_approval: bool,
+    is_scheduled: bool,
+}
+
+impl Plan {
+    /// Whether the command looks for stored files, and may store rows.
+    pub(super) const fn stores_any(&self) -> bool {
+        self.is_for_approval || self.is_scheduled
+    }
+
+    /// Whether the command itself pays the order at this place.
+    pub(super) fn is_due_now(&self, place: usize) -> bool {
+        !self.is_for_approval && !self.is_later(place)
+    }
+
+    /// Whether the order at this place waits for its date.
+    pub(super) fn is_later(&self, place: usize) -> bool {
+        self.later.contains_key(&place)
+    }
+
+    /// Says which rows would not be paid now.
+    pub(super) fn note_dry_run(&self) {
+        let mut counts: BTreeMap<Timestamp, usize> = BTreeMap::new();
+        self.later.values().for_each(|due| *counts.entry(*due).or_default() += 1);
+        for (due, count) in counts.iter().take(DATES_SHOWN) {
+            output::note(format_args!("note:  {count} orders would wait until {}", local_text(*due, &self.zone)));
+        }
+        if counts.len() > DATES_SHOWN {
+            output::note(format_args!("and {} more dates", counts.len() - DATES_SHOWN));
+        }
+        if self.is_for_approval {
+            output::note("note:  no order would be paid before the payer's keys have approved it");
+        }
+    }
+}
+
+/// The execution dates of a file.
+#[derive(Debug, Default)]
+struct Dates {
+    later: BTreeMap<usize, Timestamp>,
+    warnings: Vec<String>,
+}
+
+impl StoredArguments {
+    /// When a requested date or time is, on a business day.
+    fn due(&self, requested: Execution, zone: &TimeZone, now: Timestamp) -> Result<Timestamp, String> {
+        let (local, exact): (DateTime, Option<Timestamp>) = match requested {
+            Execution::Date(day) => (day.into(), None),
+            Execution::Local(time) => (time, None),
+            Execution::Instant(time) => (zone.to_datetime(time), Some(calendar::ledger_time(time))),
+        };
+        let day = match self.business_days.adjust(local.date()) {
+            // A calendar need not cover the past.
+            Err(_) if local.date() < calendar::local(now, zone).date() => local.date(),
+            adjusted => adjusted?,
+        };
+        match exact.filter(|_| day == local.date()) {
+            Some(time) => Ok(time),
+            None => calendar::instant(day.to_datetime(local.time()), zone),
+        }
+    }
+
+    fn dates(&self, orders: &[Order], zone: &TimeZone, now: Timestamp) -> Result<Dates, String> {
+        let today = calendar::local(now, zone).date();
+        let by_default = self.business_days.calendar.as_ref().map(|_| Execution::Date(today));
+        let (mut dates, mut earliest) = (Dates::default(), now);
+        let mut previous: Option<(Execution, Timestamp)> = None;
+        for (place, order) in orders.iter().enumerate() {
+            let Some(requested) = self.date.or(order.execution).or(by_default) else { continue };
+            let due = match previous {
+                Some((same, due)) if same == requested => due,
+                _ => self.due(requested, zone, now).map_err(|reason| format!("line {}: {reason}", order.line))?,
+            };
+            (previous, earliest) = (Some((requested, due)), earliest.min(due));
+            dates.later.extend((due > now).then_some((place, due)));
+        }
+        let passed = calendar::local(earliest, zone).date();
+        if passed < today {
+            let when = if self.for_approval { "on approval" } else { "now" };
+            dates
+                .warnings
+                .push(format!("the file requests execution on {passed}, which has passed: it is executed {when}"));
+        }
+        let is_replaced = |order: &&Order| self.date.zip(order.execution).is_some_and(|(given, own)| given != own);
+        let replaced = orders.iter().filter(is_replaced).count();
+        dates
+            .warnings
+            .extend((replaced > 0).then(|| format!("--date replaces the execution date of {replaced} orders")));
+        Ok(dates)
+    }
+}
+
+/// What storing needs of the command.
+pub(super) struct Context<'a> {
+    pub(super) client: &'a Client,
+    pub(super) book: &'a AssetBook,
+    pub(super) run: &'a Text<RUN_LABEL_BYTES_MAX>,
+    pub(super) keys: &'a [SigningKey],
+    pub(super) accounts: &'a Accounts,
+}
+
+impl PayFile {
+    /// Decides when each order is paid. Refuses a later date, unless the command says what to do about it.
+    pub(super) fn plan(
+        &self,
+        input: &Input<'_>,
+        orders: &[Order],
+        purpose: Purpose,
+        protocol: u32,
+        warnings: &mut Vec<String>,
+    ) -> Result<Plan, Failure> {
+        let options = &self.stored;
+        let can_store = purpose == Purpose::Pay && protocol >= STORED_FILES_SINCE;
+        if (options.for_approval || options.schedule) && !can_store {
+            let option = if options.for_approval { "--for-approval" } else { "--schedule" };
+            return Err(match purpose {
+                Purpose::Pay => needs_protocol_4(option).hint("the consortium has to activate protocol 4 first"),
+                Purpose::Collect(_) => Failure::usage(format!("{option} does not apply to direct debits")),
+            });
+        }
+        let zone = options.timezone.clone().unwrap_or_else(TimeZone::system);
+        let Dates { mut later, warnings: mut found } = options.dates(orders, &zone, now()).map_err(|reason| {
+            let failure = self.input.fault(format!("{}; nothing was paid", input.placed(&reason)));
+            failure.hint("correct the date, or add its year to the calendar")
+        })?;
+        if let Some((place, due)) = later.first_key_value().filter(|_| !options.schedule && !self.early) {
+            let (line, due) = (orders.get(*place).map_or(0, |order| order.line), local_text(*due, &zone));
+            let reason = input.placed(&format!("line {line}: the file requests execution on {due}"));
+            if !self.dry_run {
+                let hint = match can_store {
+                    true => "add --schedule to have each row paid on its date, or --early to pay all rows now",
+                    false => "run the command on that day, or add --early to execute it now",
+                };
+                let failure = self.input.fault(format!("{reason}; nothing was paid"));
+                return Err(failure.hint(hint).code("execution_date_in_future"));
+            }
+            let options = if can_store { "--schedule or --early" } else { "--early" };
+            found.push(format!("{reason}, so it is refused before that day without {options}"));
+        }
+        if !options.schedule {
+            later.clear();
+        }
+        let has_one_date = later.len() == orders.len() && later.values().min() == later.values().max();
+        if self.all_or_nothing && !later.is_empty() && !has_one_date {
+            return Err(self.input.fault("--all-or-nothing needs a file with one execution date; nothing was paid"));
+        }
+        found.iter().for_each(|warning| output::note(format_args!("warning: {warning}")));
+        warnings.append(&mut found);
+        Ok(Plan { later, zone, is_for_approval: options.for_approval, is_scheduled: options.schedule })
+    }
+
+    /// For a command that would pay every row now: fails if a row waits in a stored file for a later date, or with other
+    /// details. A command that stores rows compares them as it does so.
+    pub(super) async fn check_waiting(
+        &self,
+        plan: &Plan,
+        payments: &Payments<'_>,
+        orders: &[Order],
+        outcomes: &BTreeMap<usize, Outcome>,
+    ) -> Result<(), Failure> {
+        // A plain dry run also accepts rows with later dates.
+        if plan.stores_any() || (self.dry_run && !self.early) {
+            return Ok(());
+        }
+        let mut pending: BTreeMap<AccountId, BTreeMap<&str, Row<'_>>> = BTreeMap::new();
+        for (&place, outcome) in outcomes {
+            if let (Outcome::Pending { .. }, Some(order)) = (outcome, orders.get(place)) {
+                let row = Row { place, order, due: Timestamp::ZERO };
+                pending.entry(order.payer).or_default().insert(order.id.as_str(), row);
+            }
+        }
+        let (client, run) = (payments.client, payments.run);
+        let wanted = Wanted { run, mode: Mode::LineByLine, is_for_approval: false, now: now() };
+        for (payer, rows) in pending {
+            let files = client.stored_files(payer, Some(RunText(run.clone()))).await?;
+            for file in files.iter().filter(|file| file.status.is_live() && file.status != StoredFileStatus::Preparing)
+            {
+                let lines = client.stored_lines(file.id()).await?;
+                for line in lines.iter().filter(|line| line.status == StoredLineStatus::Pending) {
+                    if let Some(row) = rows.get(line.line.order.0.as_str()) {
+                        wanted.check_row(file, line, row)?;
+                    }
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Stores the rows that wait for approval or for their date, and leaves in `to_send` those that are to be paid now.
+    pub(super) async fn store(
+        &self,
+        plan: &Plan,
+        context: &Context<'_>,
+        to_send: &mut Vec<Placed<'_>>,
+    ) -> Result<Stored, Failure> {
+        if !plan.stores_any() {
+            return Ok(Stored::default());
+        }
+        let mut rows: BTreeMap<AccountId, Vec<Row<'_>>> = BTreeMap::new();
+        for &(place, order) in to_send.iter() {
+            let due = plan.later.get(&place).copied().unwrap_or(Timestamp::ZERO);
+            rows.entry(order.payer).or_default().push(Row { place, order, due });
+        }
+        let mode = if self.all_or_nothing { Mode::AllOrNothing } else { Mode::LineByLine };
+        let storer = Storer {
+            client: context.client,
+            book: context.book,
+            wanted: Wanted { run: context.run, mode, is_for_approval: plan.is_for_approval, now: now() },
+            zone: &plan.zone,
+            keys: context.keys,
+            payers: &context.accounts.known,
+            patience: Duration::from_secs(self.timeout),
+        };
+        let stored = storer.store(&rows).await?;
+        to_send.retain(|(place, _)| !stored.outcomes.contains_key(place));
+        assert!(to_send.is_empty() || !plan.is_for_approval, "a row that needs approval was not stored");
+        Ok(stored)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::back_office::calendar::{Calendar, Roll};
+
+    /// When a request is due in Berlin, on Friday 1 January 2027 at noon.
+    fn check(requested: &str, calendar: Option<&str>) -> String {
+        let zone = calendar::time_zone("Europe/Berlin").unwrap();
+        let business_days =
+            CalendarArguments { calendar: calendar.map(|name| Calendar::named(name).unwrap()), roll: Roll::Following };
+        let options =
+            StoredArguments { for_approval: false, schedule: true, date: None, timezone: None, business_days };
+        let order = Order {
+            line: 2,
+            id: "1".parse().unwrap(),
+            payer: "AB11-1001".parse().unwrap(),
+            payee: "CD23-2002".parse().unwrap(),
+            asset: "EUR".parse().unwrap(),
+            amount: syndic_types::numbers::Amount::new(1),
+            remittance: None,
+            end_to_end_id: None,
+            debit: None,
+            execution: execution(requested).ok(),
+            payee_name: None,
+        };
+        let now = calendar::instant("2027-01-01T12:00".parse().unwrap(), &zone).unwrap();
+        let Dates { later, warnings } = options.dates(&[order], &zone, now).unwrap();
+        let due = later.get(&0).map_or_else(|| "now".to_owned(), |due| local_text(*due, &zone));
+        if warnings.is_empty() { due } else { format!("{due}, with a warning") }
+    }
+
+    #[test]
+    fn an_order_for_tonight_or_for_a_later_day_is_not_due_now() {
+        for (requested, expected) in [
+            ("", "now"),
+            ("2027-01-01", "now"),
+            ("2027-01-01T11:59", "now"),
+            ("2026-12-31", "now, with a warning"),
+            ("2027-01-01T11:30:00Z", "2027-01-01T12:30:00+01:00"),
+            ("2027-01-01T23:59:59", "2027-01-01T23:59:59+01:00"),
+            ("2027-03-01", "2027-03-01T00:00:00+01:00"),
+            ("2027-07-01", "2027-07-01T00:00:00+02:00"),
+        ] {
+            assert_eq!(check(requested, None), expected, "{requested}");
+        }
+    }
+
+    #[test]
+    fn on_a_holiday_even_an_order_without_a_date_waits_for_a_business_day() {
+        assert_eq!(check("", Some("TARGET")), "2027-01-04T00:00:00+01:00");
+        assert_eq!(check("2027-01-02T08:00:00Z", Some("TARGET")), "2027-01-04T09:00:00+01:00");
+        assert_eq!(check("", Some("weekdays")), "now");
+    }
+
+    #[test]
+    fn a_date_option_that_cannot_be_honoured_is_refused() {
+        for text in ["29.01.2027", "2027-02-30", "tomorrow", "2027-01-29T09:00[Asia/Tokyo]"] {
+            assert!(execution(text).is_err(), "{text}");
+        }
+    }
+}

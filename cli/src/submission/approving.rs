@@ -1,0 +1,354 @@
+//! Approval requests: submitting instructions as one instead of executing them, and showing one.
+
+use crate::clock::valid_for;
+use crate::context::{AssetBook, GlobalArguments, has_protocol_4, needs_protocol_4};
+use crate::signing::signing_key::SigningKey;
+use crate::submission::unsigned::Secret;
+use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::quoting::word;
+use clap::Args;
+use serde::Serialize;
+use std::collections::BTreeMap;
+use std::time::Duration;
+use syndic_client::api::account::WeightedKey;
+use syndic_client::api::families::approvals::{ApprovalRequest, ApprovalStatus};
+use syndic_client::api::families::restricted_key::{RESTRICTED_KEYS, RestrictedKeyPage, RestrictedKeysQuery};
+use syndic_client::api::instruction::parse_actor;
+use syndic_client::api::transaction::TransactionStatus;
+use syndic_client::client::{Client, ClientError};
+use syndic_client::signer::Signer;
+use syndic_client::submission::{VALIDITY_DEFAULT, fresh_reference};
+use syndic_client::time_text::{duration, utc};
+use syndic_types::calendar::DAY;
+use syndic_types::codec::Text;
+use syndic_types::families::approvals::{self, INSTRUCTIONS_BYTES_MAX, INSTRUCTIONS_MAX, Reference, Terms};
+use syndic_types::instruction::{Actor, Instruction};
+use syndic_types::numbers::Timestamp;
+use syndic_types::parties::NamesParties;
+use syndic_types::signature::PublicKey;
+
+/// How long a request waits for its approvals by default, in milliseconds.
+pub(crate) const LIFETIME_DEFAULT: u64 = 14 * DAY;
+
+/// The options that go with `--for-approval`.
+#[derive(Debug, Clone, Default, Args)]
+pub(crate) struct RequestArguments {
+    /// Account or institution whose keys approve [default: the one that --key belongs to]
+    #[arg(long, value_name = "OWNER", requires = "for_approval", value_parser = owner, hide_short_help = true)]
+    approval_owner: Option<Actor>,
+
+    /// How long the request waits for approval, such as 36h [default: 14d]
+    #[arg(long, value_name = "TIME", requires = "for_approval", value_parser = duration, hide_short_help = true)]
+    approval_within: Option<u64>,
+}
+
+/// Reads the owner of a request.
+pub(crate) fn owner(text: &str) -> Result<Actor, &'static str> {
+    parse_actor(text).map_err(|_| "expected an account id with its check digits, or an institution code")
+}
+
+/// Reads the reference of a request.
+pub(crate) fn reference(text: &str) -> Result<Reference, String> {
+    if text.is_empty() || text.trim() != text {
+        return Err("expected a name such as invoice-17, without leading or trailing spaces".to_owned());
+    }
+    if text.starts_with('-') {
+        return Err("a reference cannot begin with a hyphen".to_owned());
+    }
+    text.parse::<Reference>().map_err(|reason| reason.to_string())
+}
+
+/// A request that is about to be submitted.
+pub(crate) struct Request {
+    pub(crate) terms: Terms,
+    /// The key that submits it.
+    pub(crate) key: SigningKey,
+}
+
+impl RequestArguments {
+    /// The request that stands for some instructions. Its lifetime counts from `begun`.
+    pub(crate) async fn request(
+        &self,
+        client: &Client,
+        (name, begun): (&str, Timestamp),
+        keys: &[SigningKey],
+        instructions: &[Instruction],
+    ) -> Result<Request, Failure> {
+        let name = reference(name).map_err(|reason| Failure::usage(format!("--for-approval {name:?}: {reason}")))?;
+        if !has_protocol_4(client).await? {
+            return Err(needs_protocol_4("--for-approval").hint("collect the signatures with --unsigned FILE instead"));
+        }
+        let (owner, key) = match self.approval_owner {
+            Some(owner) => (owner, key_of(client, owner, keys).await?.ok_or_else(|| no_key_of(owner))?),
+            None => only_owner(client, keys, instructions).await?,
+        };
+        let expires = match self.approval_within {
+            Some(lifetime) => begun.saturating_add(lifetime),
+            None => begun.saturating_add(LIFETIME_DEFAULT.min(horizon(client.parameters().await?.order_retention.0))),
+        };
+        Request::new((owner, name), instructions, expires, key)
+    }
+}
+
+/// How far ahead a deadline can lie. The ledger accepts none beyond its retention, and this machine's clock may be ahead.
+pub(crate) fn horizon(retention: u64) -> u64 {
+    retention.saturating_sub((retention / 4).min(DAY))
+}
+
+impl Request {
+    pub(crate) fn new(
+        (owner, reference): (Actor, Reference),
+        instructions: &[Instruction],
+        expires: Timestamp,
+        key: SigningKey,
+    ) -> Result<Self, Failure> {
+        let instructions = Terms::encode_instructions(instructions).ok_or_else(|| {
+            Failure::usage(format!(
+                "--for-approval: a request has at most {INSTRUCTIONS_MAX} instructions and {} KiB, and cannot approve or \
+                 reject another request; nothing was sent",
+                INSTRUCTIONS_BYTES_MAX / 1024
+            ))
+            .hint("collect the signatures with --unsigned FILE instead")
+        })?;
+        Ok(Self { terms: Terms { owner, reference, note: Text::default(), instructions, expires }, key })
+    }
+
+    pub(crate) fn instruction(&self) -> Instruction {
+        approvals::Instruction::Submit { terms: self.terms.clone(), by: self.key.public() }.into()
+    }
+
+    /// Submits it, unless the same instructions wait or were executed under its reference. Says whether it is new.
+    pub(crate) async fn submit(&self, client: &Client, patience: Duration) -> Result<bool, Failure> {
+        let Err(failure) = send(client, std::slice::from_ref(&self.key), self.instruction(), patience).await else {
+            return Ok(true);
+        };
+        let show = command("show", &self.terms);
+        match failure.code.as_deref() {
+            Some("approval_repeated" | "approval_executed") => Ok(false),
+            Some("approval_conflict") => Err(failure.hint(format!(
+                "`{show}` shows that request. If this one replaces it, reject that one before choosing another reference"
+            ))),
+            Some("approval_rejected" | "approval_expired" | "approval_void") => {
+                Err(failure.hint("that request can no longer execute, and a reference serves once: choose another"))
+            }
+            _ if failure.exit == Exit::Unknown => Err(failure.hint("run the same command again, which is idempotent")),
+            _ => Err(failure),
+        }
+    }
+
+    /// Submits it, and says what happens next.
+    pub(crate) async fn submit_and_answer(
+        &self,
+        (global, client, assets): (&GlobalArguments, &Client, &AssetBook),
+        patience: Duration,
+        secret: Option<Secret<'_>>,
+    ) -> Result<(), Failure> {
+        let is_new = self.submit(client, patience).await?;
+        let shown = Shown::fetch(client, assets, self.terms.owner, &self.terms.reference).await?;
+        let answer = Submitted { is_new, request: &shown, secret: secret.filter(|_| is_new) };
+        global.answer_done(&answer, || {
+            let head = if is_new { "submitted for approval; nothing was executed" } else { "already submitted" };
+            let code = match answer.secret {
+                Some(Secret::VoucherCode(code)) => format!("code:  {code}\n"),
+                _ => String::new(),
+            };
+            format!("{head}\n{}\n{code}{}", shown.text(), shown.next_step())
+        });
+        Ok(())
+    }
+}
+
+#[derive(Serialize)]
+struct Submitted<'a> {
+    is_new: bool,
+    #[serde(flatten)]
+    request: &'a Shown,
+    #[serde(flatten)]
+    secret: Option<Secret<'a>>,
+}
+
+/// Signs one instruction and waits for its outcome, without printing anything.
+pub(crate) async fn send(
+    client: &Client,
+    keys: &[SigningKey],
+    instruction: Instruction,
+    patience: Duration,
+) -> Result<TransactionStatus, Failure> {
+    let signers: Vec<&dyn Signer> = keys.iter().map(|key| key as &dyn Signer).collect();
+    let until = valid_for(VALIDITY_DEFAULT);
+    let signed = client.build_and_sign(vec![instruction], &signers, fresh_reference(until), until).await?;
+    let status = client.submit(&signed, patience).await?;
+    client.require_height(status.height.unwrap_or_default().0);
+    Ok(status)
+}
+
+/// An answer, or none if its subject does not exist or is outside the credential's scope.
+fn visible<T>(answer: Result<T, ClientError>) -> Result<Option<T>, Failure> {
+    match answer {
+        Err(error) if error.problem().is_some_and(|problem| matches!(problem.status, 403 | 404)) => Ok(None),
+        other => Ok(Some(other?)),
+    }
+}
+
+fn among(keys: &[SigningKey], listed: &[WeightedKey]) -> Option<SigningKey> {
+    keys.iter().find(|key| listed.iter().any(|known| known.key == key.public().to_string())).cloned()
+}
+
+/// The first of some keys that is one of an owner's own, or else a restricted key of it.
+pub(crate) async fn key_of(client: &Client, owner: Actor, keys: &[SigningKey]) -> Result<Option<SigningKey>, Failure> {
+    let own = match owner {
+        Actor::Account(account) => visible(client.account(&account.to_string()).await)?.map(|found| found.keys),
+        Actor::Institution(code) => {
+            let all = client.institutions().await?.institutions;
+            all.into_iter().find(|found| found.code == code.as_str()).map(|found| found.operator_keys)
+        }
+    };
+    let Some(own) = own else { return Ok(None) };
+    if let Some(key) = among(keys, &own) {
+        return Ok(Some(key));
+    }
+    let query = RestrictedKeysQuery { owner: owner.into(), after: None };
+    let granted = visible(client.pages::<RestrictedKeyPage>(RESTRICTED_KEYS, &query).all().await)?;
+    let granted: Vec<PublicKey> = granted.iter().flat_map(|page| &page.keys).map(|each| each.key.0).collect();
+    Ok(keys.iter().find(|key| granted.contains(&key.public())).cloned())
+}
+
+pub(crate) fn no_key_of(owner: Actor) -> Failure {
+    Failure::usage(format!("none of the given keys is a key or a restricted key of {owner}; nothing was sent"))
+        .hint(format!("use one of its keys, or have it grant this one with `syndic restricted-key grant {owner}`"))
+}
+
+/// The one institution, or party of the instructions, to which some of the keys belong.
+async fn only_owner(
+    client: &Client,
+    keys: &[SigningKey],
+    instructions: &[Instruction],
+) -> Result<(Actor, SigningKey), Failure> {
+    let mut found = BTreeMap::new();
+    for institution in client.institutions().await?.institutions {
+        if let (Ok(code), Some(key)) = (institution.code.parse(), among(keys, &institution.operator_keys)) {
+            found.insert(Actor::Institution(code), key);
+        }
+    }
+    let mut parties: Vec<Actor> = instructions.iter().flat_map(NamesParties::named_parties).collect();
+    parties.sort_unstable();
+    parties.dedup();
+    for party in parties {
+        found.extend(key_of(client, party, keys).await?.map(|key| (party, key)));
+    }
+    let names: Vec<String> = found.keys().map(ToString::to_string).collect();
+    let reason = match found.pop_first() {
+        Some(only) if found.is_empty() => return Ok(only),
+        Some(_) => format!("the given keys belong to {}", names.join(" and ")),
+        None => "the given keys belong to no account or institution that the command names".to_owned(),
+    };
+    Err(Failure::usage(format!("--for-approval: {reason}; nothing was sent"))
+        .hint("add --approval-owner with the account or institution whose keys must approve"))
+}
+
+/// The command that shows, approves or rejects a request.
+pub(crate) fn command(verb: &str, terms: &Terms) -> String {
+    command_for(verb, terms.owner, terms.reference.as_str())
+}
+
+/// The same for a request of which only the name is known.
+pub(crate) fn command_for(verb: &str, owner: Actor, reference: &str) -> String {
+    format!("syndic approval {verb} {owner} {}", word(reference))
+}
+
+/// A request as the commands show it.
+#[derive(Serialize)]
+pub(crate) struct Shown {
+    owner: String,
+    reference: String,
+    /// Its `meaning` is decoded on this machine, from the terms that an approval signs.
+    #[serde(flatten)]
+    pub(crate) request: ApprovalRequest,
+    #[serde(skip)]
+    pub(crate) terms: Terms,
+    #[serde(skip)]
+    pub(crate) instructions: Vec<Instruction>,
+}
+
+impl Shown {
+    pub(crate) fn of(mut request: ApprovalRequest, assets: &AssetBook) -> Result<Self, Failure> {
+        let malformed = || Failure::new(Exit::Unreachable, "the node's answer has a malformed approval request");
+        let terms = request.terms.read().map_err(|_| malformed())?;
+        let instructions = terms.decoded().ok_or_else(malformed)?;
+        request.meaning = instructions.iter().map(|instruction| assets.describe(instruction)).collect();
+        Ok(Self {
+            owner: terms.owner.to_string(),
+            reference: terms.reference.to_string(),
+            request,
+            terms,
+            instructions,
+        })
+    }
+
+    pub(crate) async fn fetch(
+        client: &Client,
+        assets: &AssetBook,
+        owner: Actor,
+        reference: &Reference,
+    ) -> Result<Self, Failure> {
+        let shown = Self::of(client.approval(owner, reference).await?, assets)?;
+        if (shown.terms.owner, &shown.terms.reference) != (owner, reference) {
+            return Err(Failure::new(Exit::Unreachable, "the node answered with another approval request"));
+        }
+        Ok(shown)
+    }
+
+    pub(crate) const fn status(&self) -> &'static str {
+        match self.request.status {
+            ApprovalStatus::Pending => "pending",
+            ApprovalStatus::Approved => "approved",
+            ApprovalStatus::Executed => "executed",
+            ApprovalStatus::Rejected => "rejected",
+            ApprovalStatus::Expired => "expired",
+            ApprovalStatus::Void => "void",
+        }
+    }
+
+    pub(crate) fn text(&self) -> String {
+        let (request, terms) = (&self.request, &self.terms);
+        let mut rows = vec![
+            ("request", format!("{} of {}", terms.reference, terms.owner)),
+            ("status", self.status().to_owned()),
+            ("submitted", format!("{} by {}", utc(Timestamp::new(request.submitted.0)), request.submitted_by.0)),
+            ("valid until", utc(terms.expires)),
+        ];
+        rows.extend((!terms.note.as_str().is_empty()).then(|| ("note", terms.note.to_string())));
+        rows.extend(request.approved_by.iter().map(|key| ("approved by", key.0.to_string())));
+        rows.extend(request.awaited.iter().map(|key| ("awaits", format!("{} (weight {})", key.key, key.weight))));
+        rows.extend(request.rejected_by.iter().map(|key| ("rejected by", key.0.to_string())));
+        let rows = rows.into_iter().map(|(name, value)| format!("{name:<12} {value}"));
+        let meaning = (1usize..).zip(&request.meaning).map(|(number, words)| format!("{number:>2}. {words}"));
+        rows.chain(meaning).collect::<Vec<_>>().join("\n")
+    }
+
+    /// What happens next, or how the request ended.
+    pub(crate) fn next_step(&self) -> String {
+        let request = &self.request;
+        match request.status {
+            ApprovalStatus::Pending => format!(
+                "approvals of weight {} are missing; each approver runs: {} --key FILE",
+                request.weight_missing,
+                command("approve", &self.terms)
+            ),
+            ApprovalStatus::Approved => match &request.blocked {
+                Some(refusal) => format!(
+                    "approved, but not executed: {}. Nodes keep trying until it expires or is rejected",
+                    refusal.message
+                ),
+                None => "approved; nodes execute it shortly".to_owned(),
+            },
+            ApprovalStatus::Executed => match &request.executed_in {
+                Some(transaction) => format!("executed in transaction {}", transaction.0),
+                None => "executed".to_owned(),
+            },
+            ApprovalStatus::Rejected => "rejected; nothing was executed".to_owned(),
+            ApprovalStatus::Expired => "expired; nothing was executed".to_owned(),
+            ApprovalStatus::Void => "void, because the owner's keys have changed; nothing was executed".to_owned(),
+        }
+    }
+}
