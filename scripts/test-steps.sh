@@ -7,7 +7,7 @@ logs=target/test-logs
 # nextest writes its report into the checkout, whatever CARGO_TARGET_DIR is.
 report=target/nextest/default/junit.xml
 # The data sets that tests read and that are not in the repository.
-data_sets=(berka berka-loans coupons iso20022 points vectors)
+data_sets=(bank-exports berka berka-loans coupons iso20022 points vectors)
 
 # Prints the path of the log of a step or a test.
 log_of() { printf '%s/%s.log\n' "$logs" "${1//[^[:alnum:]_]/-}"; }

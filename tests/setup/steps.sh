@@ -34,7 +34,7 @@ test_ci_requires_the_data_where_it_is_expected() {
   run_steps 'CI=true SYNDIC_DATA=/nonexistent; check_data'
   exits 1
   is last '0 passed, 2 failed, 0 skipped'
-  mkdir -p "$machine"/shared/data/{berka,berka-loans,coupons,points,vectors}
+  mkdir -p "$machine"/shared/data/{bank-exports,berka,berka-loans,coupons,points,vectors}
   run_steps 'CI=true; check_data'
   exits 1
   has closing 'could not run: iso20022 not found'

@@ -1,29 +1,23 @@
 //! Reconciliation: an institution's own records against the ledger's bookings.
 //!
-//! [`books`] reads the records, [`matching`] pairs them with the bookings, and [`report`] says what is left.
+//! [`books`] reads the records and [`ledger`] the bookings. [`parties`] finds the accounts that the books name, [`matching`]
+//! pairs records with bookings, [`balances`] compares the balances, and [`report`] presents the result.
 
+pub(crate) mod balances;
 pub(crate) mod books;
 pub(crate) mod dates;
+pub(crate) mod ledger;
 pub(crate) mod matching;
+pub(crate) mod parties;
+pub(crate) mod references;
 pub(crate) mod report;
 
 use jiff::civil::Date;
-use std::hash::{DefaultHasher, Hash, Hasher};
-use std::num::NonZeroU64;
+use parties::Party;
+use references::References;
 use syndic_iso20022::Decimal;
 use syndic_types::asset::AssetCode;
 use syndic_types::instruction::PaymentId;
-
-/// The hash of a reference or an account.
-pub(crate) type Key = NonZeroU64;
-
-/// The key of a text, unless it is empty. Spreadsheets drop leading zeros and people ignore case, so neither counts.
-pub(crate) fn key(text: &str) -> Option<Key> {
-    let text = text.trim().trim_start_matches('\'');
-    let mut hasher = DefaultHasher::new();
-    text.trim_start_matches('0').to_lowercase().replace('-', "").hash(&mut hasher);
-    Key::new(hasher.finish()).filter(|_| !text.is_empty() && text != "NOTPROVIDED")
-}
 
 /// Where a record comes from.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -34,7 +28,7 @@ pub(crate) enum Origin {
     Payment(PaymentId),
 }
 
-/// A line of the books, or a booking of the ledger.
+/// A line of the books, or a booking of the ledger. A field that the source does not state is none.
 #[derive(Debug, Clone)]
 pub(crate) struct Record {
     pub(crate) origin: Origin,
@@ -42,11 +36,14 @@ pub(crate) struct Record {
     /// Negative for money that leaves the account, if the books have signs.
     pub(crate) amount: Decimal,
     pub(crate) date: Option<Date>,
-    /// The reference that is shown.
-    pub(crate) reference: Box<str>,
-    /// The references by which it can be matched.
-    pub(crate) references: [Option<Key>; 2],
-    /// On the ledger: its run.
-    pub(crate) run: Option<Key>,
-    pub(crate) counterparty: Option<Key>,
+    pub(crate) references: References,
+    pub(crate) account: Option<Party>,
+    pub(crate) counterparty: Option<Party>,
+}
+
+impl Record {
+    /// Its line in the books.
+    pub(crate) const fn line(&self) -> Option<u32> {
+        if let Origin::Line(line) = self.origin { Some(line) } else { None }
+    }
 }

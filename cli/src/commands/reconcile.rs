@@ -1,23 +1,24 @@
 //! `syndic reconcile`: match an institution's own records against the ledger.
 
-use crate::back_office::bookings::{self, Export, Period};
+use crate::back_office::bookings::{Export, Period};
 use crate::back_office::pay_file::outputs;
+use crate::back_office::reconcile::Record;
+use crate::back_office::reconcile::balances::{self, Balance, Comparison, History, Moment};
 use crate::back_office::reconcile::books::{Books, BooksArguments};
-use crate::back_office::reconcile::matching::{self, Tolerance};
-use crate::back_office::reconcile::report::Report;
-use crate::back_office::reconcile::{Origin, Record, key};
+use crate::back_office::reconcile::ledger::{Ledger, Request, Side};
+use crate::back_office::reconcile::matching::{self, Rules};
+use crate::back_office::reconcile::parties::{self, Party};
+use crate::back_office::reconcile::report::{Report, Style};
 use crate::context::{AssetBook, GlobalArguments};
 use crate::submission::acting::parse;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::output;
 use clap::{Args, ValueEnum};
 use jiff::ToSpan;
-use std::collections::BTreeMap;
+use jiff::civil::Date;
+use std::collections::BTreeSet;
 use std::path::PathBuf;
-use syndic_client::api::booking::{Booking, BookingsQuery};
 use syndic_client::api::instruction::parse_actor;
-use syndic_client::api::text::{AccountText, AssetText};
-use syndic_client::api::transaction::Direction;
 use syndic_client::client::Client;
 use syndic_iso20022::Decimal;
 use syndic_types::asset::AssetCode;
@@ -39,151 +40,208 @@ pub(crate) struct Reconcile {
     only: Option<Side>,
     #[command(flatten)]
     period: Period,
-    /// Days by which the dates of records without a common reference may differ
+    /// Days by which the dates of matching records may differ
     #[arg(long, value_name = "DAYS", default_value_t = 3, value_parser = clap::value_parser!(i32).range(0..=366))]
     date_tolerance: i32,
     /// Amount by which matching records may differ, such as 0.01
     #[arg(long, value_name = "AMOUNT", default_value = "0")]
     amount_tolerance: Decimal,
+    /// Do not compare these fields of the books, separated by commas
+    #[arg(long, value_enum, value_name = "FIELD", value_delimiter = ',')]
+    ignore: Vec<Ignored>,
+    /// Also exit with status 1 if a match is only a guess
+    #[arg(long)]
+    strict: bool,
     /// Also write the result to this xlsx file
     #[arg(long, visible_aliases = ["out", "output"], value_name = "FILE")]
     workbook: Option<PathBuf>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-enum Side {
-    Debits,
-    Credits,
+enum Ignored {
+    Account,
+    Counterparty,
+    Balance,
 }
 
 impl Reconcile {
-    /// The bookings of a period and of the days around it, by asset.
-    async fn ledger(
-        &self,
-        client: &Client,
-        book: &AssetBook,
-        period: &Period,
-        has_signs: bool,
-    ) -> Result<BTreeMap<AssetCode, Vec<Record>>, Failure> {
-        let margin = self.date_tolerance.days();
-        let (from, to) =
-            (period.from.map(|day| day.saturating_sub(margin)), period.to.map(|day| day.saturating_add(margin)));
-        let mut query =
-            BookingsQuery { asset: self.asset.map(AssetText), ..Period { from, to, ..period.clone() }.query()? };
-        match self.account {
-            Actor::Account(account) => query.account = Some(AccountText(account)),
-            Actor::Institution(code) => query.institution = Some(code.to_string()),
+    /// Reads the books, and keeps the parts that the options select.
+    fn read(&self, unnamed: AssetCode) -> Result<Books, Failure> {
+        let path = self.books.books.display();
+        let mut books = self.books.read(unnamed).map_err(|error| Failure::usage(format!("{path}: {error}")))?;
+        self.asset.map_or(Ok(()), |asset| check_currency_signs(&books, asset))?;
+        books.select(self.asset, self.period.from, self.period.to);
+        if self.only.is_some() && !books.balances.is_empty() {
+            books.remarks.push("note:  with --only, the balances are not compared".to_owned());
         }
-        let mut by_asset: BTreeMap<AssetCode, Vec<Record>> = BTreeMap::new();
-        let take = |booking: Booking| {
-            let side = if booking.direction == Direction::Debit { Side::Debits } else { Side::Credits };
-            let amount =
-                Decimal::of_units(booking.signed(), book.known_decimals(booking.asset.0.as_str()).unwrap_or_default());
-            let record = Record {
-                origin: Origin::Payment(booking.payment.0),
-                asset: booking.asset.0,
-                // Without signs, a return must still not pass for the payment that it reverses.
-                amount: if has_signs {
-                    amount
-                } else if booking.returns.is_some() && self.only.is_none() {
-                    -amount.abs()
-                } else {
-                    amount.abs()
-                },
-                date: Some(period.timezone.date(booking.time.0)),
-                references: [&booking.end_to_end_id, &booking.order].map(|id| key(id.as_deref()?)),
-                reference: booking.end_to_end_id.or(booking.order).unwrap_or_default().into(),
-                run: booking.run.as_deref().and_then(key),
-                counterparty: booking.counterparty.and_then(|account| key(&account.0.to_string())),
-            };
-            by_asset
-                .entry(record.asset)
-                .or_default()
-                .extend(self.only.is_none_or(|only| only == side).then_some(record));
-            true
+        if self.only.is_some() || self.ignore.contains(&Ignored::Balance) {
+            books.balances.clear();
+        }
+        if self.ignore.contains(&Ignored::Balance) {
+            books.wrong_totals.clear();
+        }
+        if self.ignore.contains(&Ignored::Account) {
+            books.records.iter_mut().for_each(|record| record.account = None);
+            books.balances.iter_mut().for_each(|balance| balance.account = None);
+        }
+        books.remarks.drain(..).for_each(output::note);
+        Ok(books)
+    }
+
+    /// The period that was given, or else that of the books' records and balances.
+    fn period_of(&self, books: &Books) -> Period {
+        let dates = || books.records.iter().map(|record| record.date);
+        let openings = books.balances.iter().filter(|balance| balance.moment == Moment::Opening);
+        let opened = openings.filter_map(|balance| balance.date).map(Some);
+        let closed = books.balances.iter().map(Balance::last_day);
+        let last = dates().chain(closed).max().flatten();
+        // A record without a date may be from any day.
+        let first = dates().chain(opened).min().unwrap_or(last);
+        let to = self.period.to.or(last.map(|last| last.max(self.period.from.unwrap_or(Date::MIN))));
+        let from = self.period.from.or(first.map(|first| first.min(to.unwrap_or(Date::MAX))));
+        Period { from, to, timezone: self.period.timezone.clone() }
+    }
+
+    /// Finds the accounts that the books name.
+    async fn attribute(&self, client: &Client, books: &mut Books) -> Result<(), Failure> {
+        let [accounts, counterparties] = books.named_parties();
+        let named: BTreeSet<Party> = accounts.union(&counterparties).copied().collect();
+        let owners = books.parties.owners(client, &named).await?;
+        let has_iban = match self.account {
+            Actor::Account(account) if accounts.iter().any(|party| books.parties.account(*party).is_none()) => {
+                parties::has_iban(client, account).await?
+            }
+            _ => false,
         };
-        bookings::all(client, query, take).await?;
-        by_asset.retain(|_, records| !records.is_empty());
-        by_asset.values_mut().for_each(Vec::shrink_to_fit);
-        Ok(by_asset)
+        books.attribute(self.account, &owners, has_iban, self.only == Some(Side::Credits)).map_err(|error| {
+            Failure::usage(format!("{}: {error}", self.books.books.display()))
+                .hint("check --account; if the file has another name for this account, add --ignore account")
+        })?;
+        if self.ignore.contains(&Ignored::Counterparty) {
+            books.records.iter_mut().for_each(|record| record.counterparty = None);
+        }
+        books.remarks.drain(..).for_each(output::note);
+        Ok(())
+    }
+
+    fn compare(&self, mut books: Books, ledger: Ledger, assets: &AssetBook) -> Report {
+        let (period, mut report) = (self.period_of(&books), Report::default());
+        books.records.sort_unstable_by_key(|record| (record.asset, record.line()));
+        (report.from, report.to) = (period.from.map(|day| day.to_string()), period.to.map(|day| day.to_string()));
+        let is_within =
+            |record: &Record| record.date >= period.from && period.to.is_none_or(|to| record.date <= Some(to));
+        let (amount, days) = (self.amount_tolerance.abs(), self.date_tolerance);
+        let rules = Rules { amount, days, has_end_to_end_ids: books.has_end_to_end_ids };
+        let style = |decimals: Option<u8>| Style {
+            parties: &books.parties,
+            decimals: decimals.unwrap_or(2),
+            lists_matches: self.workbook.is_some(),
+        };
+        let mut comparison = Comparison::new(&ledger.histories, period.from);
+        let stated = books.records.iter().map(|record| record.asset);
+        let stated: BTreeSet<AssetCode> = stated.chain(books.balances.iter().map(|balance| balance.asset)).collect();
+        let all: BTreeSet<AssetCode> = stated.iter().chain(ledger.records.keys()).copied().collect();
+        for asset in all {
+            let theirs = ledger.records.get(&asset).map_or(&[][..], Vec::as_slice);
+            // Books without some currency are about other currencies, unless they are empty.
+            if !stated.is_empty() && !stated.contains(&asset) {
+                let count = theirs.len();
+                output::note(format_args!(
+                    "note:  the books have no {asset}, so {count} bookings in {asset} are not compared"
+                ));
+                continue;
+            }
+            let start = books.records.partition_point(|record| record.asset < asset);
+            let end = books.records.partition_point(|record| record.asset <= asset);
+            let own = books.records.get(start..end).unwrap_or_default();
+            let found = matching::reconcile(own, theirs, rules);
+            comparison.note(theirs, &found);
+            report.add([own, theirs], &found, &style(assets.known_decimals(asset.as_str())), is_within);
+        }
+        for (balance, on_ledger) in comparison.differences(&books.balances, &books.records) {
+            report.add_balance(&balance, on_ledger, &style(assets.known_decimals(balance.asset.as_str())));
+        }
+        books.wrong_totals.iter().for_each(|total| report.add_total(*total, &style(None)));
+        report.sort();
+        report.left_out = books.left_out;
+        (report.balances_compared, report.skipped) = (books.balances.len(), books.skipped);
+        report
     }
 }
 
+fn check_currency_signs(books: &Books, asset: AssetCode) -> Result<(), Failure> {
+    books
+        .check_currency_signs(asset)
+        .map_err(|error| Failure::usage(error).hint("check the file, --account and --asset"))
+}
+
+/// Gives the records that name no currency the only one in which the ledger has bookings.
+fn assume_asset(books: &mut Books, ledger: &Ledger, unnamed: AssetCode) -> Result<(), Failure> {
+    if ledger.records.len() > 1 {
+        let assets: Vec<String> = ledger.records.keys().map(ToString::to_string).collect();
+        let error = format!("the books name no currency, and the ledger has bookings in {}", assets.join(" and "));
+        return Err(Failure::usage(error).hint("add --asset CODE"));
+    }
+    if let Some(asset) = ledger.records.keys().next() {
+        check_currency_signs(books, *asset)?;
+        let of_records = books.records.iter_mut().map(|record| &mut record.asset);
+        let all = of_records.chain(books.balances.iter_mut().map(|balance| &mut balance.asset));
+        all.filter(|own| **own == unnamed).for_each(|own| *own = *asset);
+    } else if !books.balances.is_empty() {
+        output::note("warning: the balances are not compared, because their currency is not known; add --asset CODE");
+        books.balances.clear();
+    }
+    Ok(())
+}
+
 pub(crate) async fn run(global: &GlobalArguments, command: &Reconcile) -> Result<(), Failure> {
-    let path = command.books.books.as_path();
     outputs::check(
-        &[("the books", path)],
+        &[("the books", command.books.books.as_path())],
         &Vec::from_iter(command.workbook.as_deref().map(|workbook| ("--workbook", workbook))),
     )?;
     command.period.query()?;
     let client = global.client()?;
-    let book = AssetBook::load(&client).await?;
+    let assets = AssetBook::load(&client).await?;
     let unnamed = command
         .asset
-        .map_or_else(|| parse("asset", "UNKNOWN"), |asset| book.decimals(asset.as_str()).map(|_| asset))?;
-    let Books { mut records, has_signs, has_assets, columns } =
-        command.books.read(unnamed).map_err(|error| Failure::usage(format!("{}: {error}", path.display())))?;
-    if !columns.is_empty() {
-        let signs =
-            if has_signs { "" } else { "; the amounts have no signs, so debits and credits are not told apart" };
-        output::note(format_args!("note:  columns used: {}{signs}", columns.join(", ")));
-    }
-    let given = &command.period;
-    records.retain(|record| {
-        command.asset.is_none_or(|asset| asset == record.asset)
-            && record
-                .date
-                .is_none_or(|date| given.from.is_none_or(|from| from <= date) && given.to.is_none_or(|to| date <= to))
-    });
-    let dates = || records.iter().map(|record| record.date);
-    let period = Period {
-        from: given.from.or(dates().min().flatten()),
-        to: given.to.or(dates().max().flatten()),
-        timezone: given.timezone.clone(),
+        .map_or_else(|| parse("asset", "UNKNOWN"), |asset| assets.decimals(asset.as_str()).map(|_| asset))?;
+    let mut books = command.read(unnamed)?;
+    let (mut period, margin) = (command.period_of(&books), command.date_tolerance.days());
+    period.from = period.from.map(|day| day.saturating_sub(margin));
+    period.to = period.to.map(|day| day.saturating_add(margin));
+    // The ledger is read up to the day of every balance.
+    period.to = period.to.map(|to| books.balances.iter().filter_map(|balance| balance.date).fold(to, Date::max));
+    let request = Request {
+        client: &client,
+        assets: &assets,
+        scope: command.account,
+        asset: command.asset,
+        only: command.only,
+        period,
+        has_signs: books.has_signs,
+        has_balances: !books.balances.is_empty(),
     };
-    let mut ledger = command.ledger(&client, &book, &period, has_signs).await?;
-    if !has_assets && command.asset.is_none() {
-        if ledger.len() > 1 {
-            let assets: Vec<String> = ledger.keys().map(ToString::to_string).collect();
-            return Err(Failure::usage(format!(
-                "the books name no currency, and the ledger has bookings in {}",
-                assets.join(" and ")
-            ))
-            .hint("add --asset CODE"));
-        }
-        records.iter_mut().for_each(|record| record.asset = ledger.keys().next().copied().unwrap_or(unnamed));
+    let mut ledger = request.fetch(&mut books.parties).await?;
+    command.attribute(&client, &mut books).await?;
+    request.name_beneficiaries(&mut ledger, &books.records, &mut books.parties).await?;
+    if !books.has_assets && command.asset.is_none() {
+        assume_asset(&mut books, &ledger, unnamed)?;
     }
-    records
-        .sort_unstable_by_key(|record| (record.asset, if let Origin::Line(line) = record.origin { line } else { 0 }));
-    let mut report = Report::default();
-    (report.from, report.to) = (period.from.map(|day| day.to_string()), period.to.map(|day| day.to_string()));
-    let is_within = |record: &Record| record.date >= period.from && period.to.is_none_or(|to| record.date <= Some(to));
-    let tolerance = Tolerance { amount: command.amount_tolerance.abs(), days: command.date_tolerance };
-    let mut compare = |asset: AssetCode, own: &[Record], theirs: &[Record]| {
-        let decimals = book.known_decimals(asset.as_str()).unwrap_or(2);
-        report.add(
-            [own, theirs],
-            &matching::reconcile(own, theirs, tolerance),
-            decimals,
-            is_within,
-            command.workbook.is_some(),
+    balances::keep_comparable(&mut books.balances);
+    for (party, asset) in books.balances.iter().filter_map(Balance::holding) {
+        if let Some(account) = books.parties.account(party).filter(|_| !ledger.histories.contains_key(&(party, asset)))
+        {
+            let balance = request.resting_balance(account, asset).await?;
+            ledger.histories.insert((party, asset), History::starting_at(balance));
+        }
+    }
+    balances::align_openings(&mut books.balances, &books.records, &ledger.histories);
+    if books.balances.iter().any(|balance| balance.moment == Moment::Interim) {
+        output::note(
+            "note:  the statement was made before its last day ended, so later bookings of that day are breaks",
         );
-    };
-    for own in records.chunk_by(|one, next| one.asset == next.asset) {
-        own.first()
-            .into_iter()
-            .for_each(|first| compare(first.asset, own, &ledger.remove(&first.asset).unwrap_or_default()));
     }
-    // Books without a record in some currency are about other currencies, unless they are empty.
-    for (asset, theirs) in ledger {
-        match records.is_empty() {
-            true => compare(asset, &[], &theirs),
-            false => output::note(format_args!(
-                "note:  the books have no {asset}, so {} bookings in {asset} are not compared",
-                theirs.len()
-            )),
-        }
-    }
+    let report = command.compare(books, ledger, &assets);
     if let Some(path) = &command.workbook {
         let mut export = Export::begin(Some(path), true)?;
         let written =
@@ -191,5 +249,6 @@ pub(crate) async fn run(global: &GlobalArguments, command: &Reconcile) -> Result
         export.end(written)?;
     }
     global.answer(&report, || report.text());
-    if report.breaks() == 0 { Ok(()) } else { Err(Failure::reported(Exit::Refused)) }
+    let has_failed = report.breaks() > 0 || (command.strict && report.guessed() > 0);
+    if has_failed { Err(Failure::reported(Exit::Refused)) } else { Ok(()) }
 }

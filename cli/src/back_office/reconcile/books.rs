@@ -1,54 +1,45 @@
-//! Reading an institution's own records from CSV, xlsx or camt.053.
+//! Reading an institution's own records: a table, or a statement in camt.053, MT940 or BAI2.
 
-use super::dates::{self, DateOrder};
-use super::{Origin, Record, key};
-use crate::back_office::tables::headings::{Headed, Totals, best, currency_in, folded, place_among};
-use crate::back_office::tables::numbers::{NumberFormat, currency_code};
-use crate::back_office::tables::rows::Row;
-use crate::back_office::tables::source::{Source, Xml, guessed_text, readings};
+mod attribution;
+mod bai2;
+mod camt;
+mod columns;
+mod details;
+mod mt940;
+mod notation;
+mod table;
+#[cfg(test)]
+mod tests;
+
+use super::Record;
+use super::balances::Balance;
+use super::dates::DateOrder;
+use super::parties::Parties;
+use crate::back_office::tables::denomination::Denomination;
+use crate::back_office::tables::signatures::BankFormat;
+use crate::back_office::tables::source::{Source, guessed_text, readings};
 use crate::back_office::tables::{ROWS_MAX, too_many_rows};
-use crate::terminal::progress::Progress;
 use clap::Args;
+use jiff::civil::Date;
+use serde::Serialize;
+use std::io::Read;
 use std::path::PathBuf;
 use syndic_iso20022::Decimal;
-use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 
-/// For each column, its name in `--column` and the folded headings that mean it, the most specific first.
-const COLUMNS: [(&str, &str); 9] = [
-    (
-        "amount",
-        "amount bookedamount transactionamount paymentamount netamount value sum betrag 金额 交易金额 发生额 付款金额 实发金额",
-    ),
-    ("debit", "debit debitamount moneyout paidout withdrawal out 借方 借方金额 借方发生额 支出 支出金额"),
-    ("credit", "credit creditamount moneyin paidin deposit in 贷方 贷方金额 贷方发生额 收入 收入金额"),
-    ("direction", "direction debitcredit creditdebit dc drcr cdtdbtind side 借贷 借贷标志 借贷方向 收支 收支类型"),
-    ("currency", "currency ccy asset 币种 货币"),
-    (
-        "date",
-        "date bookingdate postingdate transactiondate paymentdate valuedate booked time datum 日期 记账日期 交易日期 入账日期 交易时间",
-    ),
-    (
-        "reference",
-        "endtoendid endtoend e2eid e2e reference ref paymentreference referenceno referencenumber 参考号 业务参考号 端到端标识",
-    ),
-    (
-        "order",
-        "orderid order orderno ordernumber paymentid id invoice invoiceno 订单号 订单编号 商户订单号 流水号 交易流水号 单号 编号",
-    ),
-    ("counterparty", "counterparty counterpartyaccount payeeaccount payee 对方账号 对方账户"),
-];
-const DEBIT_WORDS: [&str; 10] = ["d", "dr", "dbit", "debit", "out", "s", "借", "借方", "支", "支出"];
-const CREDIT_WORDS: [&str; 10] = ["c", "cr", "crdt", "credit", "in", "h", "贷", "贷方", "收", "收入"];
+/// The longest field of an MT940 or BAI2 file, with its continuation lines.
+const FIELD_BYTES_MAX: usize = 16 * 1024;
+/// The reasons of so many skipped records are kept.
+const SKIPPED_LISTED: usize = 1_000;
 
 /// The books, and how to read them.
-#[derive(Debug, Args)]
+#[derive(Debug, Default, Args)]
 pub(crate) struct BooksArguments {
-    /// Your own records: a CSV, xlsx or camt.053 file; see docs/integrate/statements.md
+    /// Your own records: a CSV, xlsx, camt.053, MT940 or BAI2 file; see docs/integrate/reconciliation.md
     pub(crate) books: PathBuf,
-    /// The heading of a column that is not recognised; NAME is amount, debit, credit, direction, currency, date, reference, order or
-    /// counterparty
-    #[arg(long, value_name = "NAME=HEADING", value_parser = named_column)]
+    /// The heading of a column that is not recognised; NAME is amount, debit, credit, direction, currency, date, reference, order,
+    /// counterparty, account, text, balance, status or payment. An empty HEADING means that there is no such column
+    #[arg(long, value_name = "NAME=HEADING", value_parser = columns::named_column)]
     column: Vec<(String, String)>,
     /// Sheet to read, if several sheets of a workbook have records
     #[arg(long, value_name = "NAME")]
@@ -62,202 +53,169 @@ pub(crate) struct BooksArguments {
     /// The books show money that leaves the account as positive or as a credit, as a general ledger does
     #[arg(long)]
     invert: bool,
+    /// Leave out the records that cannot be read, and list them
+    #[arg(long)]
+    skip_bad: bool,
 }
 
-fn named_column(text: &str) -> Result<(String, String), &'static str> {
-    let parts = text.split_once('=').filter(|(name, _)| COLUMNS.iter().any(|(known, _)| known == name));
-    parts
-        .map(|(name, heading)| (name.to_owned(), heading.to_owned()))
-        .ok_or("expected a column's name, `=` and its heading, such as reference=Doc")
+/// The records that `--skip-bad` left out.
+#[derive(Debug, Default, Serialize)]
+pub(crate) struct Skipped {
+    pub(crate) count: usize,
+    /// Place and cause of the first ones.
+    pub(crate) reasons: Vec<String>,
 }
 
-/// What the books say.
+/// A total or a control sum that the records above it do not add up to.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct WrongTotal {
+    pub(crate) line: u32,
+    pub(crate) stated: Decimal,
+    pub(crate) sum: Decimal,
+}
+
+/// The contents of the books.
+#[derive(Debug, Default)]
 pub(crate) struct Books {
     pub(crate) records: Vec<Record>,
+    pub(crate) balances: Vec<Balance>,
+    pub(crate) wrong_totals: Vec<WrongTotal>,
+    pub(crate) parties: Parties,
+    pub(crate) skipped: Skipped,
+    /// The number of records that `--asset`, `--from` and `--to` left out.
+    pub(crate) left_out: usize,
+    /// Signs such as `$` that stand for several currencies, on records without a currency; each with its first place.
+    currency_signs: Vec<(String, Denomination)>,
+    /// Notes and warnings for people, each with its prefix.
+    pub(crate) remarks: Vec<String>,
     /// Whether amounts say which way the money went.
     pub(crate) has_signs: bool,
     /// Whether the records have their own assets, rather than the one that they were given.
     pub(crate) has_assets: bool,
-    /// The columns that were used, for people.
-    pub(crate) columns: Vec<String>,
+    /// Whether the first reference is known to be the end-to-end id.
+    pub(crate) has_end_to_end_ids: bool,
+    /// Whether the file is a bank statement, which has a section for each account.
+    is_statement: bool,
+    /// Whether the records' accounts are payers and their counterparties payees, whichever of them is being reconciled.
+    has_roles: bool,
+    is_inverted: bool,
+    skips_bad: bool,
+}
+
+fn line_number(line: usize) -> u32 {
+    u32::try_from(line).unwrap_or(u32::MAX)
+}
+
+fn unsupported(name: &str) -> String {
+    format!("this is {name}, which is not supported: export the books as CSV, xlsx, camt.053, MT940 or BAI2")
+}
+
+impl Books {
+    /// Keeps the records and balances of one asset and one period, and says how many records that leaves out.
+    pub(crate) fn select(&mut self, asset: Option<AssetCode>, from: Option<Date>, to: Option<Date>) {
+        let is_in_asset = |own: AssetCode| asset.is_none_or(|wanted| wanted == own);
+        let is_in_period = |date: Option<Date>| {
+            date.is_none_or(|date| from.is_none_or(|from| from <= date) && to.is_none_or(|to| date <= to))
+        };
+        self.balances.retain(|balance| is_in_asset(balance.asset) && is_in_period(balance.date));
+        self.keep_records("in another currency than --asset", |record| is_in_asset(record.asset));
+        self.keep_records("dated outside --from and --to", |record| is_in_period(record.date));
+    }
+
+    fn keep_records(&mut self, others: &str, is_kept: impl Fn(&Record) -> bool) {
+        let Some(line) = self.records.iter().find(|record| !is_kept(record)).map(Record::line) else { return };
+        let before = self.records.len();
+        self.records.retain(is_kept);
+        let (count, line) = (before - self.records.len(), line.unwrap_or_default());
+        self.left_out += count;
+        self.remarks.push(format!("note:  {count} record(s) {others} are left out, the first on line {line}"));
+    }
+
+    /// Refuses the asset that records without a currency are given, if a currency sign of theirs contradicts it.
+    pub(crate) fn check_currency_signs(&self, asset: AssetCode) -> Result<(), String> {
+        match self.currency_signs.iter().find(|(_, found)| found.contradicts(asset.as_str())) {
+            Some((place, _)) => Err(format!("{place} states another currency than {asset}")),
+            None => Ok(()),
+        }
+    }
+
+    fn add_record(&mut self, mut record: Record) -> Result<(), String> {
+        if self.records.len() >= ROWS_MAX {
+            return Err(too_many_rows());
+        }
+        if self.is_inverted {
+            record.amount = -record.amount;
+        }
+        self.records.push(record);
+        Ok(())
+    }
+
+    fn add_balance(&mut self, balance: Balance) -> Result<(), String> {
+        if self.balances.len() >= ROWS_MAX {
+            return Err(too_many_rows());
+        }
+        self.balances.push(balance);
+        Ok(())
+    }
+
+    fn add_wrong_total(&mut self, total: WrongTotal) -> Result<(), String> {
+        if self.wrong_totals.len() >= ROWS_MAX {
+            return Err(too_many_rows());
+        }
+        self.wrong_totals.push(total);
+        Ok(())
+    }
+
+    /// Refuses the books because of one record, or leaves that record out.
+    fn skip(&mut self, reason: String) -> Result<(), String> {
+        if !self.skips_bad {
+            return Err(format!("{reason} (--skip-bad leaves out such records)"));
+        }
+        self.skipped.count += 1;
+        if self.skipped.reasons.len() < SKIPPED_LISTED {
+            self.skipped.reasons.push(reason);
+        }
+        Ok(())
+    }
+
+    fn begin_statement(&mut self) {
+        (self.is_statement, self.has_signs, self.has_assets) = (true, true, true);
+    }
 }
 
 impl BooksArguments {
     /// Reads them; a record without a currency gets `asset`.
     pub(crate) fn read(&self, asset: AssetCode) -> Result<Books, String> {
-        let (source, text);
-        let tables = match Source::open(&self.books)? {
-            Source::Xml(xml) => return self.read_message(&xml),
+        let mut books = Books { is_inverted: self.invert, skips_bad: self.skip_bad, ..Books::default() };
+        match Source::open(&self.books)? {
+            Source::Xml(xml) => {
+                let mut start = Vec::new();
+                xml.reader()?.take(4096).read_to_end(&mut start).map_err(|error| error.to_string())?;
+                if let Some(BankFormat::Unsupported(name)) = BankFormat::of(&String::from_utf8_lossy(&start)) {
+                    return Err(unsupported(name));
+                }
+                camt::read(xml.reader()?, &mut books)?;
+            }
             Source::Text(bytes) => {
-                text =
-                    guessed_text(&bytes, |text| ["金额", "发生额", "借方"].iter().any(|word| text.contains(word)))?.0;
-                readings(&text, None, Some('"'))?
+                let is_chinese = |text: &str| ["金额", "发生额", "借方", "收入"].iter().any(|word| text.contains(word));
+                let (text, _) = guessed_text(&bytes, is_chinese)?;
+                drop(bytes);
+                match BankFormat::of(&text) {
+                    Some(BankFormat::Mt940) => mt940::read(&text, &mut books)?,
+                    Some(BankFormat::Bai2) => bai2::read(&text, &mut books)?,
+                    Some(BankFormat::Unsupported(name)) => return Err(unsupported(name)),
+                    None => {
+                        let (headed, places) = self.find_header(|| readings(&text, None, Some('"')))?;
+                        self.read_table(&headed, places, asset, &mut books)?;
+                    }
+                }
             }
             Source::Workbook(workbook) => {
-                source = workbook;
-                source.sheets(self.sheet.as_deref())?
+                let (headed, places) = self.find_header(|| workbook.sheets(self.sheet.as_deref()))?;
+                self.read_table(&headed, places, asset, &mut books)?;
             }
-        };
-        let score = |row: &Row| match self.places(row) {
-            [None, None, None, ..] => 0,
-            places => places.iter().flatten().count(),
-        };
-        let headed = best(tables, 2, score)?;
-        if let Some((_, heading)) =
-            self.column.iter().find(|(_, heading)| !headed.headings.cells.iter().any(|cell| cell.trim() == heading))
-        {
-            return Err(format!("there is no column {heading:?}; the file has {}", headed.headings.cells.join(", ")));
         }
-        if score(&headed.headings) == 0 {
-            return Err(format!(
-                "no amount column was recognised among {}: name it with --column amount=HEADING",
-                headed.headings.cells.join(", ")
-            ));
-        }
-        self.read_table(&headed, asset)
-    }
-
-    fn places(&self, row: &Row) -> [Option<usize>; 9] {
-        COLUMNS.map(|(name, headings)| match self.column.iter().find(|(given, _)| given == name) {
-            Some((_, heading)) => row.cells.iter().position(|cell| cell.trim() == heading),
-            None => place_among(row, headings),
-        })
-    }
-
-    fn read_message(&self, xml: &Xml) -> Result<Books, String> {
-        let (mut records, mut fault) = (Vec::new(), None);
-        let take = |found: syndic_iso20022::statement::Record| {
-            match found.currency.parse() {
-                _ if records.len() >= ROWS_MAX => fault = Some(too_many_rows()),
-                Err(reason) => {
-                    fault = Some(format!("line {}: the currency {:?}: {reason}", found.line, found.currency))
-                }
-                Ok(asset) => records.push(Record {
-                    origin: Origin::Line(u32::try_from(found.line).unwrap_or(u32::MAX)),
-                    asset,
-                    amount: if self.invert { -found.amount } else { found.amount },
-                    date: found.date.parse().ok(),
-                    references: [key(&found.end_to_end_id), key(&found.reference)],
-                    reference: if found.end_to_end_id.is_empty() { found.reference } else { found.end_to_end_id }
-                        .into(),
-                    run: None,
-                    counterparty: None,
-                }),
-            }
-            fault.is_none()
-        };
-        syndic_iso20022::statement::read(xml.reader()?, take).map_err(|error| error.to_string())?;
-        fault.map_or(Ok(Books { records, has_signs: true, has_assets: true, columns: Vec::new() }), Err)
-    }
-
-    fn read_table(&self, headed: &Headed<'_>, asset: AssetCode) -> Result<Books, String> {
-        let places = self.places(&headed.headings);
-        let [amount, debit, credit, direction, currency, date, reference, order, counterparty] = places;
-        let amounts: Vec<usize> =
-            if amount.is_some() { [amount, None] } else { [debit, credit] }.into_iter().flatten().collect();
-        let decimal = self.decimal.as_ref().and_then(|sign| sign.chars().next());
-        let mut numbers = NumberFormat { decimal, thousands: decimal.map(|sign| if sign == '.' { ',' } else { '.' }) };
-        let mut date_order = self.date_order;
-        headed.each_row(|row| {
-            amounts.iter().filter(|place| !row.is_number(**place)).for_each(|place| numbers.learn(row.cell(*place)));
-            date_order = date_order.or_else(|| dates::order_of(row.cell(date?)));
-            Ok(())
-        })?;
-        let in_heading = amounts.iter().find_map(|place| currency_in(headed.headings.cell(*place))?.0.parse().ok());
-        let table = Table { headed, amount, debit, credit, direction, numbers };
-        let (mut records, mut totals, progress) = (Vec::new(), Totals::default(), Progress::start(0, "records read"));
-        headed.each_row(|row| {
-            progress.advance(1);
-            let cell = |place: Option<usize>| place.map_or("", |place| row.cell(place));
-            let asset = match currency_code(cell(currency)) {
-                "" => in_heading.unwrap_or(asset),
-                code => code.parse().map_err(|reason| table.fault(&row, currency, format!("{code:?}: {reason}")))?,
-            };
-            let ids: Vec<usize> = [reference, order, date, counterparty].into_iter().flatten().collect();
-            if !ids.is_empty() && Totals::is_total(&row, &Vec::from_iter(amounts.iter().copied().chain(currency)), &ids)
-            {
-                return table
-                    .amount(&row)
-                    .map_or(Ok(()), |total| if direction.is_some() { Ok(()) } else { totals.check(row.line, total) });
-            }
-            let amount = table.amount(&row)?;
-            totals.add(Some(amount));
-            let day = Some(cell(date)).filter(|cell| !cell.is_empty()).map(|cell| dates::read(cell, date_order));
-            records.push(Record {
-                origin: Origin::Line(u32::try_from(row.line).unwrap_or(u32::MAX)),
-                asset,
-                amount: if self.invert { -amount } else { amount },
-                date: day.transpose().map_err(|reason| table.fault(&row, date, reason))?,
-                reference: if cell(reference).is_empty() { cell(order) } else { cell(reference) }.into(),
-                references: [key(cell(reference)), key(cell(order))],
-                run: None,
-                counterparty: cell(counterparty)
-                    .parse::<AccountId>()
-                    .ok()
-                    .and_then(|account| key(&account.to_string())),
-            });
-            Ok(())
-        })?;
-        progress.finish();
-        records.shrink_to_fit();
-        let has_signs =
-            amount.is_none() || direction.is_some() || records.iter().any(|record| record.amount < Decimal::ZERO);
-        let used = COLUMNS
-            .iter()
-            .zip(places)
-            .filter_map(|((name, _), place)| Some(format!("{name}={}", headed.headings.cell(place?))));
-        Ok(Books {
-            records,
-            has_signs,
-            has_assets: currency.is_some() || in_heading.is_some(),
-            columns: used.collect(),
-        })
-    }
-}
-
-/// Where a table has its amounts.
-struct Table<'a> {
-    headed: &'a Headed<'a>,
-    amount: Option<usize>,
-    debit: Option<usize>,
-    credit: Option<usize>,
-    direction: Option<usize>,
-    numbers: NumberFormat,
-}
-
-impl Table<'_> {
-    fn fault(&self, row: &Row, place: Option<usize>, reason: impl std::fmt::Display) -> String {
-        format!("line {}, column {}: {reason}", row.line, place.map_or("", |place| self.headed.headings.cell(place)))
-    }
-
-    fn number(&self, row: &Row, place: usize) -> Result<Decimal, String> {
-        let (format, cell) = (if row.is_number(place) { NumberFormat::PLAIN } else { self.numbers }, row.cell(place));
-        let number = format
-            .plain(cell, None)
-            .and_then(|plain| plain.parse().map_err(|reason| format!("the amount {cell:?}: {reason}")));
-        number.map_err(|reason| self.fault(row, Some(place), reason))
-    }
-
-    /// A row's amount, negative for a debit.
-    fn amount(&self, row: &Row) -> Result<Decimal, String> {
-        let Some(place) = self.amount else {
-            let side = |place: Option<usize>| {
-                place
-                    .filter(|place| !["", "-"].contains(&row.cell(*place)))
-                    .map(|place| self.number(row, place))
-                    .transpose()
-            };
-            return match (side(self.debit)?, side(self.credit)?) {
-                (None, None) => Err(self.fault(row, self.debit.or(self.credit), "the row has no amount")),
-                (debit, credit) => Ok(credit.unwrap_or_default() + -debit.unwrap_or_default().abs()),
-            };
-        };
-        let amount = self.number(row, place)?;
-        match self.direction.map(|place| folded(row.cell(place))) {
-            None => Ok(amount),
-            Some(word) if DEBIT_WORDS.contains(&word.as_str()) => Ok(-amount.abs()),
-            Some(word) if CREDIT_WORDS.contains(&word.as_str()) => Ok(amount.abs()),
-            Some(word) => Err(self.fault(row, self.direction, format!("{word:?} is neither debit nor credit"))),
-        }
+        books.records.shrink_to_fit();
+        Ok(books)
     }
 }
