@@ -618,6 +618,21 @@ func decodeAgreementKeyAward(d *decoder) (v AgreementKeyAward) {
 func (AgreementKeyAward) isAgreementKey() {
 }
 
+func (v AgreementKeyHeldRefunds) encode(e *encoder) {
+	putUint[uint32](5, e)
+	put(e, "Account", v.Account, AccountID.encode)
+	put(e, "Digest", v.Digest, Digest.encode)
+}
+
+func decodeAgreementKeyHeldRefunds(d *decoder) (v AgreementKeyHeldRefunds) {
+	v.Account = decodeAccountID(d)
+	v.Digest = decodeDigest(d)
+	return v
+}
+
+func (AgreementKeyHeldRefunds) isAgreementKey() {
+}
+
 func decodeAgreementKey(d *decoder) AgreementKey {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -631,6 +646,8 @@ func decodeAgreementKey(d *decoder) AgreementKey {
 		return decodeAgreementKeyParty(d)
 	case 4:
 		return decodeAgreementKeyAward(d)
+	case 5:
+		return decodeAgreementKeyHeldRefunds(d)
 	default:
 		d.fail(checkTag("AgreementKey", tag))
 		return nil
@@ -951,6 +968,30 @@ func decodeAgreementStateAward(d *decoder) (v AgreementStateAward) {
 func (AgreementStateAward) isAgreementState() {
 }
 
+func (v AgreementStateHeldRefunds) encode(e *encoder) {
+	putUint[uint32](5, e)
+	put(e, "Value", v.Value, putList(32, putPair(PaymentID.encode, MandateCollection.encode)))
+}
+
+func decodeAgreementStateHeldRefunds(d *decoder) (v AgreementStateHeldRefunds) {
+	v.Value = getList(32, getPair(decodePaymentID, decodeMandateCollection))(d)
+	return v
+}
+
+func (AgreementStateHeldRefunds) isAgreementState() {
+}
+
+func (v AgreementStateNoLongerAwaited) encode(e *encoder) {
+	putUint[uint32](6, e)
+}
+
+func decodeAgreementStateNoLongerAwaited(d *decoder) (v AgreementStateNoLongerAwaited) {
+	return v
+}
+
+func (AgreementStateNoLongerAwaited) isAgreementState() {
+}
+
 func decodeAgreementState(d *decoder) AgreementState {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -964,6 +1005,10 @@ func decodeAgreementState(d *decoder) AgreementState {
 		return decodeAgreementStateParty(d)
 	case 4:
 		return decodeAgreementStateAward(d)
+	case 5:
+		return decodeAgreementStateHeldRefunds(d)
+	case 6:
+		return decodeAgreementStateNoLongerAwaited(d)
 	default:
 		d.fail(checkTag("AgreementState", tag))
 		return nil
@@ -1213,6 +1258,381 @@ func (v Amount) encode(e *encoder) {
 
 func decodeAmount(d *decoder) (v Amount) {
 	return Amount(getUint[uint64](d))
+}
+
+func decodeApprovalsEvent(d *decoder) ApprovalsEvent {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	default:
+		d.fail(checkTag("ApprovalsEvent", tag))
+		return nil
+	}
+}
+
+func (v ApprovalsInstructionSubmit) encode(e *encoder) {
+	putUint[uint32](0, e)
+	put(e, "Terms", v.Terms, ApprovalsTerms.encode)
+	put(e, "By", v.By, PublicKey.encode)
+}
+
+func decodeApprovalsInstructionSubmit(d *decoder) (v ApprovalsInstructionSubmit) {
+	v.Terms = decodeApprovalsTerms(d)
+	v.By = decodePublicKey(d)
+	return v
+}
+
+func (ApprovalsInstructionSubmit) isApprovalsInstruction() {
+}
+
+func (v ApprovalsInstructionApprove) encode(e *encoder) {
+	putUint[uint32](1, e)
+	put(e, "Terms", v.Terms, ApprovalsTerms.encode)
+	put(e, "Keys", v.Keys, putList(16, PublicKey.encode))
+}
+
+func decodeApprovalsInstructionApprove(d *decoder) (v ApprovalsInstructionApprove) {
+	v.Terms = decodeApprovalsTerms(d)
+	v.Keys = getList(16, decodePublicKey)(d)
+	return v
+}
+
+func (ApprovalsInstructionApprove) isApprovalsInstruction() {
+}
+
+func (v ApprovalsInstructionReject) encode(e *encoder) {
+	putUint[uint32](2, e)
+	put(e, "Owner", v.Owner, putVariant[Actor])
+	put(e, "Reference", v.Reference, putText(64))
+	put(e, "By", v.By, PublicKey.encode)
+}
+
+func decodeApprovalsInstructionReject(d *decoder) (v ApprovalsInstructionReject) {
+	v.Owner = decodeActor(d)
+	v.Reference = getText(64)(d)
+	v.By = decodePublicKey(d)
+	return v
+}
+
+func (ApprovalsInstructionReject) isApprovalsInstruction() {
+}
+
+func (v ApprovalsInstructionExecute) encode(e *encoder) {
+	putUint[uint32](3, e)
+	put(e, "Owner", v.Owner, putVariant[Actor])
+	put(e, "Reference", v.Reference, putText(64))
+}
+
+func decodeApprovalsInstructionExecute(d *decoder) (v ApprovalsInstructionExecute) {
+	v.Owner = decodeActor(d)
+	v.Reference = getText(64)(d)
+	return v
+}
+
+func (ApprovalsInstructionExecute) isApprovalsInstruction() {
+}
+
+func decodeApprovalsInstruction(d *decoder) ApprovalsInstruction {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeApprovalsInstructionSubmit(d)
+	case 1:
+		return decodeApprovalsInstructionApprove(d)
+	case 2:
+		return decodeApprovalsInstructionReject(d)
+	case 3:
+		return decodeApprovalsInstructionExecute(d)
+	default:
+		d.fail(checkTag("ApprovalsInstruction", tag))
+		return nil
+	}
+}
+
+func (v ApprovalsKey) encode(e *encoder) {
+	put(e, "Owner", v.Owner, putVariant[Actor])
+	put(e, "Reference", v.Reference, Digest.encode)
+}
+
+func decodeApprovalsKey(d *decoder) (v ApprovalsKey) {
+	v.Owner = decodeActor(d)
+	v.Reference = decodeDigest(d)
+	return v
+}
+
+func (v ApprovalsRefusalMalformed) encode(e *encoder) {
+	putUint[uint32](0, e)
+}
+
+func decodeApprovalsRefusalMalformed(d *decoder) (v ApprovalsRefusalMalformed) {
+	return v
+}
+
+func (ApprovalsRefusalMalformed) isApprovalsRefusal() {
+}
+
+func (v ApprovalsRefusalUnknown) encode(e *encoder) {
+	putUint[uint32](1, e)
+}
+
+func decodeApprovalsRefusalUnknown(d *decoder) (v ApprovalsRefusalUnknown) {
+	return v
+}
+
+func (ApprovalsRefusalUnknown) isApprovalsRefusal() {
+}
+
+func (v ApprovalsRefusalRepeated) encode(e *encoder) {
+	putUint[uint32](2, e)
+	TransactionID.encode(TransactionID(v), e)
+}
+
+func decodeApprovalsRefusalRepeated(d *decoder) (v ApprovalsRefusalRepeated) {
+	return ApprovalsRefusalRepeated(decodeTransactionID(d))
+}
+
+func (ApprovalsRefusalRepeated) isApprovalsRefusal() {
+}
+
+func (v ApprovalsRefusalConflict) encode(e *encoder) {
+	putUint[uint32](3, e)
+	TransactionID.encode(TransactionID(v), e)
+}
+
+func decodeApprovalsRefusalConflict(d *decoder) (v ApprovalsRefusalConflict) {
+	return ApprovalsRefusalConflict(decodeTransactionID(d))
+}
+
+func (ApprovalsRefusalConflict) isApprovalsRefusal() {
+}
+
+func (v ApprovalsRefusalExecuted) encode(e *encoder) {
+	putUint[uint32](4, e)
+	TransactionID.encode(TransactionID(v), e)
+}
+
+func decodeApprovalsRefusalExecuted(d *decoder) (v ApprovalsRefusalExecuted) {
+	return ApprovalsRefusalExecuted(decodeTransactionID(d))
+}
+
+func (ApprovalsRefusalExecuted) isApprovalsRefusal() {
+}
+
+func (v ApprovalsRefusalRejected) encode(e *encoder) {
+	putUint[uint32](5, e)
+	PublicKey.encode(PublicKey(v), e)
+}
+
+func decodeApprovalsRefusalRejected(d *decoder) (v ApprovalsRefusalRejected) {
+	return ApprovalsRefusalRejected(decodePublicKey(d))
+}
+
+func (ApprovalsRefusalRejected) isApprovalsRefusal() {
+}
+
+func (v ApprovalsRefusalExpired) encode(e *encoder) {
+	putUint[uint32](6, e)
+	Timestamp.encode(Timestamp(v), e)
+}
+
+func decodeApprovalsRefusalExpired(d *decoder) (v ApprovalsRefusalExpired) {
+	return ApprovalsRefusalExpired(decodeTimestamp(d))
+}
+
+func (ApprovalsRefusalExpired) isApprovalsRefusal() {
+}
+
+func (v ApprovalsRefusalVoid) encode(e *encoder) {
+	putUint[uint32](7, e)
+}
+
+func decodeApprovalsRefusalVoid(d *decoder) (v ApprovalsRefusalVoid) {
+	return v
+}
+
+func (ApprovalsRefusalVoid) isApprovalsRefusal() {
+}
+
+func (v ApprovalsRefusalAlreadyGiven) encode(e *encoder) {
+	putUint[uint32](8, e)
+}
+
+func decodeApprovalsRefusalAlreadyGiven(d *decoder) (v ApprovalsRefusalAlreadyGiven) {
+	return v
+}
+
+func (ApprovalsRefusalAlreadyGiven) isApprovalsRefusal() {
+}
+
+func (v ApprovalsRefusalIncomplete) encode(e *encoder) {
+	putUint[uint32](9, e)
+}
+
+func decodeApprovalsRefusalIncomplete(d *decoder) (v ApprovalsRefusalIncomplete) {
+	return v
+}
+
+func (ApprovalsRefusalIncomplete) isApprovalsRefusal() {
+}
+
+func (v ApprovalsRefusalNotAsApproved) encode(e *encoder) {
+	putUint[uint32](10, e)
+}
+
+func decodeApprovalsRefusalNotAsApproved(d *decoder) (v ApprovalsRefusalNotAsApproved) {
+	return v
+}
+
+func (ApprovalsRefusalNotAsApproved) isApprovalsRefusal() {
+}
+
+func decodeApprovalsRefusal(d *decoder) ApprovalsRefusal {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeApprovalsRefusalMalformed(d)
+	case 1:
+		return decodeApprovalsRefusalUnknown(d)
+	case 2:
+		return decodeApprovalsRefusalRepeated(d)
+	case 3:
+		return decodeApprovalsRefusalConflict(d)
+	case 4:
+		return decodeApprovalsRefusalExecuted(d)
+	case 5:
+		return decodeApprovalsRefusalRejected(d)
+	case 6:
+		return decodeApprovalsRefusalExpired(d)
+	case 7:
+		return decodeApprovalsRefusalVoid(d)
+	case 8:
+		return decodeApprovalsRefusalAlreadyGiven(d)
+	case 9:
+		return decodeApprovalsRefusalIncomplete(d)
+	case 10:
+		return decodeApprovalsRefusalNotAsApproved(d)
+	default:
+		d.fail(checkTag("ApprovalsRefusal", tag))
+		return nil
+	}
+}
+
+func (v ApprovalsState) encode(e *encoder) {
+	putByte(1, e)
+	put(e, "Terms", v.Terms, ApprovalsTerms.encode)
+	put(e, "Keys", v.Keys, Digest.encode)
+	put(e, "SubmittedBy", v.SubmittedBy, PublicKey.encode)
+	put(e, "Transaction", v.Transaction, TransactionID.encode)
+	put(e, "Submitted", v.Submitted, Timestamp.encode)
+	put(e, "Approvals", v.Approvals, putList(16, PublicKey.encode))
+	put(e, "Status", v.Status, putVariant[ApprovalsStatus])
+	put(e, "Until", v.Until, Timestamp.encode)
+}
+
+func decodeApprovalsState(d *decoder) (v ApprovalsState) {
+	d.version(1)
+	v.Terms = decodeApprovalsTerms(d)
+	v.Keys = decodeDigest(d)
+	v.SubmittedBy = decodePublicKey(d)
+	v.Transaction = decodeTransactionID(d)
+	v.Submitted = decodeTimestamp(d)
+	v.Approvals = getList(16, decodePublicKey)(d)
+	v.Status = decodeApprovalsStatus(d)
+	v.Until = decodeTimestamp(d)
+	return v
+}
+
+func (v ApprovalsStatusPending) encode(e *encoder) {
+	putUint[uint32](0, e)
+}
+
+func decodeApprovalsStatusPending(d *decoder) (v ApprovalsStatusPending) {
+	return v
+}
+
+func (ApprovalsStatusPending) isApprovalsStatus() {
+}
+
+func (v ApprovalsStatusApproved) encode(e *encoder) {
+	putUint[uint32](1, e)
+	Timestamp.encode(Timestamp(v), e)
+}
+
+func decodeApprovalsStatusApproved(d *decoder) (v ApprovalsStatusApproved) {
+	return ApprovalsStatusApproved(decodeTimestamp(d))
+}
+
+func (ApprovalsStatusApproved) isApprovalsStatus() {
+}
+
+func (v ApprovalsStatusExecuted) encode(e *encoder) {
+	putUint[uint32](2, e)
+	TransactionID.encode(TransactionID(v), e)
+}
+
+func decodeApprovalsStatusExecuted(d *decoder) (v ApprovalsStatusExecuted) {
+	return ApprovalsStatusExecuted(decodeTransactionID(d))
+}
+
+func (ApprovalsStatusExecuted) isApprovalsStatus() {
+}
+
+func (v ApprovalsStatusRejected) encode(e *encoder) {
+	putUint[uint32](3, e)
+	PublicKey.encode(PublicKey(v), e)
+}
+
+func decodeApprovalsStatusRejected(d *decoder) (v ApprovalsStatusRejected) {
+	return ApprovalsStatusRejected(decodePublicKey(d))
+}
+
+func (ApprovalsStatusRejected) isApprovalsStatus() {
+}
+
+func (v ApprovalsStatusExpired) encode(e *encoder) {
+	putUint[uint32](4, e)
+}
+
+func decodeApprovalsStatusExpired(d *decoder) (v ApprovalsStatusExpired) {
+	return v
+}
+
+func (ApprovalsStatusExpired) isApprovalsStatus() {
+}
+
+func decodeApprovalsStatus(d *decoder) ApprovalsStatus {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeApprovalsStatusPending(d)
+	case 1:
+		return decodeApprovalsStatusApproved(d)
+	case 2:
+		return decodeApprovalsStatusExecuted(d)
+	case 3:
+		return decodeApprovalsStatusRejected(d)
+	case 4:
+		return decodeApprovalsStatusExpired(d)
+	default:
+		d.fail(checkTag("ApprovalsStatus", tag))
+		return nil
+	}
+}
+
+func (v ApprovalsTerms) encode(e *encoder) {
+	put(e, "Owner", v.Owner, putVariant[Actor])
+	put(e, "Reference", v.Reference, putText(64))
+	put(e, "Note", v.Note, putText(140))
+	put(e, "Instructions", v.Instructions, putBytes(16384))
+	put(e, "Expires", v.Expires, Timestamp.encode)
+}
+
+func decodeApprovalsTerms(d *decoder) (v ApprovalsTerms) {
+	v.Owner = decodeActor(d)
+	v.Reference = getText(64)(d)
+	v.Note = getText(140)(d)
+	v.Instructions = getBytes(16384)(d)
+	v.Expires = decodeTimestamp(d)
+	return v
 }
 
 func (v AssetCodeState) encode(e *encoder) {
@@ -4130,6 +4550,32 @@ func decodeEventKindFirmQuote(d *decoder) (v EventKindFirmQuote) {
 func (EventKindFirmQuote) isEventKind() {
 }
 
+func (v EventKindApprovals) encode(e *encoder) {
+	putUint[uint32](22, e)
+	put(e, "Value", v.Value, putVariant[ApprovalsEvent])
+}
+
+func decodeEventKindApprovals(d *decoder) (v EventKindApprovals) {
+	v.Value = decodeApprovalsEvent(d)
+	return v
+}
+
+func (EventKindApprovals) isEventKind() {
+}
+
+func (v EventKindPaymentOrder) encode(e *encoder) {
+	putUint[uint32](23, e)
+	put(e, "Value", v.Value, putVariant[PaymentOrderEvent])
+}
+
+func decodeEventKindPaymentOrder(d *decoder) (v EventKindPaymentOrder) {
+	v.Value = decodePaymentOrderEvent(d)
+	return v
+}
+
+func (EventKindPaymentOrder) isEventKind() {
+}
+
 func decodeEventKind(d *decoder) EventKind {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -4177,6 +4623,10 @@ func decodeEventKind(d *decoder) EventKind {
 		return decodeEventKindEntitlement(d)
 	case 21:
 		return decodeEventKindFirmQuote(d)
+	case 22:
+		return decodeEventKindApprovals(d)
+	case 23:
+		return decodeEventKindPaymentOrder(d)
 	default:
 		d.fail(checkTag("EventKind", tag))
 		return nil
@@ -6895,6 +7345,32 @@ func decodeInstructionFirmQuote(d *decoder) (v InstructionFirmQuote) {
 func (InstructionFirmQuote) isInstruction() {
 }
 
+func (v InstructionApprovals) encode(e *encoder) {
+	putUint[uint32](65, e)
+	put(e, "Value", v.Value, putVariant[ApprovalsInstruction])
+}
+
+func decodeInstructionApprovals(d *decoder) (v InstructionApprovals) {
+	v.Value = decodeApprovalsInstruction(d)
+	return v
+}
+
+func (InstructionApprovals) isInstruction() {
+}
+
+func (v InstructionPaymentOrder) encode(e *encoder) {
+	putUint[uint32](66, e)
+	put(e, "Value", v.Value, putVariant[PaymentOrderInstruction])
+}
+
+func decodeInstructionPaymentOrder(d *decoder) (v InstructionPaymentOrder) {
+	v.Value = decodePaymentOrderInstruction(d)
+	return v
+}
+
+func (InstructionPaymentOrder) isInstruction() {
+}
+
 func decodeInstruction(d *decoder) Instruction {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -7028,6 +7504,10 @@ func decodeInstruction(d *decoder) Instruction {
 		return decodeInstructionEntitlement(d)
 	case 64:
 		return decodeInstructionFirmQuote(d)
+	case 65:
+		return decodeInstructionApprovals(d)
+	case 66:
+		return decodeInstructionPaymentOrder(d)
 	default:
 		d.fail(checkTag("Instruction", tag))
 		return nil
@@ -8934,6 +9414,221 @@ func decodePaymentID(d *decoder) (v PaymentID) {
 	return v
 }
 
+func (v PaymentOrderDated) encode(e *encoder) {
+	put(e, "Order", v.Order, StandingOrderState.encode)
+	put(e, "Dates", v.Dates, putList(520, Timestamp.encode))
+}
+
+func decodePaymentOrderDated(d *decoder) (v PaymentOrderDated) {
+	v.Order = decodeStandingOrderState(d)
+	v.Dates = getList(520, decodeTimestamp)(d)
+	return v
+}
+
+func (v PaymentOrderDetails) encode(e *encoder) {
+	put(e, "Counterparty", v.Counterparty, AccountID.encode)
+	put(e, "CollectedFor", v.CollectedFor, putOption(AccountID.encode))
+	put(e, "Asset", v.Asset, putAsset)
+	put(e, "Amount", v.Amount, Amount.encode)
+	put(e, "EndToEndID", v.EndToEndID, putText(36))
+	put(e, "Remittance", v.Remittance, putOption(Digest.encode))
+}
+
+func decodePaymentOrderDetails(d *decoder) (v PaymentOrderDetails) {
+	v.Counterparty = decodeAccountID(d)
+	v.CollectedFor = getOption(decodeAccountID)(d)
+	v.Asset = getAsset(d)
+	v.Amount = decodeAmount(d)
+	v.EndToEndID = getText(36)(d)
+	v.Remittance = getOption(decodeDigest)(d)
+	return v
+}
+
+func (v PaymentOrderEnded) encode(e *encoder) {
+	putByte(1, e)
+	put(e, "Terms", v.Terms, StandingOrderTerms.encode)
+	put(e, "Dates", v.Dates, Digest.encode)
+	put(e, "LastDate", v.LastDate, Timestamp.encode)
+	put(e, "Until", v.Until, Timestamp.encode)
+}
+
+func decodePaymentOrderEnded(d *decoder) (v PaymentOrderEnded) {
+	d.version(1)
+	v.Terms = decodeStandingOrderTerms(d)
+	v.Dates = decodeDigest(d)
+	v.LastDate = decodeTimestamp(d)
+	v.Until = decodeTimestamp(d)
+	return v
+}
+
+func decodePaymentOrderEvent(d *decoder) PaymentOrderEvent {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	default:
+		d.fail(checkTag("PaymentOrderEvent", tag))
+		return nil
+	}
+}
+
+func (v PaymentOrderInstructionCreateDated) encode(e *encoder) {
+	putUint[uint32](0, e)
+	put(e, "Order", v.Order, StandingOrderID.encode)
+	put(e, "Terms", v.Terms, StandingOrderTerms.encode)
+	put(e, "Dates", v.Dates, putList(520, Timestamp.encode))
+}
+
+func decodePaymentOrderInstructionCreateDated(d *decoder) (v PaymentOrderInstructionCreateDated) {
+	v.Order = decodeStandingOrderID(d)
+	v.Terms = decodeStandingOrderTerms(d)
+	v.Dates = getList(520, decodeTimestamp)(d)
+	return v
+}
+
+func (PaymentOrderInstructionCreateDated) isPaymentOrderInstruction() {
+}
+
+func decodePaymentOrderInstruction(d *decoder) PaymentOrderInstruction {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodePaymentOrderInstructionCreateDated(d)
+	default:
+		d.fail(checkTag("PaymentOrderInstruction", tag))
+		return nil
+	}
+}
+
+func (v PaymentOrderKey) encode(e *encoder) {
+	put(e, "Account", v.Account, AccountID.encode)
+	put(e, "Digest", v.Digest, Digest.encode)
+}
+
+func decodePaymentOrderKey(d *decoder) (v PaymentOrderKey) {
+	v.Account = decodeAccountID(d)
+	v.Digest = decodeDigest(d)
+	return v
+}
+
+func (v PaymentOrderPaid) encode(e *encoder) {
+	putByte(1, e)
+	put(e, "Order", v.Order, Order.encode)
+	put(e, "Details", v.Details, PaymentOrderDetails.encode)
+	put(e, "Payment", v.Payment, PaymentID.encode)
+	put(e, "Time", v.Time, Timestamp.encode)
+	put(e, "Until", v.Until, Timestamp.encode)
+}
+
+func decodePaymentOrderPaid(d *decoder) (v PaymentOrderPaid) {
+	d.version(1)
+	v.Order = decodeOrder(d)
+	v.Details = decodePaymentOrderDetails(d)
+	v.Payment = decodePaymentID(d)
+	v.Time = decodeTimestamp(d)
+	v.Until = decodeTimestamp(d)
+	return v
+}
+
+func (v PaymentOrderRefusalDatesMalformed) encode(e *encoder) {
+	putUint[uint32](0, e)
+}
+
+func decodePaymentOrderRefusalDatesMalformed(d *decoder) (v PaymentOrderRefusalDatesMalformed) {
+	return v
+}
+
+func (PaymentOrderRefusalDatesMalformed) isPaymentOrderRefusal() {
+}
+
+func (v PaymentOrderRefusalRepeated) encode(e *encoder) {
+	putUint[uint32](1, e)
+	Timestamp.encode(Timestamp(v), e)
+}
+
+func decodePaymentOrderRefusalRepeated(d *decoder) (v PaymentOrderRefusalRepeated) {
+	return PaymentOrderRefusalRepeated(decodeTimestamp(d))
+}
+
+func (PaymentOrderRefusalRepeated) isPaymentOrderRefusal() {
+}
+
+func (v PaymentOrderRefusalConflict) encode(e *encoder) {
+	putUint[uint32](2, e)
+	Timestamp.encode(Timestamp(v), e)
+}
+
+func decodePaymentOrderRefusalConflict(d *decoder) (v PaymentOrderRefusalConflict) {
+	return PaymentOrderRefusalConflict(decodeTimestamp(d))
+}
+
+func (PaymentOrderRefusalConflict) isPaymentOrderRefusal() {
+}
+
+func decodePaymentOrderRefusal(d *decoder) PaymentOrderRefusal {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodePaymentOrderRefusalDatesMalformed(d)
+	case 1:
+		return decodePaymentOrderRefusalRepeated(d)
+	case 2:
+		return decodePaymentOrderRefusalConflict(d)
+	default:
+		d.fail(checkTag("PaymentOrderRefusal", tag))
+		return nil
+	}
+}
+
+func (v PaymentOrderStatePaid) encode(e *encoder) {
+	putUint[uint32](0, e)
+	PaymentOrderPaid.encode(PaymentOrderPaid(v), e)
+}
+
+func decodePaymentOrderStatePaid(d *decoder) (v PaymentOrderStatePaid) {
+	return PaymentOrderStatePaid(decodePaymentOrderPaid(d))
+}
+
+func (PaymentOrderStatePaid) isPaymentOrderState() {
+}
+
+func (v PaymentOrderStateDated) encode(e *encoder) {
+	putUint[uint32](1, e)
+	PaymentOrderDated.encode(PaymentOrderDated(v), e)
+}
+
+func decodePaymentOrderStateDated(d *decoder) (v PaymentOrderStateDated) {
+	return PaymentOrderStateDated(decodePaymentOrderDated(d))
+}
+
+func (PaymentOrderStateDated) isPaymentOrderState() {
+}
+
+func (v PaymentOrderStateEnded) encode(e *encoder) {
+	putUint[uint32](2, e)
+	PaymentOrderEnded.encode(PaymentOrderEnded(v), e)
+}
+
+func decodePaymentOrderStateEnded(d *decoder) (v PaymentOrderStateEnded) {
+	return PaymentOrderStateEnded(decodePaymentOrderEnded(d))
+}
+
+func (PaymentOrderStateEnded) isPaymentOrderState() {
+}
+
+func decodePaymentOrderState(d *decoder) PaymentOrderState {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodePaymentOrderStatePaid(d)
+	case 1:
+		return decodePaymentOrderStateDated(d)
+	case 2:
+		return decodePaymentOrderStateEnded(d)
+	default:
+		d.fail(checkTag("PaymentOrderState", tag))
+		return nil
+	}
+}
+
 func (v PaymentRequest) encode(e *encoder) {
 	put(e, "To", v.To, AccountID.encode)
 	put(e, "Asset", v.Asset, putAsset)
@@ -9329,6 +10024,61 @@ func decodePayoutEvent(d *decoder) (v PayoutEvent) {
 	return v
 }
 
+func (v PayoutFile) encode(e *encoder) {
+	putByte(1, e)
+	put(e, "Header", v.Header, PayoutHeader.encode)
+	put(e, "Keys", v.Keys, Digest.encode)
+	put(e, "PreparedBy", v.PreparedBy, PublicKey.encode)
+	put(e, "Prepared", v.Prepared, Timestamp.encode)
+	put(e, "Left", v.Left, putList(8, putPair(putAsset, Amount.encode)))
+	put(e, "Stored", v.Stored, putUint[uint32])
+	put(e, "Next", v.Next, putUint[uint32])
+	put(e, "Due", v.Due, putList(16, putUint[uint32]))
+	put(e, "Paid", v.Paid, putUint[uint32])
+	put(e, "Refused", v.Refused, putUint[uint32])
+	put(e, "Status", v.Status, PayoutFileStatus.encode)
+}
+
+func decodePayoutFile(d *decoder) (v PayoutFile) {
+	d.version(1)
+	v.Header = decodePayoutHeader(d)
+	v.Keys = decodeDigest(d)
+	v.PreparedBy = decodePublicKey(d)
+	v.Prepared = decodeTimestamp(d)
+	v.Left = getList(8, getPair(getAsset, decodeAmount))(d)
+	v.Stored = getUint[uint32](d)
+	v.Next = getUint[uint32](d)
+	v.Due = getList(16, getUint[uint32])(d)
+	v.Paid = getUint[uint32](d)
+	v.Refused = getUint[uint32](d)
+	v.Status = decodePayoutFileStatus(d)
+	return v
+}
+
+func (v PayoutFileChunk) encode(e *encoder) {
+	put(e, "Payout", v.Payout, PayoutID.encode)
+	put(e, "Path", v.Path, ReceiptPath.encode)
+	put(e, "Lines", v.Lines, putList(63, PayoutLine.encode))
+}
+
+func decodePayoutFileChunk(d *decoder) (v PayoutFileChunk) {
+	v.Payout = decodePayoutID(d)
+	v.Path = decodeReceiptPath(d)
+	v.Lines = getList(63, decodePayoutLine)(d)
+	return v
+}
+
+func (v PayoutFileStatus) encode(e *encoder) {
+	e.fail(checkTag("PayoutFileStatus", v, 0, 1, 2, 3, 4, 5, 6))
+	putUint(v, e)
+}
+
+func decodePayoutFileStatus(d *decoder) (v PayoutFileStatus) {
+	v = getUint[PayoutFileStatus](d)
+	d.fail(checkTag("PayoutFileStatus", v, 0, 1, 2, 3, 4, 5, 6))
+	return v
+}
+
 func (v PayoutHeader) encode(e *encoder) {
 	put(e, "Payer", v.Payer, AccountID.encode)
 	put(e, "Run", v.Run, putText(35))
@@ -9413,6 +10163,48 @@ func decodePayoutInstructionCancel(d *decoder) (v PayoutInstructionCancel) {
 func (PayoutInstructionCancel) isPayoutInstruction() {
 }
 
+func (v PayoutInstructionPrepare) encode(e *encoder) {
+	putUint[uint32](4, e)
+	put(e, "Header", v.Header, PayoutHeader.encode)
+	put(e, "By", v.By, PublicKey.encode)
+}
+
+func decodePayoutInstructionPrepare(d *decoder) (v PayoutInstructionPrepare) {
+	v.Header = decodePayoutHeader(d)
+	v.By = decodePublicKey(d)
+	return v
+}
+
+func (PayoutInstructionPrepare) isPayoutInstruction() {
+}
+
+func (v PayoutInstructionStore) encode(e *encoder) {
+	putUint[uint32](5, e)
+	PayoutFileChunk.encode(PayoutFileChunk(v), e)
+}
+
+func decodePayoutInstructionStore(d *decoder) (v PayoutInstructionStore) {
+	return PayoutInstructionStore(decodePayoutFileChunk(d))
+}
+
+func (PayoutInstructionStore) isPayoutInstruction() {
+}
+
+func (v PayoutInstructionRelease) encode(e *encoder) {
+	putUint[uint32](6, e)
+	put(e, "Payout", v.Payout, PayoutID.encode)
+	put(e, "Header", v.Header, PayoutHeader.encode)
+}
+
+func decodePayoutInstructionRelease(d *decoder) (v PayoutInstructionRelease) {
+	v.Payout = decodePayoutID(d)
+	v.Header = decodePayoutHeader(d)
+	return v
+}
+
+func (PayoutInstructionRelease) isPayoutInstruction() {
+}
+
 func decodePayoutInstruction(d *decoder) PayoutInstruction {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -9424,6 +10216,12 @@ func decodePayoutInstruction(d *decoder) PayoutInstruction {
 		return decodePayoutInstructionLine(d)
 	case 3:
 		return decodePayoutInstructionCancel(d)
+	case 4:
+		return decodePayoutInstructionPrepare(d)
+	case 5:
+		return decodePayoutInstructionStore(d)
+	case 6:
+		return decodePayoutInstructionRelease(d)
 	default:
 		d.fail(checkTag("PayoutInstruction", tag))
 		return nil
@@ -9484,6 +10282,33 @@ func decodePayoutKeyIncoming(d *decoder) (v PayoutKeyIncoming) {
 func (PayoutKeyIncoming) isPayoutKey() {
 }
 
+func (v PayoutKeyFile) encode(e *encoder) {
+	putUint[uint32](4, e)
+	PayoutID.encode(PayoutID(v), e)
+}
+
+func decodePayoutKeyFile(d *decoder) (v PayoutKeyFile) {
+	return PayoutKeyFile(decodePayoutID(d))
+}
+
+func (PayoutKeyFile) isPayoutKey() {
+}
+
+func (v PayoutKeyStored) encode(e *encoder) {
+	putUint[uint32](5, e)
+	put(e, "PaymentID", v.PaymentID, PaymentID.encode)
+	put(e, "Value", v.Value, putUint[uint32])
+}
+
+func decodePayoutKeyStored(d *decoder) (v PayoutKeyStored) {
+	v.PaymentID = decodePaymentID(d)
+	v.Value = getUint[uint32](d)
+	return v
+}
+
+func (PayoutKeyStored) isPayoutKey() {
+}
+
 func decodePayoutKey(d *decoder) PayoutKey {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -9495,6 +10320,10 @@ func decodePayoutKey(d *decoder) PayoutKey {
 		return decodePayoutKeyClaim(d)
 	case 3:
 		return decodePayoutKeyIncoming(d)
+	case 4:
+		return decodePayoutKeyFile(d)
+	case 5:
+		return decodePayoutKeyStored(d)
 	default:
 		d.fail(checkTag("PayoutKey", tag))
 		return nil
@@ -9531,6 +10360,62 @@ func decodePayoutMode(d *decoder) (v PayoutMode) {
 	v = getUint[PayoutMode](d)
 	d.fail(checkTag("PayoutMode", v, 0, 1))
 	return v
+}
+
+func (v PayoutProgressWaiting) encode(e *encoder) {
+	putUint[uint32](0, e)
+}
+
+func decodePayoutProgressWaiting(d *decoder) (v PayoutProgressWaiting) {
+	return v
+}
+
+func (PayoutProgressWaiting) isPayoutProgress() {
+}
+
+func (v PayoutProgressDue) encode(e *encoder) {
+	putUint[uint32](1, e)
+	put(e, "Step", v.Step, PayoutStep.encode)
+	put(e, "At", v.At, Timestamp.encode)
+}
+
+func decodePayoutProgressDue(d *decoder) (v PayoutProgressDue) {
+	v.Step = decodePayoutStep(d)
+	v.At = decodeTimestamp(d)
+	return v
+}
+
+func (PayoutProgressDue) isPayoutProgress() {
+}
+
+func (v PayoutProgressRan) encode(e *encoder) {
+	putUint[uint32](2, e)
+	put(e, "Transaction", v.Transaction, TransactionID.encode)
+	put(e, "Refused", v.Refused, putList(63, putPair(putByte, putVariant[Failure])))
+}
+
+func decodePayoutProgressRan(d *decoder) (v PayoutProgressRan) {
+	v.Transaction = decodeTransactionID(d)
+	v.Refused = getList(63, getPair(getByte, decodeFailure))(d)
+	return v
+}
+
+func (PayoutProgressRan) isPayoutProgress() {
+}
+
+func decodePayoutProgress(d *decoder) PayoutProgress {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodePayoutProgressWaiting(d)
+	case 1:
+		return decodePayoutProgressDue(d)
+	case 2:
+		return decodePayoutProgressRan(d)
+	default:
+		d.fail(checkTag("PayoutProgress", tag))
+		return nil
+	}
 }
 
 func (v PayoutRefusalHeaderMalformed) encode(e *encoder) {
@@ -9693,6 +10578,76 @@ func decodePayoutRefusalIncoming(d *decoder) (v PayoutRefusalIncoming) {
 func (PayoutRefusalIncoming) isPayoutRefusal() {
 }
 
+func (v PayoutRefusalTooManyLines) encode(e *encoder) {
+	putUint[uint32](14, e)
+	put(e, "Value", v.Value, putUint[uint32])
+}
+
+func decodePayoutRefusalTooManyLines(d *decoder) (v PayoutRefusalTooManyLines) {
+	v.Value = getUint[uint32](d)
+	return v
+}
+
+func (PayoutRefusalTooManyLines) isPayoutRefusal() {
+}
+
+func (v PayoutRefusalAlreadyStored) encode(e *encoder) {
+	putUint[uint32](15, e)
+}
+
+func decodePayoutRefusalAlreadyStored(d *decoder) (v PayoutRefusalAlreadyStored) {
+	return v
+}
+
+func (PayoutRefusalAlreadyStored) isPayoutRefusal() {
+}
+
+func (v PayoutRefusalNotStored) encode(e *encoder) {
+	putUint[uint32](16, e)
+	put(e, "Value", v.Value, putUint[uint32])
+}
+
+func decodePayoutRefusalNotStored(d *decoder) (v PayoutRefusalNotStored) {
+	v.Value = getUint[uint32](d)
+	return v
+}
+
+func (PayoutRefusalNotStored) isPayoutRefusal() {
+}
+
+func (v PayoutRefusalHeaderDiffers) encode(e *encoder) {
+	putUint[uint32](17, e)
+}
+
+func decodePayoutRefusalHeaderDiffers(d *decoder) (v PayoutRefusalHeaderDiffers) {
+	return v
+}
+
+func (PayoutRefusalHeaderDiffers) isPayoutRefusal() {
+}
+
+func (v PayoutRefusalReleased) encode(e *encoder) {
+	putUint[uint32](18, e)
+}
+
+func decodePayoutRefusalReleased(d *decoder) (v PayoutRefusalReleased) {
+	return v
+}
+
+func (PayoutRefusalReleased) isPayoutRefusal() {
+}
+
+func (v PayoutRefusalNotDue) encode(e *encoder) {
+	putUint[uint32](19, e)
+}
+
+func decodePayoutRefusalNotDue(d *decoder) (v PayoutRefusalNotDue) {
+	return v
+}
+
+func (PayoutRefusalNotDue) isPayoutRefusal() {
+}
+
 func decodePayoutRefusal(d *decoder) PayoutRefusal {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -9724,6 +10679,18 @@ func decodePayoutRefusal(d *decoder) PayoutRefusal {
 		return decodePayoutRefusalOrderPending(d)
 	case 13:
 		return decodePayoutRefusalIncoming(d)
+	case 14:
+		return decodePayoutRefusalTooManyLines(d)
+	case 15:
+		return decodePayoutRefusalAlreadyStored(d)
+	case 16:
+		return decodePayoutRefusalNotStored(d)
+	case 17:
+		return decodePayoutRefusalHeaderDiffers(d)
+	case 18:
+		return decodePayoutRefusalReleased(d)
+	case 19:
+		return decodePayoutRefusalNotDue(d)
 	default:
 		d.fail(checkTag("PayoutRefusal", tag))
 		return nil
@@ -9806,6 +10773,30 @@ func decodePayoutStateIncoming(d *decoder) (v PayoutStateIncoming) {
 func (PayoutStateIncoming) isPayoutState() {
 }
 
+func (v PayoutStateFile) encode(e *encoder) {
+	putUint[uint32](5, e)
+	PayoutFile.encode(PayoutFile(v), e)
+}
+
+func decodePayoutStateFile(d *decoder) (v PayoutStateFile) {
+	return PayoutStateFile(decodePayoutFile(d))
+}
+
+func (PayoutStateFile) isPayoutState() {
+}
+
+func (v PayoutStateStored) encode(e *encoder) {
+	putUint[uint32](6, e)
+	PayoutStored.encode(PayoutStored(v), e)
+}
+
+func decodePayoutStateStored(d *decoder) (v PayoutStateStored) {
+	return PayoutStateStored(decodePayoutStored(d))
+}
+
+func (PayoutStateStored) isPayoutState() {
+}
+
 func decodePayoutState(d *decoder) PayoutState {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -9819,6 +10810,10 @@ func decodePayoutState(d *decoder) PayoutState {
 		return decodePayoutStateClaim(d)
 	case 4:
 		return decodePayoutStateIncoming(d)
+	case 5:
+		return decodePayoutStateFile(d)
+	case 6:
+		return decodePayoutStateStored(d)
 	default:
 		d.fail(checkTag("PayoutState", tag))
 		return nil
@@ -9844,6 +10839,21 @@ func (v PayoutStep) encode(e *encoder) {
 func decodePayoutStep(d *decoder) (v PayoutStep) {
 	v = getUint[PayoutStep](d)
 	d.fail(checkTag("PayoutStep", v, 0, 1, 2))
+	return v
+}
+
+func (v PayoutStored) encode(e *encoder) {
+	putByte(1, e)
+	put(e, "Chunk", v.Chunk, PayoutFileChunk.encode)
+	put(e, "Progress", v.Progress, putVariant[PayoutProgress])
+	put(e, "Until", v.Until, Timestamp.encode)
+}
+
+func decodePayoutStored(d *decoder) (v PayoutStored) {
+	d.version(1)
+	v.Chunk = decodePayoutFileChunk(d)
+	v.Progress = decodePayoutProgress(d)
+	v.Until = decodeTimestamp(d)
 	return v
 }
 
@@ -12603,6 +13613,32 @@ func decodeRefusalReasonFirmQuote(d *decoder) (v RefusalReasonFirmQuote) {
 func (RefusalReasonFirmQuote) isRefusalReason() {
 }
 
+func (v RefusalReasonApprovals) encode(e *encoder) {
+	putUint[uint32](126, e)
+	put(e, "Value", v.Value, putVariant[ApprovalsRefusal])
+}
+
+func decodeRefusalReasonApprovals(d *decoder) (v RefusalReasonApprovals) {
+	v.Value = decodeApprovalsRefusal(d)
+	return v
+}
+
+func (RefusalReasonApprovals) isRefusalReason() {
+}
+
+func (v RefusalReasonPaymentOrder) encode(e *encoder) {
+	putUint[uint32](127, e)
+	put(e, "Value", v.Value, putVariant[PaymentOrderRefusal])
+}
+
+func decodeRefusalReasonPaymentOrder(d *decoder) (v RefusalReasonPaymentOrder) {
+	v.Value = decodePaymentOrderRefusal(d)
+	return v
+}
+
+func (RefusalReasonPaymentOrder) isRefusalReason() {
+}
+
 func decodeRefusalReason(d *decoder) RefusalReason {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -12858,6 +13894,10 @@ func decodeRefusalReason(d *decoder) RefusalReason {
 		return decodeRefusalReasonEntitlement(d)
 	case 125:
 		return decodeRefusalReasonFirmQuote(d)
+	case 126:
+		return decodeRefusalReasonApprovals(d)
+	case 127:
+		return decodeRefusalReasonPaymentOrder(d)
 	default:
 		d.fail(checkTag("RefusalReason", tag))
 		return nil
@@ -15509,6 +16549,30 @@ func decodeStateKeyFirmQuote(d *decoder) (v StateKeyFirmQuote) {
 func (StateKeyFirmQuote) isStateKey() {
 }
 
+func (v StateKeyApprovals) encode(e *encoder) {
+	putUint[uint32](51, e)
+	ApprovalsKey.encode(ApprovalsKey(v), e)
+}
+
+func decodeStateKeyApprovals(d *decoder) (v StateKeyApprovals) {
+	return StateKeyApprovals(decodeApprovalsKey(d))
+}
+
+func (StateKeyApprovals) isStateKey() {
+}
+
+func (v StateKeyPaymentOrder) encode(e *encoder) {
+	putUint[uint32](52, e)
+	PaymentOrderKey.encode(PaymentOrderKey(v), e)
+}
+
+func decodeStateKeyPaymentOrder(d *decoder) (v StateKeyPaymentOrder) {
+	return StateKeyPaymentOrder(decodePaymentOrderKey(d))
+}
+
+func (StateKeyPaymentOrder) isStateKey() {
+}
+
 func decodeStateKey(d *decoder) StateKey {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -15614,6 +16678,10 @@ func decodeStateKey(d *decoder) StateKey {
 		return decodeStateKeyEntitlement(d)
 	case 50:
 		return decodeStateKeyFirmQuote(d)
+	case 51:
+		return decodeStateKeyApprovals(d)
+	case 52:
+		return decodeStateKeyPaymentOrder(d)
 	default:
 		d.fail(checkTag("StateKey", tag))
 		return nil
@@ -16258,6 +17326,31 @@ func decodeStateValueFirmQuote(d *decoder) (v StateValueFirmQuote) {
 func (StateValueFirmQuote) isStateValue() {
 }
 
+func (v StateValueApprovals) encode(e *encoder) {
+	putUint[uint32](51, e)
+	ApprovalsState.encode(ApprovalsState(v), e)
+}
+
+func decodeStateValueApprovals(d *decoder) (v StateValueApprovals) {
+	return StateValueApprovals(decodeApprovalsState(d))
+}
+
+func (StateValueApprovals) isStateValue() {
+}
+
+func (v StateValuePaymentOrder) encode(e *encoder) {
+	putUint[uint32](52, e)
+	put(e, "Value", v.Value, putVariant[PaymentOrderState])
+}
+
+func decodeStateValuePaymentOrder(d *decoder) (v StateValuePaymentOrder) {
+	v.Value = decodePaymentOrderState(d)
+	return v
+}
+
+func (StateValuePaymentOrder) isStateValue() {
+}
+
 func decodeStateValue(d *decoder) StateValue {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -16363,6 +17456,10 @@ func decodeStateValue(d *decoder) StateValue {
 		return decodeStateValueEntitlement(d)
 	case 50:
 		return decodeStateValueFirmQuote(d)
+	case 51:
+		return decodeStateValueApprovals(d)
+	case 52:
+		return decodeStateValuePaymentOrder(d)
 	default:
 		d.fail(checkTag("StateValue", tag))
 		return nil
@@ -16899,6 +17996,20 @@ func decodeInto(d *decoder, target any) {
 		*target = decodeAliasState(d)
 	case *Amount:
 		*target = decodeAmount(d)
+	case *ApprovalsEvent:
+		*target = decodeApprovalsEvent(d)
+	case *ApprovalsInstruction:
+		*target = decodeApprovalsInstruction(d)
+	case *ApprovalsKey:
+		*target = decodeApprovalsKey(d)
+	case *ApprovalsRefusal:
+		*target = decodeApprovalsRefusal(d)
+	case *ApprovalsState:
+		*target = decodeApprovalsState(d)
+	case *ApprovalsStatus:
+		*target = decodeApprovalsStatus(d)
+	case *ApprovalsTerms:
+		*target = decodeApprovalsTerms(d)
 	case *AssetCodeState:
 		*target = decodeAssetCodeState(d)
 	case *AssetKind:
@@ -17227,6 +18338,24 @@ func decodeInto(d *decoder, target any) {
 		*target = decodeParametersState(d)
 	case *PaymentID:
 		*target = decodePaymentID(d)
+	case *PaymentOrderDated:
+		*target = decodePaymentOrderDated(d)
+	case *PaymentOrderDetails:
+		*target = decodePaymentOrderDetails(d)
+	case *PaymentOrderEnded:
+		*target = decodePaymentOrderEnded(d)
+	case *PaymentOrderEvent:
+		*target = decodePaymentOrderEvent(d)
+	case *PaymentOrderInstruction:
+		*target = decodePaymentOrderInstruction(d)
+	case *PaymentOrderKey:
+		*target = decodePaymentOrderKey(d)
+	case *PaymentOrderPaid:
+		*target = decodePaymentOrderPaid(d)
+	case *PaymentOrderRefusal:
+		*target = decodePaymentOrderRefusal(d)
+	case *PaymentOrderState:
+		*target = decodePaymentOrderState(d)
 	case *PaymentRequest:
 		*target = decodePaymentRequest(d)
 	case *PaymentReturnAction:
@@ -17255,6 +18384,12 @@ func decodeInto(d *decoder, target any) {
 		*target = decodePayoutDone(d)
 	case *PayoutEvent:
 		*target = decodePayoutEvent(d)
+	case *PayoutFile:
+		*target = decodePayoutFile(d)
+	case *PayoutFileChunk:
+		*target = decodePayoutFileChunk(d)
+	case *PayoutFileStatus:
+		*target = decodePayoutFileStatus(d)
 	case *PayoutHeader:
 		*target = decodePayoutHeader(d)
 	case *PayoutID:
@@ -17267,6 +18402,8 @@ func decodeInto(d *decoder, target any) {
 		*target = decodePayoutLine(d)
 	case *PayoutMode:
 		*target = decodePayoutMode(d)
+	case *PayoutProgress:
+		*target = decodePayoutProgress(d)
 	case *PayoutRefusal:
 		*target = decodePayoutRefusal(d)
 	case *PayoutStaged:
@@ -17277,6 +18414,8 @@ func decodeInto(d *decoder, target any) {
 		*target = decodePayoutStatus(d)
 	case *PayoutStep:
 		*target = decodePayoutStep(d)
+	case *PayoutStored:
+		*target = decodePayoutStored(d)
 	case *Period:
 		*target = decodePeriod(d)
 	case *Place:

@@ -307,7 +307,7 @@ type AgreementInstructionRefund struct {
 }
 
 // AgreementKey: A state key. It is one of [AgreementKeyAgreement], [AgreementKeyExpected], [AgreementKeyCounted],
-// [AgreementKeyParty], [AgreementKeyAward].
+// [AgreementKeyParty], [AgreementKeyAward], [AgreementKeyHeldRefunds].
 type AgreementKey interface {
 	Value
 	isAgreementKey()
@@ -334,6 +334,13 @@ type AgreementKeyParty AccountID
 type AgreementKeyAward struct {
 	Digest Digest
 	Value  uint8
+}
+
+// AgreementKeyHeldRefunds: The refund rights of the direct debits that count towards the `Key::Expected` with the
+// same fields.
+type AgreementKeyHeldRefunds struct {
+	Account AccountID
+	Digest  Digest
 }
 
 // AgreementOutcome: What became of a clause.
@@ -439,7 +446,8 @@ type AgreementRefusalParty struct {
 }
 
 // AgreementState: A state entry. It is one of [AgreementStateAgreement], [AgreementStateExpected],
-// [AgreementStateCounted], [AgreementStateParty], [AgreementStateAward].
+// [AgreementStateCounted], [AgreementStateParty], [AgreementStateAward], [AgreementStateHeldRefunds],
+// [AgreementStateNoLongerAwaited].
 type AgreementState interface {
 	Value
 	isAgreementState()
@@ -465,6 +473,14 @@ type AgreementStateParty struct {
 type AgreementStateAward struct {
 	Value uint16
 }
+
+// AgreementStateHeldRefunds: Of `Key::HeldRefunds`, while a clause waits for the payment.
+type AgreementStateHeldRefunds struct {
+	Value []Pair[PaymentID, MandateCollection]
+}
+
+// AgreementStateNoLongerAwaited: Of `Key::HeldRefunds`, once all clauses that waited for the payment are decided.
+type AgreementStateNoLongerAwaited struct{}
 
 // AgreementTerms: What the parties sign.
 type AgreementTerms struct {
@@ -591,6 +607,155 @@ func (v Amount) MarshalText() ([]byte, error) {
 // UnmarshalText parses the decimal form.
 func (v *Amount) UnmarshalText(text []byte) error {
 	return parseUint(v, text)
+}
+
+// ApprovalsEvent: There are none. It has no values.
+type ApprovalsEvent interface {
+	Value
+	isApprovalsEvent()
+}
+
+// ApprovalsInstruction: An instruction. It is one of [ApprovalsInstructionSubmit], [ApprovalsInstructionApprove],
+// [ApprovalsInstructionReject], [ApprovalsInstructionExecute].
+type ApprovalsInstruction interface {
+	Value
+	isApprovalsInstruction()
+}
+
+// ApprovalsInstructionSubmit: Stores a request, and approves nothing. `by` signs: any one key of the owner, or a
+// restricted key of it.
+type ApprovalsInstructionSubmit struct {
+	Terms ApprovalsTerms
+	By    PublicKey
+}
+
+// ApprovalsInstructionApprove: Some keys of the owner approve. The terms are repeated, so that an offline signer
+// sees them.
+type ApprovalsInstructionApprove struct {
+	Terms ApprovalsTerms
+	Keys  []PublicKey
+}
+
+// ApprovalsInstructionReject: Ends a request that has not executed. `by` signs: any one key of the owner, or the
+// key that submitted it.
+type ApprovalsInstructionReject struct {
+	Owner     Actor
+	Reference string
+	By        PublicKey
+}
+
+// ApprovalsInstructionExecute: Lets the instructions after it act for the owner. It stands first, and no party
+// signs: nodes send it.
+type ApprovalsInstructionExecute struct {
+	Owner     Actor
+	Reference string
+}
+
+// ApprovalsKey: The state key of a request.
+type ApprovalsKey struct {
+	// The owner.
+	Owner Actor
+	// The digest of the reference.
+	Reference Digest
+}
+
+// ApprovalsRefusal: Why an instruction is refused. It is one of [ApprovalsRefusalMalformed],
+// [ApprovalsRefusalUnknown], [ApprovalsRefusalRepeated], [ApprovalsRefusalConflict], [ApprovalsRefusalExecuted],
+// [ApprovalsRefusalRejected], [ApprovalsRefusalExpired], [ApprovalsRefusalVoid], [ApprovalsRefusalAlreadyGiven],
+// [ApprovalsRefusalIncomplete], [ApprovalsRefusalNotAsApproved].
+type ApprovalsRefusal interface {
+	Value
+	isApprovalsRefusal()
+}
+
+// ApprovalsRefusalMalformed: The reference is empty, or the instructions cannot wait for approval.
+type ApprovalsRefusalMalformed struct{}
+
+// ApprovalsRefusalUnknown: There is no such request.
+type ApprovalsRefusalUnknown struct{}
+
+// ApprovalsRefusalRepeated: This transaction submitted the same instructions under the reference.
+type ApprovalsRefusalRepeated TransactionID
+
+// ApprovalsRefusalConflict: This transaction submitted other terms under the reference.
+type ApprovalsRefusalConflict TransactionID
+
+// ApprovalsRefusalExecuted: This transaction executed the request.
+type ApprovalsRefusalExecuted TransactionID
+
+// ApprovalsRefusalRejected: This key rejected the request.
+type ApprovalsRefusalRejected PublicKey
+
+// ApprovalsRefusalExpired: The request expired at this time.
+type ApprovalsRefusalExpired Timestamp
+
+// ApprovalsRefusalVoid: The owner's keys have changed.
+type ApprovalsRefusalVoid struct{}
+
+// ApprovalsRefusalAlreadyGiven: Every key has approved before.
+type ApprovalsRefusalAlreadyGiven struct{}
+
+// ApprovalsRefusalIncomplete: Approvals are missing.
+type ApprovalsRefusalIncomplete struct{}
+
+// ApprovalsRefusalNotAsApproved: The transaction is not `Execute` followed by exactly the approved instructions.
+type ApprovalsRefusalNotAsApproved struct{}
+
+// ApprovalsState: A request.
+type ApprovalsState struct {
+	// What is to be approved.
+	Terms ApprovalsTerms
+	// The digest of the owner's keys at submission. The request is void once they change.
+	Keys Digest
+	// The key that submitted it.
+	SubmittedBy PublicKey
+	// The transaction that submitted it.
+	Transaction TransactionID
+	// When.
+	Submitted Timestamp
+	// The keys that have approved, in the order of their approval.
+	Approvals []PublicKey
+	// How far it has come.
+	Status ApprovalsStatus
+	// Until when it is remembered (exclusive).
+	Until Timestamp
+}
+
+// ApprovalsStatus: How far a request has come. A pending or approved one may have expired or become void since. It
+// is one of [ApprovalsStatusPending], [ApprovalsStatusApproved], [ApprovalsStatusExecuted],
+// [ApprovalsStatusRejected], [ApprovalsStatusExpired].
+type ApprovalsStatus interface {
+	Value
+	isApprovalsStatus()
+}
+
+// ApprovalsStatusPending: Approvals are missing.
+type ApprovalsStatusPending struct{}
+
+// ApprovalsStatusApproved: Since this time the approvals meet the owner's keys.
+type ApprovalsStatusApproved Timestamp
+
+// ApprovalsStatusExecuted: This transaction executed it.
+type ApprovalsStatusExecuted TransactionID
+
+// ApprovalsStatusRejected: This key rejected it.
+type ApprovalsStatusRejected PublicKey
+
+// ApprovalsStatusExpired: It was approved, but expired before it could execute.
+type ApprovalsStatusExpired struct{}
+
+// ApprovalsTerms: What is to be approved.
+type ApprovalsTerms struct {
+	// The account or institution whose keys approve, and for which the instructions act.
+	Owner Actor
+	// The owner's name for the request. It is not empty, and serves once.
+	Reference string
+	// A text for the approvers; empty for none.
+	Note string
+	// The encoded list of 1 to 63 instructions, none of this family.
+	Instructions []byte
+	// Until when it can be approved and executed (exclusive).
+	Expires Timestamp
 }
 
 // AssetCodeState: The reservation of an asset code.
@@ -1889,7 +2054,7 @@ type Event struct {
 // [EventKindMandate], [EventKindStandingOrder], [EventKindAttestation], [EventKindAgreement],
 // [EventKindSettlement], [EventKindFX], [EventKindPolicy], [EventKindDistribution], [EventKindKYC],
 // [EventKindSealed], [EventKindContract], [EventKindCampaign], [EventKindAuthority], [EventKindEntitlement],
-// [EventKindFirmQuote].
+// [EventKindFirmQuote], [EventKindApprovals], [EventKindPaymentOrder].
 type EventKind interface {
 	Value
 	isEventKind()
@@ -1993,6 +2158,16 @@ type EventKindEntitlement struct {
 // EventKindFirmQuote: Of `firm_quote`.
 type EventKindFirmQuote struct {
 	Value FirmQuoteEvent
+}
+
+// EventKindApprovals: Of `approvals`.
+type EventKindApprovals struct {
+	Value ApprovalsEvent
+}
+
+// EventKindPaymentOrder: Of `payment_order`.
+type EventKindPaymentOrder struct {
+	Value PaymentOrderEvent
 }
 
 // Failure: Why a payment failed in a transaction that was applied all the same: a line of a payout, or a date of a
@@ -2908,7 +3083,8 @@ const (
 // [InstructionPaymentReturn], [InstructionMandate], [InstructionStandingOrder], [InstructionAttestation],
 // [InstructionAgreement], [InstructionSettlement], [InstructionFX], [InstructionPolicy],
 // [InstructionDistribution], [InstructionKYC], [InstructionSealed], [InstructionContract], [InstructionCampaign],
-// [InstructionAuthority], [InstructionEntitlement], [InstructionFirmQuote].
+// [InstructionAuthority], [InstructionEntitlement], [InstructionFirmQuote], [InstructionApprovals],
+// [InstructionPaymentOrder].
 type Instruction interface {
 	Value
 	isInstruction()
@@ -3376,6 +3552,16 @@ type InstructionEntitlement struct {
 // InstructionFirmQuote: An instruction of `firm_quote`.
 type InstructionFirmQuote struct {
 	Value FirmQuoteInstruction
+}
+
+// InstructionApprovals: An instruction of `approvals`.
+type InstructionApprovals struct {
+	Value ApprovalsInstruction
+}
+
+// InstructionPaymentOrder: An instruction of `payment_order`.
+type InstructionPaymentOrder struct {
+	Value PaymentOrderInstruction
 }
 
 // Invariant: A rule that no transaction breaks. The tags are part of the format: new ones are added at the end.
@@ -4272,6 +4458,116 @@ type PaymentID struct {
 	Instruction uint8
 }
 
+// PaymentOrderDated: A standing order with explicit dates.
+type PaymentOrderDated struct {
+	// The standing order.
+	Order StandingOrderState
+	// All its dates.
+	Dates []Timestamp
+}
+
+// PaymentOrderDetails: The details by which a repeat is told from another payment with the same order key.
+type PaymentOrderDetails struct {
+	// The payee of an order, or the debtor of a collection.
+	Counterparty AccountID
+	// The account that a collection credits; none for an order.
+	CollectedFor *AccountID
+	// The asset.
+	Asset Asset
+	// The amount.
+	Amount Amount
+	// The end-to-end id; empty for none.
+	EndToEndID string
+	// The `remittance_digest`.
+	Remittance *Digest
+}
+
+// PaymentOrderEnded: A standing order that ended after paying.
+type PaymentOrderEnded struct {
+	// Its terms.
+	Terms StandingOrderTerms
+	// The `dates_digest`.
+	Dates Digest
+	// No date after this one was paid.
+	LastDate Timestamp
+	// Until when it is remembered (exclusive).
+	Until Timestamp
+}
+
+// PaymentOrderEvent: There are none: a dated standing order has the events of any other. It has no values.
+type PaymentOrderEvent interface {
+	Value
+	isPaymentOrderEvent()
+}
+
+// PaymentOrderInstruction: An instruction. It is one of [PaymentOrderInstructionCreateDated].
+type PaymentOrderInstruction interface {
+	Value
+	isPaymentOrderInstruction()
+}
+
+// PaymentOrderInstructionCreateDated: The payer sets up a standing order that pays on the given dates. The
+// instructions of `super::standing_order` run, resume and cancel it. `terms.first` must be the first date, and
+// `terms.count` the number of dates. The period is only a description.
+type PaymentOrderInstructionCreateDated struct {
+	Order StandingOrderID
+	Terms StandingOrderTerms
+	Dates []Timestamp
+}
+
+// PaymentOrderKey: The state key of a standing order that has ended. It has the fields of the standing order's
+// own.
+type PaymentOrderKey struct {
+	Account AccountID
+	Digest  Digest
+}
+
+// PaymentOrderPaid: An order key that was used.
+type PaymentOrderPaid struct {
+	// The run label and the order id.
+	Order Order
+	// The payment's details.
+	Details PaymentOrderDetails
+	// The instruction that paid it.
+	Payment PaymentID
+	// When it was paid.
+	Time Timestamp
+	// Until when it is remembered (exclusive).
+	Until Timestamp
+}
+
+// PaymentOrderRefusal: Why a standing order is not created. It is one of [PaymentOrderRefusalDatesMalformed],
+// [PaymentOrderRefusalRepeated], [PaymentOrderRefusalConflict].
+type PaymentOrderRefusal interface {
+	Value
+	isPaymentOrderRefusal()
+}
+
+// PaymentOrderRefusalDatesMalformed: The dates are not ascending, or disagree with the terms.
+type PaymentOrderRefusalDatesMalformed struct{}
+
+// PaymentOrderRefusalRepeated: A standing order with this reference and these terms has paid dates up to this one.
+type PaymentOrderRefusalRepeated Timestamp
+
+// PaymentOrderRefusalConflict: A standing order with this reference and other terms has paid dates up to this one.
+type PaymentOrderRefusalConflict Timestamp
+
+// PaymentOrderState: The state values. A later format is a further variant. It is one of [PaymentOrderStatePaid],
+// [PaymentOrderStateDated], [PaymentOrderStateEnded].
+type PaymentOrderState interface {
+	Value
+	isPaymentOrderState()
+}
+
+// PaymentOrderStatePaid: A paid order, under `StateKey::Order` with its owner and its `slot`.
+type PaymentOrderStatePaid PaymentOrderPaid
+
+// PaymentOrderStateDated: A standing order with explicit dates, under `StateKey::StandingOrder`.
+type PaymentOrderStateDated PaymentOrderDated
+
+// PaymentOrderStateEnded: A standing order that ended after paying, under `Key`.
+type PaymentOrderStateEnded PaymentOrderEnded
+
 // PaymentRequest: What somebody asks for.
 type PaymentRequest struct {
 	// Who is paid; its keys sign.
@@ -4517,6 +4813,64 @@ type PayoutEvent struct {
 	Change PayoutChange
 }
 
+// PayoutFile: A stored file.
+type PayoutFile struct {
+	// What was prepared.
+	Header PayoutHeader
+	// The digest of the payer's keys at that time. The file is void once they change.
+	Keys Digest
+	// The key that prepared it.
+	PreparedBy PublicKey
+	// When.
+	Prepared Timestamp
+	// The totals, less the lines that are stored.
+	Left []Pair[Asset, Amount]
+	// How many chunks are stored.
+	Stored uint32
+	// The first chunk that has not been made due.
+	Next uint32
+	// The chunks that are due and have not run, in ascending order.
+	Due []uint32
+	// The lines that were paid.
+	Paid uint32
+	// The lines that were refused.
+	Refused uint32
+	// How far it has come.
+	Status PayoutFileStatus
+}
+
+// PayoutFileChunk: A chunk of a stored file, with its lines.
+type PayoutFileChunk struct {
+	// The file.
+	Payout PayoutID
+	// The chunk's number, from 0, and the way from its root to the header's.
+	Path ReceiptPath
+	// Its lines.
+	Lines []PayoutLine
+}
+
+// PayoutFileStatus: How far a stored file has come. A prepared or released one may have expired or become void
+// since.
+type PayoutFileStatus uint32
+
+// The values of PayoutFileStatus.
+const (
+	// It authorises nothing.
+	PayoutFileStatusPrepared PayoutFileStatus = 0
+	// Its payout is open.
+	PayoutFileStatusReleased PayoutFileStatus = 1
+	// Its payout is committed.
+	PayoutFileStatusCommitted PayoutFileStatus = 2
+	// Every chunk was run.
+	PayoutFileStatusCompleted PayoutFileStatus = 3
+	// It was cancelled.
+	PayoutFileStatusCancelled PayoutFileStatus = 4
+	// It was ended after its window had closed.
+	PayoutFileStatusExpired PayoutFileStatus = 5
+	// It was ended after the payer's keys had changed.
+	PayoutFileStatusVoid PayoutFileStatus = 6
+)
+
 // PayoutHeader: What the payer signs.
 type PayoutHeader struct {
 	// The account that pays.
@@ -4548,7 +4902,8 @@ type PayoutID struct {
 }
 
 // PayoutInstruction: The instructions. It is one of [PayoutInstructionOpen], [PayoutInstructionChunk],
-// [PayoutInstructionLine], [PayoutInstructionCancel].
+// [PayoutInstructionLine], [PayoutInstructionCancel], [PayoutInstructionPrepare], [PayoutInstructionStore],
+// [PayoutInstructionRelease].
 type PayoutInstruction interface {
 	Value
 	isPayoutInstruction()
@@ -4567,8 +4922,25 @@ type PayoutInstructionLine PayoutLine
 // has expired.
 type PayoutInstructionCancel PayoutID
 
+// PayoutInstructionPrepare: Begins a stored file, and authorises nothing. `by` signs: any one key of the payer, or
+// a restricted key that may transfer.
+type PayoutInstructionPrepare struct {
+	Header PayoutHeader
+	By     PublicKey
+}
+
+// PayoutInstructionStore: Stores a chunk of a prepared file. No party signs.
+type PayoutInstructionStore PayoutFileChunk
+
+// PayoutInstructionRelease: Authorises the lines of a file whose chunks are all stored, as `Open` does. The payer
+// signs.
+type PayoutInstructionRelease struct {
+	Payout PayoutID
+	Header PayoutHeader
+}
+
 // PayoutKey: The state keys. It is one of [PayoutKeyPayout], [PayoutKeyChunk], [PayoutKeyClaim],
-// [PayoutKeyIncoming].
+// [PayoutKeyIncoming], [PayoutKeyFile], [PayoutKeyStored].
 type PayoutKey interface {
 	Value
 	isPayoutKey()
@@ -4591,6 +4963,15 @@ type PayoutKeyClaim struct {
 
 // PayoutKeyIncoming: The number of staged lines in favour of an account.
 type PayoutKeyIncoming AccountID
+
+// PayoutKeyFile: A stored file.
+type PayoutKeyFile PayoutID
+
+// PayoutKeyStored: A chunk of a stored file, by the instruction that prepared the file.
+type PayoutKeyStored struct {
+	PaymentID PaymentID
+	Value     uint32
+}
 
 // PayoutLine: One payment of a payout.
 type PayoutLine struct {
@@ -4621,11 +5002,34 @@ const (
 	PayoutModeAllOrNothing PayoutMode = 1
 )
 
+// PayoutProgress: Whether a stored chunk waits, is due, or has run. It is one of [PayoutProgressWaiting],
+// [PayoutProgressDue], [PayoutProgressRan].
+type PayoutProgress interface {
+	Value
+	isPayoutProgress()
+}
+
+// PayoutProgressWaiting: Nodes do not submit it.
+type PayoutProgressWaiting struct{}
+
+// PayoutProgressDue: Nodes submit it with this step from this time on.
+type PayoutProgressDue struct {
+	Step PayoutStep
+	At   Timestamp
+}
+
+// PayoutProgressRan: This transaction ran it, and refused the lines with these places, counted from 0.
+type PayoutProgressRan struct {
+	Transaction TransactionID
+	Refused     []Pair[uint8, Failure]
+}
+
 // PayoutRefusal: Why an instruction about a payout is refused. It is one of [PayoutRefusalHeaderMalformed],
 // [PayoutRefusalUnknown], [PayoutRefusalChunkMalformed], [PayoutRefusalNotSigned], [PayoutRefusalChunkRepeated],
 // [PayoutRefusalNotYet], [PayoutRefusalExpired], [PayoutRefusalCancelled], [PayoutRefusalKeysChanged],
 // [PayoutRefusalTotalsDiffer], [PayoutRefusalNotCommitted], [PayoutRefusalFinal], [PayoutRefusalOrderPending],
-// [PayoutRefusalIncoming].
+// [PayoutRefusalIncoming], [PayoutRefusalTooManyLines], [PayoutRefusalAlreadyStored], [PayoutRefusalNotStored],
+// [PayoutRefusalHeaderDiffers], [PayoutRefusalReleased], [PayoutRefusalNotDue].
 type PayoutRefusal interface {
 	Value
 	isPayoutRefusal()
@@ -4676,6 +5080,28 @@ type PayoutRefusalIncoming struct {
 	Value uint64
 }
 
+// PayoutRefusalTooManyLines: A stored file can have at most this many lines.
+type PayoutRefusalTooManyLines struct {
+	Value uint32
+}
+
+// PayoutRefusalAlreadyStored: The chunk is stored already.
+type PayoutRefusalAlreadyStored struct{}
+
+// PayoutRefusalNotStored: This many chunks of the file are not stored.
+type PayoutRefusalNotStored struct {
+	Value uint32
+}
+
+// PayoutRefusalHeaderDiffers: The header is not the one that was prepared.
+type PayoutRefusalHeaderDiffers struct{}
+
+// PayoutRefusalReleased: The file was released before.
+type PayoutRefusalReleased struct{}
+
+// PayoutRefusalNotDue: Earlier chunks of the stored file must run first.
+type PayoutRefusalNotDue struct{}
+
 // PayoutStaged: A chunk that waits for its payout's outcome, with all that a node needs to finish it.
 type PayoutStaged struct {
 	// Its instruction.
@@ -4689,7 +5115,8 @@ type PayoutStaged struct {
 }
 
 // PayoutState: The state values. A later format is a further variant. It is one of [PayoutStatePayout],
-// [PayoutStateStaged], [PayoutStateDone], [PayoutStateClaim], [PayoutStateIncoming].
+// [PayoutStateStaged], [PayoutStateDone], [PayoutStateClaim], [PayoutStateIncoming], [PayoutStateFile],
+// [PayoutStateStored].
 type PayoutState interface {
 	Value
 	isPayoutState()
@@ -4711,6 +5138,12 @@ type PayoutStateClaim PaymentID
 type PayoutStateIncoming struct {
 	Value uint64
 }
+
+// PayoutStateFile: A stored file. Once it is released, it also has a payout of the same name.
+type PayoutStateFile PayoutFile
+
+// PayoutStateStored: A chunk of a stored file.
+type PayoutStateStored PayoutStored
 
 // PayoutStatus: Whether a payout is open, or how it ended.
 type PayoutStatus uint32
@@ -4739,6 +5172,16 @@ const (
 	// All or nothing: pay a staged chunk of a committed payout, or discard one of a cancelled or expired payout.
 	PayoutStepSettle PayoutStep = 2
 )
+
+// PayoutStored: A chunk of a stored file.
+type PayoutStored struct {
+	// The chunk.
+	Chunk PayoutFileChunk
+	// Whether it waits, is due, or has run.
+	Progress PayoutProgress
+	// Until when it is kept (exclusive).
+	Until Timestamp
+}
 
 // Period: The length of a period.
 type Period uint32
@@ -5346,7 +5789,8 @@ type Refusal struct {
 // [RefusalReasonMandate], [RefusalReasonStandingOrder], [RefusalReasonAttestation], [RefusalReasonAgreement],
 // [RefusalReasonSettlement], [RefusalReasonFX], [RefusalReasonPolicy], [RefusalReasonDistribution],
 // [RefusalReasonKYC], [RefusalReasonSealed], [RefusalReasonContract], [RefusalReasonCampaign],
-// [RefusalReasonAuthority], [RefusalReasonEntitlement], [RefusalReasonFirmQuote].
+// [RefusalReasonAuthority], [RefusalReasonEntitlement], [RefusalReasonFirmQuote], [RefusalReasonApprovals],
+// [RefusalReasonPaymentOrder].
 type RefusalReason interface {
 	Value
 	isRefusalReason()
@@ -5979,6 +6423,16 @@ type RefusalReasonEntitlement struct {
 // RefusalReasonFirmQuote: Of `firm_quote`.
 type RefusalReasonFirmQuote struct {
 	Value FirmQuoteRefusal
+}
+
+// RefusalReasonApprovals: Of `approvals`.
+type RefusalReasonApprovals struct {
+	Value ApprovalsRefusal
+}
+
+// RefusalReasonPaymentOrder: Of `payment_order`.
+type RefusalReasonPaymentOrder struct {
+	Value PaymentOrderRefusal
 }
 
 // RequestState: A request as the ledger keeps it.
@@ -6966,7 +7420,8 @@ type StandingOrderTerms struct {
 // [StateKeyHold], [StateKeyRestrictedKey], [StateKeyKeyRecovery], [StateKeyAlias], [StateKeyPayout],
 // [StateKeyPaymentReturn], [StateKeyMandate], [StateKeyStandingOrder], [StateKeyAttestation], [StateKeyAgreement],
 // [StateKeySettlement], [StateKeyFX], [StateKeyPolicy], [StateKeyDistribution], [StateKeyKYC], [StateKeySealed],
-// [StateKeyContract], [StateKeyCampaign], [StateKeyAuthority], [StateKeyEntitlement], [StateKeyFirmQuote].
+// [StateKeyContract], [StateKeyCampaign], [StateKeyAuthority], [StateKeyEntitlement], [StateKeyFirmQuote],
+// [StateKeyApprovals], [StateKeyPaymentOrder].
 type StateKey interface {
 	Value
 	isStateKey()
@@ -7186,6 +7641,12 @@ type StateKeyEntitlement struct {
 // StateKeyFirmQuote: Of `firm_quote`.
 type StateKeyFirmQuote FirmQuoteKey
 
+// StateKeyApprovals: Of `approvals`.
+type StateKeyApprovals ApprovalsKey
+
+// StateKeyPaymentOrder: Of `payment_order`.
+type StateKeyPaymentOrder PaymentOrderKey
+
 // StateProof: What the state says about one key, and the way to the state root.
 type StateProof struct {
 	// The key.
@@ -7210,7 +7671,7 @@ type StateProof struct {
 // [StateValueStandingOrder], [StateValueAttestation], [StateValueAgreement], [StateValueSettlement],
 // [StateValueFX], [StateValuePolicy], [StateValueDistribution], [StateValueKYC], [StateValueSealed],
 // [StateValueContract], [StateValueCampaign], [StateValueAuthority], [StateValueEntitlement],
-// [StateValueFirmQuote].
+// [StateValueFirmQuote], [StateValueApprovals], [StateValuePaymentOrder].
 type StateValue interface {
 	Value
 	isStateValue()
@@ -7390,6 +7851,14 @@ type StateValueEntitlement struct {
 
 // StateValueFirmQuote: Of `firm_quote`.
 type StateValueFirmQuote FirmQuoteState
+
+// StateValueApprovals: Of `approvals`.
+type StateValueApprovals ApprovalsState
+
+// StateValuePaymentOrder: Of `payment_order`.
+type StateValuePaymentOrder struct {
+	Value PaymentOrderState
+}
 
 // Statement: What a proof is about. It is one of [StatementState], [StatementReceipt], [StatementLine].
 type Statement interface {

@@ -12,6 +12,7 @@ from syndic.wire import (
     ACTOR,
     AGREEMENT_TERMS,
     AMOUNT,
+    APPROVALS_TERMS,
     ASSET_KIND,
     AUCTION,
     CANDIDATE,
@@ -41,9 +42,11 @@ from syndic.wire import (
     PAYMENT_REQUEST,
     PAYMENT_RETURN_ACTION,
     PAYOUT_CHUNK,
+    PAYOUT_FILE_CHUNK,
     PAYOUT_HEADER,
     PAYOUT_ID,
     PAYOUT_LINE,
+    PAYOUT_STEP,
     PERIOD,
     POLICY_POWER,
     POLICY_TERMS,
@@ -67,6 +70,7 @@ from syndic.wire import (
     Actor,
     AgreementTerms,
     Amount,
+    ApprovalsTerms,
     AssetKind,
     Auction,
     Candidate,
@@ -96,9 +100,11 @@ from syndic.wire import (
     PaymentRequest,
     PaymentReturnAction,
     PayoutChunk,
+    PayoutFileChunk,
     PayoutHeader,
     PayoutId,
     PayoutLine,
+    PayoutStep,
     Period,
     PolicyPower,
     PolicyTerms,
@@ -503,9 +509,22 @@ class AgreementKeyAward:
     value: int
 
 
+@dataclass(frozen=True, kw_only=True)
+class AgreementKeyHeldRefunds:
+    """The refund rights of the direct debits that count towards the `Key::Expected` with the same fields."""
+
+    account: AccountId
+    digest: Digest
+
+
 #: A state key.
 AgreementKey: TypeAlias = (
-    AgreementKeyAgreement | AgreementKeyExpected | AgreementKeyCounted | AgreementKeyParty | AgreementKeyAward
+    AgreementKeyAgreement
+    | AgreementKeyExpected
+    | AgreementKeyCounted
+    | AgreementKeyParty
+    | AgreementKeyAward
+    | AgreementKeyHeldRefunds
 )
 AGREEMENT_KEY: codec.Codec[AgreementKey] = codec.Union(
     "AgreementKey",
@@ -515,6 +534,7 @@ AGREEMENT_KEY: codec.Codec[AgreementKey] = codec.Union(
         2: codec.Struct(AgreementKeyCounted, value=DIGEST),
         3: codec.Struct(AgreementKeyParty, value=ACCOUNT_ID),
         4: codec.Struct(AgreementKeyAward, digest=DIGEST, value=codec.U8),
+        5: codec.Struct(AgreementKeyHeldRefunds, account=ACCOUNT_ID, digest=DIGEST),
     },
 )
 
@@ -646,6 +666,32 @@ AGREEMENT_REFUSAL: codec.Codec[AgreementRefusal] = codec.Union(
 )
 
 
+@dataclass(frozen=True, kw_only=True)
+class MandateCollection:
+    """A collection that can be refunded."""
+
+    #: The hash of its mandate's id.
+    mandate: Digest
+    #: Who was paid.
+    payee: AccountId
+    #: In what.
+    asset: str
+    #: How much.
+    amount: Amount
+    #: Until when it can be refunded (exclusive).
+    until: Timestamp
+
+
+MANDATE_COLLECTION: codec.Codec[MandateCollection] = codec.Struct(
+    MandateCollection,
+    mandate=DIGEST,
+    payee=ACCOUNT_ID,
+    asset=codec.ASSET,
+    amount=AMOUNT,
+    until=TIMESTAMP,
+)
+
+
 @dataclass(frozen=True)
 class AgreementStateAgreement:
     """Of `Key::Agreement`."""
@@ -681,9 +727,27 @@ class AgreementStateAward:
     value: int
 
 
+@dataclass(frozen=True)
+class AgreementStateHeldRefunds:
+    """Of `Key::HeldRefunds`, while a clause waits for the payment."""
+
+    value: Sequence[tuple[PaymentId, MandateCollection]]
+
+
+@dataclass(frozen=True)
+class AgreementStateNoLongerAwaited:
+    """Of `Key::HeldRefunds`, once all clauses that waited for the payment are decided."""
+
+
 #: A state entry.
 AgreementState: TypeAlias = (
-    AgreementStateAgreement | AgreementStateExpected | AgreementStateCounted | AgreementStateParty | AgreementStateAward
+    AgreementStateAgreement
+    | AgreementStateExpected
+    | AgreementStateCounted
+    | AgreementStateParty
+    | AgreementStateAward
+    | AgreementStateHeldRefunds
+    | AgreementStateNoLongerAwaited
 )
 AGREEMENT_STATE: codec.Codec[AgreementState] = codec.Union(
     "AgreementState",
@@ -693,6 +757,8 @@ AGREEMENT_STATE: codec.Codec[AgreementState] = codec.Union(
         2: codec.Struct(AgreementStateCounted, value=codec.List(8, ACCOUNT_ID)),
         3: codec.Struct(AgreementStateParty, value=codec.U64),
         4: codec.Struct(AgreementStateAward, value=codec.U16),
+        5: codec.Struct(AgreementStateHeldRefunds, value=codec.List(32, codec.Tuple(PAYMENT_ID, MANDATE_COLLECTION))),
+        6: codec.Struct(AgreementStateNoLongerAwaited),
     },
 )
 
@@ -811,6 +877,208 @@ ALIAS_STATE: codec.Codec[AliasState] = codec.Union(
         1: codec.Struct(AliasStateOwner, value=codec.List(8, codec.Text(34))),
         2: codec.Struct(AliasStateBankCode, value=codec.INSTITUTION),
     },
+)
+
+
+#: There are none.
+ApprovalsEvent: TypeAlias = NoReturn
+APPROVALS_EVENT: codec.Codec[ApprovalsEvent] = codec.Union("ApprovalsEvent", {})
+
+
+@dataclass(frozen=True, kw_only=True)
+class ApprovalsKey:
+    """The state key of a request."""
+
+    #: The owner.
+    owner: Actor
+    #: The digest of the reference.
+    reference: Digest
+
+
+APPROVALS_KEY: codec.Codec[ApprovalsKey] = codec.Struct(ApprovalsKey, owner=ACTOR, reference=DIGEST)
+
+
+@dataclass(frozen=True)
+class ApprovalsRefusalMalformed:
+    """The reference is empty, or the instructions cannot wait for approval."""
+
+
+@dataclass(frozen=True)
+class ApprovalsRefusalUnknown:
+    """There is no such request."""
+
+
+@dataclass(frozen=True)
+class ApprovalsRefusalRepeated:
+    """This transaction submitted the same instructions under the reference."""
+
+    value: TransactionId
+
+
+@dataclass(frozen=True)
+class ApprovalsRefusalConflict:
+    """This transaction submitted other terms under the reference."""
+
+    value: TransactionId
+
+
+@dataclass(frozen=True)
+class ApprovalsRefusalExecuted:
+    """This transaction executed the request."""
+
+    value: TransactionId
+
+
+@dataclass(frozen=True)
+class ApprovalsRefusalRejected:
+    """This key rejected the request."""
+
+    value: PublicKey
+
+
+@dataclass(frozen=True)
+class ApprovalsRefusalExpired:
+    """The request expired at this time."""
+
+    value: Timestamp
+
+
+@dataclass(frozen=True)
+class ApprovalsRefusalVoid:
+    """The owner's keys have changed."""
+
+
+@dataclass(frozen=True)
+class ApprovalsRefusalAlreadyGiven:
+    """Every key has approved before."""
+
+
+@dataclass(frozen=True)
+class ApprovalsRefusalIncomplete:
+    """Approvals are missing."""
+
+
+@dataclass(frozen=True)
+class ApprovalsRefusalNotAsApproved:
+    """The transaction is not `Execute` followed by exactly the approved instructions."""
+
+
+#: Why an instruction is refused.
+ApprovalsRefusal: TypeAlias = (
+    ApprovalsRefusalMalformed
+    | ApprovalsRefusalUnknown
+    | ApprovalsRefusalRepeated
+    | ApprovalsRefusalConflict
+    | ApprovalsRefusalExecuted
+    | ApprovalsRefusalRejected
+    | ApprovalsRefusalExpired
+    | ApprovalsRefusalVoid
+    | ApprovalsRefusalAlreadyGiven
+    | ApprovalsRefusalIncomplete
+    | ApprovalsRefusalNotAsApproved
+)
+APPROVALS_REFUSAL: codec.Codec[ApprovalsRefusal] = codec.Union(
+    "ApprovalsRefusal",
+    {
+        0: codec.Struct(ApprovalsRefusalMalformed),
+        1: codec.Struct(ApprovalsRefusalUnknown),
+        2: codec.Struct(ApprovalsRefusalRepeated, value=TRANSACTION_ID),
+        3: codec.Struct(ApprovalsRefusalConflict, value=TRANSACTION_ID),
+        4: codec.Struct(ApprovalsRefusalExecuted, value=TRANSACTION_ID),
+        5: codec.Struct(ApprovalsRefusalRejected, value=PUBLIC_KEY),
+        6: codec.Struct(ApprovalsRefusalExpired, value=TIMESTAMP),
+        7: codec.Struct(ApprovalsRefusalVoid),
+        8: codec.Struct(ApprovalsRefusalAlreadyGiven),
+        9: codec.Struct(ApprovalsRefusalIncomplete),
+        10: codec.Struct(ApprovalsRefusalNotAsApproved),
+    },
+)
+
+
+@dataclass(frozen=True)
+class ApprovalsStatusPending:
+    """Approvals are missing."""
+
+
+@dataclass(frozen=True)
+class ApprovalsStatusApproved:
+    """Since this time the approvals meet the owner's keys."""
+
+    value: Timestamp
+
+
+@dataclass(frozen=True)
+class ApprovalsStatusExecuted:
+    """This transaction executed it."""
+
+    value: TransactionId
+
+
+@dataclass(frozen=True)
+class ApprovalsStatusRejected:
+    """This key rejected it."""
+
+    value: PublicKey
+
+
+@dataclass(frozen=True)
+class ApprovalsStatusExpired:
+    """It was approved, but expired before it could execute."""
+
+
+#: How far a request has come. A pending or approved one may have expired or become void since.
+ApprovalsStatus: TypeAlias = (
+    ApprovalsStatusPending
+    | ApprovalsStatusApproved
+    | ApprovalsStatusExecuted
+    | ApprovalsStatusRejected
+    | ApprovalsStatusExpired
+)
+APPROVALS_STATUS: codec.Codec[ApprovalsStatus] = codec.Union(
+    "ApprovalsStatus",
+    {
+        0: codec.Struct(ApprovalsStatusPending),
+        1: codec.Struct(ApprovalsStatusApproved, value=TIMESTAMP),
+        2: codec.Struct(ApprovalsStatusExecuted, value=TRANSACTION_ID),
+        3: codec.Struct(ApprovalsStatusRejected, value=PUBLIC_KEY),
+        4: codec.Struct(ApprovalsStatusExpired),
+    },
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class ApprovalsState:
+    """A request."""
+
+    #: What is to be approved.
+    terms: ApprovalsTerms
+    #: The digest of the owner's keys at submission. The request is void once they change.
+    keys: Digest
+    #: The key that submitted it.
+    submitted_by: PublicKey
+    #: The transaction that submitted it.
+    transaction: TransactionId
+    #: When.
+    submitted: Timestamp
+    #: The keys that have approved, in the order of their approval.
+    approvals: Sequence[PublicKey]
+    #: How far it has come.
+    status: ApprovalsStatus
+    #: Until when it is remembered (exclusive).
+    until: Timestamp
+
+
+APPROVALS_STATE: codec.Codec[ApprovalsState] = codec.Struct(
+    ApprovalsState,
+    version=codec.Version(1),
+    terms=APPROVALS_TERMS,
+    keys=DIGEST,
+    submitted_by=PUBLIC_KEY,
+    transaction=TRANSACTION_ID,
+    submitted=TIMESTAMP,
+    approvals=codec.List(16, PUBLIC_KEY),
+    status=APPROVALS_STATUS,
+    until=TIMESTAMP,
 )
 
 
@@ -2112,8 +2380,25 @@ class PayoutKeyIncoming:
     value: AccountId
 
 
+@dataclass(frozen=True)
+class PayoutKeyFile:
+    """A stored file."""
+
+    value: PayoutId
+
+
+@dataclass(frozen=True, kw_only=True)
+class PayoutKeyStored:
+    """A chunk of a stored file, by the instruction that prepared the file."""
+
+    payment_id: PaymentId
+    value: int
+
+
 #: The state keys.
-PayoutKey: TypeAlias = PayoutKeyPayout | PayoutKeyChunk | PayoutKeyClaim | PayoutKeyIncoming
+PayoutKey: TypeAlias = (
+    PayoutKeyPayout | PayoutKeyChunk | PayoutKeyClaim | PayoutKeyIncoming | PayoutKeyFile | PayoutKeyStored
+)
 PAYOUT_KEY: codec.Codec[PayoutKey] = codec.Union(
     "PayoutKey",
     {
@@ -2121,6 +2406,8 @@ PAYOUT_KEY: codec.Codec[PayoutKey] = codec.Union(
         1: codec.Struct(PayoutKeyChunk, payment_id=PAYMENT_ID, value=codec.U32),
         2: codec.Struct(PayoutKeyClaim, account=ACCOUNT_ID, digest=DIGEST),
         3: codec.Struct(PayoutKeyIncoming, value=ACCOUNT_ID),
+        4: codec.Struct(PayoutKeyFile, value=PAYOUT_ID),
+        5: codec.Struct(PayoutKeyStored, payment_id=PAYMENT_ID, value=codec.U32),
     },
 )
 
@@ -2398,6 +2685,17 @@ FIRM_QUOTE_KEY: codec.Codec[FirmQuoteKey] = codec.Struct(
     asset2=codec.ASSET,
     account=ACCOUNT_ID,
 )
+
+
+@dataclass(frozen=True, kw_only=True)
+class PaymentOrderKey:
+    """The state key of a standing order that has ended. It has the fields of the standing order's own."""
+
+    account: AccountId
+    digest: Digest
+
+
+PAYMENT_ORDER_KEY: codec.Codec[PaymentOrderKey] = codec.Struct(PaymentOrderKey, account=ACCOUNT_ID, digest=DIGEST)
 
 
 @dataclass(frozen=True)
@@ -2755,6 +3053,20 @@ class StateKeyFirmQuote:
     value: FirmQuoteKey
 
 
+@dataclass(frozen=True)
+class StateKeyApprovals:
+    """Of `approvals`."""
+
+    value: ApprovalsKey
+
+
+@dataclass(frozen=True)
+class StateKeyPaymentOrder:
+    """Of `payment_order`."""
+
+    value: PaymentOrderKey
+
+
 #: What a value of the state is about. The tags are part of the format.
 StateKey: TypeAlias = (
     StateKeyParameters
@@ -2808,6 +3120,8 @@ StateKey: TypeAlias = (
     | StateKeyAuthority
     | StateKeyEntitlement
     | StateKeyFirmQuote
+    | StateKeyApprovals
+    | StateKeyPaymentOrder
 )
 STATE_KEY: codec.Codec[StateKey] = codec.Union(
     "StateKey",
@@ -2863,6 +3177,8 @@ STATE_KEY: codec.Codec[StateKey] = codec.Union(
         48: codec.Struct(StateKeyAuthority, value=AUTHORITY_KEY),
         49: codec.Struct(StateKeyEntitlement, value=ENTITLEMENT_KEY),
         50: codec.Struct(StateKeyFirmQuote, value=FIRM_QUOTE_KEY),
+        51: codec.Struct(StateKeyApprovals, value=APPROVALS_KEY),
+        52: codec.Struct(StateKeyPaymentOrder, value=PAYMENT_ORDER_KEY),
     },
 )
 
@@ -3869,6 +4185,11 @@ FirmQuoteEvent: TypeAlias = NoReturn
 FIRM_QUOTE_EVENT: codec.Codec[FirmQuoteEvent] = codec.Union("FirmQuoteEvent", {})
 
 
+#: There are none: a dated standing order has the events of any other.
+PaymentOrderEvent: TypeAlias = NoReturn
+PAYMENT_ORDER_EVENT: codec.Codec[PaymentOrderEvent] = codec.Union("PaymentOrderEvent", {})
+
+
 @dataclass(frozen=True)
 class EventKindIdempotency:
     """Of `idempotency`."""
@@ -4023,6 +4344,20 @@ class EventKindFirmQuote:
     value: FirmQuoteEvent
 
 
+@dataclass(frozen=True)
+class EventKindApprovals:
+    """Of `approvals`."""
+
+    value: ApprovalsEvent
+
+
+@dataclass(frozen=True)
+class EventKindPaymentOrder:
+    """Of `payment_order`."""
+
+    value: PaymentOrderEvent
+
+
 #: An event, by its family.
 EventKind: TypeAlias = (
     EventKindIdempotency
@@ -4047,6 +4382,8 @@ EventKind: TypeAlias = (
     | EventKindAuthority
     | EventKindEntitlement
     | EventKindFirmQuote
+    | EventKindApprovals
+    | EventKindPaymentOrder
 )
 EVENT_KIND: codec.Codec[EventKind] = codec.Union(
     "EventKind",
@@ -4073,6 +4410,8 @@ EVENT_KIND: codec.Codec[EventKind] = codec.Union(
         19: codec.Struct(EventKindAuthority, value=AUTHORITY_EVENT),
         20: codec.Struct(EventKindEntitlement, value=ENTITLEMENT_EVENT),
         21: codec.Struct(EventKindFirmQuote, value=FIRM_QUOTE_EVENT),
+        22: codec.Struct(EventKindApprovals, value=APPROVALS_EVENT),
+        23: codec.Struct(EventKindPaymentOrder, value=PAYMENT_ORDER_EVENT),
     },
 )
 
@@ -5197,32 +5536,6 @@ MANDATE: codec.Codec[Mandate] = codec.Struct(
 )
 
 
-@dataclass(frozen=True, kw_only=True)
-class MandateCollection:
-    """A collection that can be refunded."""
-
-    #: The hash of its mandate's id.
-    mandate: Digest
-    #: Who was paid.
-    payee: AccountId
-    #: In what.
-    asset: str
-    #: How much.
-    amount: Amount
-    #: Until when it can be refunded (exclusive).
-    until: Timestamp
-
-
-MANDATE_COLLECTION: codec.Codec[MandateCollection] = codec.Struct(
-    MandateCollection,
-    mandate=DIGEST,
-    payee=ACCOUNT_ID,
-    asset=codec.ASSET,
-    amount=AMOUNT,
-    until=TIMESTAMP,
-)
-
-
 @dataclass(frozen=True)
 class MandateRefusalMalformed:
     """The terms or limits can't be meant."""
@@ -5714,6 +6027,40 @@ class PayoutRefusalIncoming:
     value: int
 
 
+@dataclass(frozen=True)
+class PayoutRefusalTooManyLines:
+    """A stored file can have at most this many lines."""
+
+    value: int
+
+
+@dataclass(frozen=True)
+class PayoutRefusalAlreadyStored:
+    """The chunk is stored already."""
+
+
+@dataclass(frozen=True)
+class PayoutRefusalNotStored:
+    """This many chunks of the file are not stored."""
+
+    value: int
+
+
+@dataclass(frozen=True)
+class PayoutRefusalHeaderDiffers:
+    """The header is not the one that was prepared."""
+
+
+@dataclass(frozen=True)
+class PayoutRefusalReleased:
+    """The file was released before."""
+
+
+@dataclass(frozen=True)
+class PayoutRefusalNotDue:
+    """Earlier chunks of the stored file must run first."""
+
+
 #: Why an instruction about a payout is refused.
 PayoutRefusal: TypeAlias = (
     PayoutRefusalHeaderMalformed
@@ -5730,6 +6077,12 @@ PayoutRefusal: TypeAlias = (
     | PayoutRefusalFinal
     | PayoutRefusalOrderPending
     | PayoutRefusalIncoming
+    | PayoutRefusalTooManyLines
+    | PayoutRefusalAlreadyStored
+    | PayoutRefusalNotStored
+    | PayoutRefusalHeaderDiffers
+    | PayoutRefusalReleased
+    | PayoutRefusalNotDue
 )
 PAYOUT_REFUSAL: codec.Codec[PayoutRefusal] = codec.Union(
     "PayoutRefusal",
@@ -5748,6 +6101,12 @@ PAYOUT_REFUSAL: codec.Codec[PayoutRefusal] = codec.Union(
         11: codec.Struct(PayoutRefusalFinal),
         12: codec.Struct(PayoutRefusalOrderPending, value=TRANSACTION_ID),
         13: codec.Struct(PayoutRefusalIncoming, value=codec.U64),
+        14: codec.Struct(PayoutRefusalTooManyLines, value=codec.U32),
+        15: codec.Struct(PayoutRefusalAlreadyStored),
+        16: codec.Struct(PayoutRefusalNotStored, value=codec.U32),
+        17: codec.Struct(PayoutRefusalHeaderDiffers),
+        18: codec.Struct(PayoutRefusalReleased),
+        19: codec.Struct(PayoutRefusalNotDue),
     },
 )
 
@@ -6113,6 +6472,39 @@ class SealedRefusal(enum.Enum):
 
 
 SEALED_REFUSAL: codec.Codec[SealedRefusal] = codec.Enum(SealedRefusal)
+
+
+@dataclass(frozen=True)
+class PaymentOrderRefusalDatesMalformed:
+    """The dates are not ascending, or disagree with the terms."""
+
+
+@dataclass(frozen=True)
+class PaymentOrderRefusalRepeated:
+    """A standing order with this reference and these terms has paid dates up to this one."""
+
+    value: Timestamp
+
+
+@dataclass(frozen=True)
+class PaymentOrderRefusalConflict:
+    """A standing order with this reference and other terms has paid dates up to this one."""
+
+    value: Timestamp
+
+
+#: Why a standing order is not created.
+PaymentOrderRefusal: TypeAlias = (
+    PaymentOrderRefusalDatesMalformed | PaymentOrderRefusalRepeated | PaymentOrderRefusalConflict
+)
+PAYMENT_ORDER_REFUSAL: codec.Codec[PaymentOrderRefusal] = codec.Union(
+    "PaymentOrderRefusal",
+    {
+        0: codec.Struct(PaymentOrderRefusalDatesMalformed),
+        1: codec.Struct(PaymentOrderRefusalRepeated, value=TIMESTAMP),
+        2: codec.Struct(PaymentOrderRefusalConflict, value=TIMESTAMP),
+    },
+)
 
 
 @dataclass(frozen=True)
@@ -7063,6 +7455,20 @@ class RefusalReasonFirmQuote:
     value: FirmQuoteRefusal
 
 
+@dataclass(frozen=True)
+class RefusalReasonApprovals:
+    """Of `approvals`."""
+
+    value: ApprovalsRefusal
+
+
+@dataclass(frozen=True)
+class RefusalReasonPaymentOrder:
+    """Of `payment_order`."""
+
+    value: PaymentOrderRefusal
+
+
 #: Why the ledger refused an instruction. The tags are part of the format: new ones are added at the end.
 RefusalReason: TypeAlias = (
     RefusalReasonUnauthorised
@@ -7191,6 +7597,8 @@ RefusalReason: TypeAlias = (
     | RefusalReasonAuthority
     | RefusalReasonEntitlement
     | RefusalReasonFirmQuote
+    | RefusalReasonApprovals
+    | RefusalReasonPaymentOrder
 )
 REFUSAL_REASON: codec.Codec[RefusalReason] = codec.Union(
     "RefusalReason",
@@ -7333,6 +7741,8 @@ REFUSAL_REASON: codec.Codec[RefusalReason] = codec.Union(
         123: codec.Struct(RefusalReasonAuthority, value=AUTHORITY_REFUSAL),
         124: codec.Struct(RefusalReasonEntitlement, value=ENTITLEMENT_REFUSAL),
         125: codec.Struct(RefusalReasonFirmQuote, value=FIRM_QUOTE_REFUSAL),
+        126: codec.Struct(RefusalReasonApprovals, value=APPROVALS_REFUSAL),
+        127: codec.Struct(RefusalReasonPaymentOrder, value=PAYMENT_ORDER_REFUSAL),
     },
 )
 
@@ -7388,6 +7798,160 @@ PARAMETERS_STATE: codec.Codec[ParametersState] = codec.Struct(
     ParametersState,
     version=codec.Version(1),
     parameters=PARAMETERS,
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class StandingOrderState:
+    """A standing order. It is deleted when it ends."""
+
+    #: Its name.
+    id: StandingOrderId
+    #: Its terms.
+    terms: StandingOrderTerms
+    #: The number of the next payment, from 1.
+    next: int
+    #: How many payments failed.
+    failed: int
+
+
+STANDING_ORDER_STATE: codec.Codec[StandingOrderState] = codec.Struct(
+    StandingOrderState,
+    version=codec.Version(1),
+    id=STANDING_ORDER_ID,
+    terms=STANDING_ORDER_TERMS,
+    next=codec.U32,
+    failed=codec.U32,
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class PaymentOrderDated:
+    """A standing order with explicit dates."""
+
+    #: The standing order.
+    order: StandingOrderState
+    #: All its dates.
+    dates: Sequence[Timestamp]
+
+
+PAYMENT_ORDER_DATED: codec.Codec[PaymentOrderDated] = codec.Struct(
+    PaymentOrderDated,
+    order=STANDING_ORDER_STATE,
+    dates=codec.List(520, TIMESTAMP),
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class PaymentOrderDetails:
+    """The details by which a repeat is told from another payment with the same order key."""
+
+    #: The payee of an order, or the debtor of a collection.
+    counterparty: AccountId
+    #: The account that a collection credits; none for an order.
+    collected_for: AccountId | None = None
+    #: The asset.
+    asset: str
+    #: The amount.
+    amount: Amount
+    #: The end-to-end id; empty for none.
+    end_to_end_id: str
+    #: The `remittance_digest`.
+    remittance: Digest | None = None
+
+
+PAYMENT_ORDER_DETAILS: codec.Codec[PaymentOrderDetails] = codec.Struct(
+    PaymentOrderDetails,
+    counterparty=ACCOUNT_ID,
+    collected_for=codec.Option(ACCOUNT_ID),
+    asset=codec.ASSET,
+    amount=AMOUNT,
+    end_to_end_id=codec.Text(36),
+    remittance=codec.Option(DIGEST),
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class PaymentOrderEnded:
+    """A standing order that ended after paying."""
+
+    #: Its terms.
+    terms: StandingOrderTerms
+    #: The `dates_digest`.
+    dates: Digest
+    #: No date after this one was paid.
+    last_date: Timestamp
+    #: Until when it is remembered (exclusive).
+    until: Timestamp
+
+
+PAYMENT_ORDER_ENDED: codec.Codec[PaymentOrderEnded] = codec.Struct(
+    PaymentOrderEnded,
+    version=codec.Version(1),
+    terms=STANDING_ORDER_TERMS,
+    dates=DIGEST,
+    last_date=TIMESTAMP,
+    until=TIMESTAMP,
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class PaymentOrderPaid:
+    """An order key that was used."""
+
+    #: The run label and the order id.
+    order: Order
+    #: The payment's details.
+    details: PaymentOrderDetails
+    #: The instruction that paid it.
+    payment: PaymentId
+    #: When it was paid.
+    time: Timestamp
+    #: Until when it is remembered (exclusive).
+    until: Timestamp
+
+
+PAYMENT_ORDER_PAID: codec.Codec[PaymentOrderPaid] = codec.Struct(
+    PaymentOrderPaid,
+    version=codec.Version(1),
+    order=ORDER,
+    details=PAYMENT_ORDER_DETAILS,
+    payment=PAYMENT_ID,
+    time=TIMESTAMP,
+    until=TIMESTAMP,
+)
+
+
+@dataclass(frozen=True)
+class PaymentOrderStatePaid:
+    """A paid order, under `StateKey::Order` with its owner and its `slot`."""
+
+    value: PaymentOrderPaid
+
+
+@dataclass(frozen=True)
+class PaymentOrderStateDated:
+    """A standing order with explicit dates, under `StateKey::StandingOrder`."""
+
+    value: PaymentOrderDated
+
+
+@dataclass(frozen=True)
+class PaymentOrderStateEnded:
+    """A standing order that ended after paying, under `Key`."""
+
+    value: PaymentOrderEnded
+
+
+#: The state values. A later format is a further variant.
+PaymentOrderState: TypeAlias = PaymentOrderStatePaid | PaymentOrderStateDated | PaymentOrderStateEnded
+PAYMENT_ORDER_STATE: codec.Codec[PaymentOrderState] = codec.Union(
+    "PaymentOrderState",
+    {
+        0: codec.Struct(PaymentOrderStatePaid, value=PAYMENT_ORDER_PAID),
+        1: codec.Struct(PaymentOrderStateDated, value=PAYMENT_ORDER_DATED),
+        2: codec.Struct(PaymentOrderStateEnded, value=PAYMENT_ORDER_ENDED),
+    },
 )
 
 
@@ -7513,6 +8077,110 @@ PAYOUT_DONE: codec.Codec[PayoutDone] = codec.Struct(
 )
 
 
+class PayoutFileStatus(enum.Enum):
+    """How far a stored file has come. A prepared or released one may have expired or become void since."""
+
+    #: It authorises nothing.
+    PREPARED = 0
+    #: Its payout is open.
+    RELEASED = 1
+    #: Its payout is committed.
+    COMMITTED = 2
+    #: Every chunk was run.
+    COMPLETED = 3
+    #: It was cancelled.
+    CANCELLED = 4
+    #: It was ended after its window had closed.
+    EXPIRED = 5
+    #: It was ended after the payer's keys had changed.
+    VOID = 6
+
+
+PAYOUT_FILE_STATUS: codec.Codec[PayoutFileStatus] = codec.Enum(PayoutFileStatus)
+
+
+@dataclass(frozen=True, kw_only=True)
+class PayoutFile:
+    """A stored file."""
+
+    #: What was prepared.
+    header: PayoutHeader
+    #: The digest of the payer's keys at that time. The file is void once they change.
+    keys: Digest
+    #: The key that prepared it.
+    prepared_by: PublicKey
+    #: When.
+    prepared: Timestamp
+    #: The totals, less the lines that are stored.
+    left: Sequence[tuple[str, Amount]]
+    #: How many chunks are stored.
+    stored: int
+    #: The first chunk that has not been made due.
+    next: int
+    #: The chunks that are due and have not run, in ascending order.
+    due: Sequence[int]
+    #: The lines that were paid.
+    paid: int
+    #: The lines that were refused.
+    refused: int
+    #: How far it has come.
+    status: PayoutFileStatus
+
+
+PAYOUT_FILE: codec.Codec[PayoutFile] = codec.Struct(
+    PayoutFile,
+    version=codec.Version(1),
+    header=PAYOUT_HEADER,
+    keys=DIGEST,
+    prepared_by=PUBLIC_KEY,
+    prepared=TIMESTAMP,
+    left=codec.List(8, codec.Tuple(codec.ASSET, AMOUNT)),
+    stored=codec.U32,
+    next=codec.U32,
+    due=codec.List(16, codec.U32),
+    paid=codec.U32,
+    refused=codec.U32,
+    status=PAYOUT_FILE_STATUS,
+)
+
+
+@dataclass(frozen=True)
+class PayoutProgressWaiting:
+    """Nodes do not submit it."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class PayoutProgressDue:
+    """Nodes submit it with this step from this time on."""
+
+    step: PayoutStep
+    at: Timestamp
+
+
+@dataclass(frozen=True, kw_only=True)
+class PayoutProgressRan:
+    """This transaction ran it, and refused the lines with these places, counted from 0."""
+
+    transaction: TransactionId
+    refused: Sequence[tuple[int, Failure]]
+
+
+#: Whether a stored chunk waits, is due, or has run.
+PayoutProgress: TypeAlias = PayoutProgressWaiting | PayoutProgressDue | PayoutProgressRan
+PAYOUT_PROGRESS: codec.Codec[PayoutProgress] = codec.Union(
+    "PayoutProgress",
+    {
+        0: codec.Struct(PayoutProgressWaiting),
+        1: codec.Struct(PayoutProgressDue, step=PAYOUT_STEP, at=TIMESTAMP),
+        2: codec.Struct(
+            PayoutProgressRan,
+            transaction=TRANSACTION_ID,
+            refused=codec.List(63, codec.Tuple(codec.U8, FAILURE)),
+        ),
+    },
+)
+
+
 @dataclass(frozen=True, kw_only=True)
 class PayoutStaged:
     """A chunk that waits for its payout's outcome, with all that a node needs to finish it."""
@@ -7533,6 +8201,27 @@ PAYOUT_STAGED: codec.Codec[PayoutStaged] = codec.Struct(
     lines=codec.List(63, PAYOUT_LINE),
     transaction=TRANSACTION_ID,
     time=TIMESTAMP,
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class PayoutStored:
+    """A chunk of a stored file."""
+
+    #: The chunk.
+    chunk: PayoutFileChunk
+    #: Whether it waits, is due, or has run.
+    progress: PayoutProgress
+    #: Until when it is kept (exclusive).
+    until: Timestamp
+
+
+PAYOUT_STORED: codec.Codec[PayoutStored] = codec.Struct(
+    PayoutStored,
+    version=codec.Version(1),
+    chunk=PAYOUT_FILE_CHUNK,
+    progress=PAYOUT_PROGRESS,
+    until=TIMESTAMP,
 )
 
 
@@ -7571,9 +8260,29 @@ class PayoutStateIncoming:
     value: int
 
 
+@dataclass(frozen=True)
+class PayoutStateFile:
+    """A stored file. Once it is released, it also has a payout of the same name."""
+
+    value: PayoutFile
+
+
+@dataclass(frozen=True)
+class PayoutStateStored:
+    """A chunk of a stored file."""
+
+    value: PayoutStored
+
+
 #: The state values. A later format is a further variant.
 PayoutState: TypeAlias = (
-    PayoutStatePayout | PayoutStateStaged | PayoutStateDone | PayoutStateClaim | PayoutStateIncoming
+    PayoutStatePayout
+    | PayoutStateStaged
+    | PayoutStateDone
+    | PayoutStateClaim
+    | PayoutStateIncoming
+    | PayoutStateFile
+    | PayoutStateStored
 )
 PAYOUT_STATE: codec.Codec[PayoutState] = codec.Union(
     "PayoutState",
@@ -7583,6 +8292,8 @@ PAYOUT_STATE: codec.Codec[PayoutState] = codec.Union(
         2: codec.Struct(PayoutStateDone, value=PAYOUT_DONE),
         3: codec.Struct(PayoutStateClaim, value=PAYMENT_ID),
         4: codec.Struct(PayoutStateIncoming, value=codec.U64),
+        5: codec.Struct(PayoutStateFile, value=PAYOUT_FILE),
+        6: codec.Struct(PayoutStateStored, value=PAYOUT_STORED),
     },
 )
 
@@ -8340,30 +9051,6 @@ SPONSORSHIP_STATE: codec.Codec[SponsorshipState] = codec.Struct(
 
 
 @dataclass(frozen=True, kw_only=True)
-class StandingOrderState:
-    """A standing order. It is deleted when it ends."""
-
-    #: Its name.
-    id: StandingOrderId
-    #: Its terms.
-    terms: StandingOrderTerms
-    #: The number of the next payment, from 1.
-    next: int
-    #: How many payments failed.
-    failed: int
-
-
-STANDING_ORDER_STATE: codec.Codec[StandingOrderState] = codec.Struct(
-    StandingOrderState,
-    version=codec.Version(1),
-    id=STANDING_ORDER_ID,
-    terms=STANDING_ORDER_TERMS,
-    next=codec.U32,
-    failed=codec.U32,
-)
-
-
-@dataclass(frozen=True, kw_only=True)
 class VoucherTermsState:
     """The terms as the ledger keeps them."""
 
@@ -8762,6 +9449,20 @@ class StateValueFirmQuote:
     value: FirmQuoteState
 
 
+@dataclass(frozen=True)
+class StateValueApprovals:
+    """Of `approvals`."""
+
+    value: ApprovalsState
+
+
+@dataclass(frozen=True)
+class StateValuePaymentOrder:
+    """Of `payment_order`."""
+
+    value: PaymentOrderState
+
+
 #: A value of the state.
 StateValue: TypeAlias = (
     StateValueParameters
@@ -8815,6 +9516,8 @@ StateValue: TypeAlias = (
     | StateValueAuthority
     | StateValueEntitlement
     | StateValueFirmQuote
+    | StateValueApprovals
+    | StateValuePaymentOrder
 )
 STATE_VALUE: codec.Codec[StateValue] = codec.Union(
     "StateValue",
@@ -8870,5 +9573,7 @@ STATE_VALUE: codec.Codec[StateValue] = codec.Union(
         48: codec.Struct(StateValueAuthority, value=AUTHORITY_STATE),
         49: codec.Struct(StateValueEntitlement, value=ENTITLEMENT_STATE),
         50: codec.Struct(StateValueFirmQuote, value=FIRM_QUOTE_STATE),
+        51: codec.Struct(StateValueApprovals, value=APPROVALS_STATE),
+        52: codec.Struct(StateValuePaymentOrder, value=PAYMENT_ORDER_STATE),
     },
 )

@@ -1655,6 +1655,26 @@ PAYOUT_LINE: codec.Codec[PayoutLine] = codec.Struct(
 )
 
 
+@dataclass(frozen=True, kw_only=True)
+class PayoutFileChunk:
+    """A chunk of a stored file, with its lines."""
+
+    #: The file.
+    payout: PayoutId
+    #: The chunk's number, from 0, and the way from its root to the header's.
+    path: ReceiptPath
+    #: Its lines.
+    lines: Sequence[PayoutLine]
+
+
+PAYOUT_FILE_CHUNK: codec.Codec[PayoutFileChunk] = codec.Struct(
+    PayoutFileChunk,
+    payout=PAYOUT_ID,
+    path=RECEIPT_PATH,
+    lines=codec.List(63, PAYOUT_LINE),
+)
+
+
 @dataclass(frozen=True)
 class PayoutInstructionOpen:
     """Authorises the lines. The payer signs."""
@@ -1683,9 +1703,40 @@ class PayoutInstructionCancel:
     value: PayoutId
 
 
+@dataclass(frozen=True, kw_only=True)
+class PayoutInstructionPrepare:
+    """Begins a stored file, and authorises nothing. `by` signs: any one key of the payer, or a restricted key that
+    may transfer.
+    """
+
+    header: PayoutHeader
+    by: PublicKey
+
+
+@dataclass(frozen=True)
+class PayoutInstructionStore:
+    """Stores a chunk of a prepared file. No party signs."""
+
+    value: PayoutFileChunk
+
+
+@dataclass(frozen=True, kw_only=True)
+class PayoutInstructionRelease:
+    """Authorises the lines of a file whose chunks are all stored, as `Open` does. The payer signs."""
+
+    payout: PayoutId
+    header: PayoutHeader
+
+
 #: The instructions.
 PayoutInstruction: TypeAlias = (
-    PayoutInstructionOpen | PayoutInstructionChunk | PayoutInstructionLine | PayoutInstructionCancel
+    PayoutInstructionOpen
+    | PayoutInstructionChunk
+    | PayoutInstructionLine
+    | PayoutInstructionCancel
+    | PayoutInstructionPrepare
+    | PayoutInstructionStore
+    | PayoutInstructionRelease
 )
 PAYOUT_INSTRUCTION: codec.Codec[PayoutInstruction] = codec.Union(
     "PayoutInstruction",
@@ -1694,6 +1745,9 @@ PAYOUT_INSTRUCTION: codec.Codec[PayoutInstruction] = codec.Union(
         1: codec.Struct(PayoutInstructionChunk, value=PAYOUT_CHUNK),
         2: codec.Struct(PayoutInstructionLine, value=PAYOUT_LINE),
         3: codec.Struct(PayoutInstructionCancel, value=PAYOUT_ID),
+        4: codec.Struct(PayoutInstructionPrepare, header=PAYOUT_HEADER, by=PUBLIC_KEY),
+        5: codec.Struct(PayoutInstructionStore, value=PAYOUT_FILE_CHUNK),
+        6: codec.Struct(PayoutInstructionRelease, payout=PAYOUT_ID, header=PAYOUT_HEADER),
     },
 )
 
@@ -3696,6 +3750,107 @@ FIRM_QUOTE_INSTRUCTION: codec.Codec[FirmQuoteInstruction] = codec.Union(
 
 
 @dataclass(frozen=True, kw_only=True)
+class ApprovalsTerms:
+    """What is to be approved."""
+
+    #: The account or institution whose keys approve, and for which the instructions act.
+    owner: Actor
+    #: The owner's name for the request. It is not empty, and serves once.
+    reference: str
+    #: A text for the approvers; empty for none.
+    note: str
+    #: The encoded list of 1 to 63 instructions, none of this family.
+    instructions: bytes
+    #: Until when it can be approved and executed (exclusive).
+    expires: Timestamp
+
+
+APPROVALS_TERMS: codec.Codec[ApprovalsTerms] = codec.Struct(
+    ApprovalsTerms,
+    owner=ACTOR,
+    reference=codec.Text(64),
+    note=codec.Text(140),
+    instructions=codec.Bytes(16384),
+    expires=TIMESTAMP,
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class ApprovalsInstructionSubmit:
+    """Stores a request, and approves nothing. `by` signs: any one key of the owner, or a restricted key of it."""
+
+    terms: ApprovalsTerms
+    by: PublicKey
+
+
+@dataclass(frozen=True, kw_only=True)
+class ApprovalsInstructionApprove:
+    """Some keys of the owner approve. The terms are repeated, so that an offline signer sees them."""
+
+    terms: ApprovalsTerms
+    keys: Sequence[PublicKey]
+
+
+@dataclass(frozen=True, kw_only=True)
+class ApprovalsInstructionReject:
+    """Ends a request that has not executed. `by` signs: any one key of the owner, or the key that submitted it."""
+
+    owner: Actor
+    reference: str
+    by: PublicKey
+
+
+@dataclass(frozen=True, kw_only=True)
+class ApprovalsInstructionExecute:
+    """Lets the instructions after it act for the owner. It stands first, and no party signs: nodes send it."""
+
+    owner: Actor
+    reference: str
+
+
+#: An instruction.
+ApprovalsInstruction: TypeAlias = (
+    ApprovalsInstructionSubmit | ApprovalsInstructionApprove | ApprovalsInstructionReject | ApprovalsInstructionExecute
+)
+APPROVALS_INSTRUCTION: codec.Codec[ApprovalsInstruction] = codec.Union(
+    "ApprovalsInstruction",
+    {
+        0: codec.Struct(ApprovalsInstructionSubmit, terms=APPROVALS_TERMS, by=PUBLIC_KEY),
+        1: codec.Struct(ApprovalsInstructionApprove, terms=APPROVALS_TERMS, keys=codec.List(16, PUBLIC_KEY)),
+        2: codec.Struct(ApprovalsInstructionReject, owner=ACTOR, reference=codec.Text(64), by=PUBLIC_KEY),
+        3: codec.Struct(ApprovalsInstructionExecute, owner=ACTOR, reference=codec.Text(64)),
+    },
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class PaymentOrderInstructionCreateDated:
+    """The payer sets up a standing order that pays on the given dates. The instructions of `super::standing_order`
+    run, resume and cancel it. `terms.first` must be the first date, and `terms.count` the number of dates. The
+    period is only a description.
+    """
+
+    order: StandingOrderId
+    terms: StandingOrderTerms
+    dates: Sequence[Timestamp]
+
+
+#: An instruction.
+PaymentOrderInstruction: TypeAlias = PaymentOrderInstructionCreateDated
+PAYMENT_ORDER_INSTRUCTION: codec.Codec[PaymentOrderInstruction] = codec.Union(
+    "PaymentOrderInstruction",
+    {
+        0: codec.Struct(
+            PaymentOrderInstructionCreateDated,
+            order=STANDING_ORDER_ID,
+            terms=STANDING_ORDER_TERMS,
+            dates=codec.List(520, TIMESTAMP),
+        ),
+    },
+)
+
+
+@dataclass(frozen=True, kw_only=True)
 class InstructionAccountOpen:
     """An institution opens an account under its code."""
 
@@ -4310,6 +4465,20 @@ class InstructionFirmQuote:
     value: FirmQuoteInstruction
 
 
+@dataclass(frozen=True)
+class InstructionApprovals:
+    """An instruction of `approvals`."""
+
+    value: ApprovalsInstruction
+
+
+@dataclass(frozen=True)
+class InstructionPaymentOrder:
+    """An instruction of `payment_order`."""
+
+    value: PaymentOrderInstruction
+
+
 #: What a transaction asks for. The order of the variants is part of the wire format.
 Instruction: TypeAlias = (
     InstructionAccountOpen
@@ -4377,6 +4546,8 @@ Instruction: TypeAlias = (
     | InstructionAuthority
     | InstructionEntitlement
     | InstructionFirmQuote
+    | InstructionApprovals
+    | InstructionPaymentOrder
 )
 INSTRUCTION: codec.Codec[Instruction] = codec.Union(
     "Instruction",
@@ -4496,6 +4667,8 @@ INSTRUCTION: codec.Codec[Instruction] = codec.Union(
         62: codec.Struct(InstructionAuthority, value=AUTHORITY_INSTRUCTION),
         63: codec.Struct(InstructionEntitlement, value=ENTITLEMENT_INSTRUCTION),
         64: codec.Struct(InstructionFirmQuote, value=FIRM_QUOTE_INSTRUCTION),
+        65: codec.Struct(InstructionApprovals, value=APPROVALS_INSTRUCTION),
+        66: codec.Struct(InstructionPaymentOrder, value=PAYMENT_ORDER_INSTRUCTION),
     },
 )
 

@@ -156,6 +156,7 @@ export const AgreementKey: c.Codec<t.AgreementKey> = /* @__PURE__ */ c.lazy(() =
     Counted: [2, c.struct({ value: Digest })],
     Party: [3, c.struct({ value: AccountId })],
     Award: [4, c.struct({ digest: Digest, value: c.u8 })],
+    HeldRefunds: [5, c.struct({ account: AccountId, digest: Digest })],
   }),
 );
 
@@ -209,6 +210,8 @@ export const AgreementState: c.Codec<t.AgreementState> = /* @__PURE__ */ c.lazy(
     Counted: [2, c.struct({ value: c.list(8, AccountId) })],
     Party: [3, c.struct({ value: c.u64 })],
     Award: [4, c.struct({ value: c.u16 })],
+    HeldRefunds: [5, c.struct({ value: c.list(32, c.tuple(PaymentId, MandateCollection)) })],
+    NoLongerAwaited: [6],
   }),
 );
 
@@ -262,6 +265,73 @@ export const AliasState: c.Codec<t.AliasState> = /* @__PURE__ */ c.lazy(() =>
 
 export const Amount: c.Codec<t.Amount> = /* @__PURE__ */ c.lazy(() =>
   c.u64,
+);
+
+export const ApprovalsEvent: c.Codec<t.ApprovalsEvent> = /* @__PURE__ */ c.lazy(() =>
+  c.names({}),
+);
+
+export const ApprovalsInstruction: c.Codec<t.ApprovalsInstruction> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    Submit: [0, c.struct({ terms: ApprovalsTerms, by: PublicKey })],
+    Approve: [1, c.struct({ terms: ApprovalsTerms, keys: c.list(16, PublicKey) })],
+    Reject: [2, c.struct({ owner: Actor, reference: c.text(64), by: PublicKey })],
+    Execute: [3, c.struct({ owner: Actor, reference: c.text(64) })],
+  }),
+);
+
+export const ApprovalsKey: c.Codec<t.ApprovalsKey> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({ owner: Actor, reference: Digest }),
+);
+
+export const ApprovalsRefusal: c.Codec<t.ApprovalsRefusal> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    Malformed: [0],
+    Unknown: [1],
+    Repeated: [2, c.struct({ value: TransactionId })],
+    Conflict: [3, c.struct({ value: TransactionId })],
+    Executed: [4, c.struct({ value: TransactionId })],
+    Rejected: [5, c.struct({ value: PublicKey })],
+    Expired: [6, c.struct({ value: Timestamp })],
+    Void: [7],
+    AlreadyGiven: [8],
+    Incomplete: [9],
+    NotAsApproved: [10],
+  }),
+);
+
+export const ApprovalsState: c.Codec<t.ApprovalsState> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({
+    version: c.version(1),
+    terms: ApprovalsTerms,
+    keys: Digest,
+    submittedBy: PublicKey,
+    transaction: TransactionId,
+    submitted: Timestamp,
+    approvals: c.list(16, PublicKey),
+    status: ApprovalsStatus,
+    until: Timestamp,
+  }),
+);
+
+export const ApprovalsStatus: c.Codec<t.ApprovalsStatus> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    Pending: [0],
+    Approved: [1, c.struct({ value: Timestamp })],
+    Executed: [2, c.struct({ value: TransactionId })],
+    Rejected: [3, c.struct({ value: PublicKey })],
+    Expired: [4],
+  }),
+);
+
+export const ApprovalsTerms: c.Codec<t.ApprovalsTerms> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({
+    owner: Actor,
+    reference: c.text(64),
+    note: c.text(140),
+    instructions: c.bytes(16384),
+    expires: Timestamp,
+  }),
 );
 
 export const AssetCodeState: c.Codec<t.AssetCodeState> = /* @__PURE__ */ c.lazy(() =>
@@ -886,6 +956,8 @@ export const EventKind: c.Codec<t.EventKind> = /* @__PURE__ */ c.lazy(() =>
     Authority: [19, c.struct({ value: AuthorityEvent })],
     Entitlement: [20, c.struct({ value: EntitlementEvent })],
     FirmQuote: [21, c.struct({ value: FirmQuoteEvent })],
+    Approvals: [22, c.struct({ value: ApprovalsEvent })],
+    PaymentOrder: [23, c.struct({ value: PaymentOrderEvent })],
   }),
 );
 
@@ -1393,6 +1465,8 @@ export const Instruction: c.Codec<t.Instruction> = /* @__PURE__ */ c.lazy(() =>
     Authority: [62, c.struct({ value: AuthorityInstruction })],
     Entitlement: [63, c.struct({ value: EntitlementInstruction })],
     FirmQuote: [64, c.struct({ value: FirmQuoteInstruction })],
+    Approvals: [65, c.struct({ value: ApprovalsInstruction })],
+    PaymentOrder: [66, c.struct({ value: PaymentOrderInstruction })],
   }),
 );
 
@@ -1819,6 +1893,76 @@ export const PaymentId: c.Codec<t.PaymentId> = /* @__PURE__ */ c.lazy(() =>
   w.payment,
 );
 
+export const PaymentOrderDated: c.Codec<t.PaymentOrderDated> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({ order: StandingOrderState, dates: c.list(520, Timestamp) }),
+);
+
+export const PaymentOrderDetails: c.Codec<t.PaymentOrderDetails> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({
+    counterparty: AccountId,
+    collectedFor: c.option(AccountId),
+    asset: w.asset,
+    amount: Amount,
+    endToEndId: c.text(36),
+    remittance: c.option(Digest),
+  }),
+);
+
+export const PaymentOrderEnded: c.Codec<t.PaymentOrderEnded> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({
+    version: c.version(1),
+    terms: StandingOrderTerms,
+    dates: Digest,
+    lastDate: Timestamp,
+    until: Timestamp,
+  }),
+);
+
+export const PaymentOrderEvent: c.Codec<t.PaymentOrderEvent> = /* @__PURE__ */ c.lazy(() =>
+  c.names({}),
+);
+
+export const PaymentOrderInstruction: c.Codec<t.PaymentOrderInstruction> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    CreateDated: [0, c.struct({
+      order: StandingOrderId,
+      terms: StandingOrderTerms,
+      dates: c.list(520, Timestamp),
+    })],
+  }),
+);
+
+export const PaymentOrderKey: c.Codec<t.PaymentOrderKey> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({ account: AccountId, digest: Digest }),
+);
+
+export const PaymentOrderPaid: c.Codec<t.PaymentOrderPaid> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({
+    version: c.version(1),
+    order: Order,
+    details: PaymentOrderDetails,
+    payment: PaymentId,
+    time: Timestamp,
+    until: Timestamp,
+  }),
+);
+
+export const PaymentOrderRefusal: c.Codec<t.PaymentOrderRefusal> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    DatesMalformed: [0],
+    Repeated: [1, c.struct({ value: Timestamp })],
+    Conflict: [2, c.struct({ value: Timestamp })],
+  }),
+);
+
+export const PaymentOrderState: c.Codec<t.PaymentOrderState> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    Paid: [0, PaymentOrderPaid],
+    Dated: [1, PaymentOrderDated],
+    Ended: [2, PaymentOrderEnded],
+  }),
+);
+
 export const PaymentRequest: c.Codec<t.PaymentRequest> = /* @__PURE__ */ c.lazy(() =>
   c.struct({
     to: AccountId,
@@ -1949,6 +2093,39 @@ export const PayoutEvent: c.Codec<t.PayoutEvent> = /* @__PURE__ */ c.lazy(() =>
   c.struct({ payout: PayoutId, change: PayoutChange }),
 );
 
+export const PayoutFile: c.Codec<t.PayoutFile> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({
+    version: c.version(1),
+    header: PayoutHeader,
+    keys: Digest,
+    preparedBy: PublicKey,
+    prepared: Timestamp,
+    left: c.list(8, c.tuple(w.asset, Amount)),
+    stored: c.u32,
+    next: c.u32,
+    due: c.list(16, c.u32),
+    paid: c.u32,
+    refused: c.u32,
+    status: PayoutFileStatus,
+  }),
+);
+
+export const PayoutFileChunk: c.Codec<t.PayoutFileChunk> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({ payout: PayoutId, path: ReceiptPath, lines: c.list(63, PayoutLine) }),
+);
+
+export const PayoutFileStatus: c.Codec<t.PayoutFileStatus> = /* @__PURE__ */ c.lazy(() =>
+  c.names({
+    Prepared: 0,
+    Released: 1,
+    Committed: 2,
+    Completed: 3,
+    Cancelled: 4,
+    Expired: 5,
+    Void: 6,
+  }),
+);
+
 export const PayoutHeader: c.Codec<t.PayoutHeader> = /* @__PURE__ */ c.lazy(() =>
   c.struct({
     payer: AccountId,
@@ -1973,6 +2150,9 @@ export const PayoutInstruction: c.Codec<t.PayoutInstruction> = /* @__PURE__ */ c
     Chunk: [1, PayoutChunk],
     Line: [2, PayoutLine],
     Cancel: [3, PayoutId],
+    Prepare: [4, c.struct({ header: PayoutHeader, by: PublicKey })],
+    Store: [5, PayoutFileChunk],
+    Release: [6, c.struct({ payout: PayoutId, header: PayoutHeader })],
   }),
 );
 
@@ -1982,6 +2162,8 @@ export const PayoutKey: c.Codec<t.PayoutKey> = /* @__PURE__ */ c.lazy(() =>
     Chunk: [1, c.struct({ paymentId: PaymentId, value: c.u32 })],
     Claim: [2, c.struct({ account: AccountId, digest: Digest })],
     Incoming: [3, c.struct({ value: AccountId })],
+    File: [4, PayoutId],
+    Stored: [5, c.struct({ paymentId: PaymentId, value: c.u32 })],
   }),
 );
 
@@ -2001,6 +2183,17 @@ export const PayoutMode: c.Codec<t.PayoutMode> = /* @__PURE__ */ c.lazy(() =>
   c.names({ LineByLine: 0, AllOrNothing: 1 }),
 );
 
+export const PayoutProgress: c.Codec<t.PayoutProgress> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    Waiting: [0],
+    Due: [1, c.struct({ step: PayoutStep, at: Timestamp })],
+    Ran: [2, c.struct({
+      transaction: TransactionId,
+      refused: c.list(63, c.tuple(c.u8, Failure)),
+    })],
+  }),
+);
+
 export const PayoutRefusal: c.Codec<t.PayoutRefusal> = /* @__PURE__ */ c.lazy(() =>
   c.union({
     HeaderMalformed: [0],
@@ -2017,6 +2210,12 @@ export const PayoutRefusal: c.Codec<t.PayoutRefusal> = /* @__PURE__ */ c.lazy(()
     Final: [11],
     OrderPending: [12, c.struct({ value: TransactionId })],
     Incoming: [13, c.struct({ value: c.u64 })],
+    TooManyLines: [14, c.struct({ value: c.u32 })],
+    AlreadyStored: [15],
+    NotStored: [16, c.struct({ value: c.u32 })],
+    HeaderDiffers: [17],
+    Released: [18],
+    NotDue: [19],
   }),
 );
 
@@ -2036,6 +2235,8 @@ export const PayoutState: c.Codec<t.PayoutState> = /* @__PURE__ */ c.lazy(() =>
     Done: [2, PayoutDone],
     Claim: [3, c.struct({ value: PaymentId })],
     Incoming: [4, c.struct({ value: c.u64 })],
+    File: [5, PayoutFile],
+    Stored: [6, PayoutStored],
   }),
 );
 
@@ -2045,6 +2246,15 @@ export const PayoutStatus: c.Codec<t.PayoutStatus> = /* @__PURE__ */ c.lazy(() =
 
 export const PayoutStep: c.Codec<t.PayoutStep> = /* @__PURE__ */ c.lazy(() =>
   c.names({ Pay: 0, Stage: 1, Settle: 2 }),
+);
+
+export const PayoutStored: c.Codec<t.PayoutStored> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({
+    version: c.version(1),
+    chunk: PayoutFileChunk,
+    progress: PayoutProgress,
+    until: Timestamp,
+  }),
 );
 
 export const Period: c.Codec<t.Period> = /* @__PURE__ */ c.lazy(() =>
@@ -2428,6 +2638,8 @@ export const RefusalReason: c.Codec<t.RefusalReason> = /* @__PURE__ */ c.lazy(()
     Authority: [123, c.struct({ value: AuthorityRefusal })],
     Entitlement: [124, c.struct({ value: EntitlementRefusal })],
     FirmQuote: [125, c.struct({ value: FirmQuoteRefusal })],
+    Approvals: [126, c.struct({ value: ApprovalsRefusal })],
+    PaymentOrder: [127, c.struct({ value: PaymentOrderRefusal })],
   }),
 );
 
@@ -2972,6 +3184,8 @@ export const StateKey: c.Codec<t.StateKey> = /* @__PURE__ */ c.lazy(() =>
     Authority: [48, c.struct({ value: AuthorityKey })],
     Entitlement: [49, c.struct({ value: EntitlementKey })],
     FirmQuote: [50, FirmQuoteKey],
+    Approvals: [51, ApprovalsKey],
+    PaymentOrder: [52, PaymentOrderKey],
   }),
 );
 
@@ -3037,6 +3251,8 @@ export const StateValue: c.Codec<t.StateValue> = /* @__PURE__ */ c.lazy(() =>
     Authority: [48, c.struct({ value: AuthorityState })],
     Entitlement: [49, c.struct({ value: EntitlementState })],
     FirmQuote: [50, FirmQuoteState],
+    Approvals: [51, ApprovalsState],
+    PaymentOrder: [52, c.struct({ value: PaymentOrderState })],
   }),
 );
 

@@ -288,6 +288,12 @@ export type AgreementKey =
       type: 'Award';
       digest: Digest;
       value: number;
+    }
+  /** The refund rights of the direct debits that count towards the `Key::Expected` with the same fields. */
+  | {
+      type: 'HeldRefunds';
+      account: AccountId;
+      digest: Digest;
     };
 
 /** What became of a clause. */
@@ -398,7 +404,14 @@ export type AgreementState =
   | {
       type: 'Award';
       value: number;
-    };
+    }
+  /** Of `Key::HeldRefunds`, while a clause waits for the payment. */
+  | {
+      type: 'HeldRefunds';
+      value: readonly (readonly [PaymentId, MandateCollection])[];
+    }
+  /** Of `Key::HeldRefunds`, once all clauses that waited for the payment are decided. */
+  | { type: 'NoLongerAwaited' };
 
 /** What the parties sign. */
 export interface AgreementTerms {
@@ -492,6 +505,141 @@ export type AliasState =
 
 /** A quantity of an asset in its minor unit. */
 export type Amount = bigint;
+
+/** There are none. */
+export type ApprovalsEvent = never;
+
+/** An instruction. */
+export type ApprovalsInstruction =
+  /** Stores a request, and approves nothing. `by` signs: any one key of the owner, or a restricted key of it. */
+  | {
+      type: 'Submit';
+      terms: ApprovalsTerms;
+      by: PublicKey;
+    }
+  /** Some keys of the owner approve. The terms are repeated, so that an offline signer sees them. */
+  | {
+      type: 'Approve';
+      terms: ApprovalsTerms;
+      keys: readonly PublicKey[];
+    }
+  /** Ends a request that has not executed. `by` signs: any one key of the owner, or the key that submitted it. */
+  | {
+      type: 'Reject';
+      owner: Actor;
+      reference: string;
+      by: PublicKey;
+    }
+  /** Lets the instructions after it act for the owner. It stands first, and no party signs: nodes send it. */
+  | {
+      type: 'Execute';
+      owner: Actor;
+      reference: string;
+    };
+
+/** The state key of a request. */
+export interface ApprovalsKey {
+  /** The owner. */
+  owner: Actor;
+  /** The digest of the reference. */
+  reference: Digest;
+}
+
+/** Why an instruction is refused. */
+export type ApprovalsRefusal =
+  /** The reference is empty, or the instructions cannot wait for approval. */
+  | { type: 'Malformed' }
+  /** There is no such request. */
+  | { type: 'Unknown' }
+  /** This transaction submitted the same instructions under the reference. */
+  | {
+      type: 'Repeated';
+      value: TransactionId;
+    }
+  /** This transaction submitted other terms under the reference. */
+  | {
+      type: 'Conflict';
+      value: TransactionId;
+    }
+  /** This transaction executed the request. */
+  | {
+      type: 'Executed';
+      value: TransactionId;
+    }
+  /** This key rejected the request. */
+  | {
+      type: 'Rejected';
+      value: PublicKey;
+    }
+  /** The request expired at this time. */
+  | {
+      type: 'Expired';
+      value: Timestamp;
+    }
+  /** The owner's keys have changed. */
+  | { type: 'Void' }
+  /** Every key has approved before. */
+  | { type: 'AlreadyGiven' }
+  /** Approvals are missing. */
+  | { type: 'Incomplete' }
+  /** The transaction is not `Execute` followed by exactly the approved instructions. */
+  | { type: 'NotAsApproved' };
+
+/** A request. */
+export interface ApprovalsState {
+  /** What is to be approved. */
+  terms: ApprovalsTerms;
+  /** The digest of the owner's keys at submission. The request is void once they change. */
+  keys: Digest;
+  /** The key that submitted it. */
+  submittedBy: PublicKey;
+  /** The transaction that submitted it. */
+  transaction: TransactionId;
+  /** When. */
+  submitted: Timestamp;
+  /** The keys that have approved, in the order of their approval. */
+  approvals: readonly PublicKey[];
+  /** How far it has come. */
+  status: ApprovalsStatus;
+  /** Until when it is remembered (exclusive). */
+  until: Timestamp;
+}
+
+/** How far a request has come. A pending or approved one may have expired or become void since. */
+export type ApprovalsStatus =
+  /** Approvals are missing. */
+  | { type: 'Pending' }
+  /** Since this time the approvals meet the owner's keys. */
+  | {
+      type: 'Approved';
+      value: Timestamp;
+    }
+  /** This transaction executed it. */
+  | {
+      type: 'Executed';
+      value: TransactionId;
+    }
+  /** This key rejected it. */
+  | {
+      type: 'Rejected';
+      value: PublicKey;
+    }
+  /** It was approved, but expired before it could execute. */
+  | { type: 'Expired' };
+
+/** What is to be approved. */
+export interface ApprovalsTerms {
+  /** The account or institution whose keys approve, and for which the instructions act. */
+  owner: Actor;
+  /** The owner's name for the request. It is not empty, and serves once. */
+  reference: string;
+  /** A text for the approvers; empty for none. */
+  note: string;
+  /** The encoded list of 1 to 63 instructions, none of this family. */
+  instructions: Uint8Array;
+  /** Until when it can be approved and executed (exclusive). */
+  expires: Timestamp;
+}
 
 /** The reservation of an asset code. */
 export interface AssetCodeState {
@@ -1704,6 +1852,16 @@ export type EventKind =
   | {
       type: 'FirmQuote';
       value: FirmQuoteEvent;
+    }
+  /** Of `approvals`. */
+  | {
+      type: 'Approvals';
+      value: ApprovalsEvent;
+    }
+  /** Of `payment_order`. */
+  | {
+      type: 'PaymentOrder';
+      value: PaymentOrderEvent;
     };
 
 /**
@@ -2957,6 +3115,16 @@ export type Instruction =
   | {
       type: 'FirmQuote';
       value: FirmQuoteInstruction;
+    }
+  /** An instruction of `approvals`. */
+  | {
+      type: 'Approvals';
+      value: ApprovalsInstruction;
+    }
+  /** An instruction of `payment_order`. */
+  | {
+      type: 'PaymentOrder';
+      value: PaymentOrderInstruction;
     };
 
 /** A rule that no transaction breaks. The tags are part of the format: new ones are added at the end. */
@@ -3782,6 +3950,103 @@ export interface ParametersState {
 /** The id of one instruction, and so of the payment, offer, auction or request that it made. */
 export type PaymentId = string;
 
+/** A standing order with explicit dates. */
+export interface PaymentOrderDated {
+  /** The standing order. */
+  order: StandingOrderState;
+  /** All its dates. */
+  dates: readonly Timestamp[];
+}
+
+/** The details by which a repeat is told from another payment with the same order key. */
+export interface PaymentOrderDetails {
+  /** The payee of an order, or the debtor of a collection. */
+  counterparty: AccountId;
+  /** The account that a collection credits; none for an order. */
+  collectedFor?: AccountId | undefined;
+  /** The asset. */
+  asset: string;
+  /** The amount. */
+  amount: Amount;
+  /** The end-to-end id; empty for none. */
+  endToEndId: string;
+  /** The `remittance_digest`. */
+  remittance?: Digest | undefined;
+}
+
+/** A standing order that ended after paying. */
+export interface PaymentOrderEnded {
+  /** Its terms. */
+  terms: StandingOrderTerms;
+  /** The `dates_digest`. */
+  dates: Digest;
+  /** No date after this one was paid. */
+  lastDate: Timestamp;
+  /** Until when it is remembered (exclusive). */
+  until: Timestamp;
+}
+
+/** There are none: a dated standing order has the events of any other. */
+export type PaymentOrderEvent = never;
+
+/** An instruction. */
+export type PaymentOrderInstruction =
+  /**
+   * The payer sets up a standing order that pays on the given dates. The instructions of `super::standing_order` run,
+   * resume and cancel it. `terms.first` must be the first date, and `terms.count` the number of dates. The period is
+   * only a description.
+   */
+  | {
+      type: 'CreateDated';
+      order: StandingOrderId;
+      terms: StandingOrderTerms;
+      dates: readonly Timestamp[];
+    };
+
+/** The state key of a standing order that has ended. It has the fields of the standing order's own. */
+export interface PaymentOrderKey {
+  account: AccountId;
+  digest: Digest;
+}
+
+/** An order key that was used. */
+export interface PaymentOrderPaid {
+  /** The run label and the order id. */
+  order: Order;
+  /** The payment's details. */
+  details: PaymentOrderDetails;
+  /** The instruction that paid it. */
+  payment: PaymentId;
+  /** When it was paid. */
+  time: Timestamp;
+  /** Until when it is remembered (exclusive). */
+  until: Timestamp;
+}
+
+/** Why a standing order is not created. */
+export type PaymentOrderRefusal =
+  /** The dates are not ascending, or disagree with the terms. */
+  | { type: 'DatesMalformed' }
+  /** A standing order with this reference and these terms has paid dates up to this one. */
+  | {
+      type: 'Repeated';
+      value: Timestamp;
+    }
+  /** A standing order with this reference and other terms has paid dates up to this one. */
+  | {
+      type: 'Conflict';
+      value: Timestamp;
+    };
+
+/** The state values. A later format is a further variant. */
+export type PaymentOrderState =
+  /** A paid order, under `StateKey::Order` with its owner and its `slot`. */
+  | ({ type: 'Paid' } & PaymentOrderPaid)
+  /** A standing order with explicit dates, under `StateKey::StandingOrder`. */
+  | ({ type: 'Dated' } & PaymentOrderDated)
+  /** A standing order that ended after paying, under `Key`. */
+  | ({ type: 'Ended' } & PaymentOrderEnded);
+
 /** What somebody asks for. */
 export interface PaymentRequest {
   /** Who is paid; its keys sign. */
@@ -4005,6 +4270,59 @@ export interface PayoutEvent {
   change: PayoutChange;
 }
 
+/** A stored file. */
+export interface PayoutFile {
+  /** What was prepared. */
+  header: PayoutHeader;
+  /** The digest of the payer's keys at that time. The file is void once they change. */
+  keys: Digest;
+  /** The key that prepared it. */
+  preparedBy: PublicKey;
+  /** When. */
+  prepared: Timestamp;
+  /** The totals, less the lines that are stored. */
+  left: readonly (readonly [string, Amount])[];
+  /** How many chunks are stored. */
+  stored: number;
+  /** The first chunk that has not been made due. */
+  next: number;
+  /** The chunks that are due and have not run, in ascending order. */
+  due: readonly number[];
+  /** The lines that were paid. */
+  paid: number;
+  /** The lines that were refused. */
+  refused: number;
+  /** How far it has come. */
+  status: PayoutFileStatus;
+}
+
+/** A chunk of a stored file, with its lines. */
+export interface PayoutFileChunk {
+  /** The file. */
+  payout: PayoutId;
+  /** The chunk's number, from 0, and the way from its root to the header's. */
+  path: ReceiptPath;
+  /** Its lines. */
+  lines: readonly PayoutLine[];
+}
+
+/** How far a stored file has come. A prepared or released one may have expired or become void since. */
+export type PayoutFileStatus =
+  /** It authorises nothing. */
+  | 'Prepared'
+  /** Its payout is open. */
+  | 'Released'
+  /** Its payout is committed. */
+  | 'Committed'
+  /** Every chunk was run. */
+  | 'Completed'
+  /** It was cancelled. */
+  | 'Cancelled'
+  /** It was ended after its window had closed. */
+  | 'Expired'
+  /** It was ended after the payer's keys had changed. */
+  | 'Void';
+
 /** What the payer signs. */
 export interface PayoutHeader {
   /** The account that pays. */
@@ -4044,7 +4362,24 @@ export type PayoutInstruction =
   /** A payment of the chunk with which its transaction begins. */
   | ({ type: 'Line' } & PayoutLine)
   /** Ends a payout that is not committed, and releases its funds. The payer signs, until it has expired. */
-  | ({ type: 'Cancel' } & PayoutId);
+  | ({ type: 'Cancel' } & PayoutId)
+  /**
+   * Begins a stored file, and authorises nothing. `by` signs: any one key of the payer, or a restricted key that may
+   * transfer.
+   */
+  | {
+      type: 'Prepare';
+      header: PayoutHeader;
+      by: PublicKey;
+    }
+  /** Stores a chunk of a prepared file. No party signs. */
+  | ({ type: 'Store' } & PayoutFileChunk)
+  /** Authorises the lines of a file whose chunks are all stored, as `Open` does. The payer signs. */
+  | {
+      type: 'Release';
+      payout: PayoutId;
+      header: PayoutHeader;
+    };
 
 /** The state keys. */
 export type PayoutKey =
@@ -4066,6 +4401,14 @@ export type PayoutKey =
   | {
       type: 'Incoming';
       value: AccountId;
+    }
+  /** A stored file. */
+  | ({ type: 'File' } & PayoutId)
+  /** A chunk of a stored file, by the instruction that prepared the file. */
+  | {
+      type: 'Stored';
+      paymentId: PaymentId;
+      value: number;
     };
 
 /** One payment of a payout. */
@@ -4092,6 +4435,23 @@ export type PayoutMode =
   | 'LineByLine'
   /** No line is paid. The totals are reserved at once, and every chunk is staged before any is paid. */
   | 'AllOrNothing';
+
+/** Whether a stored chunk waits, is due, or has run. */
+export type PayoutProgress =
+  /** Nodes do not submit it. */
+  | { type: 'Waiting' }
+  /** Nodes submit it with this step from this time on. */
+  | {
+      type: 'Due';
+      step: PayoutStep;
+      at: Timestamp;
+    }
+  /** This transaction ran it, and refused the lines with these places, counted from 0. */
+  | {
+      type: 'Ran';
+      transaction: TransactionId;
+      refused: readonly (readonly [number, Failure])[];
+    };
 
 /** Why an instruction about a payout is refused. */
 export type PayoutRefusal =
@@ -4137,7 +4497,25 @@ export type PayoutRefusal =
   | {
       type: 'Incoming';
       value: bigint;
-    };
+    }
+  /** A stored file can have at most this many lines. */
+  | {
+      type: 'TooManyLines';
+      value: number;
+    }
+  /** The chunk is stored already. */
+  | { type: 'AlreadyStored' }
+  /** This many chunks of the file are not stored. */
+  | {
+      type: 'NotStored';
+      value: number;
+    }
+  /** The header is not the one that was prepared. */
+  | { type: 'HeaderDiffers' }
+  /** The file was released before. */
+  | { type: 'Released' }
+  /** Earlier chunks of the stored file must run first. */
+  | { type: 'NotDue' };
 
 /** A chunk that waits for its payout's outcome, with all that a node needs to finish it. */
 export interface PayoutStaged {
@@ -4168,7 +4546,11 @@ export type PayoutState =
   | {
       type: 'Incoming';
       value: bigint;
-    };
+    }
+  /** A stored file. Once it is released, it also has a payout of the same name. */
+  | ({ type: 'File' } & PayoutFile)
+  /** A chunk of a stored file. */
+  | ({ type: 'Stored' } & PayoutStored);
 
 /** Whether a payout is open, or how it ended. */
 export type PayoutStatus =
@@ -4189,6 +4571,16 @@ export type PayoutStep =
   | 'Stage'
   /** All or nothing: pay a staged chunk of a committed payout, or discard one of a cancelled or expired payout. */
   | 'Settle';
+
+/** A chunk of a stored file. */
+export interface PayoutStored {
+  /** The chunk. */
+  chunk: PayoutFileChunk;
+  /** Whether it waits, is due, or has run. */
+  progress: PayoutProgress;
+  /** Until when it is kept (exclusive). */
+  until: Timestamp;
+}
 
 /** The length of a period. */
 export type Period =
@@ -5382,6 +5774,16 @@ export type RefusalReason =
   | {
       type: 'FirmQuote';
       value: FirmQuoteRefusal;
+    }
+  /** Of `approvals`. */
+  | {
+      type: 'Approvals';
+      value: ApprovalsRefusal;
+    }
+  /** Of `payment_order`. */
+  | {
+      type: 'PaymentOrder';
+      value: PaymentOrderRefusal;
     };
 
 /** A request as the ledger keeps it. */
@@ -6493,7 +6895,11 @@ export type StateKey =
       value: EntitlementKey;
     }
   /** Of `firm_quote`. */
-  | ({ type: 'FirmQuote' } & FirmQuoteKey);
+  | ({ type: 'FirmQuote' } & FirmQuoteKey)
+  /** Of `approvals`. */
+  | ({ type: 'Approvals' } & ApprovalsKey)
+  /** Of `payment_order`. */
+  | ({ type: 'PaymentOrder' } & PaymentOrderKey);
 
 /** What the state says about one key, and the way to the state root. */
 export interface StateProof {
@@ -6643,7 +7049,14 @@ export type StateValue =
       value: EntitlementState;
     }
   /** Of `firm_quote`. */
-  | ({ type: 'FirmQuote' } & FirmQuoteState);
+  | ({ type: 'FirmQuote' } & FirmQuoteState)
+  /** Of `approvals`. */
+  | ({ type: 'Approvals' } & ApprovalsState)
+  /** Of `payment_order`. */
+  | {
+      type: 'PaymentOrder';
+      value: PaymentOrderState;
+    };
 
 /** What a proof is about. */
 export type Statement =

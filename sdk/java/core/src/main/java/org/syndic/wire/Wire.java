@@ -818,6 +818,7 @@ public final class Wire {
                 case 2 -> new Counted(Digest.CODEC.read(in));
                 case 3 -> new Party(AccountId.CODEC.read(in));
                 case 4 -> new Award(Digest.CODEC.read(in), Codecs.U8.read(in));
+                case 5 -> new HeldRefunds(AccountId.CODEC.read(in), Digest.CODEC.read(in));
                 default -> throw Decoder.unknownTag("AgreementKey", tag);
             };
         }
@@ -891,6 +892,24 @@ public final class Wire {
                 out.integer(4);
                 Digest.CODEC.write(out, this.digest);
                 Codecs.U8.write(out, this.value);
+            }
+        }
+
+        /**
+         * The refund rights of the direct debits that count towards the <code>Key::Expected</code> with the same
+         * fields.
+         */
+        record HeldRefunds(AccountId account, Digest digest) implements AgreementKey {
+            public HeldRefunds {
+                account = AccountId.CODEC.check("account", account);
+                digest = Digest.CODEC.check("digest", digest);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(5);
+                AccountId.CODEC.write(out, this.account);
+                Digest.CODEC.write(out, this.digest);
             }
         }
     }
@@ -1198,6 +1217,9 @@ public final class Wire {
                 case 2 -> new Counted(Codecs.list(8, AccountId.CODEC).read(in));
                 case 3 -> new Party(Codecs.U64.read(in));
                 case 4 -> new Award(Codecs.U16.read(in));
+                case 5 -> new HeldRefunds(
+                        Codecs.list(32, Codecs.pair(PaymentId.CODEC, MandateCollection.CODEC)).read(in));
+                case 6 -> new NoLongerAwaited();
                 default -> throw Decoder.unknownTag("AgreementState", tag);
             };
         }
@@ -1264,6 +1286,27 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(4);
                 Codecs.U16.write(out, this.value);
+            }
+        }
+
+        /** Of <code>Key::HeldRefunds</code>, while a clause waits for the payment. */
+        record HeldRefunds(List<Pair<PaymentId, MandateCollection>> value) implements AgreementState {
+            public HeldRefunds {
+                value = Codecs.list(32, Codecs.pair(PaymentId.CODEC, MandateCollection.CODEC)).check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(5);
+                Codecs.list(32, Codecs.pair(PaymentId.CODEC, MandateCollection.CODEC)).write(out, this.value);
+            }
+        }
+
+        /** Of <code>Key::HeldRefunds</code>, once all clauses that waited for the payment are decided. */
+        record NoLongerAwaited() implements AgreementState {
+            @Override
+            public void write(Encoder out) {
+                out.integer(6);
             }
         }
     }
@@ -1567,6 +1610,450 @@ public final class Wire {
                 out.integer(2);
                 InstitutionCode.CODEC.write(out, this.value);
             }
+        }
+    }
+
+    /** There are none. */
+    public enum ApprovalsEvent implements Encodable {
+        ;
+
+        public static final Codec<ApprovalsEvent> CODEC = Codec.of(ApprovalsEvent::read);
+
+        private static ApprovalsEvent read(Decoder in) {
+            int tag = in.tag();
+            throw Decoder.unknownTag("ApprovalsEvent", tag);
+        }
+
+        private final int tag;
+
+        ApprovalsEvent(int tag) {
+            this.tag = tag;
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.integer(tag);
+        }
+    }
+
+    /** An instruction. */
+    public sealed interface ApprovalsInstruction extends Encodable {
+        Codec<ApprovalsInstruction> CODEC = Codec.of(ApprovalsInstruction::read);
+
+        private static ApprovalsInstruction read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new Submit(ApprovalsTerms.CODEC.read(in), PublicKey.CODEC.read(in));
+                case 1 -> new Approve(ApprovalsTerms.CODEC.read(in), Codecs.list(16, PublicKey.CODEC).read(in));
+                case 2 -> new Reject(Actor.CODEC.read(in), Codecs.text(64).read(in), PublicKey.CODEC.read(in));
+                case 3 -> new Execute(Actor.CODEC.read(in), Codecs.text(64).read(in));
+                default -> throw Decoder.unknownTag("ApprovalsInstruction", tag);
+            };
+        }
+
+        /**
+         * Stores a request, and approves nothing. <code>by</code> signs: any one key of the owner, or a restricted key
+         * of it.
+         */
+        record Submit(ApprovalsTerms terms, PublicKey by) implements ApprovalsInstruction {
+            public Submit {
+                terms = ApprovalsTerms.CODEC.check("terms", terms);
+                by = PublicKey.CODEC.check("by", by);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+                ApprovalsTerms.CODEC.write(out, this.terms);
+                PublicKey.CODEC.write(out, this.by);
+            }
+        }
+
+        /** Some keys of the owner approve. The terms are repeated, so that an offline signer sees them. */
+        record Approve(ApprovalsTerms terms, List<PublicKey> keys) implements ApprovalsInstruction {
+            public Approve {
+                terms = ApprovalsTerms.CODEC.check("terms", terms);
+                keys = Codecs.list(16, PublicKey.CODEC).check("keys", keys);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+                ApprovalsTerms.CODEC.write(out, this.terms);
+                Codecs.list(16, PublicKey.CODEC).write(out, this.keys);
+            }
+        }
+
+        /**
+         * Ends a request that has not executed. <code>by</code> signs: any one key of the owner, or the key that
+         * submitted it.
+         */
+        record Reject(Actor owner, String reference, PublicKey by) implements ApprovalsInstruction {
+            public Reject {
+                owner = Actor.CODEC.check("owner", owner);
+                reference = Codecs.text(64).check("reference", reference);
+                by = PublicKey.CODEC.check("by", by);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+                Actor.CODEC.write(out, this.owner);
+                Codecs.text(64).write(out, this.reference);
+                PublicKey.CODEC.write(out, this.by);
+            }
+        }
+
+        /** Lets the instructions after it act for the owner. It stands first, and no party signs: nodes send it. */
+        record Execute(Actor owner, String reference) implements ApprovalsInstruction {
+            public Execute {
+                owner = Actor.CODEC.check("owner", owner);
+                reference = Codecs.text(64).check("reference", reference);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(3);
+                Actor.CODEC.write(out, this.owner);
+                Codecs.text(64).write(out, this.reference);
+            }
+        }
+    }
+
+    /**
+     * The state key of a request.
+     *
+     * @param owner The owner.
+     * @param reference The digest of the reference.
+     */
+    public record ApprovalsKey(Actor owner, Digest reference) implements Encodable {
+        public static final Codec<ApprovalsKey> CODEC = Codec.of(ApprovalsKey::read);
+
+        private static ApprovalsKey read(Decoder in) {
+            return new ApprovalsKey(Actor.CODEC.read(in), Digest.CODEC.read(in));
+        }
+
+        public ApprovalsKey {
+            owner = Actor.CODEC.check("owner", owner);
+            reference = Digest.CODEC.check("reference", reference);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            Actor.CODEC.write(out, this.owner);
+            Digest.CODEC.write(out, this.reference);
+        }
+    }
+
+    /** Why an instruction is refused. */
+    public sealed interface ApprovalsRefusal extends Encodable {
+        Codec<ApprovalsRefusal> CODEC = Codec.of(ApprovalsRefusal::read);
+
+        private static ApprovalsRefusal read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new Malformed();
+                case 1 -> new Unknown();
+                case 2 -> new Repeated(Digest.CODEC.read(in));
+                case 3 -> new Conflict(Digest.CODEC.read(in));
+                case 4 -> new Executed(Digest.CODEC.read(in));
+                case 5 -> new Rejected(PublicKey.CODEC.read(in));
+                case 6 -> new Expired(Codecs.TIME.read(in));
+                case 7 -> new Void();
+                case 8 -> new AlreadyGiven();
+                case 9 -> new Incomplete();
+                case 10 -> new NotAsApproved();
+                default -> throw Decoder.unknownTag("ApprovalsRefusal", tag);
+            };
+        }
+
+        /** The reference is empty, or the instructions cannot wait for approval. */
+        record Malformed() implements ApprovalsRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+            }
+        }
+
+        /** There is no such request. */
+        record Unknown() implements ApprovalsRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+            }
+        }
+
+        /** This transaction submitted the same instructions under the reference. */
+        record Repeated(Digest value) implements ApprovalsRefusal {
+            public Repeated {
+                value = Digest.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+                Digest.CODEC.write(out, this.value);
+            }
+        }
+
+        /** This transaction submitted other terms under the reference. */
+        record Conflict(Digest value) implements ApprovalsRefusal {
+            public Conflict {
+                value = Digest.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(3);
+                Digest.CODEC.write(out, this.value);
+            }
+        }
+
+        /** This transaction executed the request. */
+        record Executed(Digest value) implements ApprovalsRefusal {
+            public Executed {
+                value = Digest.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(4);
+                Digest.CODEC.write(out, this.value);
+            }
+        }
+
+        /** This key rejected the request. */
+        record Rejected(PublicKey value) implements ApprovalsRefusal {
+            public Rejected {
+                value = PublicKey.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(5);
+                PublicKey.CODEC.write(out, this.value);
+            }
+        }
+
+        /** The request expired at this time. */
+        record Expired(Instant value) implements ApprovalsRefusal {
+            public Expired {
+                value = Codecs.TIME.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(6);
+                Codecs.TIME.write(out, this.value);
+            }
+        }
+
+        /** The owner's keys have changed. */
+        record Void() implements ApprovalsRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(7);
+            }
+        }
+
+        /** Every key has approved before. */
+        record AlreadyGiven() implements ApprovalsRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(8);
+            }
+        }
+
+        /** Approvals are missing. */
+        record Incomplete() implements ApprovalsRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(9);
+            }
+        }
+
+        /** The transaction is not <code>Execute</code> followed by exactly the approved instructions. */
+        record NotAsApproved() implements ApprovalsRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(10);
+            }
+        }
+    }
+
+    /**
+     * A request.
+     *
+     * @param terms What is to be approved.
+     * @param keys The digest of the owner's keys at submission. The request is void once they change.
+     * @param submittedBy The key that submitted it.
+     * @param transaction The transaction that submitted it.
+     * @param submitted When.
+     * @param approvals The keys that have approved, in the order of their approval.
+     * @param status How far it has come.
+     * @param until Until when it is remembered (exclusive).
+     */
+    public record ApprovalsState(
+            ApprovalsTerms terms,
+            Digest keys,
+            PublicKey submittedBy,
+            Digest transaction,
+            Instant submitted,
+            List<PublicKey> approvals,
+            ApprovalsStatus status,
+            Instant until) implements Encodable {
+        public static final Codec<ApprovalsState> CODEC = Codec.of(ApprovalsState::read);
+
+        private static ApprovalsState read(Decoder in) {
+            return new ApprovalsState(
+                    ApprovalsTerms.CODEC.read(in.version(1)),
+                    Digest.CODEC.read(in),
+                    PublicKey.CODEC.read(in),
+                    Digest.CODEC.read(in),
+                    Codecs.TIME.read(in),
+                    Codecs.list(16, PublicKey.CODEC).read(in),
+                    ApprovalsStatus.CODEC.read(in),
+                    Codecs.TIME.read(in));
+        }
+
+        public ApprovalsState {
+            terms = ApprovalsTerms.CODEC.check("terms", terms);
+            keys = Digest.CODEC.check("keys", keys);
+            submittedBy = PublicKey.CODEC.check("submittedBy", submittedBy);
+            transaction = Digest.CODEC.check("transaction", transaction);
+            submitted = Codecs.TIME.check("submitted", submitted);
+            approvals = Codecs.list(16, PublicKey.CODEC).check("approvals", approvals);
+            status = ApprovalsStatus.CODEC.check("status", status);
+            until = Codecs.TIME.check("until", until);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.octet(1);
+            ApprovalsTerms.CODEC.write(out, this.terms);
+            Digest.CODEC.write(out, this.keys);
+            PublicKey.CODEC.write(out, this.submittedBy);
+            Digest.CODEC.write(out, this.transaction);
+            Codecs.TIME.write(out, this.submitted);
+            Codecs.list(16, PublicKey.CODEC).write(out, this.approvals);
+            ApprovalsStatus.CODEC.write(out, this.status);
+            Codecs.TIME.write(out, this.until);
+        }
+    }
+
+    /** How far a request has come. A pending or approved one may have expired or become void since. */
+    public sealed interface ApprovalsStatus extends Encodable {
+        Codec<ApprovalsStatus> CODEC = Codec.of(ApprovalsStatus::read);
+
+        private static ApprovalsStatus read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new Pending();
+                case 1 -> new Approved(Codecs.TIME.read(in));
+                case 2 -> new Executed(Digest.CODEC.read(in));
+                case 3 -> new Rejected(PublicKey.CODEC.read(in));
+                case 4 -> new Expired();
+                default -> throw Decoder.unknownTag("ApprovalsStatus", tag);
+            };
+        }
+
+        /** Approvals are missing. */
+        record Pending() implements ApprovalsStatus {
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+            }
+        }
+
+        /** Since this time the approvals meet the owner's keys. */
+        record Approved(Instant value) implements ApprovalsStatus {
+            public Approved {
+                value = Codecs.TIME.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+                Codecs.TIME.write(out, this.value);
+            }
+        }
+
+        /** This transaction executed it. */
+        record Executed(Digest value) implements ApprovalsStatus {
+            public Executed {
+                value = Digest.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+                Digest.CODEC.write(out, this.value);
+            }
+        }
+
+        /** This key rejected it. */
+        record Rejected(PublicKey value) implements ApprovalsStatus {
+            public Rejected {
+                value = PublicKey.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(3);
+                PublicKey.CODEC.write(out, this.value);
+            }
+        }
+
+        /** It was approved, but expired before it could execute. */
+        record Expired() implements ApprovalsStatus {
+            @Override
+            public void write(Encoder out) {
+                out.integer(4);
+            }
+        }
+    }
+
+    /**
+     * What is to be approved.
+     *
+     * @param owner The account or institution whose keys approve, and for which the instructions act.
+     * @param reference The owner's name for the request. It is not empty, and serves once.
+     * @param note A text for the approvers; empty for none.
+     * @param instructions The encoded list of 1 to 63 instructions, none of this family.
+     * @param expires Until when it can be approved and executed (exclusive).
+     */
+    public record ApprovalsTerms(
+            Actor owner,
+            String reference,
+            String note,
+            Bytes instructions,
+            Instant expires) implements Encodable {
+        public static final Codec<ApprovalsTerms> CODEC = Codec.of(ApprovalsTerms::read);
+
+        private static ApprovalsTerms read(Decoder in) {
+            return new ApprovalsTerms(
+                    Actor.CODEC.read(in),
+                    Codecs.text(64).read(in),
+                    Codecs.text(140).read(in),
+                    Codecs.bytes(16384).read(in),
+                    Codecs.TIME.read(in));
+        }
+
+        public ApprovalsTerms {
+            owner = Actor.CODEC.check("owner", owner);
+            reference = Codecs.text(64).check("reference", reference);
+            note = Codecs.text(140).check("note", note);
+            instructions = Codecs.bytes(16384).check("instructions", instructions);
+            expires = Codecs.TIME.check("expires", expires);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            Actor.CODEC.write(out, this.owner);
+            Codecs.text(64).write(out, this.reference);
+            Codecs.text(140).write(out, this.note);
+            Codecs.bytes(16384).write(out, this.instructions);
+            Codecs.TIME.write(out, this.expires);
         }
     }
 
@@ -5057,6 +5544,8 @@ public final class Wire {
                 case 19 -> new Authority(AuthorityEvent.CODEC.read(in));
                 case 20 -> new Entitlement(EntitlementEvent.CODEC.read(in));
                 case 21 -> new FirmQuote(FirmQuoteEvent.CODEC.read(in));
+                case 22 -> new Approvals(ApprovalsEvent.CODEC.read(in));
+                case 23 -> new PaymentOrder(PaymentOrderEvent.CODEC.read(in));
                 default -> throw Decoder.unknownTag("EventKind", tag);
             };
         }
@@ -5344,6 +5833,32 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(21);
                 FirmQuoteEvent.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>approvals</code>. */
+        record Approvals(ApprovalsEvent value) implements EventKind {
+            public Approvals {
+                value = ApprovalsEvent.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(22);
+                ApprovalsEvent.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>payment_order</code>. */
+        record PaymentOrder(PaymentOrderEvent value) implements EventKind {
+            public PaymentOrder {
+                value = PaymentOrderEvent.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(23);
+                PaymentOrderEvent.CODEC.write(out, this.value);
             }
         }
     }
@@ -7948,6 +8463,8 @@ public final class Wire {
                 case 62 -> new Authority(AuthorityInstruction.CODEC.read(in));
                 case 63 -> new Entitlement(EntitlementInstruction.CODEC.read(in));
                 case 64 -> new FirmQuote(FirmQuoteInstruction.CODEC.read(in));
+                case 65 -> new Approvals(ApprovalsInstruction.CODEC.read(in));
+                case 66 -> new PaymentOrder(PaymentOrderInstruction.CODEC.read(in));
                 default -> throw Decoder.unknownTag("Instruction", tag);
             };
         }
@@ -9140,6 +9657,32 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(64);
                 FirmQuoteInstruction.CODEC.write(out, this.value);
+            }
+        }
+
+        /** An instruction of <code>approvals</code>. */
+        record Approvals(ApprovalsInstruction value) implements Instruction {
+            public Approvals {
+                value = ApprovalsInstruction.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(65);
+                ApprovalsInstruction.CODEC.write(out, this.value);
+            }
+        }
+
+        /** An instruction of <code>payment_order</code>. */
+        record PaymentOrder(PaymentOrderInstruction value) implements Instruction {
+            public PaymentOrder {
+                value = PaymentOrderInstruction.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(66);
+                PaymentOrderInstruction.CODEC.write(out, this.value);
             }
         }
     }
@@ -11700,6 +12243,351 @@ public final class Wire {
     }
 
     /**
+     * A standing order with explicit dates.
+     *
+     * @param order The standing order.
+     * @param dates All its dates.
+     */
+    public record PaymentOrderDated(StandingOrderState order, List<Instant> dates) implements Encodable {
+        public static final Codec<PaymentOrderDated> CODEC = Codec.of(PaymentOrderDated::read);
+
+        private static PaymentOrderDated read(Decoder in) {
+            return new PaymentOrderDated(StandingOrderState.CODEC.read(in), Codecs.list(520, Codecs.TIME).read(in));
+        }
+
+        public PaymentOrderDated {
+            order = StandingOrderState.CODEC.check("order", order);
+            dates = Codecs.list(520, Codecs.TIME).check("dates", dates);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            StandingOrderState.CODEC.write(out, this.order);
+            Codecs.list(520, Codecs.TIME).write(out, this.dates);
+        }
+    }
+
+    /**
+     * The details by which a repeat is told from another payment with the same order key.
+     *
+     * @param counterparty The payee of an order, or the debtor of a collection.
+     * @param collectedFor The account that a collection credits; none for an order.
+     * @param asset The asset.
+     * @param amount The amount.
+     * @param endToEndId The end-to-end id; empty for none.
+     * @param remittance The <code>remittance_digest</code>.
+     */
+    public record PaymentOrderDetails(
+            AccountId counterparty,
+            Optional<AccountId> collectedFor,
+            AssetCode asset,
+            Amount amount,
+            String endToEndId,
+            Optional<Digest> remittance) implements Encodable {
+        public static final Codec<PaymentOrderDetails> CODEC = Codec.of(PaymentOrderDetails::read);
+
+        private static PaymentOrderDetails read(Decoder in) {
+            return new PaymentOrderDetails(
+                    AccountId.CODEC.read(in),
+                    Codecs.option(AccountId.CODEC).read(in),
+                    AssetCode.CODEC.read(in),
+                    Amount.CODEC.read(in),
+                    Codecs.text(36).read(in),
+                    Codecs.option(Digest.CODEC).read(in));
+        }
+
+        public PaymentOrderDetails {
+            counterparty = AccountId.CODEC.check("counterparty", counterparty);
+            collectedFor = Codecs.option(AccountId.CODEC).check("collectedFor", collectedFor);
+            asset = AssetCode.CODEC.check("asset", asset);
+            amount = Amount.CODEC.check("amount", amount);
+            endToEndId = Codecs.text(36).check("endToEndId", endToEndId);
+            remittance = Codecs.option(Digest.CODEC).check("remittance", remittance);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            AccountId.CODEC.write(out, this.counterparty);
+            Codecs.option(AccountId.CODEC).write(out, this.collectedFor);
+            AssetCode.CODEC.write(out, this.asset);
+            Amount.CODEC.write(out, this.amount);
+            Codecs.text(36).write(out, this.endToEndId);
+            Codecs.option(Digest.CODEC).write(out, this.remittance);
+        }
+    }
+
+    /**
+     * A standing order that ended after paying.
+     *
+     * @param terms Its terms.
+     * @param dates The <code>dates_digest</code>.
+     * @param lastDate No date after this one was paid.
+     * @param until Until when it is remembered (exclusive).
+     */
+    public record PaymentOrderEnded(
+            StandingOrderTerms terms,
+            Digest dates,
+            Instant lastDate,
+            Instant until) implements Encodable {
+        public static final Codec<PaymentOrderEnded> CODEC = Codec.of(PaymentOrderEnded::read);
+
+        private static PaymentOrderEnded read(Decoder in) {
+            return new PaymentOrderEnded(
+                    StandingOrderTerms.CODEC.read(in.version(1)),
+                    Digest.CODEC.read(in),
+                    Codecs.TIME.read(in),
+                    Codecs.TIME.read(in));
+        }
+
+        public PaymentOrderEnded {
+            terms = StandingOrderTerms.CODEC.check("terms", terms);
+            dates = Digest.CODEC.check("dates", dates);
+            lastDate = Codecs.TIME.check("lastDate", lastDate);
+            until = Codecs.TIME.check("until", until);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.octet(1);
+            StandingOrderTerms.CODEC.write(out, this.terms);
+            Digest.CODEC.write(out, this.dates);
+            Codecs.TIME.write(out, this.lastDate);
+            Codecs.TIME.write(out, this.until);
+        }
+    }
+
+    /** There are none: a dated standing order has the events of any other. */
+    public enum PaymentOrderEvent implements Encodable {
+        ;
+
+        public static final Codec<PaymentOrderEvent> CODEC = Codec.of(PaymentOrderEvent::read);
+
+        private static PaymentOrderEvent read(Decoder in) {
+            int tag = in.tag();
+            throw Decoder.unknownTag("PaymentOrderEvent", tag);
+        }
+
+        private final int tag;
+
+        PaymentOrderEvent(int tag) {
+            this.tag = tag;
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.integer(tag);
+        }
+    }
+
+    /** An instruction. */
+    public sealed interface PaymentOrderInstruction extends Encodable {
+        Codec<PaymentOrderInstruction> CODEC = Codec.of(PaymentOrderInstruction::read);
+
+        private static PaymentOrderInstruction read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new CreateDated(
+                        StandingOrderId.CODEC.read(in),
+                        StandingOrderTerms.CODEC.read(in),
+                        Codecs.list(520, Codecs.TIME).read(in));
+                default -> throw Decoder.unknownTag("PaymentOrderInstruction", tag);
+            };
+        }
+
+        /**
+         * The payer sets up a standing order that pays on the given dates. The instructions of
+         * <code>super::standing_order</code> run, resume and cancel it. <code>terms.first</code> must be the first
+         * date, and <code>terms.count</code> the number of dates. The period is only a description.
+         */
+        record CreateDated(
+                StandingOrderId order,
+                StandingOrderTerms terms,
+                List<Instant> dates) implements PaymentOrderInstruction {
+            public CreateDated {
+                order = StandingOrderId.CODEC.check("order", order);
+                terms = StandingOrderTerms.CODEC.check("terms", terms);
+                dates = Codecs.list(520, Codecs.TIME).check("dates", dates);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+                StandingOrderId.CODEC.write(out, this.order);
+                StandingOrderTerms.CODEC.write(out, this.terms);
+                Codecs.list(520, Codecs.TIME).write(out, this.dates);
+            }
+        }
+    }
+
+    /** The state key of a standing order that has ended. It has the fields of the standing order's own. */
+    public record PaymentOrderKey(AccountId account, Digest digest) implements Encodable {
+        public static final Codec<PaymentOrderKey> CODEC = Codec.of(PaymentOrderKey::read);
+
+        private static PaymentOrderKey read(Decoder in) {
+            return new PaymentOrderKey(AccountId.CODEC.read(in), Digest.CODEC.read(in));
+        }
+
+        public PaymentOrderKey {
+            account = AccountId.CODEC.check("account", account);
+            digest = Digest.CODEC.check("digest", digest);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            AccountId.CODEC.write(out, this.account);
+            Digest.CODEC.write(out, this.digest);
+        }
+    }
+
+    /**
+     * An order key that was used.
+     *
+     * @param order The run label and the order id.
+     * @param details The payment's details.
+     * @param payment The instruction that paid it.
+     * @param time When it was paid.
+     * @param until Until when it is remembered (exclusive).
+     */
+    public record PaymentOrderPaid(
+            Order order,
+            PaymentOrderDetails details,
+            PaymentId payment,
+            Instant time,
+            Instant until) implements Encodable {
+        public static final Codec<PaymentOrderPaid> CODEC = Codec.of(PaymentOrderPaid::read);
+
+        private static PaymentOrderPaid read(Decoder in) {
+            return new PaymentOrderPaid(
+                    Order.CODEC.read(in.version(1)),
+                    PaymentOrderDetails.CODEC.read(in),
+                    PaymentId.CODEC.read(in),
+                    Codecs.TIME.read(in),
+                    Codecs.TIME.read(in));
+        }
+
+        public PaymentOrderPaid {
+            order = Order.CODEC.check("order", order);
+            details = PaymentOrderDetails.CODEC.check("details", details);
+            payment = PaymentId.CODEC.check("payment", payment);
+            time = Codecs.TIME.check("time", time);
+            until = Codecs.TIME.check("until", until);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.octet(1);
+            Order.CODEC.write(out, this.order);
+            PaymentOrderDetails.CODEC.write(out, this.details);
+            PaymentId.CODEC.write(out, this.payment);
+            Codecs.TIME.write(out, this.time);
+            Codecs.TIME.write(out, this.until);
+        }
+    }
+
+    /** Why a standing order is not created. */
+    public sealed interface PaymentOrderRefusal extends Encodable {
+        Codec<PaymentOrderRefusal> CODEC = Codec.of(PaymentOrderRefusal::read);
+
+        private static PaymentOrderRefusal read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new DatesMalformed();
+                case 1 -> new Repeated(Codecs.TIME.read(in));
+                case 2 -> new Conflict(Codecs.TIME.read(in));
+                default -> throw Decoder.unknownTag("PaymentOrderRefusal", tag);
+            };
+        }
+
+        /** The dates are not ascending, or disagree with the terms. */
+        record DatesMalformed() implements PaymentOrderRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+            }
+        }
+
+        /** A standing order with this reference and these terms has paid dates up to this one. */
+        record Repeated(Instant value) implements PaymentOrderRefusal {
+            public Repeated {
+                value = Codecs.TIME.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+                Codecs.TIME.write(out, this.value);
+            }
+        }
+
+        /** A standing order with this reference and other terms has paid dates up to this one. */
+        record Conflict(Instant value) implements PaymentOrderRefusal {
+            public Conflict {
+                value = Codecs.TIME.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+                Codecs.TIME.write(out, this.value);
+            }
+        }
+    }
+
+    /** The state values. A later format is a further variant. */
+    public sealed interface PaymentOrderState extends Encodable {
+        Codec<PaymentOrderState> CODEC = Codec.of(PaymentOrderState::read);
+
+        private static PaymentOrderState read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new Paid(PaymentOrderPaid.CODEC.read(in));
+                case 1 -> new Dated(PaymentOrderDated.CODEC.read(in));
+                case 2 -> new Ended(PaymentOrderEnded.CODEC.read(in));
+                default -> throw Decoder.unknownTag("PaymentOrderState", tag);
+            };
+        }
+
+        /** A paid order, under <code>StateKey::Order</code> with its owner and its <code>slot</code>. */
+        record Paid(PaymentOrderPaid value) implements PaymentOrderState {
+            public Paid {
+                value = PaymentOrderPaid.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+                PaymentOrderPaid.CODEC.write(out, this.value);
+            }
+        }
+
+        /** A standing order with explicit dates, under <code>StateKey::StandingOrder</code>. */
+        record Dated(PaymentOrderDated value) implements PaymentOrderState {
+            public Dated {
+                value = PaymentOrderDated.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+                PaymentOrderDated.CODEC.write(out, this.value);
+            }
+        }
+
+        /** A standing order that ended after paying, under <code>Key</code>. */
+        record Ended(PaymentOrderEnded value) implements PaymentOrderState {
+            public Ended {
+                value = PaymentOrderEnded.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+                PaymentOrderEnded.CODEC.write(out, this.value);
+            }
+        }
+    }
+
+    /**
      * What somebody asks for.
      *
      * @param to Who is paid; its keys sign.
@@ -12354,6 +13242,157 @@ public final class Wire {
     }
 
     /**
+     * A stored file.
+     *
+     * @param header What was prepared.
+     * @param keys The digest of the payer's keys at that time. The file is void once they change.
+     * @param preparedBy The key that prepared it.
+     * @param prepared When.
+     * @param left The totals, less the lines that are stored.
+     * @param stored How many chunks are stored.
+     * @param next The first chunk that has not been made due.
+     * @param due The chunks that are due and have not run, in ascending order.
+     * @param paid The lines that were paid.
+     * @param refused The lines that were refused.
+     * @param status How far it has come.
+     */
+    public record PayoutFile(
+            PayoutHeader header,
+            Digest keys,
+            PublicKey preparedBy,
+            Instant prepared,
+            List<Pair<AssetCode, Amount>> left,
+            long stored,
+            long next,
+            List<Long> due,
+            long paid,
+            long refused,
+            PayoutFileStatus status) implements Encodable {
+        public static final Codec<PayoutFile> CODEC = Codec.of(PayoutFile::read);
+
+        private static PayoutFile read(Decoder in) {
+            return new PayoutFile(
+                    PayoutHeader.CODEC.read(in.version(1)),
+                    Digest.CODEC.read(in),
+                    PublicKey.CODEC.read(in),
+                    Codecs.TIME.read(in),
+                    Codecs.list(8, Codecs.pair(AssetCode.CODEC, Amount.CODEC)).read(in),
+                    Codecs.U32.read(in),
+                    Codecs.U32.read(in),
+                    Codecs.list(16, Codecs.U32).read(in),
+                    Codecs.U32.read(in),
+                    Codecs.U32.read(in),
+                    PayoutFileStatus.CODEC.read(in));
+        }
+
+        public PayoutFile {
+            header = PayoutHeader.CODEC.check("header", header);
+            keys = Digest.CODEC.check("keys", keys);
+            preparedBy = PublicKey.CODEC.check("preparedBy", preparedBy);
+            prepared = Codecs.TIME.check("prepared", prepared);
+            left = Codecs.list(8, Codecs.pair(AssetCode.CODEC, Amount.CODEC)).check("left", left);
+            stored = Codecs.U32.check("stored", stored);
+            next = Codecs.U32.check("next", next);
+            due = Codecs.list(16, Codecs.U32).check("due", due);
+            paid = Codecs.U32.check("paid", paid);
+            refused = Codecs.U32.check("refused", refused);
+            status = PayoutFileStatus.CODEC.check("status", status);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.octet(1);
+            PayoutHeader.CODEC.write(out, this.header);
+            Digest.CODEC.write(out, this.keys);
+            PublicKey.CODEC.write(out, this.preparedBy);
+            Codecs.TIME.write(out, this.prepared);
+            Codecs.list(8, Codecs.pair(AssetCode.CODEC, Amount.CODEC)).write(out, this.left);
+            Codecs.U32.write(out, this.stored);
+            Codecs.U32.write(out, this.next);
+            Codecs.list(16, Codecs.U32).write(out, this.due);
+            Codecs.U32.write(out, this.paid);
+            Codecs.U32.write(out, this.refused);
+            PayoutFileStatus.CODEC.write(out, this.status);
+        }
+    }
+
+    /**
+     * A chunk of a stored file, with its lines.
+     *
+     * @param payout The file.
+     * @param path The chunk's number, from 0, and the way from its root to the header's.
+     * @param lines Its lines.
+     */
+    public record PayoutFileChunk(PayoutId payout, ReceiptPath path, List<PayoutLine> lines) implements Encodable {
+        public static final Codec<PayoutFileChunk> CODEC = Codec.of(PayoutFileChunk::read);
+
+        private static PayoutFileChunk read(Decoder in) {
+            return new PayoutFileChunk(
+                    PayoutId.CODEC.read(in),
+                    ReceiptPath.CODEC.read(in),
+                    Codecs.list(63, PayoutLine.CODEC).read(in));
+        }
+
+        public PayoutFileChunk {
+            payout = PayoutId.CODEC.check("payout", payout);
+            path = ReceiptPath.CODEC.check("path", path);
+            lines = Codecs.list(63, PayoutLine.CODEC).check("lines", lines);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            PayoutId.CODEC.write(out, this.payout);
+            ReceiptPath.CODEC.write(out, this.path);
+            Codecs.list(63, PayoutLine.CODEC).write(out, this.lines);
+        }
+    }
+
+    /** How far a stored file has come. A prepared or released one may have expired or become void since. */
+    public enum PayoutFileStatus implements Encodable {
+        /** It authorises nothing. */
+        PREPARED(0),
+        /** Its payout is open. */
+        RELEASED(1),
+        /** Its payout is committed. */
+        COMMITTED(2),
+        /** Every chunk was run. */
+        COMPLETED(3),
+        /** It was cancelled. */
+        CANCELLED(4),
+        /** It was ended after its window had closed. */
+        EXPIRED(5),
+        /** It was ended after the payer's keys had changed. */
+        VOID(6);
+
+        public static final Codec<PayoutFileStatus> CODEC = Codec.of(PayoutFileStatus::read);
+
+        private static PayoutFileStatus read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> PREPARED;
+                case 1 -> RELEASED;
+                case 2 -> COMMITTED;
+                case 3 -> COMPLETED;
+                case 4 -> CANCELLED;
+                case 5 -> EXPIRED;
+                case 6 -> VOID;
+                default -> throw Decoder.unknownTag("PayoutFileStatus", tag);
+            };
+        }
+
+        private final int tag;
+
+        PayoutFileStatus(int tag) {
+            this.tag = tag;
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.integer(tag);
+        }
+    }
+
+    /**
      * What the payer signs.
      *
      * @param payer The account that pays.
@@ -12453,6 +13492,9 @@ public final class Wire {
                 case 1 -> new Chunk(PayoutChunk.CODEC.read(in));
                 case 2 -> new Line(PayoutLine.CODEC.read(in));
                 case 3 -> new Cancel(PayoutId.CODEC.read(in));
+                case 4 -> new Prepare(PayoutHeader.CODEC.read(in), PublicKey.CODEC.read(in));
+                case 5 -> new Store(PayoutFileChunk.CODEC.read(in));
+                case 6 -> new Release(PayoutId.CODEC.read(in), PayoutHeader.CODEC.read(in));
                 default -> throw Decoder.unknownTag("PayoutInstruction", tag);
             };
         }
@@ -12508,6 +13550,52 @@ public final class Wire {
                 PayoutId.CODEC.write(out, this.value);
             }
         }
+
+        /**
+         * Begins a stored file, and authorises nothing. <code>by</code> signs: any one key of the payer, or a
+         * restricted key that may transfer.
+         */
+        record Prepare(PayoutHeader header, PublicKey by) implements PayoutInstruction {
+            public Prepare {
+                header = PayoutHeader.CODEC.check("header", header);
+                by = PublicKey.CODEC.check("by", by);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(4);
+                PayoutHeader.CODEC.write(out, this.header);
+                PublicKey.CODEC.write(out, this.by);
+            }
+        }
+
+        /** Stores a chunk of a prepared file. No party signs. */
+        record Store(PayoutFileChunk value) implements PayoutInstruction {
+            public Store {
+                value = PayoutFileChunk.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(5);
+                PayoutFileChunk.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Authorises the lines of a file whose chunks are all stored, as <code>Open</code> does. The payer signs. */
+        record Release(PayoutId payout, PayoutHeader header) implements PayoutInstruction {
+            public Release {
+                payout = PayoutId.CODEC.check("payout", payout);
+                header = PayoutHeader.CODEC.check("header", header);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(6);
+                PayoutId.CODEC.write(out, this.payout);
+                PayoutHeader.CODEC.write(out, this.header);
+            }
+        }
     }
 
     /** The state keys. */
@@ -12521,6 +13609,8 @@ public final class Wire {
                 case 1 -> new Chunk(PaymentId.CODEC.read(in), Codecs.U32.read(in));
                 case 2 -> new Claim(AccountId.CODEC.read(in), Digest.CODEC.read(in));
                 case 3 -> new Incoming(AccountId.CODEC.read(in));
+                case 4 -> new File(PayoutId.CODEC.read(in));
+                case 5 -> new Stored(PaymentId.CODEC.read(in), Codecs.U32.read(in));
                 default -> throw Decoder.unknownTag("PayoutKey", tag);
             };
         }
@@ -12578,6 +13668,34 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(3);
                 AccountId.CODEC.write(out, this.value);
+            }
+        }
+
+        /** A stored file. */
+        record File(PayoutId value) implements PayoutKey {
+            public File {
+                value = PayoutId.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(4);
+                PayoutId.CODEC.write(out, this.value);
+            }
+        }
+
+        /** A chunk of a stored file, by the instruction that prepared the file. */
+        record Stored(PaymentId paymentId, long value) implements PayoutKey {
+            public Stored {
+                paymentId = PaymentId.CODEC.check("paymentId", paymentId);
+                value = Codecs.U32.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(5);
+                PaymentId.CODEC.write(out, this.paymentId);
+                Codecs.U32.write(out, this.value);
             }
         }
     }
@@ -12666,6 +13784,61 @@ public final class Wire {
         }
     }
 
+    /** Whether a stored chunk waits, is due, or has run. */
+    public sealed interface PayoutProgress extends Encodable {
+        Codec<PayoutProgress> CODEC = Codec.of(PayoutProgress::read);
+
+        private static PayoutProgress read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new Waiting();
+                case 1 -> new Due(PayoutStep.CODEC.read(in), Codecs.TIME.read(in));
+                case 2 -> new Ran(
+                        Digest.CODEC.read(in),
+                        Codecs.list(63, Codecs.pair(Codecs.U8, Failure.CODEC)).read(in));
+                default -> throw Decoder.unknownTag("PayoutProgress", tag);
+            };
+        }
+
+        /** Nodes do not submit it. */
+        record Waiting() implements PayoutProgress {
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+            }
+        }
+
+        /** Nodes submit it with this step from this time on. */
+        record Due(PayoutStep step, Instant at) implements PayoutProgress {
+            public Due {
+                step = PayoutStep.CODEC.check("step", step);
+                at = Codecs.TIME.check("at", at);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+                PayoutStep.CODEC.write(out, this.step);
+                Codecs.TIME.write(out, this.at);
+            }
+        }
+
+        /** This transaction ran it, and refused the lines with these places, counted from 0. */
+        record Ran(Digest transaction, List<Pair<Integer, Failure>> refused) implements PayoutProgress {
+            public Ran {
+                transaction = Digest.CODEC.check("transaction", transaction);
+                refused = Codecs.list(63, Codecs.pair(Codecs.U8, Failure.CODEC)).check("refused", refused);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+                Digest.CODEC.write(out, this.transaction);
+                Codecs.list(63, Codecs.pair(Codecs.U8, Failure.CODEC)).write(out, this.refused);
+            }
+        }
+    }
+
     /** Why an instruction about a payout is refused. */
     public sealed interface PayoutRefusal extends Encodable {
         Codec<PayoutRefusal> CODEC = Codec.of(PayoutRefusal::read);
@@ -12687,6 +13860,12 @@ public final class Wire {
                 case 11 -> new Final();
                 case 12 -> new OrderPending(Digest.CODEC.read(in));
                 case 13 -> new Incoming(Codecs.U64.read(in));
+                case 14 -> new TooManyLines(Codecs.U32.read(in));
+                case 15 -> new AlreadyStored();
+                case 16 -> new NotStored(Codecs.U32.read(in));
+                case 17 -> new HeaderDiffers();
+                case 18 -> new Released();
+                case 19 -> new NotDue();
                 default -> throw Decoder.unknownTag("PayoutRefusal", tag);
             };
         }
@@ -12827,6 +14006,64 @@ public final class Wire {
                 Codecs.U64.write(out, this.value);
             }
         }
+
+        /** A stored file can have at most this many lines. */
+        record TooManyLines(long value) implements PayoutRefusal {
+            public TooManyLines {
+                value = Codecs.U32.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(14);
+                Codecs.U32.write(out, this.value);
+            }
+        }
+
+        /** The chunk is stored already. */
+        record AlreadyStored() implements PayoutRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(15);
+            }
+        }
+
+        /** This many chunks of the file are not stored. */
+        record NotStored(long value) implements PayoutRefusal {
+            public NotStored {
+                value = Codecs.U32.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(16);
+                Codecs.U32.write(out, this.value);
+            }
+        }
+
+        /** The header is not the one that was prepared. */
+        record HeaderDiffers() implements PayoutRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(17);
+            }
+        }
+
+        /** The file was released before. */
+        record Released() implements PayoutRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(18);
+            }
+        }
+
+        /** Earlier chunks of the stored file must run first. */
+        record NotDue() implements PayoutRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(19);
+            }
+        }
     }
 
     /**
@@ -12880,6 +14117,8 @@ public final class Wire {
                 case 2 -> new Done(PayoutDone.CODEC.read(in));
                 case 3 -> new Claim(PaymentId.CODEC.read(in));
                 case 4 -> new Incoming(Codecs.U64.read(in));
+                case 5 -> new File(PayoutFile.CODEC.read(in));
+                case 6 -> new Stored(PayoutStored.CODEC.read(in));
                 default -> throw Decoder.unknownTag("PayoutState", tag);
             };
         }
@@ -12946,6 +14185,32 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(4);
                 Codecs.U64.write(out, this.value);
+            }
+        }
+
+        /** A stored file. Once it is released, it also has a payout of the same name. */
+        record File(PayoutFile value) implements PayoutState {
+            public File {
+                value = PayoutFile.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(5);
+                PayoutFile.CODEC.write(out, this.value);
+            }
+        }
+
+        /** A chunk of a stored file. */
+        record Stored(PayoutStored value) implements PayoutState {
+            public Stored {
+                value = PayoutStored.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(6);
+                PayoutStored.CODEC.write(out, this.value);
             }
         }
     }
@@ -13018,6 +14283,38 @@ public final class Wire {
         @Override
         public void write(Encoder out) {
             out.integer(tag);
+        }
+    }
+
+    /**
+     * A chunk of a stored file.
+     *
+     * @param chunk The chunk.
+     * @param progress Whether it waits, is due, or has run.
+     * @param until Until when it is kept (exclusive).
+     */
+    public record PayoutStored(PayoutFileChunk chunk, PayoutProgress progress, Instant until) implements Encodable {
+        public static final Codec<PayoutStored> CODEC = Codec.of(PayoutStored::read);
+
+        private static PayoutStored read(Decoder in) {
+            return new PayoutStored(
+                    PayoutFileChunk.CODEC.read(in.version(1)),
+                    PayoutProgress.CODEC.read(in),
+                    Codecs.TIME.read(in));
+        }
+
+        public PayoutStored {
+            chunk = PayoutFileChunk.CODEC.check("chunk", chunk);
+            progress = PayoutProgress.CODEC.check("progress", progress);
+            until = Codecs.TIME.check("until", until);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.octet(1);
+            PayoutFileChunk.CODEC.write(out, this.chunk);
+            PayoutProgress.CODEC.write(out, this.progress);
+            Codecs.TIME.write(out, this.until);
         }
     }
 
@@ -14708,6 +16005,8 @@ public final class Wire {
                 case 123 -> new Authority(AuthorityRefusal.CODEC.read(in));
                 case 124 -> new Entitlement(EntitlementRefusal.CODEC.read(in));
                 case 125 -> new FirmQuote(FirmQuoteRefusal.CODEC.read(in));
+                case 126 -> new Approvals(ApprovalsRefusal.CODEC.read(in));
+                case 127 -> new PaymentOrder(PaymentOrderRefusal.CODEC.read(in));
                 default -> throw Decoder.unknownTag("RefusalReason", tag);
             };
         }
@@ -16486,6 +17785,32 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(125);
                 FirmQuoteRefusal.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>approvals</code>. */
+        record Approvals(ApprovalsRefusal value) implements RefusalReason {
+            public Approvals {
+                value = ApprovalsRefusal.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(126);
+                ApprovalsRefusal.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>payment_order</code>. */
+        record PaymentOrder(PaymentOrderRefusal value) implements RefusalReason {
+            public PaymentOrder {
+                value = PaymentOrderRefusal.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(127);
+                PaymentOrderRefusal.CODEC.write(out, this.value);
             }
         }
     }
@@ -19319,6 +20644,8 @@ public final class Wire {
                 case 48 -> new Authority(AuthorityKey.CODEC.read(in));
                 case 49 -> new Entitlement(EntitlementKey.CODEC.read(in));
                 case 50 -> new FirmQuote(FirmQuoteKey.CODEC.read(in));
+                case 51 -> new Approvals(ApprovalsKey.CODEC.read(in));
+                case 52 -> new PaymentOrder(PaymentOrderKey.CODEC.read(in));
                 default -> throw Decoder.unknownTag("StateKey", tag);
             };
         }
@@ -19977,6 +21304,32 @@ public final class Wire {
                 FirmQuoteKey.CODEC.write(out, this.value);
             }
         }
+
+        /** Of <code>approvals</code>. */
+        record Approvals(ApprovalsKey value) implements StateKey {
+            public Approvals {
+                value = ApprovalsKey.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(51);
+                ApprovalsKey.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>payment_order</code>. */
+        record PaymentOrder(PaymentOrderKey value) implements StateKey {
+            public PaymentOrder {
+                value = PaymentOrderKey.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(52);
+                PaymentOrderKey.CODEC.write(out, this.value);
+            }
+        }
     }
 
     /**
@@ -20076,6 +21429,8 @@ public final class Wire {
                 case 48 -> new Authority(AuthorityState.CODEC.read(in));
                 case 49 -> new Entitlement(EntitlementState.CODEC.read(in));
                 case 50 -> new FirmQuote(FirmQuoteState.CODEC.read(in));
+                case 51 -> new Approvals(ApprovalsState.CODEC.read(in));
+                case 52 -> new PaymentOrder(PaymentOrderState.CODEC.read(in));
                 default -> throw Decoder.unknownTag("StateValue", tag);
             };
         }
@@ -20740,6 +22095,32 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(50);
                 FirmQuoteState.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>approvals</code>. */
+        record Approvals(ApprovalsState value) implements StateValue {
+            public Approvals {
+                value = ApprovalsState.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(51);
+                ApprovalsState.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>payment_order</code>. */
+        record PaymentOrder(PaymentOrderState value) implements StateValue {
+            public PaymentOrder {
+                value = PaymentOrderState.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(52);
+                PaymentOrderState.CODEC.write(out, this.value);
             }
         }
     }
