@@ -1,5 +1,6 @@
 // The formats that the pages share, checked against the node, the command line and independent implementations.
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
@@ -16,6 +17,7 @@ import { newShortCode, readRedemptionCode } from '../app/shared/redemption-code.
 import { REFUSAL_DETAILS, REFUSAL_TEXTS } from '../app/shared/refusal-texts.ts';
 import { type Refusal, refusalText } from '../app/shared/refusals.ts';
 import { deriveSecret } from '../app/shared/secrets.ts';
+import { shellWord } from '../app/shared/shell-word.ts';
 import { api, balanceOf, cli, network, newAccount, newMerchant, newVoucher, present, send } from './harness/index.ts';
 
 const EUR = { asset: 'EUR', decimals: 2 };
@@ -191,4 +193,21 @@ test('a gift link is found in a message', () => {
 
 test('exported cells are quoted, and are no formulas', () => {
   assert.equal(csv([['=1+1', '-12.50', 'a "b", c']]), '\ufeff\'=1+1,-12.50,"a ""b"", c"\r\n');
+});
+
+test('no formula begins after any delimiter that a spreadsheet may split at', () => {
+  for (const delimiter of [',', ';', '|', '\t', '\r', '\n']) {
+    for (const formula of ['=1+1', ' @A1', '"+1', '-1+1']) {
+      const cells = csv([[`x${delimiter}${formula}${delimiter}y`, `${delimiter}${formula}`]]).split(delimiter);
+      assert.ok(!cells.some((cell) => /^[\s"]*[=+\-@]/.test(cell)), JSON.stringify(cells));
+    }
+  }
+  assert.equal(csv([['x;=1+1;y', 'a=b;c-d']]), "\ufeffx;'=1+1;y,a=b;c-d\r\n");
+});
+
+test('a shell reads each word of a command back as it was', () => {
+  const words = ['A;id #', "it's", '$(id)', '`id`', '', '*', '~', 'a\nb', '咖啡'];
+  const printed = execFileSync('sh', ['-c', `printf '%s|' ${words.map(shellWord).join(' ')}`], { encoding: 'utf8' });
+  assert.equal(printed, `${words.join('|')}|`);
+  assert.equal(shellWord('AB11-1001'), 'AB11-1001');
 });

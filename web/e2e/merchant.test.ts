@@ -303,6 +303,16 @@ browserTest('refunds a payment, and lets a bookkeeper export CSV without formula
   await button(page, 'Confirm the refund').dblclick();
   await shows(page, 'Refunded €2.00');
   assert.equal(await balanceOf(customer.account), 500n);
+  await page.reload();
+  await press(page, 'Refund');
+  await fill(page, 'Amount to refund', '2');
+  await press(page, 'Confirm the refund');
+  await shows(page, `the same amount with the reference ${sale}`);
+  assert.equal(await balanceOf(customer.account), 500n);
+  await page.getByLabel('Pay anyway').check();
+  await press(page, 'Confirm the refund');
+  await shows(page, 'Refunded €2.00');
+  assert.equal(await balanceOf(customer.account), 700n);
 
   await press(page, 'Tills and staff');
   await press(page, 'Add a till or staff');

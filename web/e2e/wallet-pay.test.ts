@@ -179,3 +179,34 @@ browserTest('two equal invoices are both paid, and a name cannot pose as the acc
   }
   assert.equal(await balanceOf(shop.account), 5600n);
 });
+
+browserTest('an invoice that was paid elsewhere, or cannot be checked, is paid only on request', async ({ open }) => {
+  const [alice, shop] = await twoAccounts();
+  const [asset, reference] = [network.currency, 'INV-7'];
+  const earlier = transfer({ from: alice.account, to: shop.account, asset, amount: 300n, endToEndId: reference });
+  await send([earlier], [alice.signer]);
+  const { page } = await open('wallet#/scan', { identity: alice });
+  const code = writePaymentCode({ account: shop.account, asset, amount: '3.00', name: 'Shop', reference });
+  await fill(page, 'Or paste a link, code or account number', code);
+  await press(page, 'Open');
+  await press(page, 'Continue');
+  const search = /\/v1\/bookings\?.*counterparty=/;
+  await page.route(search, (route) => route.fulfill({ json: { bookings: [], missing_through: '9' } }));
+  await press(page, 'Pay now');
+  await see(page, 'lacks some payments of the last five days');
+  await page.unroute(search);
+  await page.route(search, (route) => route.fulfill({ body: 'no answer' }));
+  await press(page, 'Pay now');
+  await see(page, 'could not be checked');
+  await page.unroute(search);
+
+  // Accepting a failed check does not accept a payment that the next check finds.
+  await page.getByLabel('Pay anyway').check();
+  await press(page, 'Pay now');
+  await see(page, `with the reference ${reference}`);
+  await check(page, 'pay-similar');
+  assert.equal(await balanceOf(shop.account), 5300n);
+  await page.getByLabel('Pay anyway').check();
+  await confirm(page, 'Pay now', 'Paid');
+  assert.equal(await balanceOf(shop.account), 5600n);
+});

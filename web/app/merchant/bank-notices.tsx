@@ -1,5 +1,6 @@
 // What the shop must ask its bank for, with the command that the bank runs.
 import { defineMessages } from '../shared/i18n.ts';
+import { shellWord } from '../shared/shell-word.ts';
 import { CopyButton } from '../shared/ui/index.ts';
 import type { Portfolio } from './campaigns.ts';
 import type { Shop } from './session.ts';
@@ -26,7 +27,8 @@ const t = defineMessages(
   },
 );
 
-function BankCommand({ title, text, command }: { title: string; text: string; command: string }) {
+function BankCommand({ title, text, words }: { title: string; text: string; words: string[] }) {
+  const command = words.map(shellWord).join(' ');
   return (
     <section class="card stack no-print">
       <h2>{title}</h2>
@@ -52,14 +54,16 @@ function suggestPrefix(shop: Shop, codes: string[]): string {
 
 export function GrantNeeded({ shop, portfolio }: { shop: Shop; portfolio: Portfolio }) {
   const { institution, signer, account } = shop;
-  const command =
-    `syndic restricted-key grant ${institution} ${signer.publicKey} --allow campaign ` +
-    `--asset-prefix ${suggestPrefix(shop, portfolio.codes)} --for 365d --label ${account} --key ${institution}.key`;
-  return <BankCommand title={t.grantTitle} text={t.grant(institution)} command={command} />;
+  const words = [
+    ...['syndic', 'restricted-key', 'grant', institution, signer.publicKey, '--allow', 'campaign'],
+    ...['--asset-prefix', suggestPrefix(shop, portfolio.codes), '--for', '365d'],
+    ...['--label', account, '--key', `${institution}.key`],
+  ];
+  return <BankCommand title={t.grantTitle} text={t.grant(institution)} words={words} />;
 }
 
 export function SponsorNeeded({ shop: { institution, accountsSponsored } }: { shop: Shop }) {
   if (accountsSponsored > 0) return null;
-  const command = `syndic institution sponsor ${institution} 1000 --key ${institution}.key`;
-  return <BankCommand title={t.sponsorTitle} text={t.sponsor(institution)} command={command} />;
+  const words = ['syndic', 'institution', 'sponsor', institution, '1000', '--key', `${institution}.key`];
+  return <BankCommand title={t.sponsorTitle} text={t.sponsor(institution)} words={words} />;
 }

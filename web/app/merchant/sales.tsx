@@ -15,7 +15,10 @@ import { UserError } from '../shared/errors.ts';
 import { dateTime, decimalText, money } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { common, defineMessages } from '../shared/i18n.ts';
+import { ledgerNow } from '../shared/ledger.ts';
+import { checkSimilar, SimilarPaymentError } from '../shared/similar.ts';
 import { Button, ConfirmSheet, Empty, Field, Loaded, Row, Segmented, Stat, Text, toast } from '../shared/ui/index.ts';
+import { SimilarQuestion } from '../shared/ui/similar-question.tsx';
 import type { Desk } from './desk.ts';
 import { exportSales, type SaleLine } from './export.ts';
 import { FieldErrors, readAmount } from './inputs.ts';
@@ -125,6 +128,7 @@ function RefundSheet({ shop, refundable, onClose }: { shop: Shop; refundable: Re
   const { payment, left, sequence } = refundable;
   const [since] = useState(Date.now);
   const [text, setText] = useState(decimalText(left, payment.unit.decimals));
+  const [accepted, setAccepted] = useState<string>();
   const errors = new FieldErrors<'amount'>();
   const amount = errors.read('amount', () => {
     const wanted = readAmount(text, payment.unit.decimals);
@@ -142,10 +146,13 @@ function RefundSheet({ shop, refundable, onClose }: { shop: Shop; refundable: Re
       time: BigInt(payment.time),
       endToEndId: payment.end_to_end_id,
     };
+    const { payer: to, asset, endToEndId } = original;
+    const pays = { from: shop.account, to, asset, amount, endToEndId };
     await apply(shop, {
       id: `refund:${payment.payment}:${sequence}:${amount}`,
       since,
       route: 'sales',
+      check: () => checkSimilar(shop.client, pays, ledgerNow(), accepted),
       instructions: [
         { type: 'PaymentReturn', original, action: { type: 'Return', amount, sequence }, code: '', reason: '' },
       ],
@@ -153,6 +160,7 @@ function RefundSheet({ shop, refundable, onClose }: { shop: Shop; refundable: Re
     toast(t.done(money(amount, payment.unit)));
     onClose();
   });
+  const stop = refund.error instanceof SimilarPaymentError ? refund.error : undefined;
   return (
     <ConfirmSheet
       title={t.refundTitle}
@@ -162,7 +170,7 @@ function RefundSheet({ shop, refundable, onClose }: { shop: Shop; refundable: Re
       ]}
       confirm={t.confirm}
       busy={refund.busy}
-      error={refund.error}
+      error={stop ? undefined : refund.error}
       onConfirm={() => refund.run()}
       onClose={onClose}
     >
@@ -174,6 +182,7 @@ function RefundSheet({ shop, refundable, onClose }: { shop: Shop; refundable: Re
         value={text}
         onValue={setText}
       />
+      {stop && <SimilarQuestion stop={stop} accepted={accepted} onAccept={setAccepted} />}
     </ConfirmSheet>
   );
 }

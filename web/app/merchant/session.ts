@@ -67,15 +67,20 @@ export interface Change {
   /** The screen that shows the result, if a reload interrupts the change. */
   route: string;
   instructions: Instruction[];
+  /** Runs before a new transaction is signed, and stops it by throwing. */
+  check?: () => Promise<void>;
 }
 
 /** Signs a change with the shop's key, and throws unless the ledger applies it. */
-export async function apply(shop: Shop, { id, since, route, instructions }: Change): Promise<void> {
+export async function apply(shop: Shop, { id, since, route, instructions, check }: Change): Promise<void> {
   await submitNow({
     scope: 'merchant',
     id: `${shop.account}:${id}`,
     since,
     note: { route },
-    build: () => ({ instructions, signers: [shop.signer] }),
+    build: async () => {
+      await check?.();
+      return { instructions, signers: [shop.signer] };
+    },
   });
 }

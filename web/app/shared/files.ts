@@ -6,9 +6,11 @@ export function download(name: string, content: string | Blob, type = 'text/plai
   setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
 }
 
+/** A spreadsheet may split a row at another delimiter than the comma, so a cell can begin after any of them. */
+const FORMULA_START = /(^|[,;|\t\r\n])(?=(?:['"]|[^\S\t\r\n])*[=+\-@])/g;
+
 function cell(text: string): string {
-  const isFormula = /^[=+\-@\t\r]/.test(text) && !/^-\d+(\.\d+)?$/.test(text);
-  const safe = isFormula ? `'${text}` : text;
+  const safe = /^-\d+(\.\d+)?$/.test(text) ? text : text.replace(FORMULA_START, "$1'");
   return /[",\r\n]/.test(safe) ? `"${safe.replace(/"/g, '""')}"` : safe;
 }
 

@@ -5,8 +5,11 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { errorText } from '../shared/errors.ts';
 import { dateTime } from '../shared/format.ts';
 import { common, defineMessages } from '../shared/i18n.ts';
+import { ledgerNow } from '../shared/ledger.ts';
 import { acknowledge, type Outcome, submitOnce, unfinished } from '../shared/once.ts';
+import { checkSimilar, type Outgoing, SimilarPaymentError } from '../shared/similar.ts';
 import { ConfirmSheet, Notice, ResultScreen, Text, toast } from '../shared/ui/index.ts';
+import { SimilarQuestion } from '../shared/ui/similar-question.tsx';
 import type { Sum } from './assets.ts';
 import type { Session, Wallet } from './context.ts';
 import { type ResultKind, results } from './results.ts';
@@ -73,11 +76,13 @@ export interface Intent {
   isDangerous?: boolean;
   /** What leaves the available balance. */
   spends?: Sum[];
+  /** The payment that it makes, to be compared with those of the last five days before it is signed. */
+  pays?: Outgoing;
 }
 
 type Stage =
   | { name: 'idle' }
-  | { name: 'review'; intent: Intent }
+  | { name: 'review'; intent: Intent; stop?: SimilarPaymentError }
   | { name: 'pending'; receipt: Receipt | undefined }
   | { name: 'ended'; outcome: Outcome }
   | { name: 'unsent'; error: unknown };
@@ -87,7 +92,8 @@ export interface Flow {
   /** Counts successful transactions; screens start afresh after each. */
   round: number;
   review: (intent: Intent) => void;
-  perform: (intent: Intent) => void;
+  /** `accepted` is the finding of a similar payment that the user chose to pay despite. */
+  perform: (intent: Intent, accepted?: string) => void;
   dismiss: () => void;
 }
 
@@ -96,7 +102,7 @@ const receiptOf = (note: unknown) => (note ?? undefined) as Receipt | undefined;
 /** For failures of the browser's storage, which say nothing about a transaction's outcome. */
 const report = (error: unknown): void => toast(errorText(error));
 
-export function useFlow({ account, identity }: Session, route: string, go: Wallet['go']): Flow {
+export function useFlow({ account, identity, client }: Session, route: string, go: Wallet['go']): Flow {
   const [stage, setStage] = useState<Stage>({ name: 'idle' });
   const [round, setRound] = useState(0);
   const isBusy = useRef(false);
@@ -145,15 +151,20 @@ export function useFlow({ account, identity }: Session, route: string, go: Walle
     resume().catch(report);
   }, []);
 
-  function perform({ id, receipt, instructions }: Intent): void {
-    const build = async () => ({
-      instructions: Array.isArray(instructions) ? instructions : await instructions(),
-      signers: [identity.signer],
-    });
+  function perform(intent: Intent, accepted?: string): void {
+    const { id, receipt, instructions, pays } = intent;
+    const build = async () => {
+      if (pays) await checkSimilar(client, pays, ledgerNow(), accepted);
+      return {
+        instructions: Array.isArray(instructions) ? instructions : await instructions(),
+        signers: [identity.signer],
+      };
+    };
     const request = { scope: SCOPE, id: `${account}:${id}`, since: openedAt.current, note: receipt, build };
     follow(receipt, () => submitOnce(request), true).catch(async (error: unknown) => {
       await undoBid(receipt);
-      setStage({ name: 'unsent', error });
+      const isStopped = error instanceof SimilarPaymentError;
+      setStage(isStopped ? { name: 'review', intent, stop: error } : { name: 'unsent', error });
     });
   }
 
@@ -175,30 +186,18 @@ export const coversScreen = ({ stage }: Flow): boolean => stage.name !== 'idle' 
 /** An amount can contain the name of a voucher, which is a user's text. */
 const amountOf = (receipt: Receipt | undefined) => receipt?.amount && <Text>{receipt.amount}</Text>;
 
-export function FlowView({ flow, uncovers }: { flow: Flow; uncovers: (spends: Sum[]) => boolean }): JSX.Element | null {
+interface ViewProps {
+  flow: Flow;
+  uncovers: (spends: Sum[]) => boolean;
+}
+
+export function FlowView({ flow, uncovers }: ViewProps): JSX.Element | null {
   const { stage, dismiss } = flow;
   switch (stage.name) {
     case 'idle':
       return null;
-    case 'review': {
-      const { intent } = stage;
-      return (
-        <ConfirmSheet
-          title={intent.title ?? common.confirm}
-          amount={amountOf(intent.receipt)}
-          facts={intent.facts}
-          confirm={intent.confirm ?? common.confirm}
-          danger={intent.isDangerous}
-          onConfirm={() => {
-            flow.perform(intent);
-          }}
-          onClose={dismiss}
-        >
-          {intent.details}
-          {uncovers(intent.spends ?? []) && <Notice tone="danger">{t.uncovers}</Notice>}
-        </ConfirmSheet>
-      );
-    }
+    case 'review':
+      return <Review flow={flow} uncovers={uncovers} intent={stage.intent} stop={stage.stop} />;
     case 'pending':
       return (
         <ResultScreen tone="pending" title={t.pending} amount={amountOf(stage.receipt)}>
@@ -210,6 +209,32 @@ export function FlowView({ flow, uncovers }: { flow: Flow; uncovers: (spends: Su
     case 'ended':
       return <Ended outcome={stage.outcome} onDone={dismiss} />;
   }
+}
+
+interface ReviewProps extends ViewProps {
+  intent: Intent;
+  stop: SimilarPaymentError | undefined;
+}
+
+function Review({ flow, uncovers, intent, stop }: ReviewProps): JSX.Element {
+  const [accepted, setAccepted] = useState<string>();
+  return (
+    <ConfirmSheet
+      title={intent.title ?? common.confirm}
+      amount={amountOf(intent.receipt)}
+      facts={intent.facts}
+      confirm={intent.confirm ?? common.confirm}
+      danger={intent.isDangerous}
+      onConfirm={() => {
+        flow.perform(intent, accepted);
+      }}
+      onClose={flow.dismiss}
+    >
+      {intent.details}
+      {uncovers(intent.spends ?? []) && <Notice tone="danger">{t.uncovers}</Notice>}
+      {stop && <SimilarQuestion stop={stop} accepted={accepted} onAccept={setAccepted} />}
+    </ConfirmSheet>
+  );
 }
 
 function Refused({ error, onDone }: { error: unknown; onDone: () => void }): JSX.Element {

@@ -87,6 +87,7 @@ function paymentIntent(from: string, to: string, sum: Sum, note: string, code?: 
       </>
     ),
     spends: [sum],
+    pays: { from, to, asset: of.asset, amount, endToEndId: code?.reference },
     receipt: { result: 'paid', amount: sumText(sum), to, toName, next: '' },
     instructions: [transfer({ from, to, asset: of.asset, amount, ...references })],
   };

@@ -145,6 +145,7 @@ function Answer({ request, of }: Props): JSX.Element {
       facts: factsOf(request),
       details: warning,
       spends: [{ amount, of }],
+      pays: { from: account, to: request.to, asset: of.asset, amount, endToEndId: request.reference },
       receipt: { result: 'paid', amount: sumText({ amount, of }), to: request.to, toName: request.to_label, next: '' },
       instructions: [{ type: 'RequestPay', request: id, by: account, amount }],
     });
