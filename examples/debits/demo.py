@@ -34,6 +34,7 @@ HERE = Path(__file__).parent
 LENDER = account_id(BANK, "99999999")
 SHOP = account_id("AB", "1")
 LANDLORD = account_id("AB", "2")
+EXTRA_RUN = "extra"
 RENT = Decimal("25000.00")
 
 # How each refusal appears in the results: its ISO 20022 reason code, and words of its message.
@@ -124,6 +125,9 @@ class Demo(Story):
         result_file, status_report = self.files / f"{run}.result.csv", self.files / f"{run}.pain.002.xml"
         options = ["--layout", HERE / "debits.toml", "--run", run] if file.suffix == ".csv" else []
         options += ["--key", self.network.key("lender"), "--result", result_file, "--status-report", status_report]
+        if run == EXTRA_RUN:
+            # The command would stop these as duplicates. Here the ledger is to refuse them.
+            options.append("--allow-similar")
         self.network.run("mandate", "collect-file", file, *options, tolerated=(REFUSED,))
         results, outcomes = read_results(result_file, status_report), Counter[str]()
         self.expect(f"results of {file.name}", sorted(results), sorted(each.order for each in collections))
@@ -168,7 +172,7 @@ class Demo(Story):
         self.expect("a repeated order", repeat, "order_repeated")
         say(f"  one of its orders again: {repeat}")
         extra = [second_instalment(loan) for loan in self.loans if loan.is_charged_twice]
-        self.collect_csv("second instalments under new order ids", "extra", extra)
+        self.collect_csv("second instalments under new order ids", EXTRA_RUN, extra)
 
         revoking = [{"kind": "mandate-revoke", **mandate_of(loan)} for loan in self.loans if loan.is_revoked]
         self.network.execute("revoke", revoking, BANK)

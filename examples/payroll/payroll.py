@@ -1,6 +1,6 @@
 """Writes an employer's salary file with sepaxml, as a payroll program would.
 
-Usage: payroll.py DIRECTORY
+Usage: payroll.py DIRECTORY EXECUTION_DATE
 
 It writes salaries.xml (pain.001.001.03), and accounts.csv with the accounts that the banks have to open. All names,
 BICs and IBANs are made up.
@@ -10,7 +10,7 @@ import csv
 import random
 import sys
 from dataclasses import dataclass
-from datetime import datetime, timezone
+from datetime import date
 from decimal import Decimal
 from pathlib import Path
 
@@ -70,8 +70,7 @@ def salaries() -> list[Salary]:
     ]
 
 
-def pain_001() -> bytes:
-    today = datetime.now(timezone.utc).date()
+def pain_001(requested: date) -> bytes:
     employer = {"name": "Example Employer", "IBAN": EMPLOYER.iban, "BIC": EMPLOYER.bic}
     message = SepaTransfer({**employer, "batch": True, "currency": "EUR"}, schema="pain.001.001.03")
     for number, salary in enumerate(salaries(), 1):
@@ -81,16 +80,16 @@ def pain_001() -> bytes:
                 "IBAN": salary.account.iban,
                 "BIC": salary.account.bic,
                 "amount": salary.cents,
-                "execution_date": today,
-                "description": f"Salary {today:%Y-%m}",
+                "execution_date": requested,
+                "description": f"Salary {requested:%Y-%m}",
                 "endtoend_id": salary.end_to_end_id,
             }
         )
     return bytes(message.export(validate=True, pretty_print=True))
 
 
-def main(directory: Path) -> None:
-    (directory / "salaries.xml").write_bytes(pain_001())
+def main(directory: Path, requested: date) -> None:
+    (directory / "salaries.xml").write_bytes(pain_001(requested))
     with (directory / "accounts.csv").open("w", newline="") as file:
         writer = csv.writer(file, lineterminator="\n")
         writer.writerow(["bank", "bic", "account", "iban"])
@@ -99,4 +98,4 @@ def main(directory: Path) -> None:
 
 
 if __name__ == "__main__":
-    main(Path(sys.argv[1]))
+    main(Path(sys.argv[1]), date.fromisoformat(sys.argv[2]))
