@@ -106,7 +106,9 @@ fn pay_file(
     }
     let [file, layout, keys] = [&format!("{run}.csv"), "layout.toml", "keys"].map(|name| network.argument(name));
     std::fs::write(&file, text).unwrap();
-    let paid = measure(network, &["pay-file", &file, "--layout", &layout, "--run", run, "--key-directory", &keys]);
+    // The files share payees and amounts. The option waives the stop, and the check is still made and measured.
+    let command = ["pay-file", &file, "--layout", &layout, "--run", run, "--key-directory", &keys, "--allow-similar"];
+    let paid = measure(network, &command);
     assert_eq!(paid.answer.get("paid"), Some(&json!(count)), "{}", paid.answer);
     let Measured { seconds, peak_megabytes, .. } = paid;
     eprintln!(

@@ -8,9 +8,12 @@ mod access {
 }
 
 mod back_office {
+    mod approvals;
     mod contracts;
+    mod corrections;
     mod debits;
     mod files;
+    mod names;
     mod office;
     mod payouts;
     mod statements;

@@ -1,7 +1,7 @@
 //! Direct debits and standing orders on a running network.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't run a command has failed")]
 
-use super::office::{EMPLOYER, Office, STAFF};
+use super::office::{EMPLOYER, HEADINGS, Office, STAFF};
 use syndic_tests::network::processes::until;
 
 const IBANS: [&str; 2] = ["DE89370400440532013000", "DE87200500001234567890"];
@@ -54,7 +54,21 @@ fn a_pain_008_is_collected_once_within_its_mandates_and_refunded() {
     office.run(&format!("syndic mandate refund gas {payment} {parties} $ALICE")).done();
     assert_ne!(office.run(&format!("syndic return {payment} $BOB")).status, 0);
     assert_eq!(office.available(EMPLOYER), 100_000);
+    an_invoice_that_was_paid_by_transfer_is_not_collected(&office, &parties);
     office.audit();
+}
+
+fn an_invoice_that_was_paid_by_transfer_is_not_collected(office: &Office, parties: &str) {
+    office
+        .run(&format!("syndic transfer 6.00 EUR --from $EMPLOYER --to {} --end-to-end-id INV-6 $ALICE", STAFF[0]))
+        .done();
+    let collect = format!("syndic mandate collect water 6.00 {parties} --run water --end-to-end-id INV-6 $BOB --json");
+    office.stopped_as_similar(&collect);
+    office.write("invoice.xml", &message(&[("INV-6", "water", "6.00")]));
+    office.stopped_as_similar("syndic mandate collect-file invoice.xml --run invoices $BOB --json");
+    assert_eq!(office.received(), [600, 0]);
+    office.run(&collect.replace("INV-6", "INV-7")).done();
+    assert_eq!(office.received(), [1200, 0]);
 }
 
 #[test]
@@ -66,5 +80,22 @@ fn nodes_run_a_standing_order_when_it_is_due() {
     assert_eq!(office.json(list)["standing_orders"][0]["next_sequence"], 2);
     office.run("syndic standing-order cancel rent --from $EMPLOYER $ALICE").done();
     assert_eq!(office.json(list)["standing_orders"], serde_json::json!([]));
+    a_row_that_a_standing_order_is_about_to_pay_stops(&office);
     office.audit();
+}
+
+fn a_row_that_a_standing_order_is_about_to_pay_stops(office: &Office) {
+    let create = format!(
+        "syndic standing-order create LEASE 5.00 EUR --from $EMPLOYER --to {} --first $(date -u -d '+2 days' +%F) $ALICE",
+        STAFF[0]
+    );
+    office.run(&create).done();
+    office.write("lease.csv", &format!("{HEADINGS}1,{EMPLOYER},{},5.00,EUR,,LEASE\n", STAFF[0]));
+    let pay = "$PAY lease.csv --run lease";
+    let printed = office.stopped_as_similar(pay);
+    assert!(printed.contains("which a standing order is due to pay"), "{printed}");
+    assert_eq!(office.received(), [0, 700]);
+    office.run("syndic standing-order cancel LEASE --from $EMPLOYER $ALICE").done();
+    assert_eq!(office.json(pay)["paid"], 1);
+    assert_eq!(office.received(), [500, 700]);
 }

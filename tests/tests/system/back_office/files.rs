@@ -1,6 +1,7 @@
-//! Payment files as people have them, read without a network.
+//! Payment files as people have them: what is read from them, and how they are refused.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't run a command has failed")]
 
+use super::office::{EMPLOYER, Office, STAFF};
 use serde_json::{Value, json};
 use syndic_tests::network::processes::Said;
 use syndic_tests::network::shell::Shell;
@@ -57,6 +58,74 @@ with zipfile.ZipFile('bomb.xlsx', 'w', zipfile.ZIP_DEFLATED, compresslevel=1) as
         for _ in range(40): part.write(bytes(1 << 20))";
     let said = shell.run(&format!("python3 -c \"{bomb}\" && syndic file inspect bomb.xlsx"));
     assert!(said.status == 2 && said.err.contains("limit"), "{said:?}");
+}
+
+#[test]
+fn a_unit_in_a_heading_is_proposed_and_an_endless_file_is_refused() {
+    let shell = Shell::installed();
+    for (heading, totals) in [("金额(分)", json!({"unknown": "3.50"})), ("金额（万元）", json!({"CNY": "3500000.00"}))]
+    {
+        let read = inspect(&shell, format!("序号,收款账号,{heading}\n1,6001,350\n")).done().json();
+        assert_eq!(read["totals"], totals, "{read}");
+    }
+    for (command, cause) in [
+        ("file inspect /dev/zero", "NUL bytes"),
+        ("file inspect orders --layout /dev/zero", "limit of 1 MiB"),
+        ("keys show /dev/zero", "limit of 16 KiB"),
+    ] {
+        let said = shell.run(&format!("syndic {command}"));
+        assert!(said.status == 2 && said.err.contains(cause), "{command}: {said:?}");
+    }
+}
+
+#[test]
+fn batch_booking_of_several_payments_needs_consent_to_separate_entries() {
+    let shell = Shell::installed();
+    let one = MESSAGE.replace("</PmtInfId>", "</PmtInfId><BtchBookg>true</BtchBookg>");
+    assert_eq!(inspect(&shell, &one).done().json()["warnings"], json!([]));
+    let second = "<CdtTrfTxInf><Amt><InstdAmt Ccy=\"EUR\">0</InstdAmt></Amt></CdtTrfTxInf></PmtInf>";
+    let said = inspect(&shell, one.replace("</PmtInf>", second).replace("<NbOfTxs>1", "<NbOfTxs>2")).done();
+    assert!(said.err.contains("(BtchBookg)") && said.err.contains("pay-file refuses the file"), "{said:?}");
+    assert_eq!(shell.run("syndic file inspect orders --book-separately --json").done().json()["warnings"], json!([]));
+}
+
+#[test]
+fn a_refused_message_gets_a_status_report_that_never_replaces_that_of_its_payments() {
+    let office = Office::open();
+    let account = |party: &str, id: &str| format!("<{party}Acct><Id><Othr><Id>{id}</Id></Othr></Id></{party}Acct>");
+    let remittance = format!(
+        "<RmtInf><Ustrd>{}</Ustrd><Strd><RfrdDocInf><Nb>INV-1</Nb></RfrdDocInf><CdtrRefInf><Ref>RF18539007547034</Ref>\
+         </CdtrRefInf></Strd></RmtInf>",
+        "x".repeat(140)
+    );
+    let message = MESSAGE
+        .replace("</PmtInfId>", &format!("</PmtInfId><PmtMtd>TRF</PmtMtd>{}", account("Dbtr", EMPLOYER)))
+        .replace("</Amt>", &format!("</Amt>{}{remittance}", account("Cdtr", STAFF[0])));
+    let pay = |from: &str, to: &str| {
+        office.write("m.xml", &message.replace(from, to));
+        office.run("syndic pay-file m.xml $ALICE")
+    };
+    for (from, to, code, reason) in [
+        ("<NbOfTxs>1", "<NbOfTxs>2", "AM18", "NbOfTxs"),
+        ("<CtrlSum>1.50", "<CtrlSum>1.51", "AM10", "CtrlSum"),
+        (">TRF<", ">CHK<", "AG03", "CHK"),
+        ("</DbtrAcct>", "<Ccy>GBP</Ccy></DbtrAcct>", "AM03", "currency conversion"),
+        ("</PmtMtd>", "</PmtMtd><ReqdExctnDt><DtTm>2999-01-01T10:00:00Z</DtTm></ReqdExctnDt>", "DT01", "2999"),
+        ("</Document>", "", "FF01", "cut off"),
+        ("INV-1", "INV-1</Nb></RfrdDocInf><RfrdDocInf><Nb>INV-2".repeat(20).as_str(), "NARR", "at most 140"),
+    ] {
+        let (said, report) = (pay(from, to), office.read("m.xml.M.pain.002.xml"));
+        assert!(said.status == 2 && said.err.contains(reason), "{to}: {said:?}");
+        assert!(report.contains("<GrpSts>RJCT") && report.contains(&format!("<Cd>{code}</Cd>")), "{to}: {report}");
+    }
+    assert_eq!(office.received(), [0, 0]);
+    let paid = pay("<PmtMtd>", "<PmtMtd>").done();
+    assert!(paid.err.contains("is cut to 140 characters"), "{paid:?}");
+    let statement = office.run(&format!("syndic statement {} --format csv", STAFF[0])).done().out;
+    assert!(statement.contains("RF18539007547034 INV-1 xxx"), "{statement}");
+    assert_eq!(pay(">TRF<", ">CHK<").status, 2);
+    assert!(office.read("m.xml.M.pain.002.xml").contains("<GrpSts>ACSC"));
+    assert!(office.read("m.xml.M.pain.002.xml.rejected.xml").contains("<GrpSts>RJCT"));
 }
 
 /// In hundred-thousandths, the finest unit of ISO 20022.

@@ -45,6 +45,14 @@ impl Office {
         assert!(said.status != 0 && format!("{}{}", said.out, said.err).contains(reason), "{script}: {said:?}");
     }
 
+    /// Expects a command with `--json` to stop at the duplicate check, and gives all that it printed.
+    #[track_caller]
+    pub(super) fn stopped_as_similar(&self, script: &str) -> String {
+        let said = self.run(script);
+        assert!(said.status == 2 && said.out.contains("similar_order"), "{script}: {said:?}");
+        format!("{}{}", said.out, said.err)
+    }
+
     pub(super) fn write(&self, name: &str, content: &str) {
         std::fs::write(self.0.path(name), content).unwrap();
     }

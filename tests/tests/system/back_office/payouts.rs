@@ -15,6 +15,13 @@ fn each_line_has_its_own_outcome_and_proof_and_is_paid_once_on_either_path() {
     assert_eq!([&paid["paid"], &paid["paid_before"]], [297, 3]);
     assert!(office.audit() - entries < 297 + 20, "a line leaves one entry, and a chunk two");
     assert_eq!(office.json("tail -2 all.csv >> again.csv; $PAY again.csv --run dec")["paid_before"], 5);
+    let by_hand = format!(
+        "syndic transfer 0.10 EUR --from $EMPLOYER --to {} --run dec --order S200 --end-to-end-id E-200 \
+         --remittance '=Salary 200' $ALICE",
+        STAFF[0]
+    );
+    assert!(office.run(&by_hand).done().out.starts_with("already paid, not paid again"));
+    office.refused(&by_hand.replace("0.10", "0.11"), "already paid with different details");
     assert_eq!(office.received(), [1500, 1500]);
 
     let payment = office.payment("E-200");
@@ -25,7 +32,8 @@ fn each_line_has_its_own_outcome_and_proof_and_is_paid_once_on_either_path() {
     office.refused(&format!("sed -i s/S200/S201/ line.json; {verify}"), "false");
 
     office.run(&format!("syndic account freeze {} --grade hold-all $CD", STAFF[1])).done();
-    let said = office.run("$PAY all.csv --run jan --status-report status.xml");
+    office.refused("$PAY all.csv --run jan", "similar_order");
+    let said = office.run("$PAY all.csv --run jan --allow-similar --status-report status.xml");
     assert_eq!((said.status, &said.json()["paid"], &said.json()["refused"]), (1, &150.into(), &150.into()));
     assert_eq!(office.read("status.xml").matches("<Cd>AC06</Cd>").count(), 150);
     assert_eq!(office.available(EMPLOYER), 100_000 - 4500);
@@ -83,6 +91,21 @@ fn a_payee_returns_a_payment_at_most_once_in_full() {
     office.run(&format!("syndic return {first} 0.06 --sequence 2 $BOB; syndic refund {second} 0.10 $BOB")).done();
     office.refused(&format!("syndic return {second} 0.01 --sequence 2 $BOB"), "already returned in full");
     assert_eq!(office.received(), [30, 50]);
-    assert_eq!(office.json("$PAY a.csv --run dec")["paid_before"], 10);
+    let third = office.payment("E-4");
+    office.run(&format!("syndic recall {third} --code DUPL $ALICE")).done();
+    let again = office.json("$PAY a.csv --run dec");
+    assert_eq!([&again["paid_before"], &again["returned"], &again["recalled"]], [10, 2, 1], "{again}");
+    assert!(office.read("a.csv.dec.result.csv").contains("returned"));
+    a_returned_payment_is_replaced_once_under_a_new_id(&office);
     office.audit();
+}
+
+fn a_returned_payment_is_replaced_once_under_a_new_id(office: &Office) {
+    let replaced = office.json("sed -i s/^S0,/NEW,/ a.csv; $PAY a.csv --run dec");
+    assert_eq!([&replaced["paid"], &replaced["paid_before"]], [1, 9], "{replaced}");
+    assert!(replaced["warnings"].to_string().contains("was returned in full"), "{replaced}");
+    assert_eq!(office.json("$PAY a.csv --run dec")["paid_before"], 10);
+    office.stopped_as_similar("sed -i s/^NEW,/NEWER,/ a.csv; $PAY a.csv --run dec");
+    assert_eq!(office.json("$PAY a.csv --run dec --only-new")["paid_before"], 10);
+    assert_eq!(office.received(), [40, 50]);
 }

@@ -84,9 +84,35 @@ fn another_spelling_of_a_paid_order_stops_and_equal_rows_only_warn() {
     check(&office.transfer("1", &["--run", "Dec-2026", "--order", "0001 "]), 2, &["looks like order \"0001\""]);
     assert_eq!(office.received(), 300);
     check(&office.pay("1,1,2,1.00,a\n", "Dec-2026", &["--allow-similar"]), 0, &["1 paid"]);
-    check(&office.pay(rows, "Jan-2027", &[]), 0, &["2 paid", "warning: 3 orders with the same ids"]);
+    check(&office.pay(rows, "Jan-2027", &[]), 2, &["of run \"Dec-2026\"", "--only-new"]);
+    check(&office.pay(rows, "Jan-2027", &["--only-new"]), 0, &["0 paid, 2 paid before"]);
+    check(&office.pay(rows, "Jan-2027", &["--allow-similar"]), 0, &["2 paid"]);
     check(&office.pay("A,1,2,1.00,x\nB,1,2,1.00,x\n", "equal", &[]), 0, &["2 paid", "warning: line 3: the same payee"]);
     assert_eq!(office.received(), 900);
+
+    // An invoice that was paid by hand is paid in no other way, but a retry is answered as before.
+    let invoice = ["--end-to-end-id", "INV-77"];
+    let first = office.transfer("7", &[&invoice[..], &["--json"]].concat()).done().json();
+    office.received();
+    check(&office.transfer("7", &invoice), 2, &["end-to-end id \"INV-77\"", "--allow-similar"]);
+    office.transfer("7", &[&invoice[..], &["--reference", first["reference"].as_str().unwrap()]].concat()).done();
+    check(&office.pay("INV-77,1,2,7.00,x\n", "invoices", &[]), 2, &["looks like the payment"]);
+    for command in [["hold", "reserve"], ["standing-order", "create"]] {
+        let terms = ["INV-77", "7", "EUR", "--from", &office.payer, "--to", &office.payee];
+        check(&office.by("alice", &[&command[..], &terms[..]].concat()), 2, &["looks like the payment"]);
+    }
+    assert_eq!(office.received(), 1600);
+
+    // A restricted key pays a file by single transfers, up to its daily limit.
+    let clerk = office.network.new_key("clerk.key");
+    let grant = ["restricted-key", "grant", &office.payer, &clerk, "--allow", "transfer", "--daily-limit", "4 EUR"];
+    office.by("alice", &grant).done();
+    office.received();
+    let (file, layout) = (office.network.argument("clerk.csv"), office.network.argument("layout.toml"));
+    let rows = [1, 2, 3, 4, 5].map(|id| format!("{id},1,2,1.00,fee {id}\n")).concat();
+    std::fs::write(&file, format!("{HEADINGS}\n{rows}")).unwrap();
+    let said = office.by("clerk", &["pay-file", &file, "--layout", &layout, "--run", "fees"]);
+    check(&said, 1, &["may pay 4.00 EUR more today", "4 paid, 0 paid before, 1 refused"]);
 }
 
 #[test]
@@ -98,7 +124,11 @@ fn a_dry_run_predicts_the_real_one() {
     let rows = "1,1,2,60.00,a\n2,1,2,60.00,b\n3,1,2,30.00,c\n4,1,3,1.00,d\n5,1,4,1.00,e\n";
     let predicted = ["2 would be paid, 3 would be refused", "needs 50.00 EUR more", "is frozen", "is closed"];
     check(&office.pay(rows, "r", &["--dry-run"]), 1, &predicted);
-    check(&office.pay(rows, "r", &[]), 1, &["2 paid, 0 paid before, 3 refused"]);
+    check(
+        &office.pay(rows, "r", &[]),
+        1,
+        &["warning: insufficient funds", "require 152.00 EUR", "2 paid, 0 paid before, 3 refused"],
+    );
     office.by("AB", &["account", "freeze", &office.payer]).done();
     check(&office.pay("6,1,2,1.00,f\n", "r", &["--dry-run"]), 1, &[&format!("the payer {} is frozen", office.payer)]);
 }

@@ -131,6 +131,11 @@ fn check_payroll(environment: &str) {
     assert_eq!([&report["paid"], &report["paid_in_second_run"]], [80, 0], "{report}");
     assert_eq!(report["outside_reader"]["debits"], report["total"], "{report}");
     assert_eq!(report["validated"].as_array().unwrap().len(), 3, "{report}");
+    assert_eq!([&report["mt940"], &report["bai2"]], [&report["outside_reader"]; 2], "{report}");
+    let days = [&report["prepared_on"], &report["approved_on"][0], &report["approved_on"][1], &report["paid_on"]];
+    assert!(days.map(|day| day.as_str().unwrap()).is_sorted_by(|day, next| day < next), "{report}");
+    assert_eq!(report["return"]["in_camt_053"]["order"], "SALARY-0007", "{report}");
+    assert_eq!(report["return"]["in_exceptions"], report["return"]["in_camt_053"], "{report}");
 }
 
 #[test]

@@ -73,8 +73,18 @@ fn the_examples_of_the_guide_to_payment_files_work() {
 }
 
 #[test]
+fn the_examples_of_the_guide_to_approvals_work() {
+    assert!(follow("docs/integrate/approvals.md").contains("of AB69-5001: cancelled"));
+}
+
+#[test]
 fn the_examples_of_the_guide_to_statements_work() {
     assert!(follow("docs/integrate/statements.md").contains("true: statement"));
+}
+
+#[test]
+fn the_examples_of_the_guide_to_reconciliation_work() {
+    assert!(follow("docs/integrate/reconciliation.md").contains("INV-18"));
 }
 
 #[test]
