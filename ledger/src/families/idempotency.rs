@@ -115,7 +115,7 @@ pub fn is_repeat(first: &State, instructions: &[AnyInstruction]) -> bool {
         || first.instructions == details_digest(instructions)
 }
 
-/// The digest of instructions without the fields that a client chooses anew on each attempt: the providers and the limit of a
+/// The digest of instructions without the fields that can change with each attempt: the providers and the limit of a
 /// conversion, and the refund deadline of a transfer. It does not matter whether an approval request runs them.
 fn details_digest(instructions: &[AnyInstruction]) -> Digest {
     let mut details = instructions.to_vec();

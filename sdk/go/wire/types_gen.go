@@ -703,7 +703,7 @@ type ApprovalsRefusalNotAsApproved struct{}
 
 // ApprovalsState: A request.
 type ApprovalsState struct {
-	// What is to be approved.
+	// The terms to approve.
 	Terms ApprovalsTerms
 	// The digest of the owner's keys at submission. The request is void once they change.
 	Keys Digest
@@ -744,7 +744,7 @@ type ApprovalsStatusRejected PublicKey
 // ApprovalsStatusExpired: It was approved, but expired before it could execute.
 type ApprovalsStatusExpired struct{}
 
-// ApprovalsTerms: What is to be approved.
+// ApprovalsTerms: The terms to approve.
 type ApprovalsTerms struct {
 	// The account or institution whose keys approve, and for which the instructions act.
 	Owner Actor

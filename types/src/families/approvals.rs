@@ -30,7 +30,7 @@ pub type Reference = Text<REFERENCE_BYTES_MAX>;
 /// Some keys of an owner.
 pub type Keys = List<PublicKey, KEYS_MAX>;
 
-/// What is to be approved.
+/// The terms to approve.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Terms {
     /// The account or institution whose keys approve, and for which the instructions act.
@@ -127,7 +127,7 @@ impl Key {
 pub struct State {
     /// The format.
     pub version: Version<1>,
-    /// What is to be approved.
+    /// The terms to approve.
     pub terms: Terms,
     /// The digest of the owner's keys at submission. The request is void once they change.
     pub keys: Digest,

@@ -26,7 +26,7 @@ texts! {
 }
 
 mirror! {
-    /// What is to be approved.
+    /// The terms to approve.
     struct ApprovalTerms = Terms {
         /// The account or institution whose keys approve, and for which the instructions act.
         owner: ActorText,
@@ -196,7 +196,7 @@ pub struct Obstacle {
 /// An approval request.
 #[json]
 pub struct ApprovalRequest {
-    /// What is to be approved. An approval repeats it.
+    /// The terms to approve. An approval repeats it.
     pub terms: ApprovalTerms,
     /// Its status.
     pub status: ApprovalStatus,

@@ -34,7 +34,7 @@ pub enum InstructionJson {
         payer: AccountText,
         /// The payer's reference for the standing order.
         reference: IdText,
-        /// What is paid, and when.
+        /// The terms of the standing order.
         terms: StandingOrderTerms,
         /// Up to 520 ascending dates, in milliseconds since 1970. `first` and `count` of the terms must agree with them.
         dates: Vec<Whole>,

@@ -18,7 +18,7 @@ use syndic_types::asset::AssetCode;
 use syndic_types::instruction::PaymentId;
 use syndic_types::numbers::Amount;
 
-/// What is known of a statement beyond its JSON form.
+/// The details of a statement that its JSON form lacks.
 #[derive(Debug, Default)]
 pub(crate) struct Background {
     /// The ledger's time when the statement was made.

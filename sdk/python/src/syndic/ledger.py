@@ -1050,7 +1050,7 @@ APPROVALS_STATUS: codec.Codec[ApprovalsStatus] = codec.Union(
 class ApprovalsState:
     """A request."""
 
-    #: What is to be approved.
+    #: The terms to approve.
     terms: ApprovalsTerms
     #: The digest of the owner's keys at submission. The request is void once they change.
     keys: Digest

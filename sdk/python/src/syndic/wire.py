@@ -3751,7 +3751,7 @@ FIRM_QUOTE_INSTRUCTION: codec.Codec[FirmQuoteInstruction] = codec.Union(
 
 @dataclass(frozen=True, kw_only=True)
 class ApprovalsTerms:
-    """What is to be approved."""
+    """The terms to approve."""
 
     #: The account or institution whose keys approve, and for which the instructions act.
     owner: Actor

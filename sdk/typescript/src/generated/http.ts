@@ -2604,7 +2604,7 @@ export interface components {
             submitted: components["schemas"]["Whole"];
             /** @description The key that submitted it. */
             submitted_by: components["schemas"]["PublicKeyText"];
-            /** @description What is to be approved. An approval repeats it. */
+            /** @description The terms to approve. An approval repeats it. */
             terms: components["schemas"]["ApprovalTerms"];
             /** @description The transaction that submitted it. */
             transaction: components["schemas"]["DigestText"];
@@ -2619,7 +2619,7 @@ export interface components {
          * @enum {string}
          */
         ApprovalStatus: "pending" | "approved" | "executed" | "rejected" | "expired" | "void";
-        /** @description What is to be approved. */
+        /** @description The terms to approve. */
         ApprovalTerms: {
             /** @description Until when it can be approved and executed, in milliseconds since 1970. */
             expires: components["schemas"]["Whole"];
@@ -6846,7 +6846,7 @@ export interface components {
             payer: components["schemas"]["AccountText"];
             /** @description The payer's reference for the standing order. */
             reference: components["schemas"]["IdText"];
-            /** @description What is paid, and when. */
+            /** @description The terms of the standing order. */
             terms: components["schemas"]["StandingOrderTerms"];
         };
         /** @description A page of payments. It can be empty even if more pages follow. */

@@ -587,7 +587,7 @@ export type ApprovalsRefusal =
 
 /** A request. */
 export interface ApprovalsState {
-  /** What is to be approved. */
+  /** The terms to approve. */
   terms: ApprovalsTerms;
   /** The digest of the owner's keys at submission. The request is void once they change. */
   keys: Digest;
@@ -627,7 +627,7 @@ export type ApprovalsStatus =
   /** It was approved, but expired before it could execute. */
   | { type: 'Expired' };
 
-/** What is to be approved. */
+/** The terms to approve. */
 export interface ApprovalsTerms {
   /** The account or institution whose keys approve, and for which the instructions act. */
   owner: Actor;

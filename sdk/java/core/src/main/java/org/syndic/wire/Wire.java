@@ -1884,7 +1884,7 @@ public final class Wire {
     /**
      * A request.
      *
-     * @param terms What is to be approved.
+     * @param terms The terms to approve.
      * @param keys The digest of the owner's keys at submission. The request is void once they change.
      * @param submittedBy The key that submitted it.
      * @param transaction The transaction that submitted it.
@@ -2014,7 +2014,7 @@ public final class Wire {
     }
 
     /**
-     * What is to be approved.
+     * The terms to approve.
      *
      * @param owner The account or institution whose keys approve, and for which the instructions act.
      * @param reference The owner's name for the request. It is not empty, and serves once.
