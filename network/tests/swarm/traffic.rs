@@ -43,12 +43,33 @@ fn largest_batch(sequence: u64) -> Batch {
     content.sign(&secret(1))
 }
 
+/// Publishes probes from the first node until each of the others has received the same one directly. Gossip does not
+/// repeat a batch that was published before a peer subscribed, or on the surplus one of two simultaneous connections.
+async fn wait_for_subscriptions(nodes: &mut [Node]) {
+    for probe in 0..100u8 {
+        publish(&nodes[0], vec![probe]).await;
+        let receiving = nodes[1..].iter_mut().map(async |node| {
+            loop {
+                let came = node.events.batches.recv().await.unwrap();
+                node.handle.report_batch(came.token, Verdict::Ignore);
+                if came.bytes == [probe] {
+                    break;
+                }
+            }
+        });
+        if tokio::time::timeout(Duration::from_millis(500), futures::future::join_all(receiving)).await.is_ok() {
+            return;
+        }
+    }
+    panic!("a connected peer never subscribed to batches");
+}
+
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_batch_reaches_everybody_once_and_the_largest_does_too() {
     let mut nodes = connected_nodes(4).await;
+    wait_for_subscriptions(&mut nodes).await;
     for bytes in [b"a small one".to_vec(), vec![7; BATCH_BYTES_MAX]] {
         publish(&nodes[0], bytes.clone()).await;
-        // At once: who is not subscribed yet gets it only when another one has accepted it.
         let taking = nodes[1..].iter_mut().map(async |node| {
             let came = soon("the batch", node.events.batches.recv()).await;
             assert_eq!(came.bytes, bytes);
