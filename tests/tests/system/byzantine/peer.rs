@@ -92,7 +92,8 @@ fn a_member_that_lies_about_views_votes_and_blocks_changes_nothing_and_is_shown(
             }
             assert!(link.is_down_within(SOON).await);
             let again = scene.liar.dial(0, Answers::Never).await;
-            if !again.is_up_within(Duration::from_secs(2)).await {
+            // The node refuses a banned peer only after the handshake, so the link may look connected for a moment.
+            if !again.is_up_within(Duration::from_secs(2)).await || again.is_down_within(Duration::from_secs(3)).await {
                 return true;
             }
             link = again;
