@@ -5,6 +5,8 @@
 //! - the value of every key, and where it comes from, can be printed ([`Config::effective`]).
 
 mod access;
+#[doc(hidden)]
+pub mod features;
 mod keys;
 
 pub use access::{AccessConfig, CertificateFiles, Endpoint, OidcConfig, PublicConfig, is_secure_url};
@@ -197,7 +199,7 @@ impl Config {
         values.take_file(path, &text)?;
         values.take_overrides(environment, flags)?;
         let config = values.check(path.parent().unwrap_or_else(|| Path::new(".")))?;
-        Ok(Self { file: Some(path.to_owned()), ..config })
+        Self { file: Some(path.to_owned()), ..config }.check_features()
     }
 
     /// Reads the file again, with the same overrides.
@@ -215,8 +217,7 @@ impl Config {
     /// The file of the account holders' names, if one is set. Internal to Syndic's crates.
     #[doc(hidden)]
     pub fn customer_names(&self) -> Option<PathBuf> {
-        let (_, path, _) = self.effective.iter().find(|(key, path, _)| *key == "customer_names" && !path.is_empty())?;
-        Some(self.file.as_deref().and_then(Path::parent).unwrap_or(Path::new(".")).join(path))
+        self.setting_path("customer_names")
     }
 
     /// Reads the text of a file that nothing overrides; `path` is only where it would lie.
@@ -226,7 +227,7 @@ impl Config {
     pub fn parse(path: &Path, text: &str) -> Result<Self, ConfigError> {
         let mut values = Values::default();
         values.take_file(path, text)?;
-        values.check(path.parent().unwrap_or_else(|| Path::new(".")))
+        values.check(path.parent().unwrap_or_else(|| Path::new(".")))?.check_features()
     }
 }
 

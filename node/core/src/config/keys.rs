@@ -15,6 +15,24 @@ pub const KEYS: &[Key] = &[
         meaning: "path of the node key file; the key identifies this node to its peers",
     },
     Key {
+        name: "journal",
+        default: Some(""),
+        meaning: "directory of the vote journal, if it is not `journal` in the data directory; to change it, stop \
+                  the node and move the journal there",
+    },
+    Key {
+        name: "link_key",
+        default: Some(""),
+        meaning: "path of the key file under which this machine connects to its peers, if it is the second machine \
+                  of its institution; it signs batches with `node_key`",
+    },
+    Key {
+        name: "key_wrap",
+        default: Some(""),
+        meaning: "PKCS#11 URI (pkcs11:...) of the key that wraps the vote key and the node key on disk",
+    },
+    Key { name: "key_wrap_pin", default: Some(""), meaning: "path of the file that holds the PIN for `key_wrap`" },
+    Key {
         name: "listen",
         default: Some("127.0.0.1:7000"),
         meaning: "address and port on which the node accepts connections from peers",
@@ -141,6 +159,17 @@ pub const KEYS: &[Key] = &[
                   offline",
     },
     Key {
+        name: "replicas",
+        default: Some(""),
+        meaning: "comma-separated node keys of the replicas that may follow this node",
+    },
+    Key {
+        name: "upstream",
+        default: Some(""),
+        meaning: "comma-separated nodes of the same institution as KEY@host:port; makes this node a replica that \
+                  follows them",
+    },
+    Key {
         name: "observe",
         default: Some("false"),
         meaning: "if true, the node follows the chain without a vote journal and never votes; use it when the vote \
@@ -168,6 +197,12 @@ pub const KEYS: &[Key] = &[
         default: Some("snapshot"),
         meaning: "how a node without a chain starts: `snapshot` uses state sync; `genesis` executes every block and so \
                   has the full history",
+    },
+    Key {
+        name: "backfill",
+        default: Some("off"),
+        meaning: "history that the node fetches from its peers in the background: `off`, `genesis` for all of it, or \
+                  the date (YYYY-MM-DD) from which it is needed",
     },
     Key {
         name: "rejoin_after",
