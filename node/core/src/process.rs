@@ -8,6 +8,8 @@ pub mod file_error;
 pub mod free_space;
 pub mod latencies;
 pub mod log_queue;
+#[doc(hidden)]
+pub mod machines;
 pub mod run_error;
 pub mod status;
 pub mod supervisor;

@@ -1,6 +1,7 @@
 //! The status and metrics that the node's threads publish. Readers get the latest published value, and never wait for
 //! the publishing thread to respond.
 
+use super::machines::Machines;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
@@ -139,6 +140,7 @@ pub struct StatusBoard {
     evidence: Mutex<Vec<Evidence>>,
     fault: Mutex<Option<Fault>>,
     lack: Mutex<Option<String>>,
+    machines: Mutex<Machines>,
     is_resting: AtomicBool,
     /// The newest attested height.
     pub attested: AtomicU64,
@@ -290,6 +292,18 @@ impl StatusBoard {
     /// Why this node cannot catch up, or else why the validators cannot make progress, with advice for the operator.
     pub fn lack(&self) -> Option<String> {
         read(&self.lack).flatten().or_else(|| self.agreement()?.disagreement)
+    }
+
+    /// Updates the links to the institution's other machines. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn post_machines(&self, change: impl FnOnce(&mut Machines)) {
+        write(&self.machines, change);
+    }
+
+    /// The links to the institution's other machines. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn machines(&self) -> Machines {
+        read(&self.machines).unwrap_or_default()
     }
 
     /// How far this node's clock is ahead of the median of its peers' clocks, in milliseconds, from their reports of

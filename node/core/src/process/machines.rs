@@ -1,0 +1,30 @@
+//! This node's links to the other machines of its institution, for its status and its metrics. Internal to Syndic's crates.
+
+use syndic_types::numbers::Height;
+use syndic_types::signature::PublicKey;
+
+/// The link to one machine.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct MachineLink {
+    /// The key under which the machine connects.
+    pub key: PublicKey,
+    /// Whether it is connected now.
+    pub is_connected: bool,
+    /// Its address, if known.
+    pub address: Option<String>,
+    /// The final height that it reported last.
+    pub height: Option<Height>,
+}
+
+/// All such links, connected or not.
+#[derive(Debug, Clone, Default)]
+pub struct Machines {
+    /// The nodes that this one follows. A node is a replica if it has any.
+    pub upstreams: Vec<MachineLink>,
+    /// The replicas that may follow this node.
+    pub replicas: Vec<MachineLink>,
+    /// The other machine of a validator and its standby.
+    pub partner: Option<MachineLink>,
+    /// Whether this machine holds the registered standby's vote key.
+    pub is_standby: bool,
+}
