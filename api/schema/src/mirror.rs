@@ -4,7 +4,7 @@
 use crate::field_error::FieldError;
 use crate::number::Whole;
 use syndic_types::codec::List;
-use syndic_types::numbers::{Amount, Timestamp};
+use syndic_types::numbers::{Amount, Epoch, Timestamp};
 
 /// The JSON form of a value.
 pub trait Written<T> {
@@ -45,6 +45,7 @@ same! {
     u32: u32 = Clone::clone, Clone::clone;
     Whole: u64 = |own: &u64| Whole(*own), |json: &Whole| json.0;
     Whole: Amount = |own: &Amount| Whole(own.get()), |json: &Whole| Amount::new(json.0);
+    Whole: Epoch = |own: &Epoch| Whole(own.get()), |json: &Whole| Epoch::new(json.0);
     Whole: Timestamp = |own: &Timestamp| Whole(own.get()), |json: &Whole| Timestamp::new(json.0);
 }
 
@@ -165,9 +166,29 @@ macro_rules! mirror {
 }
 pub(crate) use mirror;
 
-/// The items of `FamilyJson` that are the same for every family whose instructions and events are mirrored.
+/// The items of `FamilyJson` that are the same for every family whose instructions and events are mirrored, or that has no
+/// events. After `with repeats`, the family itself says which earlier transaction a refusal names.
 macro_rules! mirrored_family {
     () => {
+        $crate::mirror::mirrored_family!(@instructions);
+        $crate::mirror::mirrored_family!(@no_repeats);
+
+        fn event(event: &Event) -> Option<EventJson> {
+            Some($crate::mirror::Written::of(event))
+        }
+    };
+    (without events) => {
+        $crate::mirror::mirrored_family!(without events, with repeats);
+        $crate::mirror::mirrored_family!(@no_repeats);
+    };
+    (without events, with repeats) => {
+        $crate::mirror::mirrored_family!(@instructions);
+
+        fn event(_: &Event) -> Option<EventJson> {
+            None
+        }
+    };
+    (@instructions) => {
         type Instruction = Instruction;
         type Refusal = Refusal;
         type Event = Event;
@@ -180,11 +201,8 @@ macro_rules! mirrored_family {
         fn write(instruction: &Instruction) -> Self {
             $crate::mirror::Written::of(instruction)
         }
-
-        fn event(event: &Event) -> Option<EventJson> {
-            Some($crate::mirror::Written::of(event))
-        }
-
+    };
+    (@no_repeats) => {
         fn first_transaction(_: &Refusal) -> Option<syndic_types::transaction::TransactionId> {
             None
         }

@@ -5,7 +5,7 @@ use super::idempotency::ActorText;
 use crate::field_error::FieldError;
 use crate::keys::WeightedKey;
 use crate::lookup::{Details, Lookup};
-use crate::mirror::{Read, Written, mirror};
+use crate::mirror::{Read, Written, mirror, mirrored_family};
 use crate::number::Whole;
 use crate::text::{DigestText, Format, HexText, PublicKeyText, ReasonText, texts};
 use syndic_api_schema_derive::json;
@@ -123,22 +123,7 @@ fn terms_text(terms: &Terms) -> String {
 }
 
 impl FamilyJson for InstructionJson {
-    type Instruction = Instruction;
-    type Refusal = Refusal;
-    type Event = Event;
-    type EventJson = EventJson;
-
-    fn read(&self) -> Result<Instruction, FieldError> {
-        self.read_as("kind")
-    }
-
-    fn write(instruction: &Instruction) -> Self {
-        Self::of(instruction)
-    }
-
-    fn event(_: &Event) -> Option<EventJson> {
-        None
-    }
+    mirrored_family!(without events, with repeats);
 
     fn describe(instruction: &Instruction, _: &Money<'_>) -> String {
         match instruction {

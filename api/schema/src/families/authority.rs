@@ -1,14 +1,12 @@
 //! The suspension of consents, and the successors of removed institutions, as JSON.
 
 use crate::families::FamilyJson;
-use crate::field_error::FieldError;
 use crate::lookup::{Details, Lookup};
-use crate::mirror::{Read, Written, mirror};
+use crate::mirror::{mirror, mirrored_family};
 use crate::text::AccountText;
 use syndic_api_schema_derive::json;
 use syndic_types::families::authority::{Event, Instruction, Refusal};
 use syndic_types::families::refusal::Money;
-use syndic_types::transaction::TransactionId;
 
 /// Lists what lets others debit an account later ([`ConsentsQuery`], [`ConsentPage`]).
 pub const CONSENTS: &str = "/v1/consents";
@@ -34,22 +32,7 @@ mirror! {
 pub enum EventJson {}
 
 impl FamilyJson for InstructionJson {
-    type Instruction = Instruction;
-    type Refusal = Refusal;
-    type Event = Event;
-    type EventJson = EventJson;
-
-    fn read(&self) -> Result<Instruction, FieldError> {
-        self.read_as("kind")
-    }
-
-    fn write(instruction: &Instruction) -> Self {
-        Self::of(instruction)
-    }
-
-    fn event(_: &Event) -> Option<EventJson> {
-        None
-    }
+    mirrored_family!(without events);
 
     fn describe(instruction: &Instruction, _: &Money<'_>) -> String {
         let Instruction::Suspend { account } = instruction;
@@ -58,10 +41,6 @@ impl FamilyJson for InstructionJson {
 
     fn details(_: &Instruction, _: Lookup<'_>) -> Details {
         Details::default()
-    }
-
-    fn first_transaction(_: &Refusal) -> Option<TransactionId> {
-        None
     }
 }
 

@@ -1,15 +1,13 @@
 //! Unpaid coupons and principal, and the funding of distributions, as JSON.
 
 use crate::families::FamilyJson;
-use crate::field_error::FieldError;
 use crate::lookup::{Details, Lookup};
-use crate::mirror::{Read, Written, mirror};
+use crate::mirror::{mirror, mirrored_family};
 use crate::number::Whole;
 use crate::text::{AccountText, AssetText};
 use syndic_api_schema_derive::json;
 use syndic_types::families::entitlement::{ClaimId, Event, Instruction, Refusal};
 use syndic_types::families::refusal::Money;
-use syndic_types::transaction::TransactionId;
 
 /// Lists what a holder can still claim ([`ClaimsQuery`], [`ClaimPage`]).
 pub const CLAIMS: &str = "/v1/claims";
@@ -54,22 +52,7 @@ mirror! {
 pub enum EventJson {}
 
 impl FamilyJson for InstructionJson {
-    type Instruction = Instruction;
-    type Refusal = Refusal;
-    type Event = Event;
-    type EventJson = EventJson;
-
-    fn read(&self) -> Result<Instruction, FieldError> {
-        self.read_as("kind")
-    }
-
-    fn write(instruction: &Instruction) -> Self {
-        Self::of(instruction)
-    }
-
-    fn event(_: &Event) -> Option<EventJson> {
-        None
-    }
+    mirrored_family!(without events);
 
     fn describe(instruction: &Instruction, _: &Money<'_>) -> String {
         let Instruction::Claim { claim: ClaimId { asset, account, payer, currency }, to } = instruction;
@@ -81,10 +64,6 @@ impl FamilyJson for InstructionJson {
 
     fn details(_: &Instruction, _: Lookup<'_>) -> Details {
         Details::default()
-    }
-
-    fn first_transaction(_: &Refusal) -> Option<TransactionId> {
-        None
     }
 }
 

@@ -2,14 +2,12 @@
 
 use super::fx::{FxQuote, quote_text};
 use crate::families::FamilyJson;
-use crate::field_error::FieldError;
 use crate::lookup::{Details, Lookup};
-use crate::mirror::{Read, Written, mirror};
+use crate::mirror::{mirror, mirrored_family};
 use crate::text::{AccountText, AssetText};
 use syndic_api_schema_derive::json;
 use syndic_types::families::firm_quote::{Event, Instruction, Refusal};
 use syndic_types::families::refusal::Money;
-use syndic_types::transaction::TransactionId;
 
 /// Returns whether a quote is firm and funded ([`QuoteStatusQuery`], [`QuoteStatus`]).
 pub const QUOTE_STATUS: &str = "/v1/quote-status";
@@ -55,22 +53,7 @@ mirror! {
 pub enum EventJson {}
 
 impl FamilyJson for InstructionJson {
-    type Instruction = Instruction;
-    type Refusal = Refusal;
-    type Event = Event;
-    type EventJson = EventJson;
-
-    fn read(&self) -> Result<Instruction, FieldError> {
-        self.read_as("kind")
-    }
-
-    fn write(instruction: &Instruction) -> Self {
-        Self::of(instruction)
-    }
-
-    fn event(_: &Event) -> Option<EventJson> {
-        None
-    }
+    mirrored_family!(without events);
 
     fn describe(instruction: &Instruction, money: &Money<'_>) -> String {
         match instruction {
@@ -87,10 +70,6 @@ impl FamilyJson for InstructionJson {
 
     fn details(_: &Instruction, _: Lookup<'_>) -> Details {
         Details::default()
-    }
-
-    fn first_transaction(_: &Refusal) -> Option<TransactionId> {
-        None
     }
 }
 

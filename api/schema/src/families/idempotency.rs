@@ -3,7 +3,7 @@
 use super::FamilyJson;
 use crate::field_error::FieldError;
 use crate::lookup::{Details, Lookup};
-use crate::mirror::{Read, Written, mirror};
+use crate::mirror::{Read, Written, mirror, mirrored_family};
 use crate::text::{Format, texts};
 use syndic_api_schema_derive::json;
 use syndic_types::codec::Text;
@@ -74,22 +74,7 @@ mirror! {
 pub enum EventJson {}
 
 impl FamilyJson for InstructionJson {
-    type Instruction = Instruction;
-    type Refusal = Refusal;
-    type Event = Event;
-    type EventJson = EventJson;
-
-    fn read(&self) -> Result<Instruction, FieldError> {
-        self.read_as("kind")
-    }
-
-    fn write(instruction: &Instruction) -> Self {
-        Self::of(instruction)
-    }
-
-    fn event(_: &Event) -> Option<EventJson> {
-        None
-    }
+    mirrored_family!(without events, with repeats);
 
     fn describe(Instruction::Claim { by, key }: &Instruction, _: &Money<'_>) -> String {
         format!("idempotency key {key:?} of {by}")
