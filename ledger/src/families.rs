@@ -37,6 +37,7 @@ mod request;
 mod restricted_key;
 mod sealed;
 pub(crate) mod settlement;
+mod standby;
 pub(crate) mod standing_order;
 mod validator;
 pub(crate) mod voucher;

@@ -12,7 +12,7 @@ use syndic_types::families::{
     agreement, alias, attestation, campaign, contract, distribution, fx, kyc, mandate, payment_return, payout, policy,
     settlement,
 };
-use syndic_types::families::{approvals, authority, entitlement, firm_quote};
+use syndic_types::families::{approvals, authority, entitlement, firm_quote, standby};
 use syndic_types::gift::GiftState;
 use syndic_types::governance::{AssetCodeState, LastChangeState, ProposalNumber, Setting};
 use syndic_types::hash::Digest;
@@ -402,6 +402,7 @@ impl<'a> Overlay<'a> {
         entitlement(key: entitlement::Key) = StateKey::Entitlement(key) => Entitlement(entitlement::State);
         firm_quote(key: firm_quote::Key) = StateKey::FirmQuote(key) => FirmQuote(firm_quote::State);
         approvals(key: approvals::Key) = StateKey::Approvals(key) => Approvals(approvals::State);
+        standby(key: standby::Key) = StateKey::Standby(key) => Standby(standby::State);
         sponsorship(code: InstitutionCode) = StateKey::Sponsorship(code) => Sponsorship(SponsorshipState);
     }
 }

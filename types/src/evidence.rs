@@ -3,6 +3,7 @@
 
 use crate::block::{self, Block, Proposal};
 use crate::codec::{Decode, Encode};
+use crate::families::standby;
 use crate::hash::Digest;
 use crate::institution::InstitutionCode;
 use crate::numbers::{Epoch, View};
@@ -151,6 +152,16 @@ impl Accusation {
         contradict
             && self.first.is_signed_by(vote_key, &self.set, self.view)
             && self.second.is_signed_by(vote_key, &self.set, self.view)
+    }
+}
+
+impl standby::State {
+    /// Whether evidence against the standby's vote key bans the institution. That key can still have a seat long after a take-over,
+    /// if elections leave the sitting validators in place.
+    pub fn answers_for(&self, accusation: &Accusation, member: &InstitutionState) -> bool {
+        let as_candidate = InstitutionState { candidate: Some(self.candidate), ..member.clone() };
+        // The epoch matters only for former keys.
+        accusation.bars(&as_candidate, None, Epoch::ZERO)
     }
 }
 

@@ -34,6 +34,7 @@ pub mod request;
 pub mod restricted_key;
 pub mod sealed;
 pub mod settlement;
+pub mod standby;
 pub mod standing_order;
 pub mod voucher;
 
@@ -75,7 +76,8 @@ macro_rules! with_families {
                 Entitlement entitlement,
                 FirmQuote firm_quote,
                 Approvals approvals,
-                PaymentOrder payment_order
+                PaymentOrder payment_order,
+                Standby standby
             ]
             $($arguments)*
         }

@@ -189,6 +189,8 @@ contexts! {
     BulkVerification = "syndic 2026 bulk verification v1",
     /// What a person signs for a receipt, a proof or a file that is none of the above.
     Document = "syndic 2026 document v1",
+    /// What a standby's link key signs to prove possession.
+    LinkKey = "syndic 2026 link key v1",
 }
 
 fn keys() -> &'static [blake3::hazmat::ContextKey] {

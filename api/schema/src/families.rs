@@ -24,6 +24,7 @@ pub mod policy;
 pub mod restricted_key;
 pub mod sealed;
 pub mod settlement;
+pub mod standby;
 pub mod standing_order;
 
 use crate::field_error::FieldError;

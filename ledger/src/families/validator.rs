@@ -4,6 +4,8 @@ mod accuse;
 mod candidacy;
 mod history;
 
+pub(crate) use candidacy::check_reveal;
+
 use crate::checks::Rule;
 use crate::execution::restricted::Need;
 use crate::execution::signers::Signers;
@@ -38,6 +40,7 @@ impl Family for Rules {
     fn authorise(instruction: ValidatorInstruction<'_>, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         match instruction {
             ValidatorInstruction::Stand { by, .. } | ValidatorInstruction::Unjail { by } => signers.institution(*by),
+            ValidatorInstruction::Ready { by, .. } if signers.follows_take_over(*by) => signers.standby_of(*by),
             ValidatorInstruction::Ready { by, .. } => vote_key_of(*by, signers),
             ValidatorInstruction::Accuse(_) => Ok(()),
         }

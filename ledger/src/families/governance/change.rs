@@ -7,7 +7,7 @@ use syndic_types::account::{KeySet, KeySetError};
 use syndic_types::asset::AssetCode;
 use syndic_types::codec::{List, Version};
 use syndic_types::families::alias::{self, Alias};
-use syndic_types::families::authority;
+use syndic_types::families::{authority, standby};
 use syndic_types::genesis::Parameters;
 use syndic_types::governance::{Admission, Change};
 use syndic_types::governance::{AssetCodeState, Setting};
@@ -73,8 +73,9 @@ impl Execution<'_, '_> {
                 if let Some(key) = node_key {
                     self.check_unused(*key, None)?;
                 }
+                let has_standby = self.overlay.standby(standby::Key(*institution))?.is_some();
                 self.member(*institution, |member| {
-                    if node_key.is_none() && member.candidate.is_some() {
+                    if node_key.is_none() && (member.candidate.is_some() || has_standby) {
                         return Err(RefusalReason::CandidateWithoutNode(*institution));
                     }
                     member.node_key = *node_key;
@@ -230,7 +231,7 @@ impl Execution<'_, '_> {
         Ok(vec![(StateKey::Parameters, StateValue::Parameters(state))])
     }
 
-    /// Refuses a node or vote key that can't be one, or that somebody uses; `own` is an institution that may go on using its
+    /// Refuses a node, link or vote key that can't be one, or that somebody uses; `own` is an institution that may go on using its
     /// vote key.
     pub(crate) fn check_unused(&mut self, key: PublicKey, own: Option<InstitutionCode>) -> Result<(), Stop> {
         key.check_registrable().map_err(|_| RefusalReason::BadKeys(KeyFault::Unusable))?;
@@ -238,7 +239,8 @@ impl Execution<'_, '_> {
             // Anybody can register any key. A declaration of readiness is signed by it, and so proves possession.
             let counts = own != Some(code) && (member.ready.is_some() || !self.config.vote_keys_need_proof);
             let votes = counts && member.candidate.is_some_and(|candidate| candidate.vote_key == key);
-            if votes || member.node_key == Some(key) {
+            let links = self.overlay.standby(standby::Key(code))?.is_some_and(|standby| standby.link_key == key);
+            if votes || links || member.node_key == Some(key) {
                 return Err(RefusalReason::KeyInUse(code).into());
             }
         }

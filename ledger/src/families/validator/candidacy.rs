@@ -7,6 +7,7 @@
 
 use crate::execution::{Execution, Stop};
 use syndic_types::codec::{List, Version};
+use syndic_types::families::standby;
 use syndic_types::genesis::Candidate;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::receipt::RefusalReason;
@@ -16,6 +17,15 @@ use syndic_types::state::{FormerVoteKeysState, InstitutionState, Readiness, Stat
 
 impl Execution<'_, '_> {
     pub(crate) fn stand(&mut self, by: InstitutionCode, candidate: Option<Candidate>) -> Result<(), Stop> {
+        let standby = self.overlay.standby(standby::Key(by))?;
+        if standby.zip(candidate).is_some_and(|(standby, new)| standby.candidate.vote_key == new.vote_key) {
+            return Err(RefusalReason::KeyInUse(by).into());
+        }
+        self.replace_candidate(by, candidate)
+    }
+
+    /// The effects that `stand` and a take-over share.
+    pub(crate) fn replace_candidate(&mut self, by: InstitutionCode, candidate: Option<Candidate>) -> Result<(), Stop> {
         if let Some(candidate) = candidate {
             self.check_unused(candidate.vote_key, Some(by))?;
             check_reveal(&candidate.reveal)?;
@@ -88,6 +98,6 @@ impl Execution<'_, '_> {
     }
 }
 
-fn check_reveal(reveal: &RevealAnchor) -> Result<(), RefusalReason> {
+pub(crate) fn check_reveal(reveal: &RevealAnchor) -> Result<(), RefusalReason> {
     if (1..=REVEAL_LINKS_MAX).contains(&reveal.links) { Ok(()) } else { Err(RefusalReason::RevealMalformed) }
 }

@@ -1,7 +1,8 @@
-//! The replay of candidacies: the vote key with which each institution stands.
+//! The replay of candidacies: the vote key with which each institution stands, and that of its standby.
 
 use crate::families::replay::Fact::{Known, Unknown};
 use crate::families::replay::{Applied, Entries, Fact, Rebuild};
+use syndic_types::families::standby;
 use syndic_types::genesis::{Candidate, Genesis};
 use syndic_types::governance::Change;
 use syndic_types::instruction::Instruction;
@@ -30,6 +31,18 @@ impl Rebuild for Facts {
     fn replay(entries: &mut Replay, applied: Applied<'_>) {
         match applied.instruction {
             Instruction::Stand { by, candidate } => entries.put(StateKey::Institution(*by), standing(*candidate)),
+            Instruction::Standby(own) => match **own {
+                standby::Instruction::Set { by, standby: registration } => {
+                    let facts = registration.map(|registration| standing(Some(registration.candidate)));
+                    entries.set(StateKey::Standby(standby::Key(by)), facts);
+                }
+                standby::Instruction::TakeOver { by, .. } => {
+                    let (first, second) = (StateKey::Institution(by), StateKey::Standby(standby::Key(by)));
+                    let (former, new) = (entries.remove(first), entries.remove(second));
+                    entries.set(first, new);
+                    entries.set(second, former);
+                }
+            },
             Instruction::Propose { changes, .. } => {
                 for change in changes {
                     if let Change::Admit(admission) = change {
@@ -42,12 +55,15 @@ impl Rebuild for Facts {
     }
 
     fn stored(_: &StateKey, value: &StateValue) -> Option<Self> {
+        if let StateValue::Standby(state) = value {
+            return Some(standing(Some(state.candidate)));
+        }
         let StateValue::Institution(state) = value else { return None };
         // A removal ends the candidacy, and no event shows it.
         (state.status != InstitutionStatus::Removed).then(|| standing(state.candidate))
     }
 
-    /// Which institutions exist is for the replay of governance to say.
+    /// The replays of governance and of standbys say which entries exist.
     fn is_required(&self) -> bool {
         false
     }

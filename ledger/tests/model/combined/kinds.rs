@@ -18,6 +18,8 @@ macro_rules! kinds {
                 $($pattern => Some($name),)*
                 // Only unit tests cover this one.
                 Family::Campaign(_) => None,
+                // It has a model of its own.
+                Family::Standby(_) => None,
                 // Scenario tests and the combinations cover these.
                 Family::Approvals(_) | Family::PaymentOrder(_)
                 | Family::Payout(
