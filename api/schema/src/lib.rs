@@ -19,6 +19,7 @@ mod extended;
 pub mod families;
 pub mod gift;
 pub mod governance;
+pub mod history;
 pub mod institution;
 pub mod instruction;
 pub mod lookup;

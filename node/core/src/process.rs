@@ -1,6 +1,8 @@
 //! The process: its clock, randomness, limits, status and supervision. This is the only clock and randomness of a node.
 
 pub mod alarm;
+#[doc(hidden)]
+pub mod backfill;
 pub mod clock;
 pub mod entropy;
 pub mod fd_limit;

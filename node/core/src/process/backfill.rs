@@ -1,0 +1,125 @@
+//! The target and the progress of the history backfill, shared by its thread, the reload and the API. Internal to Syndic's
+//! crates.
+
+use std::sync::{Mutex, MutexGuard, PoisonError};
+use syndic_types::numbers::{Height, Timestamp};
+use syndic_types::time_text;
+
+/// The `backfill` setting.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub enum Target {
+    /// No history is fetched.
+    #[default]
+    Off,
+    /// The whole history is fetched.
+    Genesis,
+    /// The blocks from this time on are fetched.
+    Since(Timestamp),
+}
+
+impl Target {
+    /// Parses the setting.
+    pub fn parse(text: &str) -> Option<Self> {
+        match text {
+            "off" => Some(Self::Off),
+            "genesis" => Some(Self::Genesis),
+            date => time_text::parse_utc(date).map(Self::Since),
+        }
+    }
+
+    /// The time from which blocks are wanted, if any are.
+    pub const fn time(self) -> Option<Timestamp> {
+        match self {
+            Self::Off => None,
+            Self::Genesis => Some(Timestamp::ZERO),
+            Self::Since(time) => Some(time),
+        }
+    }
+}
+
+impl std::fmt::Display for Target {
+    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        match self {
+            Self::Off => formatter.write_str("off"),
+            Self::Genesis => formatter.write_str("genesis"),
+            Self::Since(time) => formatter.write_str(&time_text::utc(*time)),
+        }
+    }
+}
+
+/// The current activity of the backfill.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub enum Phase {
+    /// It is switched off.
+    #[default]
+    Off,
+    /// It fetches and executes blocks.
+    Executing,
+    /// It adds the verified blocks to the node's history.
+    Storing,
+    /// Its last attempt failed.
+    Stuck,
+    /// The node holds the history that the target and `keep` call for.
+    Done,
+}
+
+impl Phase {
+    /// The name in the API.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Off => "off",
+            Self::Executing => "executing",
+            Self::Storing => "storing",
+            Self::Stuck => "stuck",
+            Self::Done => "done",
+        }
+    }
+}
+
+/// The progress of the backfill.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Report {
+    /// The target that the report is about.
+    pub target: Target,
+    /// The current activity.
+    pub phase: Phase,
+    /// The last block that was executed again.
+    pub executed: Option<Height>,
+    /// Why it is stuck, and what to do.
+    pub reason: Option<String>,
+    /// Whether `keep` ends the history later than the target.
+    pub is_limited_by_keep: bool,
+}
+
+/// The configured target and the latest report.
+#[derive(Debug, Default)]
+pub struct Backfill {
+    target: Mutex<Target>,
+    report: Mutex<Report>,
+}
+
+fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+impl Backfill {
+    /// The configured target.
+    pub fn target(&self) -> Target {
+        *lock(&self.target)
+    }
+
+    /// Changes the target, at the start and at a reload.
+    pub fn set_target(&self, target: Target) {
+        *lock(&self.target) = target;
+    }
+
+    /// The latest report.
+    pub fn report(&self) -> Report {
+        lock(&self.report).clone()
+    }
+
+    /// Replaces the report.
+    pub fn post(&self, report: Report) {
+        *lock(&self.report) = report;
+    }
+}
