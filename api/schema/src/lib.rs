@@ -13,6 +13,7 @@ pub mod auction;
 pub mod audit;
 pub mod block;
 pub mod booking;
+pub mod coverage;
 pub mod election;
 pub mod event;
 mod extended;
