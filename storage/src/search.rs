@@ -2,6 +2,8 @@
 //!
 //! It is derived from the chain and is no part of the data directory's format: backups leave it out, and one that is missing or
 //! damaged is built again. Its entries are hints, which the reader checks against the transactions.
+//!
+//! The indexed blocks are one range. It grows upwards with the chain, downwards with a backfill, and shrinks with pruning.
 
 use crate::engine::database::{Database, Durability, Family, KeyRange, Writes, disk_error};
 use crate::engine::error::StorageError;
@@ -17,6 +19,16 @@ use syndic_types::numbers::Height;
 
 /// The start of the hash of something to search for.
 pub type Term = [u8; 12];
+
+/// How many entries one step of pruning reads.
+const PRUNING_READS_MAX: usize = 20_000;
+
+/// The key of the last block that was indexed.
+const LAST: u8 = 0;
+/// The key of the first block that was indexed. Its digest is zero.
+const FIRST: u8 = 1;
+/// The key of the height below which the last finished pruning left no entry. Its digest is zero.
+const PRUNED: u8 = 2;
 
 /// The positions of the transactions of one block that have a term.
 struct Terms;
@@ -45,21 +57,21 @@ impl Table for Terms {
     }
 }
 
-/// The last block that was indexed.
+/// The bounds of the indexed blocks.
 struct Indexed;
 
 impl Table for Indexed {
     const NAME: &'static str = "indexed";
     const READS: Reads = Reads::Ranges;
-    type Key = ();
+    type Key = u8;
     type Value = (Height, Digest);
 
-    fn encode_key((): &()) -> Vec<u8> {
-        vec![0]
+    fn encode_key(key: &u8) -> Vec<u8> {
+        vec![*key]
     }
 
-    fn decode_key(_: &[u8]) -> Option<()> {
-        Some(())
+    fn decode_key(bytes: &[u8]) -> Option<u8> {
+        bytes.first().copied()
     }
 
     fn encode_value(value: &Self::Value) -> Vec<u8> {
@@ -103,14 +115,90 @@ impl SearchIndex {
     /// # Errors
     /// The disk fails.
     pub fn indexed(&self) -> Result<Option<(Height, Digest)>, StorageError> {
-        self.database.get::<Indexed>(&())
+        self.database.get::<Indexed>(&LAST)
     }
 
     /// Adds a block: each term with the position of a transaction that has it, in any order.
     ///
     /// # Errors
     /// The disk fails.
-    pub fn add(&self, height: Height, block: Digest, mut terms: Vec<(Term, u32)>) -> Result<(), StorageError> {
+    pub fn add(&self, height: Height, block: Digest, terms: Vec<(Term, u32)>) -> Result<(), StorageError> {
+        self.write(LAST, (height, block), terms)
+    }
+
+    /// Whether a data directory has an index. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn exists(data_directory: &Path) -> bool {
+        data_directory.join(Instance::Search.directory_name()).is_dir()
+    }
+
+    /// The height from which on every block up to the last one is indexed. Internal to Syndic's crates.
+    ///
+    /// # Errors
+    /// The disk fails.
+    #[doc(hidden)]
+    pub fn first(&self) -> Result<Option<Height>, StorageError> {
+        Ok(self.database.get::<Indexed>(&FIRST)?.map(|(height, _)| height))
+    }
+
+    /// Makes a block the first one, and adds terms to it. Internal to Syndic's crates.
+    ///
+    /// # Errors
+    /// The disk fails.
+    #[doc(hidden)]
+    pub fn begin_at(&self, height: Height, terms: Vec<(Term, u32)>) -> Result<(), StorageError> {
+        self.write(FIRST, (height, Digest::ZERO), terms)
+    }
+
+    /// The lowest height that may still have entries. Internal to Syndic's crates.
+    ///
+    /// # Errors
+    /// The disk fails.
+    #[doc(hidden)]
+    pub fn oldest(&self) -> Result<Height, StorageError> {
+        let pruned = self.database.get::<Indexed>(&PRUNED)?.map_or(Height::new(1), |(height, _)| height);
+        Ok(self.first()?.map_or(pruned, |first| first.min(pruned)))
+    }
+
+    /// One step of deleting the entries below a height. Begin without a key, and repeat with the returned one until there is
+    /// none. Blocks may be added between two steps, but not during one. Internal to Syndic's crates.
+    ///
+    /// # Errors
+    /// The disk fails.
+    #[doc(hidden)]
+    pub fn prune(&self, below: Height, from: Option<(Term, Height)>) -> Result<Option<(Term, Height)>, StorageError> {
+        if from.is_none() && self.first()?.is_some_and(|first| first < below) {
+            self.begin_at(below, Vec::new())?;
+        }
+        // Blocks that were backfilled and indexed since the first step stay.
+        let below = self.first()?.map_or(below, |first| first.min(below));
+        let range = KeyRange { from: from.as_ref().map(Terms::encode_key), to: None, is_read_once: true };
+        let (mut writes, mut next) = (Writes::default(), None);
+        for (read, entry) in self.database.scan_raw::<Terms>(&range, Direction::Forward)?.enumerate() {
+            let (key, _) = entry?;
+            let key = self.database.decode_key::<Terms>(&key)?;
+            if read >= PRUNING_READS_MAX {
+                next = Some(key);
+                break;
+            }
+            if key.1 < below {
+                writes.delete::<Terms>(&self.database, &key)?;
+            }
+        }
+        if next.is_none() {
+            writes.put::<Indexed>(&self.database, &PRUNED, &(below, Digest::ZERO))?;
+        }
+        self.database.write(writes, Durability::Process)?;
+        Ok(next)
+    }
+
+    /// Writes the terms of a block together with the bound that it becomes.
+    fn write(
+        &self,
+        bound: u8,
+        (height, block): (Height, Digest),
+        mut terms: Vec<(Term, u32)>,
+    ) -> Result<(), StorageError> {
         terms.sort_unstable();
         terms.dedup();
         let mut writes = Writes::default();
@@ -122,7 +210,7 @@ impl SearchIndex {
                 &same.iter().map(|(_, position)| *position).collect(),
             )?;
         }
-        writes.put::<Indexed>(&self.database, &(), &(height, block))?;
+        writes.put::<Indexed>(&self.database, &bound, &(height, block))?;
         self.database.write(writes, Durability::Process)
     }
 
@@ -174,5 +262,30 @@ mod tests {
         assert_eq!(open().indexed().unwrap(), Some((height(300), Digest::ZERO)));
         std::fs::write(directory.path().join("search/CURRENT"), "garbage").unwrap();
         assert_eq!(open().indexed().unwrap(), None);
+    }
+
+    #[test]
+    fn pruning_deletes_old_entries_in_steps_and_spares_blocks_that_were_backfilled_meanwhile() {
+        let (directory, height) = (tempfile::tempdir().unwrap(), Height::new);
+        let index = SearchIndex::open(directory.path(), ChainId(Digest::from_bytes([1; 32]))).unwrap();
+        let (early, late) = ([0; 12], [255; 12]);
+        let filler = (1..=PRUNING_READS_MAX as u64).map(|number| {
+            let mut term = [1; 12];
+            term[4..].copy_from_slice(&number.to_be_bytes());
+            (term, 0)
+        });
+        index.begin_at(height(1), filler.collect()).unwrap();
+        for at in 1..=3 {
+            index.add(height(at), Digest::ZERO, vec![(early, 0), (late, 0)]).unwrap();
+        }
+        let heights = |term: Term| -> Vec<u64> {
+            index.find(term, height(0)..height(9), false, 9).unwrap().into_iter().map(|(at, _)| at.get()).collect()
+        };
+        let next = index.prune(height(3), None).unwrap();
+        assert_eq!((heights(early), heights(late)), (vec![3], vec![1, 2, 3]));
+        assert_eq!((index.first().unwrap(), index.oldest().unwrap()), (Some(height(3)), height(1)));
+        index.begin_at(height(2), vec![(early, 0), (late, 0)]).unwrap();
+        assert_eq!(index.prune(height(3), next).unwrap(), None);
+        assert_eq!((heights(early), heights(late), index.oldest().unwrap()), (vec![2, 3], vec![2, 3], height(2)));
     }
 }
