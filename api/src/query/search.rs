@@ -1,5 +1,5 @@
 //! Keeping the search index up to date. A search indexes the blocks since the last one, so payments pay nothing for the index, and
-//! a node that nobody searches has none.
+//! a node that nobody searches has none. It also indexes the blocks that a backfill has added, and a task prunes it with the history.
 
 use super::Api;
 use super::bookings::{BookingReader, Posted};
@@ -8,11 +8,12 @@ use super::outcome::postings_of;
 use crate::access::caller::Scope;
 use crate::server::error::Failure;
 use std::collections::BTreeSet;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::ops::Range;
+use std::sync::{Arc, Mutex, PoisonError, Weak};
 use std::time::{Duration, Instant};
 use syndic_api_schema::payment_record::Conversion;
 use syndic_api_schema::problem::ProblemKind;
-use syndic_storage::{SearchIndex, Term};
+use syndic_storage::{SearchIndex, StorageError, Term};
 use syndic_types::account::AccountId;
 use syndic_types::codec::Encode;
 use syndic_types::hash::{self, Context, Digest};
@@ -23,6 +24,12 @@ use syndic_types::transaction::TransactionId;
 
 /// For how long one request indexes before it asks to be repeated.
 const INDEXING_MAX: Duration = Duration::from_secs(3);
+
+/// How often the index is compared with the history, and the pause between two steps of pruning.
+const PRUNING_INTERVAL: Duration = Duration::from_secs(60);
+const PRUNING_PAUSE: Duration = Duration::from_millis(10);
+/// Pruning reads the whole index, so it waits until the pruned blocks exceed a sixteenth of those that are kept.
+const PRUNING_DIVISOR: u64 = 16;
 
 /// Raised whenever a transaction gets other terms, so that an index with the former ones is built again.
 const TERMS_VERSION: u8 = 3;
@@ -116,41 +123,113 @@ fn mark_of(block: Digest) -> Digest {
     hash::hash_of(Context::Name, &(TERMS_VERSION, block))
 }
 
+/// The answer when the index cannot be opened or written. A full disk is no internal error: other reads still work.
+fn unavailable(error: StorageError) -> Failure {
+    if !matches!(error, StorageError::Disk { .. }) {
+        return error.into();
+    }
+    tracing::warn!("cannot update the search index: {error}");
+    Failure::new(ProblemKind::NotReady, "this node cannot update its search index, because its disk is full or failing")
+        .with_hint(
+            "use another node, or list an account's bookings without a search filter; this node's log has the cause",
+        )
+}
+
+/// Prunes the index with the history, for as long as the API exists.
+pub(crate) async fn keep_pruned(api: Weak<Api>) {
+    loop {
+        tokio::time::sleep(PRUNING_INTERVAL).await;
+        let Some(api) = api.upgrade() else { return };
+        if let Ok(Err(failure)) = tokio::task::spawn_blocking(move || api.prune_index()).await {
+            tracing::warn!("cannot prune the search index: {}", failure.0.detail);
+        }
+    }
+}
+
 impl Api {
-    /// The index with all blocks below a height.
-    pub(crate) fn indexed_below(&self, end: Height) -> Result<Arc<SearchIndex>, Failure> {
-        let (mut open, started) = (self.search.0.lock().unwrap_or_else(PoisonError::into_inner), Instant::now());
-        // Put back only after success, so that an index whose disk has failed is opened again.
+    /// Works on the index alone. After a failure the index is closed, so that it is opened again once its disk works.
+    fn with_index<T>(&self, work: impl FnOnce(&Arc<SearchIndex>) -> Result<T, Failure>) -> Result<T, Failure> {
+        let mut open = self.search.0.lock().unwrap_or_else(PoisonError::into_inner);
         let index = match open.take() {
             Some(index) => index,
-            None => Arc::new(SearchIndex::open(&self.shared.data, self.shared.chain)?),
+            None => Arc::new(SearchIndex::open(&self.shared.data, self.shared.chain).map_err(unavailable)?),
         };
-        let mut next = self.heights_kept()?.start;
-        // After a restore or a disaster recovery the chain may be another than the one that was indexed.
-        if let Some((height, digest)) = index.indexed()?
-            && self.shared.store.block(height)?.is_some_and(|block| mark_of(block.digest()) == digest)
-        {
-            next = next.max(height.saturating_add(1));
+        let result = work(&index);
+        // While a reader still has it, it could not be opened again.
+        if result.is_ok() || Arc::strong_count(&index) > 1 {
+            *open = Some(index);
         }
-        let mut reader = BookingReader::new(self);
-        while next < end && started.elapsed() < INDEXING_MAX {
-            let (count, digest) = reader.block(next).map(|executed| (executed.receipts.len(), executed.digest))?;
-            let mut terms = Vec::new();
-            for position in (0..u32::MAX).take(count) {
-                let own = reader.at((next, position), |_| true, terms_of)?;
-                let incidents = reader.any_at((next, position), |posted| incident_terms(self, posted, position))?;
-                terms.extend(own.into_iter().chain(incidents.transpose()?).flatten().map(|term| (term, position)));
-            }
-            index.add(next, mark_of(digest), terms)?;
-            next = next.saturating_add(1);
-        }
-        *open = Some(Arc::clone(&index));
-        if next < end {
-            let detail = format!("the search index is being built: block {next} of {}", end.saturating_sub(1));
+        result
+    }
+
+    /// The index with all of these blocks that the node has.
+    pub(crate) fn indexed(&self, heights: &Range<Height>) -> Result<Arc<SearchIndex>, Failure> {
+        let (index, left) = self.with_index(|index| Ok((Arc::clone(index), self.extend_index(index, heights)?)))?;
+        if left > 0 {
+            let detail = format!("the search index is being built: {left} blocks are left");
             return Err(
                 Failure::new(ProblemKind::NotReady, detail).with_hint("repeat the request, which continues the work")
             );
         }
         Ok(index)
+    }
+
+    /// Indexes new blocks, and then backfilled ones, for a limited time. Returns how many of the wanted blocks are left.
+    fn extend_index(&self, index: &SearchIndex, wanted: &Range<Height>) -> Result<u64, Failure> {
+        let (kept, started) = (self.heights_kept()?, Instant::now());
+        let (mut first, mut next) = (kept.start, kept.start);
+        // After a restore or a disaster recovery the chain may be another than the one that was indexed.
+        if let Some((last, digest)) = index.indexed()?
+            && last.saturating_add(1) >= kept.start
+            && self.shared.store.block(last)?.is_some_and(|block| mark_of(block.digest()) == digest)
+        {
+            next = last.saturating_add(1);
+            first = index.first()?.unwrap_or(next);
+        } else if index.first()? != Some(first) {
+            index.begin_at(first, Vec::new()).map_err(unavailable)?;
+        }
+        let (mut reader, start) = (BookingReader::new(self), wanted.start.max(kept.start));
+        while next < wanted.end && started.elapsed() < INDEXING_MAX {
+            let terms = self.block_terms(&mut reader, next)?;
+            index.add(next, mark_of(reader.block(next)?.digest), terms).map_err(unavailable)?;
+            next = next.saturating_add(1);
+        }
+        while first > start && started.elapsed() < INDEXING_MAX {
+            first = first.saturating_sub(1);
+            index.begin_at(first, self.block_terms(&mut reader, first)?).map_err(unavailable)?;
+        }
+        Ok(wanted.end.since(next).saturating_add(first.since(start)))
+    }
+
+    /// Each term of a block, with the position of a transaction that has it.
+    fn block_terms(&self, reader: &mut BookingReader<'_>, height: Height) -> Result<Vec<(Term, u32)>, Failure> {
+        let (count, mut terms) = (reader.block(height)?.receipts.len(), Vec::new());
+        for position in (0..u32::MAX).take(count) {
+            let own = reader.at((height, position), |_| true, terms_of)?;
+            let incidents = reader.any_at((height, position), |posted| incident_terms(self, posted, position))?;
+            terms.extend(own.into_iter().chain(incidents.transpose()?).flatten().map(|term| (term, position)));
+        }
+        Ok(terms)
+    }
+
+    /// Deletes the entries of pruned blocks, if there are enough of them. Searches run between its steps.
+    pub(crate) fn prune_index(&self) -> Result<(), Failure> {
+        let kept = self.heights_kept()?;
+        if kept.start.get() <= 1 || self.shared.board.is_resting() || !SearchIndex::exists(&self.shared.data) {
+            return Ok(());
+        }
+        let oldest = self.with_index(|index| Ok(index.oldest()?))?;
+        if kept.start.since(oldest) <= kept.end.since(kept.start) / PRUNING_DIVISOR {
+            return Ok(());
+        }
+        let mut from = None;
+        loop {
+            from = self.with_index(|index| index.prune(kept.start, from).map_err(unavailable))?;
+            if from.is_none() || *self.shared.stopping.borrow() {
+                return Ok(());
+            }
+            // The lock is not fair: without a pause a waiting search might never get it.
+            std::thread::sleep(PRUNING_PAUSE);
+        }
     }
 }

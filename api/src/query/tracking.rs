@@ -102,8 +102,7 @@ pub(crate) struct Tracker<'a> {
 impl<'a> Tracker<'a> {
     pub(crate) fn new(api: &'a Api, scope: &'a Scope) -> Result<Self, Failure> {
         let kept = api.heights_kept()?;
-        let (index, originals, reversals) =
-            (api.indexed_below(kept.end)?, BookingReader::new(api), BookingReader::new(api));
+        let (index, originals, reversals) = (api.indexed(&kept)?, BookingReader::new(api), BookingReader::new(api));
         Ok(Self { api, scope, index, kept, originals, reversals, missing_through: None })
     }
 

@@ -203,9 +203,7 @@ impl Search {
             (Some(id), ..) => {
                 Vec::from_iter(store.transaction_location(&TransactionId(id.0))?.map(|at| (at.height, at.position)))
             }
-            (_, Some(term), _) => {
-                api.indexed_below(heights.end)?.find(term, heights.clone(), self.is_newest_first, READ_MAX)?
-            }
+            (_, Some(term), _) => api.indexed(&heights)?.find(term, heights.clone(), self.is_newest_first, READ_MAX)?,
             (.., Some(account)) if self.is_newest_first => store.history(&account, Some(heights.end), READ_MAX)?,
             (.., Some(account)) => store.history_from(&account, heights.start, READ_MAX)?,
             (None, None, None) => return self.every_place(reader, heights),
