@@ -98,6 +98,14 @@ impl Turns {
         self.institutions.iter().copied().zip(self.recent.iter().zip(&self.all).map(of)).collect()
     }
 
+    /// How many of an institution's newest turns in a row came to nothing, up to 32; zero if it has no seat. Internal to Syndic's
+    /// crates.
+    #[doc(hidden)]
+    pub fn missed_in_a_row(&self, code: &InstitutionCode) -> u32 {
+        let own = self.institutions.iter().zip(&self.recent).find(|(each, _)| *each == code);
+        own.map_or(0, |(_, recent)| recent.trailing_ones())
+    }
+
     /// What all turns of each validator in the epoch came to.
     pub fn in_epoch(&self) -> BTreeMap<InstitutionCode, Missed> {
         self.institutions.iter().copied().zip(self.all.iter().copied()).collect()
@@ -132,6 +140,8 @@ mod tests {
         [1, 3, 4, 5, 7, 8, 11].into_iter().for_each(|view| turns.block(View::new(view)));
         let found: Vec<(u64, u64)> = turns.each().values().map(|each| (each.missed, each.turns)).collect();
         assert_eq!(found, [(1, 3), (3, 3), (0, 3), (0, 2)]);
+        let in_a_row = ["AA", "AB", "AC", "ZZ"].map(|code| turns.missed_in_a_row(&code.parse().unwrap()));
+        assert_eq!(in_a_row, [1, 3, 0, 0]);
         // It is back, and after sixteen turns nobody remembers that it was away.
         (12..=74).map(View::new).for_each(|view| turns.block(view));
         assert_eq!(turns.each().values().map(|each| (each.missed, each.turns)).collect::<Vec<_>>(), [(0, 16); 4]);
