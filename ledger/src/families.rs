@@ -26,7 +26,7 @@ mod key_recovery;
 mod kyc;
 mod mandate;
 mod offer;
-mod payment;
+pub(crate) mod payment;
 mod payment_order;
 mod payment_return;
 mod payout;

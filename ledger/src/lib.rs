@@ -52,6 +52,8 @@ pub use execution::expiry::Reservation;
 pub use execution::orders::{line_details, order_record};
 #[doc(hidden)]
 pub use families::idempotency::is_repeat;
+#[doc(hidden)]
+pub use families::payment::split::divide as split_amounts;
 pub use families::settlement::cycle::{Forecast, settlement_preview};
 #[doc(hidden)]
 pub use families::standing_order::standing_order_of;

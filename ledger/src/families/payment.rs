@@ -4,7 +4,7 @@ mod checks;
 mod history;
 mod refund;
 mod require;
-mod split;
+pub(crate) mod split;
 mod transfer;
 
 use crate::checks::Rule;

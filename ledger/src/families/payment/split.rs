@@ -38,8 +38,11 @@ impl Execution<'_, '_> {
     }
 }
 
-/// What each part receives.
-fn divide(whole: Amount, parts: &[SplitPart]) -> Result<Vec<Amount>, RefusalReason> {
+/// What each part of a split receives. Internal to Syndic's crates.
+///
+/// # Errors
+/// The parts do not divide the whole.
+pub fn divide(whole: Amount, parts: &[SplitPart]) -> Result<Vec<Amount>, RefusalReason> {
     let whole_wide = u128::from(whole.get());
     let (mut exact, mut ratios, mut rests) = (0u128, 0u128, 0usize);
     for part in parts {
