@@ -26,6 +26,7 @@ pub mod instruction;
 pub mod lookup;
 pub mod mirror;
 pub mod name;
+pub mod node;
 pub mod number;
 pub mod offer;
 pub mod open_item;
