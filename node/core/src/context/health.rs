@@ -1,11 +1,14 @@
 //! Whether the node is healthy, and if not, why. Status, probes, metrics and the log all report this one judgement.
 
+#[doc(hidden)]
+pub mod membership;
 pub mod presence;
 mod warnings;
 
 use crate::context::NodeContext;
 use crate::context::sync_status::Standing;
 use crate::process::clock;
+use crate::process::machines::MachineLink;
 use crate::process::status::Health;
 use crate::process::supervisor::Supervisor;
 use presence::{Neighbour, Presence};
@@ -15,7 +18,7 @@ use std::time::{Duration, Instant};
 use syndic_api_schema::time_text::ChainTime;
 use syndic_consensus::agreement::VotingState;
 use syndic_types::institution::InstitutionCode;
-use syndic_types::numbers::{Height, Timestamp};
+use syndic_types::numbers::{Epoch, Height, Timestamp};
 use warnings::Warnings;
 
 const LOOK_EVERY: Duration = Duration::from_millis(250);
@@ -27,6 +30,8 @@ const DEAD: Duration = Duration::from_secs(60);
 const LOGGED_AFTER: Duration = Duration::from_secs(5);
 /// What lasts is logged again so often.
 const LOGGED_EVERY: Duration = Duration::from_secs(10 * 60);
+/// For so long after an epoch begins, a peer's report that it does not vote may still be about the previous epoch.
+const HANDOVER: Duration = Duration::from_secs(5);
 
 impl Health {
     /// The newest judgement. The monitor itself may be among what is stalled.
@@ -52,7 +57,8 @@ fn stalled(silence: Duration) -> String {
 
 /// Judges the node now, and from now on.
 pub fn start(shared: Arc<NodeContext>, stopper: &Supervisor) {
-    let mut monitor = Monitor { shared, quorum_lost_at: None, seen: BTreeMap::new() };
+    let epoch = (shared.epoch().terms.epoch(), None);
+    let mut monitor = Monitor { shared, epoch, quorum_lost_at: None, seen: BTreeMap::new() };
     monitor.look();
     stopper.task("health", async move {
         let mut stopping = monitor.shared.stopping.clone();
@@ -64,6 +70,8 @@ pub fn start(shared: Arc<NodeContext>, stopper: &Supervisor) {
 
 struct Monitor {
     shared: Arc<NodeContext>,
+    /// The current epoch, and when it began if that was during this process.
+    epoch: (Epoch, Option<Instant>),
     /// The final height at which this node last ceased to hear a quorum.
     quorum_lost_at: Option<Height>,
     /// Each present finding: since when it holds, and when it was last logged.
@@ -77,25 +85,33 @@ impl Monitor {
         let is_far_behind = standing.head.height.saturating_add(standing.blocks_behind).since(standing.final_height)
             > shared.ready.behind;
         let silence = if shared.board.is_resting() { Duration::ZERO } else { shared.board.agreement_silence() };
-        let is_signing = shared.board.agreement().is_some_and(|report| report.voting == VotingState::Voting);
-        let is_voting = is_signing && shared.board.fault().is_none() && silence < STALLED && !is_far_behind;
+        let agreement = shared.board.agreement();
         let epoch = shared.epoch();
+        if self.epoch.0 != epoch.terms.epoch() {
+            self.epoch = (epoch.terms.epoch(), Some(Instant::now()));
+        }
+        let is_signing = agreement.is_some_and(|report| takes_part(&report.voting, self.is_handing_over()));
+        let is_voting = is_signing && shared.board.fault().is_none() && silence < STALLED && !is_far_behind;
         let links = peers.keys().copied().filter(|code| epoch.set.index_of(*code).is_some()).collect();
         let duplicates = peers.iter().filter(|(_, peer)| peer.duplicate.is_some()).map(|(code, _)| *code).collect();
         shared.network.set_presence(Presence { is_voting, links, duplicates }.encode());
 
         let mut found = Warnings::new();
         warnings::of_clock(&shared, now, &mut found);
-        warnings::of_peers(&shared, &peers, &mut found);
+        let upstreams = shared.board.machines().upstreams;
+        if upstreams.is_empty() {
+            warnings::of_peers(&shared, &peers, &mut found);
+        }
         let reveal_links_left = warnings::of_reveals(&shared, &mut found);
         let problem = if silence >= STALLED {
             Some(("stalled", stalled(silence)))
         } else {
-            self.problem(&standing, &peers, is_voting, now)
+            self.problem(&standing, &peers, &upstreams, is_voting, now)
         };
-        // Links come up one after the other when a node starts.
+        // Links come up one after the other when a node starts, and a report that was delayed looks like a wrong clock.
         let has_lasted = |key: &String| {
-            key != "links" || self.seen.get(key).is_some_and(|(since, _)| since.elapsed() >= LOGGED_AFTER)
+            !matches!(key.as_str(), "links" | "clock")
+                || self.seen.get(key).is_some_and(|(since, _)| since.elapsed() >= LOGGED_AFTER)
         };
         let warnings = found.iter().filter(|(key, _)| has_lasted(key)).map(|(_, text)| text.clone()).collect();
         found.extend(problem.clone().map(|(key, text)| (key.to_owned(), text)));
@@ -104,33 +120,48 @@ impl Monitor {
         shared.board.post_health(Health { problem, is_dead: false, is_far_behind, warnings, reveal_links_left });
     }
 
+    fn is_handing_over(&self) -> bool {
+        self.epoch.1.is_some_and(|began| began.elapsed() < HANDOVER)
+    }
+
     fn problem(
         &mut self,
         standing: &Standing,
         peers: &BTreeMap<InstitutionCode, Neighbour>,
+        upstreams: &[MachineLink],
         is_voting: bool,
         now: Timestamp,
     ) -> Option<(&'static str, String)> {
         let (shared, epoch) = (&self.shared, self.shared.epoch());
-        let is_heard = |code: InstitutionCode| match peers.get(&code) {
-            Some(peer) => peer.is_voting() != Some(false),
-            None => code == shared.institution && is_voting,
+        let (is_replica, is_handing_over) = (!upstreams.is_empty(), self.is_handing_over());
+        let is_heard = |code: InstitutionCode| {
+            (code == shared.institution && is_voting)
+                || peers.get(&code).is_some_and(|peer| counts(peer, is_handing_over))
         };
         let (heard, away): (Vec<_>, Vec<_>) = epoch
             .set
             .indices()
             .partition(|index| epoch.set.get(*index).is_some_and(|validator| is_heard(validator.institution)));
-        self.quorum_lost_at =
-            if epoch.set.is_quorum(heard) { None } else { self.quorum_lost_at.or(Some(standing.final_height)) };
+        self.quorum_lost_at = if is_replica || epoch.set.is_quorum(heard) {
+            None
+        } else {
+            self.quorum_lost_at.or(Some(standing.final_height))
+        };
         let no_quorum = self.quorum_lost_at.map(|_| {
             let away: Vec<String> = away.iter().map(|index| epoch.code_of(*index)).collect();
-            format!("this node cannot reach a quorum; validators not connected or not voting: {}", away.join(", "))
+            format!(
+                "this node cannot reach a quorum; validators not connected or not voting: {}; if they lost their vote keys \
+                 or data, see docs/operate/disaster-recovery.md",
+                away.join(", ")
+            )
         });
-        if peers.is_empty() {
-            return Some((
-                "no peers",
-                "this node is not connected to any peer: check the network and the `peers` setting".to_owned(),
-            ));
+        if is_replica && upstreams.iter().all(|upstream| !upstream.is_connected) {
+            let text = "this replica is not connected to any upstream: check that they run, that `upstream` has their keys \
+                        and addresses, and that their `replicas` setting lists this node's key";
+            return Some(("no upstream", text.to_owned()));
+        }
+        if !is_replica && peers.is_empty() {
+            return Some(("no peers", isolation(shared)));
         }
         let parameters = &epoch.terms.parameters;
         let ahead = standing.head.timestamp.since(now);
@@ -148,9 +179,11 @@ impl Monitor {
             parameters.idle_interval.saturating_mul(4).saturating_add(shared.ready.late.saturating_mul(1000));
         if standing.is_synced() && idle > idle_max {
             let cause = shared.board.lack().or(no_quorum);
-            let cause = cause
-                .as_deref()
-                .unwrap_or("a quorum is connected; run `syndic status` to see warnings and missing votes");
+            let cause = cause.as_deref().unwrap_or(if is_replica {
+                "an upstream is connected but has no newer block; run `syndic status` on it"
+            } else {
+                "a quorum is connected; run `syndic status` to see warnings and missing votes"
+            });
             return Some((
                 "halt",
                 format!("the chain is halted, and the last block is {} s old: {cause}", idle / 1000),
@@ -175,5 +208,46 @@ impl Monitor {
                 tracing::warn!("{text}");
             }
         }
+    }
+}
+
+/// Whether a validator tells its peers that it votes. At the start of every epoch each validator waits one round trip for
+/// a quorum to record its start, which is no absence.
+const fn takes_part(voting: &VotingState, is_handing_over: bool) -> bool {
+    match voting {
+        VotingState::Voting => true,
+        VotingState::WaitingForStartRecords { .. } => is_handing_over,
+        VotingState::Observer | VotingState::Stopped { .. } => false,
+    }
+}
+
+/// Whether a connected validator counts towards a quorum.
+fn counts(peer: &Neighbour, is_handing_over: bool) -> bool {
+    peer.is_voting() != Some(false) || (is_handing_over && !peer.is_silent)
+}
+
+/// Why a node has no peers.
+fn isolation(shared: &NodeContext) -> String {
+    let cause = if shared.members.is_out(&shared.institution) {
+        membership::of(shared).1
+    } else {
+        "check the network and the `peers` setting".to_owned()
+    };
+    format!("this node is not connected to any peer: {cause}")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_start_of_an_epoch_is_no_loss_of_the_quorum() {
+        let waiting = VotingState::WaitingForStartRecords { recorded: Vec::new() };
+        assert!(takes_part(&waiting, true) && !takes_part(&waiting, false));
+        assert!(!takes_part(&VotingState::Observer, true));
+        let presence = Some(Presence { is_voting: false, links: Vec::new(), duplicates: Vec::new() });
+        let peer = Neighbour { presence, is_silent: false, duplicate: None };
+        assert!(counts(&peer, true) && !counts(&peer, false));
+        assert!(!counts(&Neighbour { is_silent: true, ..peer }, true));
     }
 }

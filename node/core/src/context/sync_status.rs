@@ -25,7 +25,10 @@ impl Standing {
         let head = shared.store.head();
         let final_here = shared.board.agreement().map_or(Height::ZERO, |report| report.final_height);
         let final_height = final_here.max(head.height);
-        let reached = reported_height(shared, now).max(final_height);
+        // A replica takes the word of its own institution's nodes.
+        let upstreams = shared.board.machines().upstreams;
+        let upstream = upstreams.iter().filter(|link| link.is_connected).filter_map(|link| link.height).max();
+        let reached = upstream.unwrap_or_else(|| reported_height(shared, now)).max(final_height);
         Self { head, final_height, blocks_behind: reached.since(head.height) }
     }
 

@@ -16,8 +16,6 @@ pub(super) type Warnings = BTreeMap<String, String>;
 
 pub(super) fn of_clock(shared: &NodeContext, now: Timestamp, warnings: &mut Warnings) {
     let ahead = shared.board.clock_offset(now);
-    let words =
-        |offset: i64| format!("{} s {}", offset.unsigned_abs() / 1000, if offset < 0 { "behind" } else { "ahead" });
     if let Some(jump) = clock::review(ahead) {
         let text = format!(
             "the system clock jumped {}, and this node is ignoring the jump: correct the clock, or restart the node if \
@@ -33,11 +31,24 @@ pub(super) fn of_clock(shared: &NodeContext, now: Timestamp, warnings: &mut Warn
         );
         warnings.insert("chain time ahead".to_owned(), text);
     }
-    let tolerated = shared.epoch().terms.parameters.clock_drift_max.max(clock::STEP_MAX.unsigned_abs());
-    if let Some(ahead) = ahead.filter(|ahead| ahead.unsigned_abs() > tolerated) {
-        let text = format!("this node's clock is {} relative to its peers: correct the system clock", words(ahead));
+    if let Some(text) = ahead.and_then(|ahead| of_offset(ahead, shared.epoch().terms.parameters.clock_drift_max)) {
         warnings.insert("clock".to_owned(), text);
     }
+}
+
+/// Beyond the tolerated milliseconds a validator loses its leader slots.
+fn of_offset(ahead: i64, tolerated: u64) -> Option<String> {
+    (ahead.unsigned_abs() > tolerated).then(|| {
+        format!(
+            "this node's clock is {} relative to its peers, and validators tolerate {tolerated} ms: correct the system clock",
+            words(ahead)
+        )
+    })
+}
+
+fn words(offset: i64) -> String {
+    let (size, side) = (offset.unsigned_abs(), if offset < 0 { "behind" } else { "ahead" });
+    if size < 5_000 { format!("{size} ms {side}") } else { format!("{} s {side}", size / 1000) }
 }
 
 pub(super) fn of_peers(shared: &NodeContext, peers: &BTreeMap<InstitutionCode, Neighbour>, warnings: &mut Warnings) {
@@ -106,4 +117,16 @@ pub(super) fn of_reveals(shared: &NodeContext, warnings: &mut Warnings) -> Optio
         }
     }
     left.into_iter().min()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_clock_that_costs_leader_slots_gets_a_warning() {
+        assert!(of_offset(-2_000, 500).unwrap().contains("clock is 2000 ms behind"));
+        assert!(of_offset(90_000, 500).unwrap().contains("clock is 90 s ahead"));
+        assert_eq!(of_offset(-500, 500), None);
+    }
 }
