@@ -152,6 +152,9 @@ pub struct StatusBoard {
     pub tallies: Tallies,
     /// The latency histograms of the pipeline's steps.
     pub latencies: super::latencies::Latencies,
+    /// The history backfill. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub backfill: super::backfill::Backfill,
 }
 
 /// The name up to release 0.2.0.
