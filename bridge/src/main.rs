@@ -31,6 +31,15 @@ use tracing_subscriber::EnvFilter;
 /// librdkafka reports each failure twice: once in its log, and once as an error.
 const LOG_DEFAULT: &str = "info,tokio_postgres=warn,librdkafka=off";
 
+/// These end a process by default, but mean nothing to the bridge. Log rotation sends SIGHUP or SIGUSR1.
+const STRAY_SIGNALS: [SignalKind; 5] = [
+    SignalKind::hangup(),
+    SignalKind::user_defined1(),
+    SignalKind::user_defined2(),
+    SignalKind::alarm(),
+    SignalKind::io(),
+];
+
 /// Deliver a Syndic node's events to webhooks, Kafka and PostgreSQL
 #[derive(Debug, Parser)]
 #[command(name = "syndic-bridge", version)]
@@ -75,6 +84,11 @@ enum Command {
 
 #[tokio::main]
 async fn main() -> ExitCode {
+    // Tokio never removes a handler, so these signals stay ignored.
+    if let Err(error) = STRAY_SIGNALS.iter().try_for_each(|kind| signal(*kind).map(drop)) {
+        eprintln!("error: cannot install signal handlers: {error}");
+        return ExitCode::FAILURE;
+    }
     let command = Arguments::parse().command;
     let filter = EnvFilter::try_from_env("SYNDIC_LOG").unwrap_or_else(|_| EnvFilter::new(LOG_DEFAULT));
     let log = tracing_subscriber::fmt().with_env_filter(filter).with_target(false);

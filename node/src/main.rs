@@ -9,6 +9,7 @@ use syndic_node::commands::{
 };
 use syndic_node::config::Config;
 use syndic_node::run::RunError;
+use syndic_node_core::process::signals;
 use syndic_types::genesis::PROTOCOL_NEWEST;
 
 /// For all of the process, the storage engine's C++ too: with the C library's allocator memory goes on growing for hours
@@ -44,10 +45,10 @@ enum Command {
         #[command(flatten)]
         listening: init::Listening,
     },
-    /// Run the node until it receives SIGTERM or SIGINT. SIGHUP reloads peers, log level, certificates, tokens and
-    /// customer names.
+    /// Run the node until it receives SIGTERM or SIGINT. SIGHUP reloads peers, replicas, backfill, log level,
+    /// certificates, tokens and customer names.
     Run(Place),
-    /// Check ports, clock, disk, certificates and the link to every other member.
+    /// Check the membership, ports, clock, disk, history, certificates and the links to other nodes.
     Doctor {
         #[command(flatten)]
         place: Place,
@@ -157,6 +158,10 @@ fn load_with_logs(place: &Place) -> Result<Config, RunError> {
 }
 
 fn main() -> ExitCode {
+    if let Err(error) = signals::ignore_stray() {
+        eprintln!("error: cannot install signal handlers: {error}");
+        return ExitCode::FAILURE;
+    }
     let result = match Arguments::parse().command {
         Command::Init { init, listening } => init::execute_with(&init, &listening),
         Command::Doctor { place, json } => load(&place).and_then(|config| doctor::execute(&config, json)),
@@ -174,7 +179,10 @@ fn main() -> ExitCode {
         }
         Command::Manual { directory } => clap_mangen::generate_to(Arguments::command(), &directory)
             .map_err(|error| RunError::Said(format!("{}: {error}", directory.display()))),
-        Command::Run(place) => load(&place).and_then(run::execute),
+        Command::Run(place) => signals::survive_hangup()
+            .map_err(|error| RunError::Said(format!("cannot install signal handlers: {error}")))
+            .and_then(|()| load(&place))
+            .and_then(run::execute),
         Command::Verify(place) => load_with_logs(&place).and_then(|config| verify::execute(&config)),
         Command::Backup { place, directory, encrypt_to } => {
             load_with_logs(&place).and_then(|config| backup::execute_for(&config, &directory, &encrypt_to))

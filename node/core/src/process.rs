@@ -13,5 +13,7 @@ pub mod log_queue;
 #[doc(hidden)]
 pub mod machines;
 pub mod run_error;
+#[doc(hidden)]
+pub mod signals;
 pub mod status;
 pub mod supervisor;
