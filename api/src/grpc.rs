@@ -6,13 +6,14 @@ mod service;
 mod submit;
 
 use crate::access::Listener;
-use crate::access::enforce::{Gate, enforce};
+use crate::access::enforce::{Gate, Rules, enforce};
 use crate::access::observe::observe;
 use crate::access::policy::Data::{Open, Scoped};
 use crate::access::policy::Right::{Read, Submit};
 use crate::access::policy::Rule;
 use crate::access::policy::Visitors::Private;
 use crate::query::Api;
+use crate::routes::coverage;
 use crate::routes::health::get_ready;
 use crate::server::connection_limit::Seat;
 use crate::server::error::Failure;
@@ -82,6 +83,7 @@ pub(crate) async fn router(api: Arc<Api>, listener: Listener) -> io::Result<Rout
     let (access, shared) = (api.access.clone(), api.shared.clone());
     let checks = PaymentChecksServer::new(checks::Service(api.clone())).max_decoding_message_size(BODY_BYTES_MAX);
     let ledger = LedgerServer::new(service::Service(api)).max_decoding_message_size(MESSAGE_BYTES_MAX);
+    let rules: Rules = rule_of;
     let methods = METHODS.iter().fold(Router::new(), |router, (path, _)| router.route_service(path, ledger.clone()));
     Ok(methods
         .route_service(CHECK_KEYS, checks)
@@ -89,6 +91,7 @@ pub(crate) async fn router(api: Arc<Api>, listener: Listener) -> io::Result<Rout
         .route_service(REFLECTION_ALPHA, reflection_alpha.max_decoding_message_size(SMALL_MESSAGE_BYTES_MAX))
         .route_service(HEALTH_WATCH, health.clone())
         .layer(map_request(keep_seat))
+        .layer(from_fn_with_state((shared.clone(), rules), coverage::describe))
         .layer(from_fn_with_state(Arc::new(Gate::new(access.clone(), listener, shared, rule_of)), enforce))
         // Load balancers and probes have no credential, and learn only whether the node is ready.
         .route("/grpc.health.v1.Health/Check", post_service(health).layer(probes))

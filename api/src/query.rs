@@ -6,6 +6,7 @@ pub(crate) mod bookings;
 pub(crate) mod content;
 mod debtors;
 pub(crate) mod due_work;
+pub(crate) mod history;
 pub(crate) mod incidents;
 pub(crate) mod key_checks;
 pub(crate) mod leaders;

@@ -15,6 +15,7 @@ pub(crate) mod authority;
 pub(crate) mod blocks;
 pub(crate) mod bookings;
 pub(crate) mod campaigns;
+pub(crate) mod coverage;
 pub(crate) mod elections;
 pub(crate) mod entitlements;
 pub(crate) mod events;
@@ -50,7 +51,7 @@ pub(crate) mod vouchers;
 pub(crate) mod wallets;
 
 use crate::access::Listener;
-use crate::access::enforce::{Gate, enforce};
+use crate::access::enforce::{Gate, Rules, enforce};
 use crate::access::observe::observe;
 use crate::access::policy::Data::{Everybody, OfPath, OfQuery, Open, Scoped};
 use crate::access::policy::Right::{Audit, Monitor, Read, Submit};
@@ -223,12 +224,15 @@ pub fn router(shared: Arc<NodeContext>) -> Router {
 pub(crate) fn router_for(api: Arc<Api>, listener: Listener, hosts: Hosts) -> Router {
     let access = api.access.clone();
     let gate = Arc::new(Gate::new(access.clone(), listener, api.shared.clone(), rule_of));
+    let rules: Rules = rule_of;
+    let coverage = from_fn_with_state((api.shared.clone(), rules), coverage::describe);
     // A browser cannot send a token with its request for a page: the page asks for one once it is loaded.
     let (admitted, open) = match listener {
         Listener::Protected => (routed(), pages::routes()),
         _ => (routed().merge(pages::routes()), Router::new()),
     };
-    let routes = with_fallbacks(admitted.with_state(api)).layer(from_fn_with_state(gate, enforce)).merge(open);
+    let routes =
+        with_fallbacks(admitted.with_state(api)).layer(coverage).layer(from_fn_with_state(gate, enforce)).merge(open);
     guarded(routes, hosts).layer(from_fn_with_state((access, listener), observe))
 }
 

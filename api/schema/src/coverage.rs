@@ -6,7 +6,7 @@ use std::fmt;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::{Height, Timestamp};
 
-/// On every answer that is read from the history, if the node lacks part of it: a [`MissingHistory`].
+/// On the answer to every read, if the node lacks part of the history: a [`MissingHistory`].
 pub const MISSING_HISTORY_HEADER: &str = "syndic-history-missing";
 /// On every answer that the credential's scope narrows: a [`Filter`].
 pub const FILTERED_HEADER: &str = "syndic-filtered";

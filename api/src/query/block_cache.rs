@@ -5,10 +5,12 @@
 //! - only blocks near the head are kept, within a bound, so that nobody who reads old ones pushes them out.
 
 use super::Api;
+use super::history::missing_history;
 use super::outcome::postings_of;
 use crate::server::error::Failure;
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex};
+use syndic_api_schema::coverage::MISSING_HISTORY_HINT;
 use syndic_storage::ChainStore;
 use syndic_types::block::Block;
 use syndic_types::hash::Digest;
@@ -116,11 +118,12 @@ fn read(store: &ChainStore, height: Height) -> Result<ExecutedBlock, Failure> {
     let (block, receipts) = match (store.block(height)?, store.receipts(height)?) {
         (Some(block), Some(receipts)) if height > Height::ZERO => (block, receipts),
         (block, _) => {
-            if let Some(origin) = store.origin()?.filter(|origin| height <= origin.height) {
-                let first = origin.height.saturating_add(1);
+            if let Some(missing) = missing_history(store)?.filter(|missing| height <= missing.through) {
+                // Programs read the first height from this text, so it stays as released.
+                let first = missing.through.saturating_add(1);
                 let detail =
                     format!("the block is outside this node's history: it has the blocks from {first} onwards");
-                return Err(Failure::not_found(detail).with_hint("use a node that retains the full history"));
+                return Err(Failure::not_found(detail).with_hint(MISSING_HISTORY_HINT));
             }
             // The genesis has no receipts, whether or not a list of none is stored.
             (block.filter(|_| height == Height::ZERO).ok_or_else(|| not_whole(height))?, Vec::new())

@@ -121,10 +121,12 @@ impl Api {
                 Position { since, end, account: 0, from: Height::ZERO, done: 0 }
             }
         };
+        // A backfill may close the gap before the group is read to its end.
+        let gap = self.recent_gap(accounts, position.since)?;
         let next = self.read_recent_group(accounts, collections, position, &mut page)?;
         page.next = next.map(|position| Cursor::History(position).text());
         // Last, because the node may have pruned its history meanwhile.
-        page.missing_through = page.missing_through.max(self.recent_gap(accounts, position.since)?);
+        page.missing_through = page.missing_through.max(gap).max(self.recent_gap(accounts, position.since)?);
         Ok(page)
     }
 

@@ -265,6 +265,9 @@ impl Api {
     ) -> Result<HistoryPage, Failure> {
         self.account_state(account)?;
         let store = &self.shared.store;
+        // A backfill may add blocks that this page has not read, and pruning may take some.
+        let missing = || store.origin().map(|origin| origin.map(|origin| Whole(origin.height.get())));
+        let missing_before = missing()?;
         let mut places = match before {
             Some((height, Some(_))) => store.history(&account, height.next(), limit)?,
             before => store.history(&account, before.map(|(height, _)| height), limit)?,
@@ -296,7 +299,7 @@ impl Api {
             }
         }
         let next = if has_more { places.last().map(|(height, _)| height.to_string()) } else { None };
-        let missing_through = if has_more { None } else { store.origin()?.map(|origin| Whole(origin.height.get())) };
+        let missing_through = if has_more { None } else { missing_before.max(missing()?) };
         Ok(HistoryPage { account: name, entries, next, missing_through })
     }
 

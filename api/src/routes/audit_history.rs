@@ -9,10 +9,12 @@
 
 use crate::query::Api;
 use crate::query::content::BatchReader;
+use crate::query::history::missing_history;
 use crate::query::order_keys::{UsedKey, details_of, paid_order};
 use crate::query::outcome::postings_of;
 use crate::server::error::Failure;
 use syndic_api_schema::audit::HistoryTotals;
+use syndic_api_schema::coverage::MISSING_HISTORY_HINT;
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_ledger::{HistoryAudit, VIOLATIONS_LISTED_MAX};
@@ -211,15 +213,9 @@ impl<'a> HistoryReading<'a> {
 
 /// Fails unless the node has its chain from the genesis on.
 fn check_whole(api: &Api) -> Result<(), Failure> {
-    if let Some(origin) = api.shared.store.origin()? {
-        return Err(Failure::new(
-            ProblemKind::NotReady,
-            format!(
-                "this node has no history up to block {}: use a node that retains the full history, or \
-                 audit only the state",
-                origin.height
-            ),
-        ));
+    if let Some(missing) = missing_history(&api.shared.store)? {
+        return Err(Failure::new(ProblemKind::NotReady, format!("the history cannot be audited: {missing}"))
+            .with_hint(format!("audit only the state, or {MISSING_HISTORY_HINT}")));
     }
     Ok(())
 }

@@ -180,9 +180,12 @@ fn listed(
     mut read: impl FnMut(&mut Tracker<'_>, Place) -> Result<Vec<TrackedPayment>, Failure>,
 ) -> Result<TrackedPaymentPage, Failure> {
     let from = Timestamp::new(search.query.from.unwrap_or_default().0);
+    // Before the heights, which a backfill may extend meanwhile.
+    let missing = api.shared.store.origin()?.filter(|origin| origin.timestamp >= from);
     // The heights come first, so that the index has them all.
     let heights = search.heights(api, from)?;
     let mut tracker = Tracker::new(api, &search.scope)?;
+    tracker.missing_through = missing.map(|origin| origin.height);
     if api.shared.store.origin()?.is_some_and(|origin| origin.timestamp >= from) {
         tracker.note_pruned();
     }

@@ -5,6 +5,7 @@ use super::proofs::epoch;
 use crate::access::caller::{Caller, forbidden};
 use crate::query::Api;
 use crate::query::content::BatchReader;
+use crate::query::history::unless_missing;
 use crate::query::pagination::{PageLimit, scan_page};
 use crate::server::error::Failure;
 use crate::server::extract::Arguments;
@@ -71,8 +72,9 @@ pub(crate) async fn prove_line(
     let found = api.long_read(move |api| api.line_of(payment)).await?;
     let found = found.filter(|(_, line, ..)| caller.scope.has(line.payer) || caller.scope.has(line.payee));
     let (key, line, salt, path) = found.ok_or_else(|| {
-        Failure::not_found(format!("this node has no payout line {payment} that this credential may see"))
-            .with_hint("search the bookings for the payment's id; prove any other payment by its receipt")
+        let absent = Failure::not_found(format!("this node has no payout line {payment} that this credential may see"))
+            .with_hint("search the bookings for the payment's id; prove any other payment by its receipt");
+        unless_missing(&api.shared.store, &format!("a payout line {payment} that this credential may see"), absent)
     })?;
     // A payer can choose where in the tree its chunk lies, and the proof has the hashes of its neighbours, such as balances.
     if ![line.payer, line.payee].iter().any(|party| caller.scope.covers(Actor::Institution(party.institution))) {

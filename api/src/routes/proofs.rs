@@ -8,6 +8,7 @@ use super::openapi::Problems;
 use crate::access::caller::{Caller, forbidden};
 use crate::query::Api;
 use crate::query::content::BatchReader;
+use crate::query::history::unless_missing;
 use crate::server::error::{Failure, parsed};
 use crate::server::extract::{Arguments, JsonBody};
 use axum::Json;
@@ -115,7 +116,10 @@ pub(crate) async fn prove_transactions(
     let read = move |api: &Api| {
         let block = |height: &Whole| match api.shared.store.block(Height::new(height.0))? {
             Some(block) => Ok(hex::encode(codec::encode(&block))),
-            None => Err(Failure::not_found(format!("this node does not have block {height}"))),
+            None => {
+                let absent = Failure::not_found(format!("this node does not have block {height}"));
+                Err(unless_missing(&api.shared.store, &format!("block {height}"), absent))
+            }
         };
         let (mut batches, mut last, mut transactions) = (BatchReader::new(api), None, Vec::new());
         for (id, document) in proofs {
@@ -147,9 +151,10 @@ async fn receipt_proof(
     let read = move |api: &Api| {
         let store = &api.shared.store;
         let missing = || {
-            Failure::not_found(format!("there is no receipt for transaction {id}"))
+            let absent = Failure::not_found(format!("there is no receipt for transaction {id}"))
                 .with_hint("query the transaction's outcome: it may not have been executed yet")
-                .with_instance(id)
+                .with_instance(id);
+            unless_missing(store, &format!("transaction {id}"), absent)
         };
         let location = store.transaction_location(&id)?.ok_or_else(missing)?;
         let receipt = store.receipt(location.height, location.position)?.ok_or_else(missing)?;

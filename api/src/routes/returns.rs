@@ -3,8 +3,10 @@
 use crate::access::caller::{Caller, forbidden};
 use crate::query::Api;
 use crate::query::bookings::{BookingReader, Posted};
+use crate::query::history::missing_history;
 use crate::query::outcome::postings_of;
 use crate::server::error::Failure;
+use syndic_api_schema::coverage::MISSING_HISTORY_HINT;
 use syndic_api_schema::payment_record::Conversion;
 use syndic_types::account::AccountId;
 use syndic_types::families::payment_return::{Action, Instruction, Key, Original};
@@ -133,6 +135,7 @@ impl Api {
 
     /// Checks that the payment was made, and may be returned in this way.
     fn check_return(&self, original: &Original, action: Action, signer: AccountId) -> Result<(), Failure> {
+        let missing = missing_history(&self.shared.store)?;
         let Made { returnable: mut alike, obstacle } = self.made(original, signer)?;
         alike.retain(|(_, each)| {
             (each.payer, each.payee, each.asset) == (original.payer, original.payee, original.asset)
@@ -143,6 +146,10 @@ impl Api {
         let Some(&(part, _)) =
             alike.iter().find(|(part, found)| named.is_none_or(|named| named == *part) && is_it(found))
         else {
+            if let Some(missing) = missing.filter(|missing| missing.time.is_some_and(|time| original.time <= time)) {
+                let detail = format!("payment {} cannot be checked: {missing}", original.id);
+                return Err(Failure::malformed(detail).with_hint(MISSING_HISTORY_HINT));
+            }
             let detail = match obstacle.filter(|_| alike.is_empty()) {
                 Some(obstacle) => format!("payment {}: {obstacle}", original.id),
                 None => format!("this node's history has no payment {} with these details", original.id),
