@@ -21,7 +21,7 @@ use std::time::Instant;
 /// Why a connection is refused.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub(crate) enum Refusal {
-    #[error("the peer's node key is not registered on this chain")]
+    #[error("the peer's node key is not registered on this chain, and is not in `replicas`")]
     Unknown,
     #[error("the peer is temporarily banned for a protocol violation")]
     Banned,

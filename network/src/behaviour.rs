@@ -1,10 +1,15 @@
 //! The behaviours of a connection, and the transport under them.
 
 use crate::admission::Admission;
-use crate::bounds::{HANDSHAKE_TIMEOUT, PING_INTERVAL, PING_TIMEOUT, STREAMS_PER_CONNECTION_MAX, UNACKNOWLEDGED_MAX};
+use crate::bounds::{
+    CALLS_PER_REPLICA_MAX, FOLLOW_STREAMS_MAX, FORWARD_BYTES_MAX, FORWARD_TIMEOUT, HANDSHAKE_TIMEOUT, PING_INTERVAL,
+    PING_TIMEOUT, REQUEST_BYTES_MAX, STREAMS_PER_CONNECTION_MAX, UNACKNOWLEDGED_MAX,
+};
 use crate::config::NetworkConfig;
 use crate::error::NetworkError;
+use crate::gossip_gate::GossipGate;
 use crate::streams::Streams;
+use crate::sync::SyncCodec;
 use crate::throttle::Throttled;
 use crate::{gossip, sync};
 use libp2p::core::upgrade::Version;
@@ -24,7 +29,9 @@ pub(crate) struct Behaviour {
     pub(crate) streams: Streams,
     pub(crate) sync: sync::Sync,
     pub(crate) presence: sync::Sync,
-    pub(crate) gossip: gossip::Behaviour,
+    pub(crate) follow: sync::Sync,
+    pub(crate) forward: sync::Sync,
+    pub(crate) gossip: GossipGate,
     pub(crate) ping: ping::Behaviour,
 }
 
@@ -66,12 +73,16 @@ fn with_deadline(stream: tcp::tokio::TcpStream) -> tcp::tokio::TcpStream {
 pub(crate) fn swarm(config: &NetworkConfig) -> Result<Swarm<Behaviour>, NetworkError> {
     let setup = |reason: String| NetworkError::Setup { reason };
     let chain = config.chain;
+    let follow = SyncCodec { request_bytes_max: REQUEST_BYTES_MAX, answer_bytes_max: ANSWER_BYTES_MAX };
+    let forward = SyncCodec { request_bytes_max: FORWARD_BYTES_MAX, answer_bytes_max: ANSWER_BYTES_MAX };
     let behaviour = Behaviour {
         admission: Admission::default(),
         streams: Streams::new(protocol(chain, "agreement")?),
         sync: sync::behaviour(protocol(chain, "sync")?, config.request_timeout, ANSWER_BYTES_MAX),
         presence: sync::behaviour(protocol(chain, "presence")?, config.request_timeout, 1),
-        gossip: gossip::behaviour(chain).map_err(setup)?,
+        follow: sync::with_limits(protocol(chain, "follow")?, config.request_timeout, FOLLOW_STREAMS_MAX, follow),
+        forward: sync::with_limits(protocol(chain, "forward")?, FORWARD_TIMEOUT, CALLS_PER_REPLICA_MAX, forward),
+        gossip: GossipGate::new(gossip::behaviour(chain).map_err(setup)?),
         ping: ping::Behaviour::new(ping::Config::new().with_interval(PING_INTERVAL).with_timeout(PING_TIMEOUT)),
     };
     let prologue = format!("syndic {chain}").into_bytes();

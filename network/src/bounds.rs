@@ -84,6 +84,17 @@ pub(crate) const ASKING_PER_PEER_MAX: usize = 32;
 /// How long a request may take unless configured otherwise.
 pub(crate) const REQUEST_TIMEOUT: Duration = Duration::from_secs(15);
 
+/// The most replicas of one node. More can follow a replica.
+pub const REPLICAS_MAX: usize = 32;
+/// Calls of one replica that wait for the node or are being answered.
+pub(crate) const CALLS_PER_REPLICA_MAX: usize = 16;
+/// Open polls on one connection. A replica needs one; each can hold a whole answer that is not read.
+pub(crate) const FOLLOW_STREAMS_MAX: usize = 4;
+/// The largest request that forwards transactions.
+pub const FORWARD_BYTES_MAX: usize = 512 * 1024;
+/// How long an upstream has to accept or refuse forwarded transactions, before the next one is asked.
+pub(crate) const FORWARD_TIMEOUT: Duration = Duration::from_secs(5);
+
 /// What one connection may bring a second, in bytes, everything counted: more than all quotas below together.
 pub(crate) const LINK_RATE: u64 = 16 * 1024 * 1024;
 /// What it may bring at once: the largest answers, and what had piled up.
@@ -110,6 +121,10 @@ pub(crate) const REQUEST_RATE: Rate = Rate { count: 100, bytes: 1024 * 1024, bur
 /// Answers to a peer: eight of the largest at once, and then as fast as a node that catches up can execute several times
 /// over. A question beyond gets no answer.
 pub(crate) const ANSWER_RATE: Rate = Rate { count: 200, bytes: 16 * 1024 * 1024, burst_seconds: 4 };
+/// Calls of a replica, which keeps to 200 polls and 500 forwards a second, and to 4 MiB.
+pub(crate) const CALL_RATE: Rate = Rate { count: 1_500, bytes: 8 * 1024 * 1024, burst_seconds: 3 };
+/// Replies to a replica. A poll beyond gets no reply.
+pub(crate) const REPLY_RATE: Rate = Rate { count: 3_000, bytes: 16 * 1024 * 1024, burst_seconds: 4 };
 /// Agreement streams that a peer opens: normally one a connection.
 pub(crate) const STREAM_RATE: Rate = Rate { count: 2, bytes: 0, burst_seconds: 10 };
 

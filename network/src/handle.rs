@@ -1,14 +1,18 @@
 //! What the node holds of the network: a handle to send with, and the queues of what came in.
 
+pub(crate) mod replicas;
+
 use crate::bounds::COMMANDS_QUEUED_MAX;
 use crate::config::Peer;
 use crate::error::{PublishError, RequestError, RespondError};
 use crate::outbox::Frame;
 use crate::peers::{PeerState, PeerTable, Tally};
+use crate::replication::{CallToken, Reply, Role, Roster, Service};
 use crate::violation::Violation;
 use libp2p::PeerId;
 use libp2p::gossipsub::MessageId;
 use libp2p::request_response::ResponseChannel;
+use replicas::ReplicaQueues;
 use std::future::Future;
 use std::net::SocketAddr;
 use std::sync::{Arc, Mutex, PoisonError, RwLock};
@@ -17,7 +21,7 @@ use syndic_types::batch::BATCH_BYTES_MAX;
 use syndic_types::codec;
 use syndic_types::message::{ANSWER_BYTES_MAX, Message, Request, Response};
 use syndic_types::signature::PublicKey;
-use tokio::sync::{OwnedSemaphorePermit, mpsc, oneshot};
+use tokio::sync::{OwnedSemaphorePermit, mpsc, oneshot, watch};
 
 /// What the node orders.
 #[derive(Debug)]
@@ -28,6 +32,9 @@ pub(crate) enum Command {
     Respond { token: ResponseToken, bytes: Vec<u8> },
     Violation { by: PublicKey, violation: Violation },
     SetAllowed(Vec<Peer>),
+    ServeReplicas(ReplicaQueues),
+    Call { to: PublicKey, service: Service, bytes: Vec<u8>, done: oneshot::Sender<Reply> },
+    Reply { token: CallToken, bytes: Vec<u8> },
     LendQueues { done: oneshot::Sender<Queues> },
     Shutdown { done: oneshot::Sender<()> },
 }
@@ -41,6 +48,10 @@ pub(crate) struct Queues {
     pub(crate) batches: mpsc::Sender<InboundBatch>,
     pub(crate) requests: mpsc::Sender<InboundRequest>,
     pub(crate) changes: mpsc::Sender<PeerChange>,
+    /// `None` until the node serves replicas.
+    pub(crate) replicas: Option<ReplicaQueues>,
+    /// The upstream nodes and replicas, which stay the same when the node changes its key.
+    pub(crate) roster: watch::Receiver<Roster>,
 }
 
 /// Answers above this size are decoded off the asynchronous threads.
@@ -207,11 +218,21 @@ counters! {
 #[derive(Debug, Default)]
 pub(crate) struct Shared {
     pub(crate) peers: PeerTable,
+    pub(crate) replicas: PeerTable,
     /// Those of the node, whichever key it shows.
     pub(crate) counters: Arc<LiveCounters>,
     pub(crate) listening: RwLock<Vec<SocketAddr>>,
     /// What this node publishes of itself; empty for nothing.
     pub(crate) presence: RwLock<Vec<u8>>,
+}
+
+impl Shared {
+    pub(crate) const fn table_of(&self, role: Role) -> &PeerTable {
+        match role {
+            Role::Member | Role::Upstream => &self.peers,
+            Role::Replica => &self.replicas,
+        }
+    }
 }
 
 /// The way to the network. Cheap to clone; the network runs until [`NetworkHandle::shutdown`] or until the last
@@ -223,6 +244,7 @@ pub struct NetworkHandle {
     /// The one before it, which ends by itself, and with the network.
     pub(crate) leaving: Arc<Mutex<Option<Link>>>,
     pub(crate) request_timeout: Duration,
+    pub(crate) roster: Arc<watch::Sender<Roster>>,
 }
 
 /// The way to the task that owns all connections of one key of the node.
@@ -399,6 +421,19 @@ impl NetworkHandle {
     /// The addresses that are listened on, with the ports that the system chose.
     pub fn listening(&self) -> Vec<SocketAddr> {
         self.link().shared.listening.read().unwrap_or_else(PoisonError::into_inner).clone()
+    }
+
+    /// Waits until the network has ended, by a shutdown or because its task panicked. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub async fn ended(&self) {
+        loop {
+            let link = self.link();
+            link.commands.closed().await;
+            // After a change of key, another task has taken its place.
+            if self.link().commands.same_channel(&link.commands) {
+                return;
+            }
+        }
     }
 
     /// Ends the network: closes all connections and listeners, and returns when that is done.

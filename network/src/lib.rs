@@ -18,10 +18,12 @@ mod swarm;
 mod admission;
 mod dial;
 mod gossip;
+mod gossip_gate;
 mod outbox;
 mod peers;
 mod quiet;
 mod quota;
+mod replication;
 mod slot;
 mod streams;
 mod sync;
@@ -38,3 +40,10 @@ pub use handle::{
 };
 pub use peers::PeerState;
 pub use swarm::Network;
+
+#[doc(hidden)]
+pub use {
+    bounds::{FORWARD_BYTES_MAX, REPLICAS_MAX},
+    handle::replicas::ReplicaEvents,
+    replication::{CallToken, InboundCall, Service},
+};

@@ -3,7 +3,9 @@
 //! - below the burst everything passes; between one burst and two it is dropped; above two it is a flood
 //! - a peer that keeps to the rate is never dropped, whatever it did before, once the bucket has drained
 
-use crate::bounds::{ANSWER_RATE, BATCH_RATE, GOSSIP_RATE, MESSAGE_RATE, REQUEST_RATE, Rate, STREAM_RATE};
+use crate::bounds::{
+    ANSWER_RATE, BATCH_RATE, CALL_RATE, GOSSIP_RATE, MESSAGE_RATE, REPLY_RATE, REQUEST_RATE, Rate, STREAM_RATE,
+};
 use std::time::Instant;
 
 /// What a charge came to.
@@ -26,6 +28,8 @@ pub(crate) struct Quotas {
     pub(crate) requests: Quota,
     pub(crate) answers: Quota,
     pub(crate) streams: Quota,
+    pub(crate) calls: Quota,
+    pub(crate) replies: Quota,
 }
 
 impl Quotas {
@@ -37,6 +41,8 @@ impl Quotas {
             requests: Quota::new(REQUEST_RATE, now),
             answers: Quota::new(ANSWER_RATE, now),
             streams: Quota::new(STREAM_RATE, now),
+            calls: Quota::new(CALL_RATE, now),
+            replies: Quota::new(REPLY_RATE, now),
         }
     }
 }

@@ -1,10 +1,12 @@
 //! A slot: what the swarm's task keeps of one peer of the list.
 
 use crate::bounds::{
-    BAN_FIRST, BAN_FORGOTTEN, BAN_MAX, BATCHES_PER_PEER_MAX, DIAL_WAIT_MAX, SILENCE_OF_THE_DEAD, SIMULTANEOUS,
+    BAN_FIRST, BAN_FORGOTTEN, BAN_MAX, BATCHES_PER_PEER_MAX, CALLS_PER_REPLICA_MAX, DIAL_WAIT_MAX, SILENCE_OF_THE_DEAD,
+    SIMULTANEOUS,
 };
 use crate::dial::{Backoff, Connection, kept};
 use crate::peers::PeerRecord;
+use crate::replication::Role;
 use libp2p::swarm::ConnectionId;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -15,6 +17,7 @@ use tokio::task::AbortHandle;
 #[derive(Debug)]
 pub(crate) struct Slot {
     pub(crate) record: Arc<PeerRecord>,
+    pub(crate) role: Role,
     pub(crate) addresses: Vec<String>,
     /// Whether its key is smaller than ours.
     pub(crate) is_smaller: bool,
@@ -29,6 +32,8 @@ pub(crate) struct Slot {
     pub(crate) standing: Standing,
     /// One permit for each of its batches on which the node has not given its verdict.
     pub(crate) verdicts: Arc<Semaphore>,
+    /// One permit for each of its calls to which the node has not replied.
+    pub(crate) calls: Arc<Semaphore>,
     pub(crate) answering: usize,
     pub(crate) asking: usize,
     /// How many bytes had come from it when that number last grew, and when that was.
@@ -54,6 +59,7 @@ impl Slot {
     pub(crate) fn new(record: Arc<PeerRecord>, addresses: Vec<String>, is_smaller: bool, now: Instant) -> Self {
         Self {
             record,
+            role: Role::Member,
             addresses,
             is_smaller,
             connections: Vec::new(),
@@ -65,6 +71,7 @@ impl Slot {
             reader: None,
             standing: Standing::default(),
             verdicts: Arc::new(Semaphore::new(BATCHES_PER_PEER_MAX)),
+            calls: Arc::new(Semaphore::new(CALLS_PER_REPLICA_MAX)),
             answering: 0,
             asking: 0,
             heard: (0, now),
@@ -110,7 +117,7 @@ impl Slot {
 
     /// Where our stream must be opened now, if it must.
     pub(crate) fn should_open(&self, now: Instant) -> Option<ConnectionId> {
-        let active = self.active()?;
+        let active = self.active().filter(|_| self.role == Role::Member)?;
         match self.outbound {
             Outbound::None => self.reopen.is_due(now).then_some(active),
             Outbound::Opening(connection) | Outbound::Writing(connection, _, _) => {

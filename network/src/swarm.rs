@@ -5,7 +5,9 @@
 //! - its tables have an entry for each peer of the list and for each request under way, no other
 
 mod dialling;
+mod listing;
 mod presence;
+mod replicas;
 mod traffic;
 
 use crate::admission::{Refusal, far_end};
@@ -13,12 +15,13 @@ use crate::behaviour::{self, Behaviour, BehaviourEvent};
 use crate::bounds::{BATCHES_QUEUED_MAX, CHANGES_QUEUED_MAX, MESSAGES_QUEUED_MAX, PEERS_MAX, REQUESTS_QUEUED_MAX};
 use crate::config::{NetworkConfig, Peer};
 use crate::dial::{self, Connection};
-use crate::error::NetworkError;
+use crate::error::{NetworkError, RequestError};
 use crate::gossip;
 use crate::handle::{Answer, Command, Queues};
 use crate::handle::{Link, LiveCounters, NetworkEvents, NetworkHandle, PeerChange, Shared, command_queue};
 use crate::quiet::LogLimit;
 use crate::quota::Charge;
+use crate::replication::{Reply, Role, Roster, Service};
 use crate::slot::{Outbound, Slot};
 use crate::streams::{self, Opened, StreamEvent};
 use crate::violation::Violation;
@@ -32,7 +35,7 @@ use std::collections::HashMap;
 use std::sync::{Arc, PoisonError, RwLock};
 use std::time::{Duration, Instant};
 use syndic_types::signature::PublicKey;
-use tokio::sync::{mpsc, oneshot};
+use tokio::sync::{mpsc, oneshot, watch};
 use tokio::task::JoinSet;
 
 /// How often waits and scores are looked at.
@@ -70,9 +73,11 @@ impl Network {
         let (batches, batches_in) = mpsc::channel(BATCHES_QUEUED_MAX);
         let (requests, requests_in) = mpsc::channel(REQUESTS_QUEUED_MAX);
         let (changes, changes_in) = mpsc::channel(CHANGES_QUEUED_MAX);
-        let link = begin(&config, Queues { messages, batches, requests, changes }, Arc::default()).await?;
+        let (roster, listed) = watch::channel(Roster::default());
+        let queues = Queues { messages, batches, requests, changes, replicas: None, roster: listed };
+        let link = begin(&config, queues, Arc::default()).await?;
         let (link, leaving) = (Arc::new(RwLock::new(link)), Arc::default());
-        let handle = NetworkHandle { link, leaving, request_timeout: config.request_timeout };
+        let handle = NetworkHandle { link, leaving, request_timeout: config.request_timeout, roster: Arc::new(roster) };
         let events =
             NetworkEvents { messages: messages_in, batches: batches_in, requests: requests_in, changes: changes_in };
         Ok((handle, events))
@@ -97,7 +102,9 @@ pub(crate) async fn begin(
         shared: Arc::clone(&shared),
         own_key: config.identity.public(),
         topic: gossip::topic(config.chain),
+        members: Vec::new(),
         slots: HashMap::new(),
+        calling: HashMap::new(),
         asked: HashMap::new(),
         answering: HashMap::new(),
         tasks: JoinSet::new(),
@@ -143,7 +150,10 @@ struct Driver {
     shared: Arc<Shared>,
     own_key: PublicKey,
     topic: IdentTopic,
+    members: Vec<Peer>,
     slots: HashMap<PeerId, Slot>,
+    /// Our calls to upstream nodes; each ends with a reply or a failure.
+    calling: HashMap<(Service, OutboundRequestId), oneshot::Sender<Reply>>,
     /// Our requests; bounded by `ASKING_PER_PEER_MAX`.
     asked: HashMap<OutboundRequestId, (PeerId, oneshot::Sender<Answer>)>,
     /// Requests of peers; bounded by `ANSWERING_PER_PEER_MAX`.
@@ -167,10 +177,11 @@ impl Driver {
                 },
                 event = self.swarm.select_next_some() => self.on_event(event),
                 Some(Ok(ended)) = self.tasks.join_next() => self.on_ended(ended),
+                Ok(()) = self.queues.roster.changed() => self.apply_lists(),
                 _ = tick.tick() => self.on_tick(Instant::now()),
             }
         }
-        self.shared.peers.all().iter().for_each(|record| {
+        self.shared.peers.all().iter().chain(&self.shared.replicas.all()).for_each(|record| {
             record.outbox.close();
             record.disconnected();
         });
@@ -198,6 +209,9 @@ impl Driver {
                 let _ = done.send(outcome);
             }
             Command::Verdict { token, verdict } => self.judge(&token, verdict),
+            Command::Request { to, done, .. } if self.shared.replicas.get(&to).is_some() => {
+                let _ = done.send(Err(RequestError::UnknownPeer));
+            }
             Command::Request { to, request, done } => self.ask(&to, request, done),
             Command::Respond { token, bytes } => {
                 if let Some(slot) = self.slots.get(&token.asker) {
@@ -213,37 +227,12 @@ impl Driver {
                 }
             }
             Command::SetAllowed(peers) => self.set_allowed(&peers),
+            Command::ServeReplicas(queues) => self.queues.replicas = Some(queues),
+            Command::Call { to, service, bytes, done } => self.call(&to, service, bytes, done),
+            Command::Reply { token, bytes } => self.reply(token, bytes),
             // What comes in with the node's next key takes the same way.
             Command::LendQueues { done } => drop(done.send(self.queues.clone())),
             Command::Shutdown { .. } => {}
-        }
-    }
-
-    fn set_allowed(&mut self, peers: &[Peer]) {
-        let now = Instant::now();
-        let mut listed = HashMap::new();
-        for peer in peers.iter().take(PEERS_MAX).filter(|peer| peer.key != self.own_key) {
-            match behaviour::peer_id(&peer.key) {
-                Ok(id) => drop(listed.insert(id, peer)),
-                Err(error) => tracing::warn!(peer = %peer.name, %error, "ignoring a peer with an unusable node key"),
-            }
-        }
-        let gone: Vec<PeerId> = self.slots.keys().filter(|id| !listed.contains_key(*id)).copied().collect();
-        for id in gone {
-            self.swarm.behaviour_mut().admission.disallow(&id);
-            // An error means that it is not connected.
-            let _ = self.swarm.disconnect_peer_id(id);
-            if let Some(mut slot) = self.slots.remove(&id) {
-                self.disconnected(&mut slot);
-                self.shared.peers.remove(&slot.record.key);
-            }
-        }
-        for (id, peer) in listed {
-            self.swarm.behaviour_mut().admission.allow(id);
-            let record = self.shared.peers.enter(peer);
-            let is_smaller = peer.key < self.own_key;
-            let slot = self.slots.entry(id).or_insert_with(|| Slot::new(record, Vec::new(), is_smaller, now));
-            slot.addresses.clone_from(&peer.addresses);
         }
     }
 
@@ -292,7 +281,13 @@ impl Driver {
     fn on_event(&mut self, event: SwarmEvent<BehaviourEvent>) {
         match event {
             SwarmEvent::Behaviour(BehaviourEvent::Streams(event)) => self.on_stream(event),
-            SwarmEvent::Behaviour(BehaviourEvent::Sync(event)) => self.on_sync(event),
+            SwarmEvent::Behaviour(BehaviourEvent::Sync(event)) => {
+                if let Some(event) = self.divert_replica_request(event) {
+                    self.on_sync(event);
+                }
+            }
+            SwarmEvent::Behaviour(BehaviourEvent::Follow(event)) => self.on_service(Service::Follow, event),
+            SwarmEvent::Behaviour(BehaviourEvent::Forward(event)) => self.on_service(Service::Forward, event),
             SwarmEvent::Behaviour(BehaviourEvent::Presence(event)) => self.on_presence(event),
             SwarmEvent::Behaviour(BehaviourEvent::Gossip(event)) => self.on_gossip(event),
             SwarmEvent::Behaviour(BehaviourEvent::Ping(event)) => self.on_ping(&event),
@@ -364,11 +359,13 @@ impl Driver {
         if was_up {
             return;
         }
-        slot.record.outbox.open();
         slot.reopen = dial::Backoff::new(established, false);
         let (key, name) = (slot.record.key, slot.record.name());
-        // The node sees in `peers()` what has no room here.
-        let _ = self.queues.changes.try_send(PeerChange::Up(key));
+        if slot.role == Role::Member {
+            slot.record.outbox.open();
+            // The node sees in `peers()` what has no room here.
+            let _ = self.queues.changes.try_send(PeerChange::Up(key));
+        }
         let address = dial::readable(address);
         self.note(&name, |left_out| tracing::info!(peer = %name, address, left_out, "connected"));
         self.on_tick(established);
@@ -380,7 +377,9 @@ impl Driver {
         let established = slot.connections.iter().find(|one| one.id == connection).map(|one| one.established);
         slot.connection_ended(connection);
         if let Some(left) = slot.active() {
-            gossip::subscribe_again(&mut self.swarm.behaviour_mut().gossip, peer, left);
+            if slot.role == Role::Member {
+                gossip::subscribe_again(&mut self.swarm.behaviour_mut().gossip, peer, left);
+            }
         } else {
             let lived = established.map_or(Duration::ZERO, |since| now.saturating_duration_since(since));
             slot.dial.ended(now, lived);
@@ -404,8 +403,10 @@ impl Driver {
         for other in self.slots.values_mut().filter(|other| other.record.name() == name) {
             other.dial = dial::Backoff::new(Instant::now(), false);
         }
-        // The node sees in `peers()` what has no room here.
-        let _ = self.queues.changes.try_send(PeerChange::Down(key));
+        if slot.role == Role::Member {
+            // The node sees in `peers()` what has no room here.
+            let _ = self.queues.changes.try_send(PeerChange::Down(key));
+        }
         self.note(&name, |left_out| tracing::info!(peer = %name, left_out, "disconnected"));
     }
 
@@ -441,6 +442,9 @@ impl Driver {
                 });
                 slot.outbound = Outbound::Writing(connection, task, now);
             }
+            Opened::Inbound(_) if slot.role == Role::Replica => self.punish(peer, Violation::ReplicaVotes),
+            // The upstream takes this replica's key for a member's.
+            Opened::Inbound(_) if slot.role == Role::Upstream => {}
             Opened::Inbound(stream) => match slot.record.charge(|quotas| &mut quotas.streams, 0) {
                 Charge::Within => {
                     let (record, shared) = (Arc::clone(&slot.record), Arc::clone(&self.shared));

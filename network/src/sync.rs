@@ -18,13 +18,19 @@ pub(crate) type SyncEvent = request_response::Event<Vec<u8>, Vec<u8>>;
 
 pub(crate) fn behaviour(protocol: StreamProtocol, timeout: Duration, answer_bytes_max: usize) -> Sync {
     let streams = 2 * (ANSWERING_PER_PEER_MAX + ASKING_PER_PEER_MAX);
+    with_limits(protocol, timeout, streams, SyncCodec { request_bytes_max: REQUEST_BYTES_MAX, answer_bytes_max })
+}
+
+/// A protocol of which one connection has at most `streams` requests open.
+pub(crate) fn with_limits(protocol: StreamProtocol, timeout: Duration, streams: usize, limits: SyncCodec) -> Sync {
     let config = request_response::Config::default().with_request_timeout(timeout).with_max_concurrent_streams(streams);
-    Sync::with_codec(SyncCodec { answer_bytes_max }, [(protocol, ProtocolSupport::Full)], config)
+    Sync::with_codec(limits, [(protocol, ProtocolSupport::Full)], config)
 }
 
 /// Reads and writes with limits.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct SyncCodec {
+    pub(crate) request_bytes_max: usize,
     pub(crate) answer_bytes_max: usize,
 }
 
@@ -53,7 +59,7 @@ impl Codec for SyncCodec {
     where
         T: AsyncRead + Unpin + Send,
     {
-        read_limited(stream, REQUEST_BYTES_MAX).await
+        read_limited(stream, self.request_bytes_max).await
     }
 
     async fn read_response<T>(&mut self, _: &StreamProtocol, stream: &mut T) -> io::Result<Vec<u8>>

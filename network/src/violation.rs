@@ -15,4 +15,6 @@ pub(crate) enum Violation {
     Forgery,
     #[error("the peer repeatedly violated the gossip protocol")]
     Gossip,
+    #[error("a replica opened a stream for consensus messages")]
+    ReplicaVotes,
 }

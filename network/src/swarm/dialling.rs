@@ -3,6 +3,7 @@
 use super::Driver;
 use crate::admission::Refusal;
 use crate::dial;
+use crate::replication::Role;
 use libp2p::swarm::DialError;
 use libp2p::swarm::dial_opts::{DialOpts, PeerCondition};
 use libp2p::{Multiaddr, PeerId};
@@ -72,8 +73,9 @@ impl Driver {
 
     /// By names: a node may be listed with several keys.
     fn is_cut_off(&self) -> bool {
-        let all: BTreeSet<_> = self.slots.values().map(|slot| slot.record.name()).collect();
-        let connected = self.slots.values().filter(|slot| !slot.connections.is_empty());
+        let peers = || self.slots.values().filter(|slot| slot.role != Role::Replica);
+        let all: BTreeSet<_> = peers().map(|slot| slot.record.name()).collect();
+        let connected = peers().filter(|slot| !slot.connections.is_empty());
         let connected: BTreeSet<_> = connected.map(|slot| slot.record.name()).collect();
         dial::is_cut_off(connected.len(), all.len())
     }

@@ -3,6 +3,7 @@
 use super::Driver;
 use crate::bounds::{DIAL_WAIT_FIRST, PRESENCE_EVERY, SILENCE_OF_THE_DEAD};
 use crate::quota::Charge;
+use crate::replication::Role;
 use crate::sync::SyncEvent;
 use crate::violation::Violation;
 use libp2p::request_response::{Message, OutboundFailure};
@@ -22,7 +23,7 @@ impl Driver {
                 slot.record.set_duplicate(address.clone());
                 duplicates.push((slot.record.name(), address));
             }
-            if !own.is_empty() && (own != slot.presence.0 || now >= slot.presence.1) {
+            if slot.role == Role::Member && !own.is_empty() && (own != slot.presence.0 || now >= slot.presence.1) {
                 slot.presence = (own.clone(), now + PRESENCE_EVERY);
                 self.swarm.behaviour_mut().presence.send_request(peer, own.clone());
             }

@@ -1,0 +1,63 @@
+//! The link between a replica and its upstream nodes. Internal to Syndic's crates.
+//!
+//! - Only the replica dials and only the replica asks, so an upstream queues nothing for a replica that stalls.
+//! - The link carries no consensus messages, gossip or presence.
+//! - A replica is not among its upstream's peers, and its requests have their own queues.
+
+use crate::config::Peer;
+use crate::error::RequestError;
+use libp2p::PeerId;
+use libp2p::request_response::ResponseChannel;
+use syndic_types::signature::PublicKey;
+use tokio::sync::OwnedSemaphorePermit;
+
+/// What a listed key is to this node.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Role {
+    /// A node of a member institution.
+    Member,
+    /// A node that this replica follows.
+    Upstream,
+    /// A replica that follows this node.
+    Replica,
+}
+
+/// The listed keys that are not members'.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Roster {
+    pub(crate) upstreams: Vec<Peer>,
+    pub(crate) replicas: Vec<PublicKey>,
+}
+
+/// A protocol by which a replica calls its upstream. The network does not read the bytes.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum Service {
+    /// A long poll for finalized blocks.
+    Follow,
+    /// Clients' transactions.
+    Forward,
+}
+
+/// A replica's call.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct InboundCall {
+    /// To reply with. Dropping it refuses the call.
+    pub token: CallToken,
+    /// The replica's key.
+    pub from: PublicKey,
+    /// The request, unchecked.
+    pub bytes: Vec<u8>,
+}
+
+/// Stands for a call that has no reply yet.
+#[derive(Debug)]
+pub struct CallToken {
+    pub(crate) service: Service,
+    pub(crate) caller: PeerId,
+    pub(crate) channel: ResponseChannel<Vec<u8>>,
+    /// One of the replica's open calls.
+    pub(crate) _open: OwnedSemaphorePermit,
+}
+
+pub(crate) type Reply = Result<Vec<u8>, RequestError>;
