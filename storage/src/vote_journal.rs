@@ -6,25 +6,26 @@
 //! - Groups are numbered without gaps. A last group whose write was never confirmed may be missing. Any other loss is
 //!   corruption, and a corrupt journal is not opened.
 
+mod conversion;
 pub(crate) mod followed;
 pub(crate) mod mark;
+mod opening;
 mod promises;
 pub(crate) mod record;
+mod relocation;
 mod succession;
 
 pub use record::{JournalRecord, RecoveredPromises};
 pub use succession::next_journal_directory;
 
 use crate::chain::store::DurableHead;
-use crate::engine::database::{self, Database, Durability, Family, KeyRange, UNBOUND, Writes, disk_error};
+use crate::engine::database::{Database, Durability, Family, KeyRange, Writes, disk_error};
 use crate::engine::error::StorageError;
 use crate::engine::metadata::{self, Metadata};
-use crate::engine::options::Instance;
 use crate::engine::table::{DiskUsage, Table};
-use crate::engine::wal_check::{LogsEnd, check_logs};
 use crate::tables;
 use crate::tables::journal_groups::JournalGroups;
-use mark::{Mark, mark_path, sync_directory};
+use mark::{Mark, sync_directory};
 use promises::Promises;
 use record::{StoredRecord, decode_group, encode_group};
 use rocksdb::Direction;
@@ -33,7 +34,6 @@ use std::ops::Deref;
 use std::path::{Path, PathBuf};
 use syndic_consensus::agreement::Promise;
 use syndic_types::codec;
-use syndic_types::genesis::ChainId;
 use syndic_types::hash::Digest;
 use syndic_types::numbers::{Epoch, Height, View};
 use syndic_types::signature::SecretKey;
@@ -69,8 +69,8 @@ pub enum JournalError {
     },
     /// No journal was ever created in this data directory.
     #[error(
-        "this data directory has no vote journal: {}; if `data` is set to the right directory, the journal and its \
-         vote key are lost; {CURE}",
+        "this data directory has no vote journal: {}; check `data` and `journal`, and that their volumes are mounted. If they are \
+         right, the journal and its vote key are lost; {CURE}",
         path.display()
     )]
     NeverMade {
@@ -220,79 +220,9 @@ fn new_path(data_directory: &Path) -> PathBuf {
 }
 
 impl VoteJournal {
-    /// Creates the journal for a new vote key, which is stored nowhere else. Keys are generated before the genesis
-    /// exists, so the journal is bound to a chain only when it is first opened.
-    ///
-    /// # Errors
-    /// The data directory has or had a journal, or the disk fails.
-    pub fn create(data_directory: &Path, vote_key: &SecretKey) -> Result<(), JournalError> {
-        let path = data_directory.join(Instance::Journal.directory_name());
-        for path in [mark_path(data_directory), path.clone()] {
-            if path.try_exists().map_err(|error| disk_error(&path, &error))? {
-                return Err(JournalError::Exists { path });
-            }
-        }
-        let new = new_path(data_directory);
-        if new.try_exists().map_err(|error| disk_error(&new, &error))? {
-            // Without a mark file, the earlier creation never finished, so its key has signed nothing.
-            std::fs::remove_dir_all(&new).map_err(|error| disk_error(&new, &error))?;
-        }
-        let (database, _) = Database::open(&new, Instance::Journal, &TABLES, UNBOUND)?;
-        let mut writes = Writes::default();
-        writes.put::<Metadata>(&database, &metadata::VOTE_KEY, &vote_key.seed().to_vec())?;
-        writes.put::<Metadata>(&database, &metadata::STARTS, &0u64.to_be_bytes().to_vec())?;
-        database.finish_creation(writes, UNBOUND)?;
-        database.flush_all()?;
-        drop(database);
-        Mark::create(data_directory, vote_key.public())?;
-        finish_move(data_directory, &new, &path)?;
-        Ok(())
-    }
-
-    /// Whether the data directory has, or had, a journal.
-    pub fn is_expected(data_directory: &Path) -> bool {
-        mark_path(data_directory).exists() || data_directory.join(Instance::Journal.directory_name()).exists()
-    }
-
-    /// Opens the journal, reads its records, and durably increments the incarnation number.
-    ///
-    /// # Errors
-    /// The journal is missing, corrupt or locked, or belongs to another chain.
-    pub fn open(data_directory: &Path, chain: ChainId) -> Result<(Self, JournalContent), JournalError> {
-        let path = data_directory.join(Instance::Journal.directory_name());
-        let is_there = path.try_exists().map_err(|error| disk_error(&path, &error))?;
-        let mark = match (Mark::open(data_directory)?, is_there) {
-            (None, false) => return Err(JournalError::NeverMade { path }),
-            (None, true) => {
-                return Err(
-                    damaged(&mark_path(data_directory), "the file is missing, although a vote journal exists").into()
-                );
-            }
-            (Some(mark), true) => mark,
-            (Some(mark), false) if new_path(data_directory).exists() => {
-                finish_move(data_directory, &new_path(data_directory), &path)?;
-                mark
-            }
-            (Some(_), false) => return Err(JournalError::Missing { path }),
-        };
-        // Check before opening, because opening would create an empty database.
-        if database::is_new(&path).map_err(with_cure)? {
-            return Err(damaged(&path, "the journal is empty, although one was created here").into());
-        }
-        refuse_damaged_logs(&path).map_err(with_cure)?;
-        let (database, is_new) = Database::open(&path, Instance::Journal, &TABLES, chain).map_err(with_cure)?;
-        if is_new {
-            return Err(damaged(&path, "the journal is empty, although one was created here").into());
-        }
-        let (journal, content) = Self::read(database, mark).map_err(with_cure)?;
-        Ok((journal, content))
-    }
-
-    fn read(database: Database, mark: Mark) -> Result<(Self, JournalContent), StorageError> {
+    fn read(database: Database, mark: Mark, vote_key: SecretKey) -> Result<(Self, JournalContent), StorageError> {
         let path = database.path().to_owned();
         let note = |name| database.get::<Metadata>(&name);
-        let seed = note(metadata::VOTE_KEY)?.and_then(|seed| <[u8; 32]>::try_from(seed).ok());
-        let vote_key = SecretKey::from_seed(&seed.ok_or_else(|| damaged(&path, "the vote key is missing"))?);
         if vote_key.public() != mark.vote_key {
             return Err(damaged(&path, "the journal's vote key differs from the key in vote-journal.mark"));
         }
@@ -570,18 +500,4 @@ fn read_floor(database: &Database) -> Result<Floor, StorageError> {
 fn finish_move(data_directory: &Path, from: &Path, to: &Path) -> Result<(), StorageError> {
     std::fs::rename(from, to).map_err(|error| disk_error(to, &error))?;
     sync_directory(data_directory)
-}
-
-/// Fails if RocksDB's write-ahead log is corrupt before its end. A torn last write is fine: it was never confirmed.
-fn refuse_damaged_logs(path: &Path) -> Result<(), StorageError> {
-    match check_logs(path)? {
-        LogsEnd::Whole => {}
-        LogsEnd::Torn { file, at } => tracing::warn!(
-            file = %file.display(),
-            at,
-            "discarded an incomplete last write to the vote journal; its messages were never sent"
-        ),
-        LogsEnd::Damaged { file, cause } => return Err(damaged(&file, cause)),
-    }
-    Ok(())
 }
