@@ -2,6 +2,8 @@
 
 pub mod author_quota;
 pub mod batch_cache;
+#[doc(hidden)]
+pub mod forwarding;
 pub mod in_flight;
 pub mod invalid_batches;
 pub mod pending;

@@ -13,12 +13,14 @@
 #![expect(clippy::result_large_err, reason = "the fields of `SubmitError` are public, so its refusal cannot be boxed")]
 
 mod open_items;
+mod replica;
 
 use crate::chain::epochs::Epochs;
 use crate::chain::members::Members;
 use crate::keys::node_key::NodeKeys;
 use crate::mempool::author_quota::AuthorQuota;
 use crate::mempool::batch_cache::BatchCache;
+use crate::mempool::forwarding::Forwarding;
 use crate::mempool::pending::Pending;
 use crate::mempool::references::References;
 use crate::process::clock;
@@ -39,7 +41,7 @@ use syndic_types::instruction::{Instruction, Transfer};
 use syndic_types::numbers::{Height, Timestamp};
 use syndic_types::receipt::{Outcome, Refusal, RefusalReason};
 use syndic_types::transaction::{
-    IdentifiedTransaction, SignedTransaction, TransactionError, TransactionId, verify_all,
+    IdentifiedTransaction, SignedTransaction, Transaction, TransactionError, TransactionId, verify_all,
 };
 use syndic_types::verified::Verified;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc, watch};
@@ -88,10 +90,11 @@ pub enum SubmitError {
     /// A block would skip it now.
     #[error("{0}")]
     Skipped(SkipReason),
-    /// The dry run refused it, but this node's state lags behind the finalized chain.
-    #[error("this node is {behind} blocks behind, so its check may be out of date: {message}")]
+    /// The dry run refused it, but this node's state lags behind the finalized chain. Also the error of a replica
+    /// that has no upstream node to forward to.
+    #[error("{}", lag_text(*behind, message))]
     Behind {
-        /// The lag, in blocks.
+        /// The lag, in blocks; 0 on a replica without an upstream, which cannot know it.
         behind: u64,
         /// The refusal according to the stale state.
         message: String,
@@ -127,6 +130,24 @@ pub enum SubmitError {
     /// The state cannot be read.
     #[error("the node cannot read its state")]
     Unreadable,
+}
+
+fn lag_text(behind: u64, message: &str) -> String {
+    if behind == 0 {
+        return "this replica has no upstream node that takes transactions now: retry shortly, or use another node"
+            .to_owned();
+    }
+    format!("this node is {behind} blocks behind, so its check may be out of date: {message}")
+}
+
+fn dry_run_error(state: &StateView<'_>, content: &Transaction, refusal: Refusal) -> SubmitError {
+    let refused = content.instructions.get(usize::from(refusal.instruction));
+    let message = explain(&refusal.reason, refused, Lookup(&|key| state.get(key).ok().flatten()));
+    let repeated = match (&refusal.reason, refused) {
+        (RefusalReason::OrderRepeated(_), Some(Instruction::Transfer(transfer))) => Some(Box::new(transfer.clone())),
+        _ => None,
+    };
+    SubmitError::DryRun { refusal, message, repeated }
 }
 
 impl SubmitError {
@@ -180,14 +201,16 @@ pub struct StateAndWork {
 
 impl StateAndWork {
     /// The highest finalized height, as known to this node's consensus or reported by more than a third of the voting
-    /// weight, which includes an honest validator.
+    /// weight, which includes an honest validator, or by a replica's upstream.
     fn newest_final(&self) -> Height {
         let own = self.board.agreement().map_or(Height::ZERO, |report| report.final_height);
         let epoch = self.epochs.present();
         let weight = |key| Some(epoch.set.weight(epoch.set.index_of(epoch.terms.author_of(key)?)?));
         let reports = self.board.peers();
         let told = reports.iter().filter_map(|(key, report)| Some((report.status.height, weight(key)?)));
-        reached_by_a_third(told.collect(), epoch.set.total()).max(own)
+        let upstreams = self.board.machines().upstreams;
+        let upstream = upstreams.iter().filter(|link| link.is_connected).filter_map(|link| link.height).max();
+        upstream.unwrap_or_else(|| reached_by_a_third(told.collect(), epoch.set.total())).max(own)
     }
 
     /// How many blocks up to `newest_final` this node has not executed yet.
@@ -216,6 +239,8 @@ pub struct Submitter {
     resumed: Arc<Mutex<Option<Timestamp>>>,
     /// The cached result of `is_share_used_up`, with the height at which it was computed.
     share: Arc<Mutex<Option<(Height, bool)>>>,
+    /// Set on a replica.
+    forwarding: Option<Arc<Forwarding>>,
 }
 
 type Verdict = Result<TransactionId, SubmitError>;
@@ -246,7 +271,7 @@ impl Submitter {
         let (queue, waiting) = mpsc::channel(QUEUE_MAX);
         let judged_again = Arc::new(Semaphore::new(JUDGED_AGAIN_MAX));
         let (pending, references, resumed, share) = Default::default();
-        (Self { chain, view, queue, pending, references, judged_again, resumed, share }, waiting)
+        (Self { chain, view, queue, pending, references, judged_again, resumed, share, forwarding: None }, waiting)
     }
 
     /// Notes that the previous process did not shut down cleanly. The last blocks may be missing from the chain store
@@ -282,6 +307,7 @@ impl Submitter {
             return (0..count).map(|_| Err(SubmitError::Resting)).collect();
         }
         let (this, target) = (self.clone(), self.view.newest_final());
+        let to_forward = self.forwarding.as_deref().map(|forwarding| (forwarding, decoded.clone()));
         // Verification is CPU-bound, so it must not run on the async runtime's threads.
         let work = tokio::task::spawn_blocking(move || {
             let judged = this.take_all(decoded);
@@ -297,6 +323,9 @@ impl Submitter {
             {
                 *error = SubmitError::Crashed { message: error.to_string() };
             }
+        }
+        if let Some((forwarding, decoded)) = to_forward {
+            self.forward(forwarding, &decoded, &mut verdicts).await;
         }
         let accepted = verdicts.iter().filter(|verdict| verdict.is_ok()).count();
         let tallies = &self.view.board.tallies;
@@ -332,7 +361,9 @@ impl Submitter {
     async fn judge_again(&self, verdicts: &mut [Verdict], refused: Refused, target: Height) {
         let Refused { transactions: mut refused, mut after } = refused;
         // The order matters: a block is stored before it stops counting as work, so one of the two tests sees it.
-        let may_change = |after: Height| self.view.has_work() || self.view.store.head().height > after;
+        // A replica does not see the work in progress, so it expects some.
+        let may_change =
+            |after: Height| self.forwarding.is_some() || self.view.has_work() || self.view.store.head().height > after;
         if refused.is_empty() || !may_change(after) {
             return;
         }
@@ -393,8 +424,10 @@ impl Submitter {
         if self.pending.contains(&id, epoch.terms.epoch()) {
             return Ok(id);
         }
+        // A replica leaves the checks of its batches and its queue to the upstream.
+        let seals = self.forwarding.is_none();
         let author = epoch.terms.node_key_of(&self.view.own);
-        if author.and_then(|key| self.view.node_keys.secret_of(key)).is_none() {
+        if seals && author.and_then(|key| self.view.node_keys.secret_of(key)).is_none() {
             return Err(SubmitError::NoAuthor);
         }
         // Block timestamps differ slightly from the local clock, so this time is an estimate; execution decides.
@@ -402,7 +435,7 @@ impl Submitter {
         let last = store.head().timestamp;
         let now = clock::now().max(last);
         let waiting = self.view.board.waiting_to_seal.load(Ordering::Relaxed);
-        if !self.view.outstanding.has_own_room(&self.view.own, now, waiting) {
+        if seals && !self.view.outstanding.has_own_room(&self.view.own, now, waiting) {
             return Err(SubmitError::Backlog);
         }
         // Check a reveal at the earliest time that the next block can have. Otherwise the next leader could read the
@@ -421,17 +454,7 @@ impl Submitter {
             }
             match syndic_ledger::dry_run(state, epoch.moment(judged_at), transaction)? {
                 Outcome::Applied { .. } => Ok(()),
-                Outcome::Refused(refusal) => {
-                    let refused = content.instructions.get(usize::from(refusal.instruction));
-                    let message = explain(&refusal.reason, refused, Lookup(&|key| state.get(key).ok().flatten()));
-                    let repeated = match (&refusal.reason, refused) {
-                        (RefusalReason::OrderRepeated(_), Some(Instruction::Transfer(transfer))) => {
-                            Some(Box::new(transfer.clone()))
-                        }
-                        _ => None,
-                    };
-                    Err(SubmitError::DryRun { refusal, message, repeated })
-                }
+                Outcome::Refused(refusal) => Err(dry_run_error(state, content, refusal)),
             }
         };
         // Contain a panic in a ledger rule, which would otherwise drop the accepted transactions still in `taken`.
@@ -445,6 +468,9 @@ impl Submitter {
             return Err(SubmitError::ReferenceReused(holder.id));
         }
         judged.map_err(|error| open_items::with_open_items(error, content, store))?;
+        if !seals {
+            return Ok(id);
+        }
         let bytes = encoded_length(&transaction.signed);
         let waiting = Waiting { transaction: transaction.clone(), bytes };
         let Ok(place) = self.queue.try_reserve() else { return Err(SubmitError::QueueFull) };
