@@ -1,5 +1,7 @@
 //! Settings that are no fields of [`Config`]. Each feature reads its own through methods that its module defines.
 
+pub mod replicas;
+
 use super::{Config, ConfigError, Source};
 use std::path::{Path, PathBuf};
 
