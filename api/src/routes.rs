@@ -27,6 +27,7 @@ pub(crate) mod kyc;
 pub(crate) mod mandates;
 pub mod metrics;
 pub(crate) mod names;
+pub(crate) mod node;
 pub(crate) mod offers;
 pub(crate) mod open_items;
 pub(crate) mod openapi;
@@ -71,6 +72,7 @@ use syndic_api_schema::families::{
     agreement, alias, approvals, attestation, campaign, contract, distribution, entitlement, firm_quote, fx, hold,
     key_recovery, mandate, payout, policy, restricted_key, sealed, standing_order,
 };
+use syndic_api_schema::node::NODE;
 use syndic_api_schema::problem::Problem;
 use syndic_api_schema::routes;
 use syndic_api_schema::{booking, name, open_item, payment_check, payment_record, payment_status, redemption, wallet};
@@ -104,6 +106,7 @@ macro_rules! routed {
 
 routed! {
     get routes::STATUS => status::get_status (Read, Scoped, Public);
+    get NODE => node::get_node (Read, Open, Private);
     post routes::TRANSACTIONS => transactions::submit_transaction (Submit, Scoped, Public);
     post routes::TRANSACTIONS_BATCH => transactions::submit_batch (Submit, Scoped, Private);
     post routes::TRANSACTIONS_QUERY => transactions::query_transactions (Read, Scoped, Private);
@@ -207,6 +210,7 @@ routed! {
     get health::METRICS => health::get_metrics (Monitor, Open, Private);
     get health::LIVE => health::get_live (Monitor, Open, Private);
     get health::READY => health::get_ready (Monitor, Open, Private);
+    get health::SERVING => health::get_serving (Monitor, Open, Private);
 }
 
 fn rule_of(method: &Method, route: &str) -> Option<Rule> {
@@ -226,13 +230,14 @@ pub(crate) fn router_for(api: Arc<Api>, listener: Listener, hosts: Hosts) -> Rou
     let gate = Arc::new(Gate::new(access.clone(), listener, api.shared.clone(), rule_of));
     let rules: Rules = rule_of;
     let coverage = from_fn_with_state((api.shared.clone(), rules), coverage::describe);
+    let age = from_fn_with_state(api.shared.clone(), health::add_block_age);
     // A browser cannot send a token with its request for a page: the page asks for one once it is loaded.
     let (admitted, open) = match listener {
         Listener::Protected => (routed(), pages::routes()),
         _ => (routed().merge(pages::routes()), Router::new()),
     };
-    let routes =
-        with_fallbacks(admitted.with_state(api)).layer(coverage).layer(from_fn_with_state(gate, enforce)).merge(open);
+    let routes = with_fallbacks(admitted.with_state(api)).layer(coverage).layer(age);
+    let routes = routes.layer(from_fn_with_state(gate, enforce)).merge(open);
     guarded(routes, hosts).layer(from_fn_with_state((access, listener), observe))
 }
 

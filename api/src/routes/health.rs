@@ -6,10 +6,12 @@ use crate::query::Api;
 use crate::query::readiness::Observed;
 use crate::routes::metrics::{self, Facts};
 use crate::server::error::Failure;
-use axum::extract::State;
-use axum::http::header;
-use axum::response::IntoResponse;
+use axum::extract::{Request, State};
+use axum::http::{HeaderValue, header};
+use axum::middleware::Next;
+use axum::response::{IntoResponse, Response};
 use std::sync::Arc;
+use syndic_api_schema::node::{BLOCK_AGE_HEADER, NodeRole};
 use syndic_api_schema::problem::ProblemKind;
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::context::health::presence;
@@ -28,6 +30,8 @@ pub(crate) const METRICS: &str = "/metrics";
 pub(crate) const LIVE: &str = "/health/live";
 /// Whether the node is of use now.
 pub(crate) const READY: &str = "/health/ready";
+/// Whether the node can answer reads.
+pub(crate) const SERVING: &str = "/health/serving";
 
 /// Liveness probe: checks that the node process is healthy.
 #[utoipa::path(
@@ -68,6 +72,36 @@ pub(crate) async fn get_ready(State(api): State<Arc<Api>>) -> Result<&'static st
     api.readiness.judge(&observed).map(|()| "ready\n").map_err(|reason| Failure::new(ProblemKind::NotReady, reason))
 }
 
+/// Serving probe: checks that the node can answer reads, even while the chain is halted or the node is read-only.
+#[utoipa::path(
+    get,
+    path = SERVING,
+    tag = "node",
+    responses((status = 200, description = "The node answers reads.", body = Text, content_type = "text/plain"), Problems)
+)]
+pub(crate) async fn get_serving(State(api): State<Arc<Api>>) -> Result<&'static str, Failure> {
+    let shared = &api.shared;
+    let behind = Standing::of(shared, clock::now()).blocks_behind;
+    let reason = match shared.board.fault() {
+        Some(Fault { is_passing: false, report }) => report,
+        _ if *shared.stopping.borrow() => "the node is shutting down".to_owned(),
+        // Other nodes have newer data, so reads belong there.
+        _ if behind > shared.ready.behind => format!("the node is {behind} blocks behind and catching up"),
+        _ => return Ok("serving\n"),
+    };
+    Err(Failure::new(ProblemKind::NotReady, reason))
+}
+
+/// Adds the age of the newest executed block to a successful response. The handler reads that block or a later one.
+pub(crate) async fn add_block_age(State(shared): State<Arc<NodeContext>>, request: Request, next: Next) -> Response {
+    let age = clock::now().since(shared.store.head().timestamp);
+    let mut response = next.run(request).await;
+    if response.status().is_success() {
+        response.headers_mut().insert(BLOCK_AGE_HEADER, HeaderValue::from(age));
+    }
+    response
+}
+
 /// Returns metrics in the Prometheus text format.
 #[utoipa::path(
     get,
@@ -83,7 +117,10 @@ pub(crate) async fn get_metrics(State(api): State<Arc<Api>>) -> impl IntoRespons
     let voting = super::status::voting(shared, &health, &presence::neighbours(shared, now));
     let validators = super::validators::list(&api).validators.into_iter();
     let service = metrics::Service {
-        weight: (voting.weight_heard.0, voting.weight_total.0),
+        weight: (
+            (super::node::role(shared) != NodeRole::Replica).then_some(voting.weight_heard.0),
+            voting.weight_total.0,
+        ),
         proposals: validators
             .map(|each| {
                 (each.institution, each.views_led.unwrap_or_default().0, each.views_missed.unwrap_or_default().0)

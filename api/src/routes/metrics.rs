@@ -171,8 +171,8 @@ pub fn render(facts: &Facts<'_>) -> String {
 
 /// What there is to say beyond [`Facts`], whose fields are fixed by release 0.1.0.
 pub(crate) struct Service<'a> {
-    /// The voting weight of the connected validators, and of all.
-    pub(crate) weight: (u64, u64),
+    /// The voting weight of the connected validators, which a replica does not know, and of all.
+    pub(crate) weight: (Option<u64>, u64),
     /// Each validator with its leader slots in this epoch, and those that it missed.
     pub(crate) proposals: Vec<(String, u64, u64)>,
     pub(crate) access: &'a Access,
@@ -181,11 +181,13 @@ pub(crate) struct Service<'a> {
 /// The text that follows that of [`render`].
 pub(crate) fn render_service(service: &Service<'_>, board: &StatusBoard) -> String {
     let (mut page, (connected, total), access) = (Page(Vec::new()), service.weight, service.access);
-    page.gauge(
-        "quorum_weight_connected",
-        "Voting weight of the voting validators that this node is connected to, itself included.",
-        connected,
-    );
+    if let Some(connected) = connected {
+        page.gauge(
+            "quorum_weight_connected",
+            "Voting weight of the voting validators that this node is connected to, itself included.",
+            connected,
+        );
+    }
     let required = u64::try_from(u128::from(total) * 2 / 3 + 1).unwrap_or(u64::MAX);
     page.gauge(
         "quorum_weight_required",

@@ -7,9 +7,11 @@ use crate::query::Api;
 use axum::Json;
 use axum::extract::State;
 use std::collections::BTreeMap;
+use std::path::Path;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
+use syndic_api_schema::node::{Membership, NodeRole};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::routes;
 use syndic_api_schema::status::{
@@ -18,6 +20,7 @@ use syndic_api_schema::status::{
 use syndic_consensus::agreement::{ViewEnd, VotingState};
 use syndic_network::PeerState;
 use syndic_node_core::context::NodeContext;
+use syndic_node_core::context::health::membership::{self, WITHOUT_QUORUM};
 use syndic_node_core::context::health::presence::{self, Neighbour};
 use syndic_node_core::context::protocol;
 use syndic_node_core::context::sync_status::Standing;
@@ -97,28 +100,21 @@ pub(super) fn voting(
     let (agreement, epoch) = (shared.board.agreement(), shared.epoch());
     let set = &epoch.set;
     let is_observer = agreement.as_ref().is_some_and(|report| report.voting == VotingState::Observer);
-    let listed = set.index_of(shared.institution);
-    let me = listed.filter(|_| !is_observer);
+    let is_replica = super::node::role(shared) == NodeRole::Replica;
+    let me = set.index_of(shared.institution).filter(|_| !is_observer && !is_replica);
+    let voting = neighbours.iter().filter(|(_, peer)| peer.is_voting() != Some(false));
+    let heard: Vec<_> = voting.filter_map(|(code, _)| set.index_of(*code)).chain(me).collect();
     let (state, reason) = match (shared.board.fault(), agreement.as_ref().map(|report| &report.voting)) {
         (Some(fault), _) => (ShownVoting::NotVoting, fault.report),
+        _ if is_replica => (ShownVoting::Observer, "the node is a replica and never votes".to_owned()),
         (None, None) => (ShownVoting::NotVoting, "the node is starting".to_owned()),
         (None, Some(VotingState::Voting)) => match health.keeps_from_voting() {
             Some(reason) => (ShownVoting::NotVoting, reason),
             None => (ShownVoting::Voting, "the node votes in every view".to_owned()),
         },
-        (None, Some(VotingState::Observer)) if listed.is_some() => {
-            let reason = match shared.vote_key {
-                None => "the node is an observer and never votes: its configuration has `observe = true`",
-                Some(_) => {
-                    "the node's vote key is not in this epoch's validator set: it votes once the key is \
-                     registered (`syndic institution stand`) and elected"
-                }
-            };
-            (ShownVoting::Observer, reason.to_owned())
-        }
         (None, Some(VotingState::Observer)) => {
-            let reason = format!("{} has no validator in epoch {}", shared.institution, set.epoch());
-            (ShownVoting::Observer, reason)
+            let lacks_quorum = health.problem.is_some() && !set.is_quorum(heard.iter().copied());
+            (ShownVoting::Observer, observer_reason(shared, lacks_quorum))
         }
         (None, Some(VotingState::WaitingForStartRecords { recorded })) => {
             let names: Vec<String> = recorded.iter().map(|index| epoch.code_of(*index)).collect();
@@ -131,8 +127,6 @@ pub(super) fn voting(
         }
         (None, Some(VotingState::Stopped { reason })) => (ShownVoting::NotVoting, reason.to_string()),
     };
-    let voting = neighbours.iter().filter(|(_, peer)| peer.is_voting() != Some(false));
-    let heard = voting.filter_map(|(code, _)| set.index_of(*code)).chain(me);
     Voting {
         state,
         reason,
@@ -143,6 +137,36 @@ pub(super) fn voting(
     }
 }
 
+/// Why a node that follows the chain has no seat, and what would give it one.
+fn observer_reason(shared: &NodeContext, lacks_quorum: bool) -> String {
+    let (standing, explanation) = membership::of(shared);
+    let (code, epoch) = (shared.institution, shared.epoch());
+    let is_registered = || {
+        let candidate = shared.members.present().get(&code).and_then(|member| member.candidate);
+        candidate.map(|candidate| candidate.vote_key) == shared.vote_key
+    };
+    let reason = match (standing, shared.vote_key) {
+        (Membership::Elected | Membership::Candidate, None) => {
+            return "the node is an observer and never votes: its configuration has `observe = true`".to_owned();
+        }
+        (Membership::Elected | Membership::Candidate, Some(_)) if shared.board.machines().is_standby => {
+            "the node is the standby, and votes after a takeover".to_owned()
+        }
+        (Membership::Elected | Membership::Candidate, Some(_)) if !is_registered() => {
+            "the node's vote key is not in this epoch's validator set: it votes once the key is registered (`syndic \
+             institution stand`) and elected"
+                .to_owned()
+        }
+        (Membership::Elected, Some(_)) => {
+            "the node's vote key is not in this epoch's validator set: it is registered, and votes once it is elected"
+                .to_owned()
+        }
+        _ if epoch.set.index_of(code).is_some() => explanation,
+        _ => format!("{code} has no validator in epoch {}: {explanation}", epoch.set.epoch()),
+    };
+    if lacks_quorum { format!("{reason}; but {WITHOUT_QUORUM}") } else { reason }
+}
+
 fn peers(
     shared: &NodeContext,
     connections: &BTreeMap<PublicKey, PeerState>,
@@ -150,7 +174,9 @@ fn peers(
 ) -> Vec<Peer> {
     let (reports, epoch) = (shared.board.peers(), shared.epoch());
     let members = shared.members.present();
-    let others = members.iter().filter(|(code, _)| **code != shared.institution);
+    // A replica connects to no other member.
+    let is_replica = super::node::role(shared) == NodeRole::Replica;
+    let others = members.iter().filter(|(code, _)| !is_replica && **code != shared.institution);
     let peer = |(code, key): (InstitutionCode, PublicKey)| {
         let (connection, report) = (connections.get(&key), reports.get(&key));
         let neighbour = neighbours.get(&code);
@@ -233,6 +259,10 @@ impl Api {
             if let Ok(journal) = DiskUsage::of_journal(&api.shared.data) {
                 parts.extend(disk_parts("journal", &journal));
             }
+            for name in ["search", "snapshots", "backfill"] {
+                let bytes = Whole(directory_bytes(&api.shared.data.join(name)));
+                parts.push(DiskPart { part: name.to_owned(), bytes });
+            }
             if let Ok(mut cached) = api.disk.0.lock() {
                 *cached = Some((Instant::now(), parts.clone()));
             }
@@ -240,6 +270,16 @@ impl Api {
         };
         self.long_read(measure).await.unwrap_or_default()
     }
+}
+
+/// The size of all files below a directory. Files that vanish meanwhile do not count, and links are not followed.
+fn directory_bytes(directory: &Path) -> u64 {
+    let size = |entry: std::fs::DirEntry| match entry.metadata() {
+        Ok(found) if found.is_dir() => directory_bytes(&entry.path()),
+        Ok(found) => found.len(),
+        Err(_) => 0,
+    };
+    std::fs::read_dir(directory).into_iter().flatten().flatten().map(size).fold(0, u64::saturating_add)
 }
 
 /// The parts of one store; together they are all of its files.

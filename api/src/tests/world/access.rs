@@ -168,7 +168,7 @@ fn all_routes() -> BTreeSet<String> {
 
 // Written out here, and not taken from the route table: a new route fails these tests until somebody decides where it belongs.
 const SUBMITTING: &str = "/v1/transactions /v1/transactions/batch /v1/transactions/prepare";
-const MONITORING: &str = "/metrics /health/live /health/ready";
+const MONITORING: &str = "/metrics /health/live /health/ready /health/serving";
 const OF_AN_ACCOUNT: &str = "/v1/accounts/{account} /v1/accounts/{account}/balances /v1/accounts/{account}/history \
     /v1/accounts/{account}/orders /v1/accounts/{account}/key-recovery /v1/restricted-keys /v1/orders \
     /v1/requests /v1/holds/lookup /v1/events /v1/bookings /v1/aliases /v1/payouts /v1/standing-orders \
@@ -186,7 +186,7 @@ const FOR_ANY_CREDENTIAL: &str = "/v1/accounts /v1/blocks /v1/blocks/{height} /v
     /v1/settlement/obligations /v1/settlement/reports /v1/settlement/tariffs /v1/quotes /v1/distributions \
     /v1/assets/{asset}/holders /v1/distributions/funding /v1/attesters /v1/successors /v1/quote-status \
     /v1/payment-checks/keys /v1/payment-checks/run /v1/payment-checks/recent/query /v1/payment-checks/payers \
-    /v1/names/check /v1/names/query /v1/payment-statuses /v1/open-items /v1/agreements/awards";
+    /v1/names/check /v1/names/query /v1/payment-statuses /v1/open-items /v1/agreements/awards /v1/node";
 
 #[tokio::test]
 async fn every_route_refuses_a_missing_wrong_expired_or_revoked_credential() {
