@@ -54,6 +54,7 @@ pub mod wallet;
 
 mod field_error;
 mod freeze;
+mod history_text;
 mod keys;
 
 pub mod genesis_file;

@@ -7,8 +7,13 @@ use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::showing::{table, text};
 use clap::Args;
 use if_stopped::IfStopped;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use syndic_client::api::history::{HISTORY_RANGE, HistoryRange};
+use syndic_client::api::node::{Membership, NODE, NodeInfo, NodeRole};
 use syndic_client::api::number::Whole;
 use syndic_client::api::status::{ProtocolReport, Status, ViewOutcome, VotingState};
+use syndic_client::client::Client;
 use syndic_client::time_text::utc;
 use syndic_types::numbers::Timestamp;
 
@@ -20,19 +25,53 @@ pub(crate) struct StatusCommand {
     if_stopped: bool,
 }
 
+/// The status, with the parts that older nodes and the public listener do not serve.
+#[derive(Serialize)]
+struct Report {
+    #[serde(flatten)]
+    status: Status,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    node: Option<NodeInfo>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    history: Option<HistoryRange>,
+}
+
 pub(crate) async fn run(global: &GlobalArguments, command: &StatusCommand) -> Result<(), Failure> {
     let client = global.client()?;
     let status = client.status().await?;
+    let node: Option<NodeInfo> = optional(&client, &status, NODE).await?;
     if command.if_stopped {
+        if let Some(role @ (NodeRole::Replica | NodeRole::Standby)) = node.as_ref().map(|node| node.role) {
+            let answer = serde_json::json!({"institution": status.institution, "role": role, "affects_quorum": false});
+            global
+                .answer(&answer, || format!("this node is a {}: stopping it does not affect the quorum", role.name()));
+            return Ok(());
+        }
         let left = IfStopped::of(&status, &client.validators().await?);
         global.answer(&left, || left.text());
         return if left.is_quorum { Ok(()) } else { Err(Failure::reported(Exit::Refused)) };
     }
-    global.answer(&status, || screen(&status, client.node()));
+    let history = optional(&client, &status, HISTORY_RANGE).await?;
+    let report = Report { status, node, history };
+    global.answer(&report, || screen(&report, client.node()));
     Ok(())
 }
 
-fn screen(status: &Status, node: &str) -> String {
+/// The answer of a route that nodes up to release 0.2.0 lack, and that visitors may not call.
+async fn optional<T: DeserializeOwned>(client: &Client, status: &Status, route: &str) -> Result<Option<T>, Failure> {
+    if status.credential.is_none() {
+        return Ok(None);
+    }
+    match client.fetch(route, &()).await {
+        Ok(answer) => Ok(Some(answer)),
+        Err(error) if error.problem().is_some_and(|problem| problem.status == 404) => Ok(None),
+        Err(error) => Err(error.into()),
+    }
+}
+
+fn screen(report: &Report, node: &str) -> String {
+    let status = &report.status;
+    let is_replica = report.node.as_ref().is_some_and(|node| node.role == NodeRole::Replica);
     let mut lines = vec![
         format!("{} of {} at {node}, version {}", status.institution, status.name, status.version),
         format!("chain      {}", status.chain),
@@ -43,19 +82,32 @@ fn screen(status: &Status, node: &str) -> String {
         format!("block      {} at {}", status.block, utc(Timestamp::new(status.block_time.0))),
         format!("state root {}", status.state_root),
         format!("protocol   {}", protocol_text(&status.protocol)),
-        format!("voting     {}: {}", voting_text(status.voting.state), status.voting.reason),
+        format!("voting     {}: {}", voting_text(status.voting.state, report.node.as_ref()), status.voting.reason),
         format!("synced     {}", synced_text(status)),
         format!("clock      {}", clock_text(status.clock_offset_milliseconds)),
-        format!(
-            "vote key   {}; last vote in view {}",
-            status.voting.vote_key.as_deref().unwrap_or("none"),
-            or_dash(status.voting.last_vote_view)
-        ),
-        format!(
-            "weight     {} of {} reachable, including this node; a quorum needs more than two thirds",
-            status.voting.weight_heard, status.voting.weight_total
-        ),
     ];
+    if !is_replica {
+        lines.extend([
+            format!(
+                "vote key   {}; last vote in view {}",
+                status.voting.vote_key.as_deref().unwrap_or("none"),
+                or_dash(status.voting.last_vote_view)
+            ),
+            format!(
+                "weight     {} of {} reachable, including this node; a quorum needs more than two thirds",
+                status.voting.weight_heard, status.voting.weight_total
+            ),
+        ]);
+    }
+    if let Some(node) = &report.node {
+        lines.push(format!("role       {}", node.role.name()));
+        lines.push(format!("member     {}", node.explanation));
+        lines.extend(node.links().into_iter().map(|(role, link)| format!("{role:<10} {}", link.summary())));
+    }
+    if let Some(history) = &report.history {
+        lines.push(format!("history    {}", history.held_text()));
+        lines.extend(history.backfill_text().map(|text| format!("backfill   {text}")));
+    }
     lines.extend(status.warnings.iter().map(|warning| format!("warning    {warning}")));
     for code in &status.invalid_batches_of {
         lines.push(format!(
@@ -63,10 +115,9 @@ fn screen(status: &Status, node: &str) -> String {
              evidence check invalid-batches/{code}.batch"
         ));
     }
-    lines.push(String::new());
-    lines.push(peers_text(status));
-    lines.push(String::new());
-    lines.push(views_text(status));
+    if !is_replica {
+        lines.extend([String::new(), peers_text(status), String::new(), views_text(status)]);
+    }
     let queues = status.queues.iter().map(|queue| format!("{} {}/{}", queue.name, queue.length, queue.limit));
     lines.push(format!("\nqueues     {}", joined(queues.collect())));
     let disk = status
@@ -119,11 +170,17 @@ fn protocol_text(protocol: &ProtocolReport) -> String {
     text
 }
 
-const fn voting_text(state: VotingState) -> &'static str {
-    match state {
-        VotingState::Voting => "yes",
-        VotingState::NotVoting => "NO",
-        VotingState::Observer => "no (observer)",
+fn voting_text(state: VotingState, node: Option<&NodeInfo>) -> &'static str {
+    match (state, node.map(|node| (node.role, node.membership))) {
+        (VotingState::Voting, _) => "yes",
+        (VotingState::NotVoting, _) => "NO",
+        (_, Some((NodeRole::Replica, _))) => "no (replica)",
+        (_, Some((_, Membership::Jailed))) => "NO (jailed)",
+        (_, Some((_, Membership::Banned))) => "NO (banned)",
+        (_, Some((_, Membership::Suspended))) => "NO (suspended)",
+        (_, Some((_, Membership::Removed))) => "NO (removed)",
+        (_, Some((NodeRole::Standby, _))) => "no (standby)",
+        (VotingState::Observer, _) => "no (observer)",
     }
 }
 
