@@ -22,6 +22,7 @@ use syndic_client::genesis_file::InstitutionEntry;
 use syndic_types::genesis::Candidate;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::Instruction;
+use syndic_types::numbers::Weight;
 
 /// A node that follows the chain has said within so many milliseconds that it is ready with another vote key. In the first half
 /// of an epoch there is time enough, however short it is.
@@ -131,16 +132,47 @@ pub(crate) async fn run(global: &GlobalArguments, command: &InstitutionCommand) 
         InstitutionCommand::Stand(stand) => {
             let by = parse::<InstitutionCode>("institution", &stand.institution)?;
             let candidate = stand.file.as_deref().map(read_candidate).transpose()?;
+            note_lost_quorum(global, &client).await;
             if !stand.force {
                 look_ahead(global, &client, by, candidate.as_ref()).await?;
             }
+            let withdraws = candidate.is_none();
             let instruction = Instruction::Stand { by, candidate };
-            act(global, &client, &stand.signing, &AssetBook::default(), vec![instruction]).await
+            act(global, &client, &stand.signing, &AssetBook::default(), vec![instruction]).await?;
+            if withdraws {
+                note_remaining_duty(global, &client, by).await;
+            }
+            Ok(())
         }
         InstitutionCommand::Unjail { institution, signing } => {
             let by = parse::<InstitutionCode>("institution", institution)?;
+            note_lost_quorum(global, &client).await;
             act(global, &client, signing, &AssetBook::default(), vec![Instruction::Unjail { by }]).await
         }
+    }
+}
+
+/// A new vote key or an unjail request cannot restore a quorum, because executing it needs one.
+async fn note_lost_quorum(global: &GlobalArguments, client: &Client) {
+    let Ok(status) = client.status().await else { return };
+    let (heard, total) = (Weight::new(status.voting.weight_heard.0), Weight::new(status.voting.weight_total.0));
+    if !global.json && status.problem.is_some() && !heard.is_quorum_of(total) {
+        output::note(
+            "note:  the node hears no quorum, and this transaction needs one; if validators with a third or more of the \
+             weight lost their vote keys or data, see `syndic recovery` and docs/operate/disaster-recovery.md",
+        );
+    }
+}
+
+/// Tells a validator that has withdrawn that it keeps its seat for now.
+async fn note_remaining_duty(global: &GlobalArguments, client: &Client, by: InstitutionCode) {
+    let Ok(list) = client.validators().await else { return };
+    if !global.json && list.validators.iter().any(|validator| validator.institution == by.as_str()) {
+        output::note(format_args!(
+            "note:  {by} remains a validator and votes until epoch {} ends, or longer if no election succeeds; keep its \
+             node running until `syndic validators` no longer lists it",
+            list.epoch
+        ));
     }
 }
 
