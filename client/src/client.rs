@@ -7,6 +7,7 @@
 mod address;
 mod approvals;
 mod consortium;
+mod coverage;
 mod following;
 #[cfg(test)]
 mod growth_tests;
@@ -21,6 +22,7 @@ pub(crate) mod test_server;
 mod transport;
 
 pub(crate) use address::base;
+pub use coverage::{Coverage, CoverageRecorder};
 pub use following::FollowError;
 pub use options::{ClientOptions, OptionsError};
 pub use pages::{Page, Pages};
@@ -169,6 +171,11 @@ impl Client {
     /// From now on, a node answers a read only once it has executed this height, such as that of the client's own payment.
     pub fn require_height(&self, height: u64) {
         self.min_height.fetch_max(height, Ordering::Relaxed);
+    }
+
+    /// What the answers so far said about missing history, a filtering scope, and their age.
+    pub fn coverage(&self) -> Coverage {
+        self.options.coverage.get()
     }
 
     /// The address of the node that is asked next.

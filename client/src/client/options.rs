@@ -2,7 +2,7 @@
 //!
 //! A token goes only to the node that it is for, and never over a network without TLS.
 
-use super::{ClientError, base, chain_of};
+use super::{ClientError, CoverageRecorder, base, chain_of};
 use crate::signer::Signer;
 use reqwest::{ClientBuilder, RequestBuilder};
 use std::collections::BTreeMap;
@@ -21,6 +21,7 @@ pub struct ClientOptions {
     ca: Option<Vec<u8>>,
     identity: Option<Vec<u8>>,
     reader: Option<(AccountId, Arc<dyn Signer>)>,
+    pub(super) coverage: CoverageRecorder,
 }
 
 impl fmt::Debug for ClientOptions {
@@ -87,6 +88,12 @@ impl ClientOptions {
     #[must_use]
     pub fn read_as(self, account: AccountId, key: Arc<dyn Signer>) -> Self {
         Self { reader: Some((account, key)), ..self }
+    }
+
+    /// Records the limits of the answers here, where several clients can share them.
+    #[must_use]
+    pub fn coverage(self, coverage: CoverageRecorder) -> Self {
+        Self { coverage, ..self }
     }
 
     pub(super) fn http(&self, mut builder: ClientBuilder) -> Result<ClientBuilder, OptionsError> {

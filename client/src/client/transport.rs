@@ -57,6 +57,7 @@ impl Client {
         let sent = request.timeout(ANSWER_TIMEOUT.saturating_add(wait)).send().await;
         let response = sent.map_err(|error| not_answered(node, &error))?;
         let status = response.status();
+        self.options.coverage.record(response.headers());
         let bytes = limited_body(node, response, answer_bytes_max(url)).await?;
         if status.is_success() {
             return Ok(Answer { node: node.to_owned(), bytes });

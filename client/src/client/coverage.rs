@@ -1,0 +1,65 @@
+//! What the nodes' answers said about their own limits: missing history, a scope that filtered them, and their age.
+
+use reqwest::header::HeaderMap;
+use std::sync::{Arc, Mutex, PoisonError};
+use std::time::Duration;
+use syndic_api_schema::coverage::{FILTERED_HEADER, Filter, MISSING_HISTORY_HEADER, MissingHistory};
+use syndic_api_schema::node::BLOCK_AGE_HEADER;
+
+/// The limits of the answers so far. Nodes of release 0.2.0 and earlier state none.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Coverage {
+    /// The largest part of the history that an answering node lacked.
+    pub missing_history: Option<MissingHistory>,
+    /// The scope to which an answer was narrowed.
+    pub filter: Option<Filter>,
+    /// The age of the node's newest block at the last answer.
+    pub block_age: Option<Duration>,
+}
+
+/// Collects the [`Coverage`] of the clients that were given it with [`super::ClientOptions::coverage`]. Clones share it.
+#[derive(Debug, Clone, Default)]
+pub struct CoverageRecorder(Arc<Mutex<Coverage>>);
+
+impl CoverageRecorder {
+    /// The limits of the answers so far.
+    pub fn get(&self) -> Coverage {
+        *self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    pub(super) fn record(&self, headers: &HeaderMap) {
+        let text = |name: &str| headers.get(name).and_then(|value| value.to_str().ok());
+        let missing = text(MISSING_HISTORY_HEADER).and_then(MissingHistory::from_header);
+        let age = text(BLOCK_AGE_HEADER).and_then(|age| age.parse().ok()).map(Duration::from_millis);
+        let mut known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        *known = Coverage {
+            missing_history: known.missing_history.into_iter().chain(missing).max_by_key(|missing| missing.through),
+            filter: text(FILTERED_HEADER).and_then(Filter::from_header).or(known.filter),
+            block_age: age.or(known.block_age),
+        };
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use reqwest::header::HeaderValue;
+
+    #[test]
+    fn a_later_answer_does_not_hide_the_limits_of_an_earlier_one() {
+        let recorder = CoverageRecorder::default();
+        let record = |pairs: &[(&'static str, &'static str)]| {
+            let mut headers = HeaderMap::new();
+            for (name, value) in pairs {
+                headers.insert(*name, HeaderValue::from_static(value));
+            }
+            recorder.record(&headers);
+        };
+        record(&[(MISSING_HISTORY_HEADER, "through=9"), (FILTERED_HEADER, "accounts=2"), (BLOCK_AGE_HEADER, "90000")]);
+        record(&[(MISSING_HISTORY_HEADER, "through=4"), (BLOCK_AGE_HEADER, "5")]);
+        let Coverage { missing_history, filter, block_age } = recorder.get();
+        assert_eq!(missing_history.map(|missing| missing.through.get()), Some(9));
+        assert_eq!((filter, block_age), (Some(Filter::Accounts(2)), Some(Duration::from_millis(5))));
+    }
+}
