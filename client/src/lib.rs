@@ -15,6 +15,7 @@ pub mod transaction_file;
 
 pub mod checkpoint;
 pub mod proof_file;
+pub mod trust;
 
 pub mod decoders;
 

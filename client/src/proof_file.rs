@@ -3,6 +3,7 @@
 //! A proof file is the text of a [`ProofDocument`]. Everything readable in it is made from the canonical bytes,
 //! so the check makes it again and requires the same JSON value. Spacing, line ends and the order of fields are free.
 
+use crate::trust;
 use syndic_api_schema::proof::ProofDocument;
 use syndic_consensus::election::{self, ElectionError};
 use syndic_types::genesis::Genesis;
@@ -48,6 +49,13 @@ pub enum ProofFileError {
     },
 }
 
+impl ProofFileError {
+    /// Whether the file may be genuine, but the trust anchors cannot tell: see [`trust::is_undecided`].
+    pub const fn is_undecided(&self) -> bool {
+        matches!(self, Self::Proof(error) if trust::is_undecided(error))
+    }
+}
+
 /// The validators that a genesis elects.
 ///
 /// # Errors
@@ -78,15 +86,31 @@ pub fn verify(text: &str, genesis: &Genesis) -> Result<ProofDocument, ProofFileE
 /// # Errors
 /// Why it proves nothing.
 pub fn verify_from(text: &str, trusted: &ValidatorSet) -> Result<(ProofDocument, ValidatorSet), ProofFileError> {
+    verify_from_any(text, trusted, &[])
+}
+
+/// The same with further trust anchors, such as the checkpoints of disaster recoveries.
+///
+/// # Errors
+/// Why it proves nothing.
+pub fn verify_from_any(
+    text: &str,
+    trusted: &ValidatorSet,
+    further: &[ValidatorSet],
+) -> Result<(ProofDocument, ValidatorSet), ProofFileError> {
     if text.len() > PROOF_FILE_BYTES_MAX {
         return Err(ProofFileError::TooLong { bytes: text.len() });
     }
     let document: ProofDocument = parse_strictly(without_mark(text))?;
     let proof = Proof::decode(&hex::decode(&document.proof)?)?;
-    let validators = proof.verify(trusted)?;
+    let validators = match trust::verify(&proof, trusted, further) {
+        Err(error) if !trust::is_undecided(&error) => return Err(error.into()),
+        // A file that was changed is false, even if its proof cannot be decided.
+        verified => verified,
+    };
     let proven = ProofDocument::of(&proof)?;
     check_text(text, &proven.to_text())?;
-    Ok((proven, validators))
+    Ok((proven, validators?))
 }
 
 /// Parses a file that is about to be verified. Unlike a node's answer, it may have no unknown field: a reader would take that

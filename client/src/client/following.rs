@@ -34,6 +34,13 @@ pub enum FollowError {
     Step(#[from] EpochStepError),
 }
 
+impl FollowError {
+    /// Whether the steps may be genuine, but do not begin at the trusted validators: see [`crate::trust::is_undecided`].
+    pub const fn is_undecided(&self) -> bool {
+        matches!(self, Self::Step(error) if crate::trust::is_step_undecided(error))
+    }
+}
+
 impl Client {
     /// The validators of the newest epoch to which the node can lead somebody who trusts others.
     ///
