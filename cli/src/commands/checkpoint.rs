@@ -43,6 +43,11 @@ pub(crate) async fn run(global: &GlobalArguments, command: &CheckpointCommand) -
     let set = global.client()?.follow(trusted).await.map_err(|error| match error {
         FollowError::Client(error) => Failure::from(error),
         FollowError::OtherChain { .. } => Failure::usage(error),
+        FollowError::Step(_) if error.is_undecided() => {
+            Failure::new(Exit::Unknown, format!("cannot tell whether the node's validators are genuine: {error}")).hint(
+                "after a disaster recovery, begin with its checkpoint.json (--checkpoint); otherwise try another node with --node",
+            )
+        }
         // Whoever serves this wants to be believed: nothing is written.
         FollowError::NoStep(_) | FollowError::Step(_) => Failure::new(Exit::Refused, error)
             .hint("try another node with --node, and report the problem to this node's operator"),

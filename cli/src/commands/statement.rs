@@ -120,6 +120,21 @@ impl StatementCommand {
     }
 }
 
+/// Tells which trust anchors the statement needs, if the genesis is not enough.
+fn note_recoveries(statement: &Statement) -> Result<(), Failure> {
+    let numbers = verifying::recoveries(statement)
+        .map_err(|reason| Failure::new(Exit::Unreachable, reason).hint("try another node"))?;
+    if !numbers.is_empty() {
+        let numbers: Vec<String> = numbers.iter().map(u32::to_string).collect();
+        output::note(format_args!(
+            "note:  the evidence was signed after disaster recovery {}. To verify it, give `syndic verify` both --genesis and, \
+             for each recovery, --checkpoint with the checkpoint.json that `syndic-node recover` wrote",
+            numbers.join(", ")
+        ));
+    }
+    Ok(())
+}
+
 pub(crate) async fn run(global: &GlobalArguments, command: &StatementCommand) -> Result<(), Failure> {
     let format = command.format.unwrap_or(if global.json { Format::Json } else { Format::Table });
     if command.format.is_none() {
@@ -156,6 +171,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &StatementCommand) ->
     }
     if format == Format::Json {
         command.settle_providers(&mut statement)?;
+        note_recoveries(&statement)?;
     } else {
         command.complete(&client, &statement, &mut background).await?;
     }

@@ -1,7 +1,8 @@
 //! `syndic verify`: check a proof file against a genesis or a checkpoint, without a network.
 
 use super::history::moved;
-use crate::back_office::statement::{Statement, verifying};
+use crate::back_office::statement::Statement;
+use crate::back_office::statement::verifying::{self, TrustAnchors, Unproven};
 use crate::context::{AssetBook, GlobalArguments};
 use crate::submission::outcomes::told;
 use crate::terminal::failure::{Exit, Failure};
@@ -28,9 +29,10 @@ pub(crate) struct Verify {
     /// Trusted genesis file
     #[arg(long, value_name = "FILE", required_unless_present = "checkpoint")]
     genesis: Option<PathBuf>,
-    /// Trusted checkpoint to use instead of the genesis file (the validator set of a later epoch)
-    #[arg(long, value_name = "FILE", conflicts_with = "genesis")]
-    checkpoint: Option<PathBuf>,
+    /// Trusted checkpoint (the validator set of a later epoch), with or instead of the genesis file; repeat for each
+    /// disaster recovery. If no anchor leads to the signers, the answer is "cannot tell" and the exit status 4
+    #[arg(long, value_name = "FILE")]
+    checkpoint: Vec<PathBuf>,
     /// If the proof is valid, save its epoch's validator set to this file as a checkpoint for later proofs
     #[arg(long, value_name = "FILE")]
     save_checkpoint: Option<PathBuf>,
@@ -39,6 +41,8 @@ pub(crate) struct Verify {
 #[derive(Serialize)]
 struct Report<'a> {
     is_true: bool,
+    /// `true`, `false` or `cannot tell`.
+    verdict: &'static str,
     #[serde(skip_serializing_if = "Option::is_none")]
     proven: Option<&'a ProofDocument>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -47,15 +51,13 @@ struct Report<'a> {
 
 pub(crate) fn run(global: &GlobalArguments, verify: &Verify) -> Result<(), Failure> {
     let genesis = verify.genesis.as_deref().map(read_genesis).transpose()?;
-    let trusted = match (&genesis, &verify.checkpoint) {
-        (Some(genesis), _) => proof_file::founding_set(genesis).map_err(|error| Failure::usage(error.to_string()))?,
-        (None, Some(path)) => read_checkpoint(path)?,
-        (None, None) => return Err(Failure::usage("specify a trust anchor with --genesis or --checkpoint")),
-    };
+    let trusted = trust_anchors(genesis.as_ref(), &verify.checkpoint)?;
     let result = match read_text(&verify.proof)? {
         Some(text) if is_statement(&text) => return verify_statement(global, &text, &trusted, genesis.as_ref()),
-        Some(text) => proof_file::verify_from(&text, &trusted).map_err(|error| error.to_string()),
-        None => Err("the file is not valid UTF-8".to_owned()),
+        Some(text) => proof_file::verify_from_any(&text, &trusted.first, &trusted.further).map_err(|error| {
+            if error.is_undecided() { Unproven::unanchored(error) } else { Unproven::False(error.to_string()) }
+        }),
+        None => Err(Unproven::False("the file is not valid UTF-8".to_owned())),
     };
     match result {
         Ok((proven, validators)) => {
@@ -63,7 +65,7 @@ pub(crate) fn run(global: &GlobalArguments, verify: &Verify) -> Result<(), Failu
                 fs::write(path, Checkpoint::of(&validators).to_text())
                     .map_err(|error| Failure::usage(format!("{}: {error}", path.display())))?;
             }
-            let report = Report { is_true: true, proven: Some(&proven), reason: None };
+            let report = Report { is_true: true, verdict: "true", proven: Some(&proven), reason: None };
             let book = genesis.as_ref().map(AssetBook::of).unwrap_or_default();
             global.answer(&report, || {
                 let saved = verify.save_checkpoint.as_ref().map(|path| {
@@ -78,12 +80,7 @@ pub(crate) fn run(global: &GlobalArguments, verify: &Verify) -> Result<(), Failu
             });
             Ok(())
         }
-        Err(reason) => {
-            global.answer(&Report { is_true: false, proven: None, reason: Some(reason.clone()) }, || {
-                format!("false: {reason}")
-            });
-            Err(Failure::reported(Exit::Refused))
-        }
+        Err(unproven) => Err(report_unproven(global, unproven)),
     }
 }
 
@@ -98,24 +95,51 @@ fn is_statement(text: &str) -> bool {
 fn verify_statement(
     global: &GlobalArguments,
     text: &str,
-    trusted: &ValidatorSet,
+    trusted: &TrustAnchors,
     genesis: Option<&Genesis>,
 ) -> Result<(), Failure> {
-    let statement = Statement::parse(text).map_err(|error| format!("not a valid statement: {}", error.escape_debug()));
+    let statement = Statement::parse(text)
+        .map_err(|error| Unproven::False(format!("not a valid statement: {}", error.escape_debug())));
     match statement.and_then(|statement| verifying::verify(&statement, trusted, genesis)) {
         Ok(lines) => {
-            global.answer(&serde_json::json!({"is_true": true, "statement": lines}), || {
+            global.answer(&serde_json::json!({"is_true": true, "verdict": "true", "statement": lines}), || {
                 format!("true: {}", lines.join("\n"))
             });
             Ok(())
         }
-        Err(reason) => {
-            global.answer(&Report { is_true: false, proven: None, reason: Some(reason.clone()) }, || {
-                format!("false: {reason}")
-            });
-            Err(Failure::reported(Exit::Refused))
-        }
+        Err(unproven) => Err(report_unproven(global, unproven)),
     }
+}
+
+fn report_unproven(global: &GlobalArguments, unproven: Unproven) -> Failure {
+    let (verdict, reason, exit) = match unproven {
+        Unproven::False(reason) => ("false", reason, Exit::Refused),
+        Unproven::Undecided(reason) => ("cannot tell", reason, Exit::Unknown),
+    };
+    let text = format!("{verdict}: {reason}");
+    global.answer(&Report { is_true: false, verdict, proven: None, reason: Some(reason) }, || text);
+    Failure::reported(exit)
+}
+
+/// The genesis' validators and those of the checkpoints, which must be of one chain.
+fn trust_anchors(genesis: Option<&Genesis>, checkpoints: &[PathBuf]) -> Result<TrustAnchors, Failure> {
+    let founders = genesis.map(proof_file::founding_set).transpose().map_err(Failure::usage)?;
+    let mut sets = Vec::from_iter(founders);
+    for path in checkpoints {
+        let set = read_checkpoint(path)?;
+        if let Some(chain) = sets.first().map(ValidatorSet::chain).filter(|chain| *chain != set.chain()) {
+            let error = format!(
+                "{} is of chain {}, but the other trust anchors are of chain {chain}",
+                path.display(),
+                set.chain()
+            );
+            return Err(Failure::usage(error));
+        }
+        sets.push(set);
+    }
+    let mut sets = sets.into_iter();
+    let first = sets.next().ok_or_else(|| Failure::usage("specify a trust anchor with --genesis or --checkpoint"))?;
+    Ok(TrustAnchors { first, further: sets.collect() })
 }
 
 /// Reads UTF-8, or UTF-16 with a byte order mark as PowerShell saves it; none if the file is neither.

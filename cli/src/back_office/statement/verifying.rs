@@ -9,6 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use syndic_client::api::booking::{Booking, BookingKind, TransactionEvidence};
 use syndic_client::api::lookup::Lookup;
 use syndic_client::api::transaction::Direction;
+use syndic_client::trust;
 use syndic_types::account::AccountId;
 use syndic_types::asset::DECIMALS_MAX;
 use syndic_types::block::Block;
@@ -17,8 +18,55 @@ use syndic_types::genesis::Genesis;
 use syndic_types::instruction::Instruction;
 use syndic_types::payment_record::Leg;
 use syndic_types::proof::{Proof, Statement as Proven};
+use syndic_types::recovery::Recovery;
 use syndic_types::transaction::Transaction;
 use syndic_types::validator_set::ValidatorSet;
+
+/// Why a file is not proven.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) enum Unproven {
+    /// It is damaged or forged.
+    False(String),
+    /// It may be genuine, but the trust anchors or the evidence do not suffice.
+    Undecided(String),
+}
+
+impl From<String> for Unproven {
+    fn from(reason: String) -> Self {
+        Self::False(reason)
+    }
+}
+
+impl Unproven {
+    /// The verdict on a proof whose validators no anchor leads to.
+    pub(crate) fn unanchored(reason: impl std::fmt::Display) -> Self {
+        Self::Undecided(format!(
+            "no trust anchor leads to the validators that signed: {reason}. Add --genesis for a proof that is older than the \
+             checkpoint, or --checkpoint with the checkpoint.json of each disaster recovery, or with the checkpoint for which \
+             the proof was requested"
+        ))
+    }
+}
+
+/// The validator sets that the user trusts.
+pub(crate) struct TrustAnchors {
+    pub(crate) first: ValidatorSet,
+    pub(crate) further: Vec<ValidatorSet>,
+}
+
+/// The disaster recoveries whose checkpoints a verifier of a statement needs, by their numbers. The evidence is read, not
+/// verified.
+pub(crate) fn recoveries(statement: &Statement) -> Result<BTreeSet<u32>, String> {
+    let mut numbers = BTreeSet::new();
+    if let Some(evidence) = &statement.evidence {
+        let balances = evidence.balances.iter().map(|each| &each.block);
+        for block in evidence.transactions.iter().map(|each| &each.block).chain(balances) {
+            numbers.insert(Recovery::count_until(decoded::<Block>(block)?.epoch));
+        }
+    }
+    numbers.remove(&0);
+    Ok(numbers)
+}
 
 fn decoded<T: Decode<()> + Encode>(text: &str) -> Result<T, String> {
     let bytes = hex::decode(text).map_err(|error| format!("the evidence is damaged: {error}"))?;
@@ -26,14 +74,17 @@ fn decoded<T: Decode<()> + Encode>(text: &str) -> Result<T, String> {
 }
 
 /// A proof that holds, its block, and the validators who attest it.
-fn attested(proof: &str, block: &str, trusted: &ValidatorSet) -> Result<(Proof, Block, ValidatorSet), String> {
+fn attested(proof: &str, block: &str, trusted: &TrustAnchors) -> Result<(Proof, Block, ValidatorSet), Unproven> {
     let (proof, block): (Proof, Block) = (decoded(proof)?, decoded(block)?);
-    let validators = proof.verify(trusted).map_err(|error| error.to_string())?;
+    let validators = trust::verify(&proof, &trusted.first, &trusted.further).map_err(|error| {
+        if trust::is_undecided(&error) { Unproven::unanchored(error) } else { Unproven::False(error.to_string()) }
+    })?;
     if block.digest() != proof.attested.attestation.block {
         return Err(format!(
             "the evidence has another block than the attested block {}",
             proof.attested.attestation.height
-        ));
+        )
+        .into());
     }
     Ok((proof, block, validators))
 }
@@ -78,18 +129,21 @@ struct Booked {
     providers: BTreeMap<(String, String), String>,
 }
 
-fn proven_bookings(all: &[TransactionEvidence], account: AccountId, trusted: &ValidatorSet) -> Result<Booked, String> {
-    let (mut trusted, mut found, mut unproven) = (trusted.clone(), Vec::new(), BTreeSet::new());
+fn proven_bookings(all: &[TransactionEvidence], account: AccountId, given: &TrustAnchors) -> Result<Booked, Unproven> {
+    let mut trusted = TrustAnchors { first: given.first.clone(), further: given.further.clone() };
+    let (mut found, mut unproven) = (Vec::new(), BTreeSet::new());
     let mut providers = BTreeMap::new();
     for evidence in all {
         let (proof, block, validators) = attested(&evidence.proof, &evidence.block, &trusted)?;
-        trusted = validators;
+        // The next proof may begin with these validators.
+        trusted.further.truncate(given.further.len());
+        trusted.further.push(validators);
         let Proven::Receipt { receipt, path, .. } = proof.statement else {
-            return Err("a proof is not that of a receipt".to_owned());
+            return Err("a proof is not that of a receipt".to_owned().into());
         };
         let content: Option<Transaction> = evidence.content.as_deref().map(decoded).transpose()?;
         if content.as_ref().is_some_and(|content| content.id() != receipt.transaction) {
-            return Err(format!("the evidence has another content than transaction {}", receipt.transaction));
+            return Err(format!("the evidence has another content than transaction {}", receipt.transaction).into());
         }
         let instructions = content.as_ref().map(|content| &*content.instructions);
         let bookings = Booking::with_legs(&block, &receipt, instructions, |each| each == account, Lookup(&|_| None));
@@ -118,26 +172,28 @@ struct Check<'a> {
     bookings: Vec<Booking>,
     unproven: BTreeSet<String>,
     providers: BTreeMap<(String, String), String>,
-    trusted: &'a ValidatorSet,
+    trusted: &'a TrustAnchors,
     genesis: Option<&'a Genesis>,
 }
 
-/// Gives what is proven, in words; or why the statement is not true.
+/// Gives what is proven, in words; or why the statement is not proven.
 pub(crate) fn verify(
     statement: &Statement,
-    trusted: &ValidatorSet,
+    trusted: &TrustAnchors,
     genesis: Option<&Genesis>,
-) -> Result<Vec<String>, String> {
+) -> Result<Vec<String>, Unproven> {
     let Statement { format, chain, account, from, to, timezone, assets, evidence } = statement;
-    let evidence =
-        evidence.as_ref().ok_or("the statement has no evidence: make it with `syndic statement --format json`")?;
-    if format != FORMAT || *chain != trusted.chain().to_string() {
-        return Err(format!("this is a {format:?} of chain {chain}, not a {FORMAT:?} of chain {}", trusted.chain()));
+    let evidence = evidence.as_ref().ok_or_else(|| {
+        Unproven::Undecided("the statement has no evidence: make it with `syndic statement --format json`".to_owned())
+    })?;
+    let expected = trusted.first.chain();
+    if format != FORMAT || *chain != expected.to_string() {
+        return Err(format!("this is a {format:?} of chain {chain}, not a {FORMAT:?} of chain {expected}").into());
     }
     if assets.is_empty() || assets.len() != evidence.balances.len() {
-        return Err("the statement must have at least one asset, and one balance proof for each".to_owned());
+        return Err("the statement must have at least one asset, and one balance proof for each".to_owned().into());
     }
-    let zone: Zone = timezone.parse()?;
+    let zone = timezone.parse::<Zone>().map_err(str::to_owned)?;
     let [first, last] = [from, to].map(|day| day.parse().map_err(|_| format!("{day:?} is not a date")));
     let Booked { bookings, unproven, providers } = proven_bookings(&evidence.transactions, account.0, trusted)?;
     let check = Check {
@@ -158,7 +214,7 @@ pub(crate) fn verify(
 }
 
 impl Check<'_> {
-    fn section(&self, claimed: &Section, evidence: &BalanceEvidence) -> Result<Vec<String>, String> {
+    fn section(&self, claimed: &Section, evidence: &BalanceEvidence) -> Result<Vec<String>, Unproven> {
         let (asset, decimals) = (claimed.asset.0, claimed.decimals);
         let (proof, block, _) = attested(&evidence.proof, &evidence.block, self.trusted)?;
         let holding = proof.holding().ok().flatten().filter(|found| (found.0, found.1) == (self.account, asset));
@@ -166,7 +222,7 @@ impl Check<'_> {
             holding.ok_or_else(|| format!("the balance proof is not about the {asset} of {}", self.account))?;
         let founded = self.genesis.and_then(|genesis| genesis.assets.iter().find(|each| each.asset == asset));
         if decimals > DECIMALS_MAX || founded.is_some_and(|founded| founded.decimals != decimals) {
-            return Err(format!("{asset} does not have {decimals} decimals"));
+            return Err(format!("{asset} does not have {decimals} decimals").into());
         }
         let anchor = Anchor {
             asset,
@@ -181,7 +237,14 @@ impl Check<'_> {
         let (proven, opening) = Section::of(anchor, within, later, &self.zone)?;
         let earlier = own().rfind(|booking| booking.time.0 < self.period.start);
         if opening != i128::from(earlier.map_or_else(|| self.founding_balance(claimed), |booking| booking.balance.0)) {
-            return Err(format!("nothing in the evidence or the genesis explains the opening balance of {asset}"));
+            if earlier.is_none() && self.genesis.is_none() {
+                return Err(Unproven::Undecided(format!(
+                    "only the genesis can explain the opening balance of {asset}: add --genesis"
+                )));
+            }
+            return Err(
+                format!("nothing in the evidence or the genesis explains the opening balance of {asset}").into()
+            );
         }
         self.compare(claimed, proven)?;
         let mut lines = vec![format!("{}; {} entries", claimed.equation(), claimed.entries.len())];

@@ -109,7 +109,10 @@ fn operators_bring_back_a_consortium_that_lost_its_quorum_for_good() {
     let checkpoint = network.nodes[0].directory.join("checkpoint.json").display().to_string();
     assert!(network.syndic(&["verify", &proof, "--checkpoint", &checkpoint]).done().out.starts_with("true: "));
     let from_genesis = network.syndic(&["verify", &proof, "--genesis", &network.argument("genesis.json")]);
-    assert!(from_genesis.out.starts_with("false: "), "{from_genesis:?}");
+    assert!(from_genesis.status == 4 && from_genesis.out.starts_with("cannot tell: "), "{from_genesis:?}");
+    network
+        .syndic(&["verify", &proof, "--genesis", &network.argument("genesis.json"), "--checkpoint", &checkpoint])
+        .done();
 
     // One that has to fetch the whole chain again finds the same way through it, also where only the recovery says that its
     // last block is final.
