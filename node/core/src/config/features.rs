@@ -1,5 +1,7 @@
 //! Settings that are no fields of [`Config`]. Each feature reads its own through methods that its module defines.
 
+mod backfill;
+
 pub mod replicas;
 
 use super::{Config, ConfigError, Source};
@@ -9,7 +11,7 @@ use std::path::{Path, PathBuf};
 type Check = fn(&Config) -> Result<(), ConfigError>;
 
 /// These run whenever a configuration is loaded or reloaded.
-const CHECKS: &[Check] = &[];
+const CHECKS: &[Check] = &[backfill::check];
 
 impl Config {
     /// The effective value of a key; empty if it is not set. Internal to Syndic's crates.
