@@ -21,6 +21,7 @@ pub(crate) mod entitlements;
 pub(crate) mod events;
 pub(crate) mod gifts;
 pub(crate) mod health;
+pub(crate) mod history_range;
 pub(crate) mod holds;
 pub(crate) mod institutions;
 pub(crate) mod kyc;
@@ -72,6 +73,7 @@ use syndic_api_schema::families::{
     agreement, alias, approvals, attestation, campaign, contract, distribution, entitlement, firm_quote, fx, hold,
     key_recovery, mandate, payout, policy, restricted_key, sealed, standing_order,
 };
+use syndic_api_schema::history::HISTORY_RANGE;
 use syndic_api_schema::node::NODE;
 use syndic_api_schema::problem::Problem;
 use syndic_api_schema::routes;
@@ -126,6 +128,7 @@ routed! {
     post routes::PROPOSALS_TRIAL => proposals::try_proposal (Read, Open, Private);
     get routes::PROPOSAL => proposals::get_proposal (Read, Open, Private);
     get routes::PARAMETERS => proposals::get_parameters (Read, Open, Private);
+    get HISTORY_RANGE => history_range::get_history_range (Read, Open, Private);
     get routes::BLOCKS => blocks::list_blocks (Read, Open, Private);
     get routes::BLOCK => blocks::get_block (Read, Scoped, Private);
     get routes::VALIDATORS => validators::list_validators (Read, Open, Private);
