@@ -2,7 +2,7 @@
 //! members have decided on it.
 
 use syndic_node_core::config::Config;
-use syndic_node_core::keys::node_key;
+use syndic_node_core::keys::node_key::KeyFile;
 use syndic_node_core::process::entropy;
 use syndic_node_core::process::run_error::RunError;
 use syndic_node_core::process::run_error::said;
@@ -15,7 +15,7 @@ use syndic_types::signature::SecretKey;
 pub fn execute(config: &Config) -> Result<(), RunError> {
     let key = SecretKey::from_seed(&entropy::bytes().map_err(said)?);
     let (public, institution) = (key.public(), config.institution);
-    node_key::add(&config.node_key, key).map_err(said)?;
+    KeyFile::new(config, &config.node_key).add(key)?;
     println!("created the node key {public} and appended it to {}", config.node_key.display());
     println!("the node keeps using its current key and switches automatically once the members approve the new one:");
     println!("  syndic proposal create --node-key {institution}={public} --by {institution} --key FILE");

@@ -2,13 +2,18 @@
 //! copy, or whose key is to be replaced. The old journal is moved aside and never used again.
 
 use super::init;
-use std::path::PathBuf;
-use syndic_api_schema::genesis_file::{InstitutionEntry, KeysEntry};
+use std::path::{Path, PathBuf};
+use syndic_api_schema::genesis_file::{CandidateEntry, InstitutionEntry, KeysEntry};
 use syndic_api_schema::number::Whole;
 use syndic_node_core::config::Config;
+use syndic_node_core::keys::journal;
+use syndic_node_core::process::entropy;
 use syndic_node_core::process::run_error::RunError;
 use syndic_node_core::process::run_error::said;
 use syndic_storage::{VoteJournal, next_journal_directory};
+use syndic_types::numbers::Epoch;
+use syndic_types::reveal::RevealChain;
+use syndic_types::signature::SecretKey;
 
 /// Makes the journal, and the file by which the institution's operator registers the key. While the node runs, the present journal
 /// stays, and the new one waits beside it.
@@ -16,7 +21,9 @@ use syndic_storage::{VoteJournal, next_journal_directory};
 /// # Errors
 /// The node runs, or the disk fails.
 pub fn execute(config: &Config, is_running: bool) -> Result<(), RunError> {
-    let next = next_journal_directory(&config.data);
+    journal::check_place(config)?;
+    let directory = config.journal_directory();
+    let next = next_journal_directory(&directory);
     let retired = if is_running {
         if VoteJournal::is_expected(&next) {
             return Err(said(format!(
@@ -27,9 +34,11 @@ pub fn execute(config: &Config, is_running: bool) -> Result<(), RunError> {
         }
         None
     } else {
-        VoteJournal::retire(&config.data).map_err(said)?
+        // A token that can't be used must show before the present journal is given up.
+        journal::stored_form(config, &SecretKey::from_seed(&[0; 32]))?;
+        VoteJournal::retire(&directory).map_err(said)?
     };
-    let candidate = init::make_vote_key(if is_running { &next } else { &config.data }, init::REVEAL_LINKS_DEFAULT)?;
+    let candidate = make_vote_key(config, if is_running { &next } else { &directory }, init::REVEAL_LINKS_DEFAULT)?;
     let vote_key = candidate.vote_key.clone();
     let file: PathBuf = config.data.with_file_name("institution.json");
     let known = std::fs::read(&file).ok().and_then(|bytes| serde_json::from_slice::<InstitutionEntry>(&bytes).ok());
@@ -57,5 +66,24 @@ pub fn execute(config: &Config, is_running: bool) -> Result<(), RunError> {
         }
     );
     println!("  syndic institution stand {} --file {} --key FILE", config.institution, file.display());
+    if !is_running {
+        println!(
+            "registering needs a chain that makes blocks; if validators with a third or more of the weight lost their \
+             vote keys, use disaster recovery instead: see docs/operate/disaster-recovery.md"
+        );
+    }
     Ok(())
+}
+
+/// Makes a vote key, and in a directory the journal that keeps it.
+pub(super) fn make_vote_key(config: &Config, directory: &Path, reveal_links: u32) -> Result<CandidateEntry, RunError> {
+    let vote_key = SecretKey::from_seed(&entropy::bytes().map_err(said)?);
+    journal::create(config, directory, &vote_key)?;
+    let anchor = RevealChain::of_vote_key(&vote_key, Epoch::ZERO, reveal_links).anchor();
+    Ok(CandidateEntry {
+        vote_key: vote_key.public().to_string(),
+        reveal_anchor: anchor.anchor.to_string(),
+        reveal_links: anchor.links,
+        reveal_epoch: None,
+    })
 }

@@ -1,6 +1,7 @@
 //! Settings that are no fields of [`Config`]. Each feature reads its own through methods that its module defines.
 
 mod backfill;
+pub(crate) mod secrets;
 
 pub mod replicas;
 
@@ -11,7 +12,7 @@ use std::path::{Path, PathBuf};
 type Check = fn(&Config) -> Result<(), ConfigError>;
 
 /// These run whenever a configuration is loaded or reloaded.
-const CHECKS: &[Check] = &[backfill::check];
+const CHECKS: &[Check] = &[backfill::check, secrets::check];
 
 impl Config {
     /// The effective value of a key; empty if it is not set. Internal to Syndic's crates.

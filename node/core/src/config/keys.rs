@@ -17,8 +17,8 @@ pub const KEYS: &[Key] = &[
     Key {
         name: "journal",
         default: Some(""),
-        meaning: "directory of the vote journal, if it is not `journal` in the data directory; to change it, stop \
-                  the node and move the journal there",
+        meaning: "directory for the vote journal and the next vote key instead of `data`, such as a volume that is left out of \
+                  snapshots; after changing it, run `syndic-node move-journal`",
     },
     Key {
         name: "link_key",
@@ -29,7 +29,8 @@ pub const KEYS: &[Key] = &[
     Key {
         name: "key_wrap",
         default: Some(""),
-        meaning: "PKCS#11 URI (pkcs11:...) of the key that wraps the vote key and the node key on disk",
+        meaning: "PKCS#11 URI of the AES key that wraps the vote, node and link keys on disk, as \
+                  pkcs11:token=LABEL;object=LABEL?module-path=LIBRARY; after setting it, run `syndic-node wrap-keys`",
     },
     Key { name: "key_wrap_pin", default: Some(""), meaning: "path of the file that holds the PIN for `key_wrap`" },
     Key {
@@ -144,6 +145,22 @@ pub const KEYS: &[Key] = &[
         name: "oidc_scope_claim",
         default: Some("syndic_scope"),
         meaning: "claim of a JWT that holds its scope; dots lead into nested objects",
+    },
+    Key {
+        name: "oidc_default_scope",
+        default: Some(""),
+        meaning: "scope of a JWT that lacks the claim `oidc_scope_claim`; without it, such a JWT is refused",
+    },
+    Key {
+        name: "oidc_proxy",
+        default: Some(""),
+        meaning: "URL of the HTTP proxy through which the node reaches the provider, such as http://proxy.example:3128; \
+                  HTTPS_PROXY is not read",
+    },
+    Key {
+        name: "oidc_keys",
+        default: Some(""),
+        meaning: "path of a file with the provider's signing keys (JWKS), for a node that cannot reach the provider",
     },
     Key {
         name: "access_log",

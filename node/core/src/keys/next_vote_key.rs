@@ -1,6 +1,9 @@
 //! The next vote key of a node that goes on voting with its present one: its journal waits beside the other, and takes over with
 //! the first epoch whose validators were elected with the new key. So no vote is lost.
 
+use super::journal;
+use super::key_wrap::KeyWrap;
+use crate::config::Config;
 use std::path::PathBuf;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use syndic_storage::{ChainStore, JournalContent, JournalError, VoteJournal, next_journal_directory};
@@ -15,13 +18,20 @@ type Opened = (VoteJournal, JournalContent);
 pub struct NextKey {
     data: PathBuf,
     chain: ChainId,
+    wrap: Option<KeyWrap>,
     known: Mutex<(Option<SecretKey>, Option<Opened>)>,
 }
 
 impl NextKey {
     /// Looks in a data directory when it is asked.
     pub fn new(data: PathBuf, chain: ChainId) -> Self {
-        Self { data, chain, known: Mutex::default() }
+        Self { data, chain, wrap: None, known: Mutex::default() }
+    }
+
+    /// The same with the `journal` and `key_wrap` settings. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn of(config: &Config, chain: ChainId) -> Self {
+        Self { wrap: KeyWrap::of(config), ..Self::new(config.journal_directory(), chain) }
     }
 
     fn lock(&self) -> MutexGuard<'_, (Option<SecretKey>, Option<Opened>)> {
@@ -39,7 +49,7 @@ impl NextKey {
         if known.1.is_some() || !VoteJournal::is_expected(&next) {
             return None;
         }
-        match VoteJournal::open(&next, self.chain) {
+        match journal::open_in(&next, self.chain, self.wrap.as_ref()) {
             Ok((journal, content)) => {
                 *known = (Some(journal.vote_key().clone()), Some((journal, content)));
                 known.0.as_ref().filter(is_it).cloned()
@@ -77,10 +87,12 @@ impl NextKey {
         if let Some((number, digest)) = present.followed()? {
             next.follow(number, digest)?;
         }
+        // The token is not asked again: its failure must not stop the node between two epochs.
+        let vote_key = next.vote_key().clone();
         present.close()?;
         next.close()?;
         VoteJournal::succeed(&self.data)?;
-        let (journal, content) = VoteJournal::open(&self.data, self.chain)?;
+        let (journal, content) = VoteJournal::open_with::<JournalError>(&self.data, self.chain, |_| Ok(vote_key))?;
         tracing::info!(vote_key = %journal.vote_key().public(), "switched to the next vote key and erased the old one");
         Ok((journal, Some(content)))
     }

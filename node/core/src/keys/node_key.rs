@@ -1,14 +1,17 @@
-//! The node's identity keys in their file. The node starts unattended, so they are not encrypted; the file can be read by its
-//! owner only.
+//! The node's identity keys in their file. Only its owner can read the file, and with `key_wrap` the keys in it are
+//! wrapped by a PKCS#11 key.
 //!
 //! - a key a line, the newest last: one that is to replace another is there before the members decide about it;
 //! - whichever of them others know a node by, it has it at hand, also one that was made since it started;
 //! - a key is on the disk before anybody is told its public half.
 
+use super::key_wrap::KeyWrap;
+use crate::config::Config;
 use crate::process::file_error::cure;
+use crate::process::run_error::{RunError, said};
 use rustix::fs::{FlockOperation, flock};
 use std::fs::File;
-use std::io::Write;
+use std::io::{ErrorKind, Write};
 use std::os::unix::fs::{MetadataExt, OpenOptionsExt, PermissionsExt, chown};
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -17,6 +20,7 @@ use syndic_types::hash::parse_hex;
 use syndic_types::signature::{PublicKey, SecretKey};
 
 const HEADER: &str = "syndic node key v1 (secret: whoever has it can speak for this node)";
+const WRAPPED_HEADER: &str = "syndic node key v1 (wrapped by a PKCS#11 key)";
 
 /// What the file does not have is looked for again after this: somebody may have brought it back.
 const LOOK_AGAIN: Duration = Duration::from_secs(10);
@@ -27,7 +31,7 @@ const BRING_BACK: &str = "restore the node key from your key backup; the genesis
 #[derive(Debug, thiserror::Error)]
 pub enum NodeKeyError {
     /// The file can't be read or written.
-    #[error("{path}: {reason}; {}", cure(reason, BRING_BACK), path = .path.display())]
+    #[error("{path}: {reason}; {}", advice(reason), path = .path.display())]
     File {
         /// The file.
         path: PathBuf,
@@ -50,54 +54,38 @@ pub enum NodeKeyError {
     },
 }
 
-/// Writes a new key file; never over an existing one.
+fn advice(reason: &std::io::Error) -> &'static str {
+    match reason.kind() {
+        ErrorKind::StorageFull | ErrorKind::QuotaExceeded => {
+            "no key was changed: free some disk space and run this command again"
+        }
+        ErrorKind::ReadOnlyFilesystem => {
+            "no key was changed: run this command with a writable copy of the file, and then put that in its place"
+        }
+        _ => cure(reason, BRING_BACK),
+    }
+}
+
+/// Writes a new file with a plain key; never over an existing one.
 ///
 /// # Errors
 /// The file exists or can't be written.
 pub fn write(path: &Path, key: &SecretKey) -> Result<(), NodeKeyError> {
-    write_all(path, std::slice::from_ref(key))?;
-    let is_durable = directory_of(path).and_then(|directory| directory.sync_all());
-    is_durable.map_err(|reason| NodeKeyError::File { path: path.to_owned(), reason })
+    create(path, &plain_text(std::slice::from_ref(key)))
 }
 
-fn directory_of(path: &Path) -> std::io::Result<File> {
-    let directory = path.parent().filter(|directory| !directory.as_os_str().is_empty());
-    File::open(directory.unwrap_or(Path::new(".")))
-}
-
-fn write_all(path: &Path, keys: &[SecretKey]) -> Result<(), NodeKeyError> {
-    let failed = |reason| NodeKeyError::File { path: path.to_owned(), reason };
-    let mut file = std::fs::OpenOptions::new().write(true).create_new(true).mode(0o600).open(path).map_err(failed)?;
-    let lines: String = keys.iter().map(|key| hex::encode(key.seed()) + "\n").collect();
-    write!(file, "{HEADER}\n{lines}").map_err(failed)?;
-    file.sync_all().map_err(failed)
-}
-
-/// Adds a key to a file, whole or not at all.
+/// Adds a key to a file of plain keys, whole or not at all.
 ///
 /// # Errors
 /// The file can't be read or written, or is no key file.
 pub fn add(path: &Path, key: SecretKey) -> Result<(), NodeKeyError> {
-    let failed = |reason| NodeKeyError::File { path: path.to_owned(), reason };
-    // One at a time: nobody writes over what somebody else adds just now.
-    let directory = directory_of(path).map_err(failed)?;
-    flock(&directory, FlockOperation::LockExclusive).map_err(|error| failed(error.into()))?;
+    let _lock = lock_directory(path)?;
     let mut keys = read_all(path)?;
     keys.push(key);
-    let mut new = path.as_os_str().to_owned();
-    new.push(".new");
-    let new = PathBuf::from(new);
-    // What an attempt left that was killed.
-    let _ = std::fs::remove_file(&new);
-    write_all(&new, &keys)?;
-    // The node must be able to read it, whoever says this.
-    let owner = std::fs::metadata(path).map_err(failed)?;
-    chown(&new, Some(owner.uid()), Some(owner.gid())).map_err(failed)?;
-    std::fs::rename(&new, path).map_err(failed)?;
-    directory.sync_all().map_err(failed)
+    replace(path, &plain_text(&keys))
 }
 
-/// Reads the newest key of a file.
+/// Reads the newest key of a file of plain keys.
 ///
 /// # Errors
 /// The file can't be read, is no key file, or can be read by others.
@@ -106,14 +94,161 @@ pub fn read(path: &Path) -> Result<SecretKey, NodeKeyError> {
 }
 
 fn read_all(path: &Path) -> Result<Vec<SecretKey>, NodeKeyError> {
-    let failed = |reason| NodeKeyError::File { path: path.to_owned(), reason };
-    let mode = std::fs::metadata(path).map_err(failed)?.permissions().mode() & 0o777;
+    parse(&read_text(path)?).ok_or_else(|| NodeKeyError::NotAKey { path: path.to_owned() })
+}
+
+fn read_text(path: &Path) -> Result<String, NodeKeyError> {
+    let mode = std::fs::metadata(path).map_err(at(path))?.permissions().mode() & 0o777;
     // Its group may read it: that is how containers get a mounted secret.
     if mode & 0o037 != 0 {
         return Err(NodeKeyError::Readable { path: path.to_owned(), mode });
     }
-    let text = std::fs::read_to_string(path).map_err(failed)?;
-    parse(&text).ok_or_else(|| NodeKeyError::NotAKey { path: path.to_owned() })
+    std::fs::read_to_string(path).map_err(at(path))
+}
+
+fn plain_text(keys: &[SecretKey]) -> String {
+    let lines: String = keys.iter().map(|key| hex::encode(key.seed()) + "\n").collect();
+    format!("{HEADER}\n{lines}")
+}
+
+fn at(path: &Path) -> impl Fn(std::io::Error) -> NodeKeyError + '_ {
+    move |reason| NodeKeyError::File { path: path.to_owned(), reason }
+}
+
+fn directory_of(path: &Path) -> std::io::Result<File> {
+    let directory = path.parent().filter(|directory| !directory.as_os_str().is_empty());
+    File::open(directory.unwrap_or(Path::new(".")))
+}
+
+/// Held from reading a file to replacing it, so that no concurrent change is lost.
+fn lock_directory(path: &Path) -> Result<File, NodeKeyError> {
+    let directory = directory_of(path).map_err(at(path))?;
+    flock(&directory, FlockOperation::LockExclusive).map_err(std::io::Error::from).map_err(at(path))?;
+    Ok(directory)
+}
+
+fn write_new(path: &Path, text: &str) -> std::io::Result<()> {
+    let mut file = std::fs::OpenOptions::new().write(true).create_new(true).mode(0o600).open(path)?;
+    file.write_all(text.as_bytes()).and_then(|()| file.sync_all()).inspect_err(|_| drop(std::fs::remove_file(path)))
+}
+
+fn create(path: &Path, text: &str) -> Result<(), NodeKeyError> {
+    write_new(path, text).and_then(|()| directory_of(path)?.sync_all()).map_err(at(path))
+}
+
+fn replace(path: &Path, text: &str) -> Result<(), NodeKeyError> {
+    // Through a symbolic link, the file that it names would keep the earlier content.
+    let target = path.canonicalize().map_err(at(path))?;
+    let mut new = target.as_os_str().to_owned();
+    new.push(".new");
+    let new = PathBuf::from(new);
+    // An attempt that was killed may have left it.
+    let _ = std::fs::remove_file(&new);
+    write_new(&new, text).map_err(at(path))?;
+    // The node must be able to read it, also if root runs the command.
+    let owner = std::fs::metadata(path).map_err(at(path))?;
+    chown(&new, Some(owner.uid()), Some(owner.gid())).map_err(at(path))?;
+    std::fs::rename(&new, &target).map_err(at(path))?;
+    directory_of(&target).and_then(|parent| parent.sync_all()).map_err(at(path))
+}
+
+/// A key file in the form that the configuration asks for: plain, or wrapped by `key_wrap`. Internal to Syndic's crates.
+#[doc(hidden)]
+#[derive(Clone)]
+pub struct KeyFile {
+    path: PathBuf,
+    wrap: Option<KeyWrap>,
+}
+
+impl KeyFile {
+    /// Reads nothing yet.
+    pub fn new(config: &Config, path: &Path) -> Self {
+        Self { path: path.to_owned(), wrap: KeyWrap::of(config) }
+    }
+
+    /// Writes a new file; never over an existing one.
+    ///
+    /// # Errors
+    /// The file exists or can't be written, or the token fails.
+    pub fn create(&self, key: &SecretKey) -> Result<(), RunError> {
+        create(&self.path, &self.text(std::slice::from_ref(key))?).map_err(said)
+    }
+
+    /// Adds a key, whole or not at all.
+    ///
+    /// # Errors
+    /// As for [`Self::read`], or the file can't be written.
+    pub fn add(&self, key: SecretKey) -> Result<(), RunError> {
+        let _lock = lock_directory(&self.path).map_err(said)?;
+        let mut keys = self.read_all()?;
+        keys.push(key);
+        replace(&self.path, &self.text(&keys)?).map_err(said)
+    }
+
+    /// The newest key.
+    ///
+    /// # Errors
+    /// The file can't be read, is no key file or in the other form, or the token fails.
+    pub fn read(&self) -> Result<SecretKey, RunError> {
+        self.read_all()?.pop().ok_or_else(|| self.not_a_key())
+    }
+
+    /// Whether the keys in the file are wrapped.
+    ///
+    /// # Errors
+    /// The file can't be read.
+    pub fn is_wrapped(&self) -> Result<bool, RunError> {
+        Ok(read_text(&self.path).map_err(said)?.starts_with(WRAPPED_HEADER))
+    }
+
+    /// Rewrites the file, in whichever form it is, with wrapped or with plain keys.
+    ///
+    /// # Errors
+    /// The file can't be read or written, or the token fails.
+    pub fn convert(&self, to_wrapped: bool) -> Result<(), RunError> {
+        let _lock = lock_directory(&self.path).map_err(said)?;
+        let text = read_text(&self.path).map_err(said)?;
+        let keys = self.keys_in(&text)?;
+        if text.starts_with(WRAPPED_HEADER) == to_wrapped {
+            return Ok(());
+        }
+        replace(&self.path, &if to_wrapped { self.text(&keys)? } else { plain_text(&keys) }).map_err(said)
+    }
+
+    fn read_all(&self) -> Result<Vec<SecretKey>, RunError> {
+        let text = read_text(&self.path).map_err(said)?;
+        if self.wrap.is_some() && text.starts_with(HEADER) {
+            return Err(said(format!("{}: {}", self.path.display(), super::key_wrap::NOT_WRAPPED)));
+        }
+        self.keys_in(&text)
+    }
+
+    fn keys_in(&self, text: &str) -> Result<Vec<SecretKey>, RunError> {
+        let Some(lines) = text.strip_prefix(WRAPPED_HEADER) else { return parse(text).ok_or_else(|| self.not_a_key()) };
+        let failed = |reason: &dyn std::fmt::Display| said(format!("{}: {reason}", self.path.display()));
+        let wrap = self.wrap.as_ref().ok_or_else(|| failed(&super::key_wrap::WRAPPED))?;
+        let key_in = |line: &str| -> Result<SecretKey, RunError> {
+            let (public, wrapped) = line.split_once(' ').ok_or_else(|| self.not_a_key())?;
+            let wrapped = hex::decode(wrapped).map_err(|_| self.not_a_key())?;
+            let key = wrap.unwrap_key(&wrapped).map_err(|error| failed(&error))?;
+            if key.public().to_string() == public { Ok(key) } else { Err(self.not_a_key()) }
+        };
+        lines.lines().filter(|line| !line.is_empty()).map(key_in).collect()
+    }
+
+    /// A wrapped key follows its public key, by which an operator finds its line.
+    fn text(&self, keys: &[SecretKey]) -> Result<String, RunError> {
+        let Some(wrap) = &self.wrap else { return Ok(plain_text(keys)) };
+        let mut lines = vec![WRAPPED_HEADER.to_owned()];
+        for key in keys {
+            lines.push(format!("{} {}", key.public(), hex::encode(wrap.wrap_key(key).map_err(said)?)));
+        }
+        Ok(lines.join("\n") + "\n")
+    }
+
+    fn not_a_key(&self) -> RunError {
+        said(NodeKeyError::NotAKey { path: self.path.clone() })
+    }
 }
 
 /// Reads the text of a key file; none if it is no such text.
@@ -129,7 +264,7 @@ pub fn parse(text: &str) -> Option<Vec<SecretKey>> {
 
 /// The keys of a running node: those that were read, and those that its file has by now.
 pub struct NodeKeys {
-    path: PathBuf,
+    file: KeyFile,
     known: Mutex<Known>,
 }
 
@@ -144,8 +279,8 @@ impl Known {
         self.keys.iter().find(|known| known.public() == key).cloned()
     }
 
-    fn read_again(&mut self, path: &Path) {
-        match read_all(path) {
+    fn read_again(&mut self, file: &KeyFile) {
+        match file.read_all() {
             Ok(keys) => {
                 let new: Vec<SecretKey> = keys.into_iter().filter(|key| self.find(key.public()).is_none()).collect();
                 self.keys.extend(new);
@@ -158,7 +293,13 @@ impl Known {
 impl NodeKeys {
     /// Begins with a key of a file.
     pub fn new(path: PathBuf, key: SecretKey) -> Self {
-        Self { path, known: Mutex::new(Known { keys: vec![key], missing: None }) }
+        Self::of_file(KeyFile { path, wrap: None }, key)
+    }
+
+    /// The same for a file whose keys may be wrapped. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn of_file(file: KeyFile, key: SecretKey) -> Self {
+        Self { file, known: Mutex::new(Known { keys: vec![key], missing: None }) }
     }
 
     fn lock(&self) -> MutexGuard<'_, Known> {
@@ -173,7 +314,7 @@ impl NodeKeys {
         if found.is_some() || !is_looked_for {
             return found;
         }
-        known.read_again(&self.path);
+        known.read_again(&self.file);
         let found = known.find(key);
         known.missing = found.is_none().then(|| (key, Instant::now()));
         found
@@ -182,7 +323,7 @@ impl NodeKeys {
     /// The key whose turn it is after another one, if there are others.
     pub fn after(&self, key: PublicKey) -> Option<SecretKey> {
         let mut known = self.lock();
-        known.read_again(&self.path);
+        known.read_again(&self.file);
         known.missing = None;
         let place = known.keys.iter().position(|known| known.public() == key)?;
         let (before, rest) = known.keys.split_at_checked(place)?;
@@ -241,6 +382,13 @@ mod tests {
         });
         assert_eq!(read_all(&path).unwrap().len(), 17);
         assert_eq!(std::fs::read_dir(&directory).unwrap().count(), 1);
+    }
+
+    #[test]
+    fn a_full_disk_is_not_mistaken_for_a_lost_key() {
+        let reason = std::fs::write("/dev/full", "x").unwrap_err();
+        let error = at(Path::new("node.key"))(reason).to_string();
+        assert!(error.contains("free some disk space") && !error.contains("restore"), "{error}");
     }
 
     #[test]
