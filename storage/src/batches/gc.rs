@@ -44,9 +44,14 @@ impl BatchStore {
             return Ok(None);
         }
         let mut listed: BTreeSet<Digest> = BTreeSet::new();
+        // The recorded height may have skipped missing blocks that a backfill has added since.
+        let mut older = from.height;
+        while older > Height::ZERO && chain.block(older)?.is_some_and(|block| block.timestamp >= from.before) {
+            older = older.saturating_sub(1);
+        }
         // A chain that began with a snapshot, or was pruned, has no blocks before some height.
-        let first = chain.first_block_above(from.height)?.unwrap_or(from.height);
-        let below = first.saturating_sub(1).max(from.height);
+        let first = chain.first_block_above(older)?.unwrap_or(older);
+        let below = first.saturating_sub(1).max(older);
         let (mut height, mut reached) = (below, below);
         while let Some(next) = height.next()
             && let Some(block) = chain.block(next)?

@@ -52,7 +52,7 @@ pub struct Committed {
 }
 
 /// An encoded key of the state, and its value unless it was deleted.
-type EncodedChange = (Vec<u8>, Option<Vec<u8>>);
+pub(crate) type EncodedChange = (Vec<u8>, Option<Vec<u8>>);
 
 fn encode_changes(effects: &Effects) -> Vec<EncodedChange> {
     effects.changes.iter().map(|(key, value)| (codec::encode(key), value.as_ref().map(codec::encode))).collect()
@@ -151,7 +151,7 @@ impl ChainStore {
 }
 
 /// What a block changes in the tables whose keys lie scattered.
-fn run_of(effects: &Effects, height: Height, changes: &[EncodedChange]) -> Run {
+pub(crate) fn run_of(effects: &Effects, height: Height, changes: &[EncodedChange]) -> Run {
     let mut run = Run::default();
     changes.iter().for_each(|(key, value)| run.put::<State>(key, value.as_deref()));
     for (account, positions) in &effects.histories {
