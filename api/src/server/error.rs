@@ -85,7 +85,12 @@ impl From<StorageError> for Failure {
     /// Paths and causes are for the operator's log, not for whoever asks.
     fn from(error: StorageError) -> Self {
         tracing::error!("storage error while serving an API request: {error}");
-        Self::failed("the node cannot read its data").with_hint("use another node; the cause is in this node's log")
+        let failure = if matches!(error, StorageError::Disk { .. }) {
+            Self::failed("the node's disk is full or failing").with_status(StatusCode::SERVICE_UNAVAILABLE)
+        } else {
+            Self::failed("the node cannot read its data")
+        };
+        failure.with_hint("use another node; the cause is in this node's log")
     }
 }
 

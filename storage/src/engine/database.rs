@@ -1,25 +1,24 @@
-//! One RocksDB instance: opening it, and typed reads and writes of its tables.
+//! One RocksDB instance: typed reads and writes of its tables.
 //!
-//! - a directory that is not what it should be is reported, never created anew, repaired or emptied (but see `lost_table.rs`);
 //! - a write batch is written whole or not at all;
-//! - what a damaged write-ahead log loses is said, and where;
 //! - once the disk refused a write nothing is written any more: the library aborts the process where it is asked to go
 //!   on with a log that failed. Reading goes on;
 //! - this file, `options.rs`, `lost_table.rs` and the snapshot in `state_view.rs` are the only ones that name the library.
 
+mod opening;
+
 pub(crate) use crate::engine::directory::{check_unlocked, create_directory, files, is_new, is_write_ahead_log};
 use crate::engine::error::{CURE_RESYNC, StorageError, one_line};
-use crate::engine::lost_table::with_lost_table;
 use crate::engine::metadata::{self, Metadata};
 use crate::engine::options::{Instance, Reads};
 use crate::engine::sorted_run::Change;
 use crate::engine::table::{DiskUsage, Table, TableUsage};
 use crate::engine::table_file;
-use crate::engine::wal_check::{LogsEnd, check_logs};
+use crate::engine::wal_check::LogsEnd;
 use rocksdb::checkpoint::Checkpoint;
 use rocksdb::{
-    BottommostLevelCompaction, Cache, ColumnFamily, ColumnFamilyDescriptor, CompactOptions, DB, DBPinnableSlice,
-    Direction, ErrorKind, IngestExternalFileOptions, IteratorMode, ReadOptions, WriteBatch, WriteOptions,
+    BottommostLevelCompaction, Cache, ColumnFamily, CompactOptions, DB, DBPinnableSlice, Direction, ErrorKind,
+    IngestExternalFileOptions, IteratorMode, ReadOptions, WriteBatch, WriteOptions,
 };
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
@@ -132,76 +131,6 @@ fn successor(prefix: &[u8]) -> Option<Vec<u8>> {
 pub(crate) const UNBOUND: ChainId = ChainId(Digest::ZERO);
 
 impl Database {
-    /// Opens an instance below the data directory. The second value tells whether it is new, or its creation was
-    /// interrupted: then the caller fills it and ends with [`Database::finish_creation`].
-    pub(crate) fn open(
-        path: &Path,
-        instance: Instance,
-        tables: &[Family],
-        chain: ChainId,
-    ) -> Result<(Self, bool), StorageError> {
-        let is_new = is_new(path)?;
-        let mut logs = LogsEnd::Whole;
-        if is_new {
-            create_directory(path)?;
-        } else {
-            check_families(path, instance, tables)?;
-            // Damage to those of the journal was refused before.
-            if instance != Instance::Journal {
-                logs = check_logs(path)?;
-            }
-        }
-        let cache = instance.cache(path)?;
-        let mut families = vec![Family::of::<Metadata>()];
-        families.extend_from_slice(tables);
-        let open = || {
-            let mut descriptors: Vec<ColumnFamilyDescriptor> = families
-                .iter()
-                .map(|family| ColumnFamilyDescriptor::new(family.name, instance.family_options(family.reads, &cache)))
-                .collect();
-            if families.iter().all(|family| family.name != DEFAULT_FAMILY) {
-                descriptors
-                    .push(ColumnFamilyDescriptor::new(DEFAULT_FAMILY, instance.family_options(Reads::Ranges, &cache)));
-            }
-            DB::open_cf_descriptors(&instance.database_options(is_new), path, descriptors)
-        };
-        let db = open()
-            .or_else(|error| with_lost_table(path, &error, open).ok_or(error))
-            .map_err(|error| with_log(open_error(path, &error), &logs))?;
-        if let LogsEnd::Damaged { file, cause } = &logs {
-            tracing::warn!("{}: {cause}: {}", file.display(), lost_with_log(instance));
-        }
-        let database = Self {
-            db,
-            path: path.to_owned(),
-            instance,
-            cache,
-            families,
-            failed: OnceLock::new(),
-            logs,
-            adding: Mutex::new(()),
-        };
-        let Some(format) = database.get::<Metadata>(&metadata::FORMAT)? else {
-            return Ok((database, true));
-        };
-        if format != metadata::FORMAT_VALUE {
-            let found = String::from_utf8_lossy(&format).into_owned();
-            return Err(StorageError::WrongFormat { path: path.to_owned(), found, known: metadata::FORMAT_TEXT });
-        }
-        match database.get::<Metadata>(&metadata::CHAIN)?.map(metadata::decode_chain) {
-            Some(Some(found)) if found == chain => Ok((database, false)),
-            // A vote journal is made before its chain is founded; the first chain it meets is its chain for ever.
-            Some(Some(UNBOUND)) => {
-                let mut writes = Writes::default();
-                writes.put::<Metadata>(&database, &metadata::CHAIN, &metadata::encode_chain(chain))?;
-                database.write(writes, Durability::Disk)?;
-                Ok((database, false))
-            }
-            Some(Some(found)) => Err(StorageError::WrongChain { path: path.to_owned(), found, expected: chain }),
-            Some(None) | None => Err(database.damaged("the chain id record is missing or unreadable")),
-        }
-    }
-
     /// Notes format and chain, durably: from now on the instance is not new.
     pub(crate) fn finish_creation(&self, mut writes: Writes, chain: ChainId) -> Result<(), StorageError> {
         writes.put::<Metadata>(self, &metadata::FORMAT, &metadata::FORMAT_VALUE.to_vec())?;
@@ -215,11 +144,6 @@ impl Database {
 
     pub(crate) fn damaged(&self, cause: impl Into<String>) -> StorageError {
         StorageError::Damaged { path: self.path.clone(), cause: cause.into(), cure: CURE_RESYNC }
-    }
-
-    /// What the start finds wrong with the tables, with the damaged log that is why, if there is one.
-    pub(crate) fn with_log(&self, error: StorageError) -> StorageError {
-        with_log(error, &self.logs)
     }
 
     pub(crate) fn library(&self) -> &DB {
@@ -526,65 +450,5 @@ fn library_error(path: &Path, error: &rocksdb::Error) -> StorageError {
         | ErrorKind::TryAgain
         | ErrorKind::CompactionTooLarge
         | ErrorKind::Unknown => StorageError::Disk { path: path.to_owned(), cause },
-    }
-}
-
-fn open_error(path: &Path, error: &rocksdb::Error) -> StorageError {
-    let text = one_line(error.as_ref());
-    if text.contains("lock file") || text.contains("lock hold by") {
-        return StorageError::Locked { path: path.to_owned() };
-    }
-    let a_file_is_missing = text.contains("No such file");
-    match library_error(path, error) {
-        StorageError::Disk { path, cause } if a_file_is_missing => {
-            StorageError::Damaged { path, cause, cure: CURE_RESYNC }
-        }
-        StorageError::Defect { what } => {
-            StorageError::Damaged { path: path.to_owned(), cause: what, cure: CURE_RESYNC }
-        }
-        other => other,
-    }
-}
-
-/// The library, or the root of the state, shows that tables are ahead of a damaged log, and neither names the log.
-fn with_log(error: StorageError, logs: &LogsEnd) -> StorageError {
-    match (error, logs) {
-        (StorageError::Damaged { path: _, cause, cure }, LogsEnd::Damaged { file, cause: of_log }) => {
-            StorageError::Damaged { path: file.clone(), cause: format!("{of_log} ({cause})"), cure }
-        }
-        (error, _) => error,
-    }
-}
-
-/// What becomes of the writes behind a damaged part of a log.
-const fn lost_with_log(instance: Instance) -> &'static str {
-    match instance {
-        Instance::Tree => "the state tree is rebuilt if it does not match the chain",
-        Instance::Search => "the next search indexes the lost blocks again",
-        Instance::Chain => {
-            "the blocks after that point are lost on this node, which will fetch and re-execute them if the remaining \
-             data is consistent; check the disk unless there was a power failure"
-        }
-        Instance::Batches => {
-            "the batches after that point are lost on this node, which will fetch those that a block lists; check the \
-             disk unless there was a power failure"
-        }
-        Instance::Journal => "the journal must not be used for voting",
-    }
-}
-
-/// Refuses a directory that holds the tables of another instance, before anything is opened for writing.
-fn check_families(path: &Path, instance: Instance, tables: &[Family]) -> Result<(), StorageError> {
-    let found = DB::list_cf(&instance.database_options(false), path).map_err(|error| open_error(path, &error))?;
-    let is_known = |name: &String| {
-        name == DEFAULT_FAMILY || name == Metadata::NAME || tables.iter().any(|family| family.name == name)
-    };
-    match found.iter().find(|name| !is_known(name)) {
-        None => Ok(()),
-        Some(foreign) => Err(StorageError::Damaged {
-            path: path.to_owned(),
-            cause: format!("it contains the table {foreign}, which belongs to a different store"),
-            cure: "move the chain, batches and journal directories back to their original places",
-        }),
     }
 }

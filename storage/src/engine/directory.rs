@@ -1,9 +1,42 @@
-//! The directory of a RocksDB instance, looked at without the library: whether it is new, locked, or has stray files.
+//! The directory of a RocksDB instance, looked at without the library: whether it is new or locked, has stray files,
+//! or lacks room.
 
 use crate::engine::database::disk_error;
 use crate::engine::error::{CURE_RESYNC, StorageError};
+use std::io::Write;
 use std::os::unix::fs::DirBuilderExt;
 use std::path::Path;
+
+/// The free space without which no instance is opened. RocksDB's text log needs about 200 KiB; the rest is a margin for
+/// concurrent writers.
+const OPENING_BYTES_MIN: u64 = 2 * 1024 * 1024;
+/// The size of a trial write, which also detects a quota.
+const PROBE_BYTES: usize = 256 * 1024;
+
+/// No instance numbers its files this high. RocksDB continues from the highest number that it finds, and aborts at 2^62.
+const FILE_NUMBER_END: u64 = 1 << 48;
+
+/// Refuses to open an instance on a full disk. While it opens one, RocksDB writes its options to a text log in the directory,
+/// at every log level, and version 7 aborts the process if that write fails.
+pub(crate) fn check_room(path: &Path) -> Result<(), StorageError> {
+    // Some file systems report no size.
+    if let Ok(system) = rustix::fs::statvfs(path)
+        && system.f_blocks > 0
+    {
+        check_free(path, system.f_bavail.saturating_mul(system.f_frsize))?;
+    }
+    let probe = tempfile::tempfile_in(path).and_then(|mut file| file.write_all(&vec![0x5a; PROBE_BYTES]));
+    probe.map_err(|error| disk_error(path, &error))
+}
+
+fn check_free(path: &Path, free: u64) -> Result<(), StorageError> {
+    if free >= OPENING_BYTES_MIN {
+        return Ok(());
+    }
+    let cause =
+        format!("the disk is full: {free} bytes are free, and opening the store needs {OPENING_BYTES_MIN} bytes");
+    Err(StorageError::Disk { path: path.to_owned(), cause })
+}
 
 /// Refuses an instance that a process has open.
 pub(crate) fn check_unlocked(path: &Path) -> Result<(), StorageError> {
@@ -48,8 +81,9 @@ fn is_stray(name: &str) -> bool {
         let (number, ending) = name.split_once('.')?;
         ["log", "sst", "ldb", "blob"].contains(&ending).then_some(number)
     });
-    let is_canonical =
-        |text: &str| text.parse::<u64>().is_ok_and(|number| number > 0 && format!("{number:06}") == text);
+    let is_canonical = |text: &str| {
+        text.parse::<u64>().is_ok_and(|number| (1..FILE_NUMBER_END).contains(&number) && format!("{number:06}") == text)
+    };
     number.is_some_and(|number| is_number(number) && !is_canonical(number))
 }
 
@@ -104,12 +138,40 @@ mod tests {
     }
 
     #[test]
+    fn a_duplicated_log_is_named_in_every_kind_of_store() {
+        for instance in [Instance::Chain, Instance::Batches, Instance::Journal, Instance::Search, Instance::Tree] {
+            let directory = tempfile::tempdir().unwrap();
+            let open = || Database::open(directory.path(), instance, &[Family::of::<BatchBodies>()], UNBOUND);
+            open().unwrap().0.finish_creation(Writes::default(), UNBOUND).unwrap();
+            let logs = super::files(directory.path()).unwrap().into_iter();
+            let (log, _) = logs.filter(|(name, _)| super::is_write_ahead_log(name)).max_by_key(|log| log.1).unwrap();
+            let (original, copy) = (directory.path().join(&log), directory.path().join("009999.log"));
+            std::fs::copy(&original, &copy).unwrap();
+            let error = open().err().unwrap().to_string();
+            assert!(error.contains("009999.log") && error.contains(&log), "{error}");
+            std::fs::remove_file(copy).unwrap();
+
+            let bytes = std::fs::read(&original).unwrap();
+            std::fs::write(&original, bytes.repeat(2)).unwrap();
+            assert!(matches!(open(), Err(StorageError::Damaged { path, .. }) if path == original));
+            std::fs::write(&original, bytes).unwrap();
+            assert!(!open().unwrap().1);
+        }
+    }
+
+    #[test]
     fn a_stray_file_is_named_or_does_no_harm() {
         let directory = tempfile::tempdir().unwrap();
         open(directory.path()).unwrap().0.finish_creation(Writes::default(), UNBOUND).unwrap();
-        for (name, is_refused) in
-            [("000000.log", true), ("1.log", true), ("0.sst", true), (".log", false), ("notes.txt", false)]
-        {
+        for (name, is_refused) in [
+            ("000000.log", true),
+            ("1.log", true),
+            ("0.sst", true),
+            ("4611686018427387904.sst", true),
+            ("18446744073709551615.log", true),
+            (".log", false),
+            ("notes.txt", false),
+        ] {
             let path = directory.path().join(name);
             std::fs::write(&path, "x").unwrap();
             match open(directory.path()) {

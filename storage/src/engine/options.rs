@@ -6,10 +6,11 @@
 
 use crate::engine::error::StorageError;
 use rocksdb::{
-    BlockBasedIndexType, BlockBasedOptions, Cache, DBCompactionStyle, DBCompressionType, DBRecoveryMode, LogLevel,
+    BlockBasedIndexType, BlockBasedOptions, Cache, DBCompactionStyle, DBCompressionType, DBRecoveryMode, Env, LogLevel,
     Options,
 };
 use std::path::Path;
+use std::sync::Once;
 
 /// Which instance.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -89,8 +90,11 @@ const LIBRARY_LOG_FILES_MAX: usize = 4;
 const LIBRARY_LOG_BYTES_MAX: usize = 4 * 1024 * 1024;
 /// The manifest is rolled over at this size.
 const MANIFEST_BYTES_MAX: usize = 16 * 1024 * 1024;
-/// Background threads of an instance: one flushes while one compacts, and the machine is small.
+/// Concurrent background jobs of an instance: one flush and one compaction.
 const BACKGROUND_JOBS_MAX: i32 = 2;
+/// The size of each of the process's two thread pools, for flushes and for compactions: one thread for each kind of
+/// [`Instance`].
+const POOL_THREADS: i32 = 5;
 /// Bits of bloom filter for each key: about 1 in 100 lookups of an absent key reads a block for nothing.
 const FILTER_BITS_PER_KEY: f64 = 10.0;
 /// The format of table files. RocksDB 9 defaults to 6, which a build with RocksDB 7 cannot read.
@@ -108,6 +112,20 @@ const CHAIN_NEW_FILES_MAX: i32 = 12;
 const SELDOM_NEW_FILES_MAX: i32 = 24;
 /// Table files are written back in steps of this size, so that the disk never gets a burst that delays a vote.
 const BYTES_PER_SYNC: u64 = 1024 * 1024;
+
+/// All instances of a process share RocksDB's thread pools, which by default have one thread each. A long compaction of the
+/// state tree would then stall the writes of the chain and the vote journal.
+pub(crate) fn enlarge_thread_pools() {
+    static ENLARGED: Once = Once::new();
+    ENLARGED.call_once(|| match Env::new() {
+        // This is a handle to the default environment, which outlives it.
+        Ok(mut environment) => {
+            environment.set_low_priority_background_threads(POOL_THREADS);
+            environment.set_high_priority_background_threads(POOL_THREADS);
+        }
+        Err(error) => tracing::warn!("the stores share one compaction thread: {error}"),
+    });
+}
 
 impl Instance {
     /// The directory of the instance below the data directory.
@@ -155,6 +173,16 @@ impl Instance {
         }
     }
 
+    /// The table cache divides the open files evenly among its shards, and a full shard closes files even if others are
+    /// empty. RocksDB's default of 64 shards would leave each with one to four files.
+    const fn table_cache_shard_bits(self) -> i32 {
+        match self {
+            // Many threads read it at once.
+            Self::Chain => 2,
+            Self::Batches | Self::Journal | Self::Search | Self::Tree => 0,
+        }
+    }
+
     /// Options of the whole instance.
     pub(crate) fn database_options(self, is_new: bool) -> Options {
         let mut options = Options::default();
@@ -165,6 +193,7 @@ impl Instance {
         options.set_db_write_buffer_size(self.memtables_bytes());
         options.set_max_total_wal_size(self.logs_bytes());
         options.set_max_open_files(self.files_max());
+        options.set_table_cache_num_shard_bits(self.table_cache_shard_bits());
         options.set_keep_log_file_num(LIBRARY_LOG_FILES_MAX);
         options.set_max_log_file_size(LIBRARY_LOG_BYTES_MAX);
         options.set_max_manifest_file_size(MANIFEST_BYTES_MAX);
@@ -219,6 +248,7 @@ impl Instance {
             // Pages are mostly digests, which do not compress. Each write touches the whole key range, so leveled compaction
             // would rewrite a page about ten times where this does so about four times.
             options.set_compression_type(DBCompressionType::None);
+            // With this style, ingestion relies on overlapping key ranges: see `PageStore::write`.
             options.set_compaction_style(DBCompactionStyle::Universal);
             options.set_level_zero_file_num_compaction_trigger(CHAIN_NEW_FILES_MAX);
             options.set_target_file_size_base(TREE_FILE_BYTES);
@@ -282,6 +312,23 @@ mod tests {
         check(2);
         database.merge_small_tables();
         check(1);
+    }
+
+    #[test]
+    fn the_state_tree_has_one_table_cache_and_each_store_has_its_threads() {
+        let directory = tempfile::tempdir().unwrap();
+        let _open = Database::open(directory.path(), Instance::Tree, &[], UNBOUND).unwrap();
+        let read = |directory: &Path, name: &str| -> Vec<String> {
+            let paths = std::fs::read_dir(directory).unwrap().map(|file| file.unwrap().path());
+            paths
+                .filter_map(|path| std::fs::read_to_string(if name.is_empty() { path } else { path.join(name) }).ok())
+                .collect()
+        };
+        assert!(read(directory.path(), "").iter().any(|text| text.contains("table_cache_numshardbits=0\n")));
+        for pool in ["rocksdb:low", "rocksdb:high"] {
+            let threads = read(Path::new("/proc/self/task"), "comm");
+            assert_eq!(threads.iter().filter(|name| name.starts_with(pool)).count(), POOL_THREADS as usize, "{pool}");
+        }
     }
 
     #[test]

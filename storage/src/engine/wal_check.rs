@@ -9,7 +9,7 @@
 //! masked), length, type, payload; a write is one `Full` record or `First`, `Middle`s, `Last`.
 
 use crate::engine::database::{disk_error, files, is_write_ahead_log};
-use crate::engine::error::StorageError;
+use crate::engine::error::{CURE_RESYNC, StorageError};
 use std::fs::File;
 use std::io::Read;
 use std::path::{Path, PathBuf};
@@ -62,6 +62,8 @@ pub(crate) struct LogContent {
     pub first: Option<u64>,
     /// The number that the next change after its whole writes has.
     pub next: Option<u64>,
+    /// Whether a write has a number that an earlier write of this log has used.
+    pub repeats: bool,
 }
 
 /// The number of the first change of a write, and of the first after it: every write begins with its first number and how
@@ -77,14 +79,14 @@ fn numbers_of(write: &[u8]) -> Option<(u64, u64)> {
 /// log than the newest, if the process died again while it opened the instance.
 ///
 /// # Errors
-/// The disk fails.
+/// The disk fails, or writes are repeated: RocksDB would apply them twice, or abort the process.
 pub(crate) fn check_logs(path: &Path) -> Result<LogsEnd, StorageError> {
     let mut logs: Vec<String> =
         files(path)?.into_iter().map(|(name, _)| name).filter(|name| is_write_ahead_log(name)).collect();
     // Their numbers are padded with zeros, but may grow longer.
     logs.sort_by_key(|name| (name.len(), name.clone()));
     let mut torn: Option<(PathBuf, u64)> = None;
-    let mut expected = None;
+    let (mut expected, mut previous) = (None, String::new());
     for name in logs {
         let file = path.join(&name);
         let log = match File::open(&file) {
@@ -93,7 +95,20 @@ pub(crate) fn check_logs(path: &Path) -> Result<LogsEnd, StorageError> {
             Err(error) if error.kind() == std::io::ErrorKind::NotFound => continue,
             Err(error) => return Err(disk_error(&file, &error)),
         };
-        let LogContent { end, first, next } = check_log(log).map_err(|error| disk_error(&file, &error))?;
+        let LogContent { end, first, next, repeats } = check_log(log).map_err(|error| disk_error(&file, &error))?;
+        if repeats {
+            let cause = "the write-ahead log contains some writes twice".to_owned();
+            return Err(StorageError::Damaged { path: file, cause, cure: CURE_RESYNC });
+        }
+        if first.is_some() && first < expected {
+            // The numbers do not show which file is the original, and removing that one would lose writes.
+            let cause = format!(
+                "this write-ahead log repeats writes of {previous} or an earlier log, so a file was copied into this \
+                 directory; if you are sure which one, move the copy elsewhere and try again, and otherwise treat the \
+                 store as lost"
+            );
+            return Err(StorageError::Damaged { path: file, cause, cure: CURE_RESYNC });
+        }
         if let (Some((file, at)), Some(first)) = (&torn, first) {
             if expected != Some(first) {
                 let cause = format!("the write-ahead log is truncated at byte {at}, although later writes exist");
@@ -101,7 +116,9 @@ pub(crate) fn check_logs(path: &Path) -> Result<LogsEnd, StorageError> {
             }
             torn = None;
         }
-        expected = next.or(expected);
+        if next.is_some() {
+            (expected, previous) = (next, name);
+        }
         match end {
             LogEnd::Whole => {}
             LogEnd::Torn { at } => torn = Some((file, at)),
@@ -116,7 +133,7 @@ pub(crate) fn check_logs(path: &Path) -> Result<LogsEnd, StorageError> {
 
 /// Reads a whole log.
 pub(crate) fn check_log(log: impl Read) -> std::io::Result<LogContent> {
-    let (mut first, mut next) = (None, None);
+    let (mut first, mut next, mut repeats) = (None, None, false);
     // The beginning of a write may be spread over two records.
     let mut beginning: Vec<u8> = Vec::with_capacity(NUMBERS_BYTES);
     let mut note = |part, payload: &[u8]| {
@@ -128,11 +145,12 @@ pub(crate) fn check_log(log: impl Read) -> std::io::Result<LogContent> {
             && let Some((number, after)) = numbers_of(&beginning)
         {
             first = first.or(Some(number));
+            repeats |= Some(number) < next;
             next = Some(after);
         }
     };
     let end = end_of(log, &mut note)?;
-    Ok(LogContent { end, first, next })
+    Ok(LogContent { end, first, next, repeats })
 }
 
 /// How a log ends; tells of each good record before the first bad one.
@@ -261,7 +279,7 @@ mod tests {
         let second = log.len();
         write(&mut log, 2, &change(8, "second, in two"));
         write(&mut log, 4, b"parts");
-        let whole = LogContent { end: LogEnd::Whole, first: Some(7), next: Some(9) };
+        let whole = LogContent { end: LogEnd::Whole, first: Some(7), next: Some(9), repeats: false };
         assert_eq!(check_log(&log[..]).unwrap(), whole);
         for cut in second + 1..log.len() {
             assert!(matches!(end_of(&log[..cut]), LogEnd::Torn { .. }), "{cut}");
@@ -346,7 +364,10 @@ mod tests {
         wrong[second] ^= 1;
         assert_eq!(check_log(&wrong[..]).unwrap().first, None);
         assert_eq!(with_right_sums(&wrong), log);
-        assert_eq!(check_log(&log[..]).unwrap(), LogContent { end: LogEnd::Whole, first: Some(7), next: Some(10) });
+        assert_eq!(
+            check_log(&log[..]).unwrap(),
+            LogContent { end: LogEnd::Whole, first: Some(7), next: Some(10), repeats: false }
+        );
         let torn = end_of(&with_right_sums(&log[..log.len() - 1]));
         assert_eq!(torn, LogEnd::Torn { at: second as u64 });
     }

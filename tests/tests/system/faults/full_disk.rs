@@ -5,7 +5,7 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::{Duration, Instant};
-use syndic_storage::{BatchStore, StorageError};
+use syndic_storage::{BatchStore, SearchIndex, StorageError};
 use syndic_tests::network::processes::{Network, text, until};
 use syndic_types::batch::{BatchLabel, seal};
 use syndic_types::genesis::ChainId;
@@ -64,6 +64,8 @@ fn a_store_whose_disk_is_full_writes_nothing_more_and_reads_on() {
     };
     let store = BatchStore::open(directory.path(), chain).unwrap();
     let ballast = disk.fill();
+    // RocksDB itself would abort the process.
+    assert!(matches!(SearchIndex::open(directory.path(), chain), Err(StorageError::Disk { .. })));
     let logged = || store.disk_usage().unwrap().log_bytes;
     let mut whole = logged();
     let stored = (0..20_000).map_while(|sequence| {
@@ -118,6 +120,9 @@ fn a_node_whose_disk_is_full_rests_serves_reads_and_goes_on_by_itself() {
         (status == 503 && body.contains("disk error at")).then_some(body)
     });
     assert!(!why.contains('\n'), "{why}");
+    // The first search creates the index.
+    let (status, body) = network.nodes[1].get("/v1/bookings?end_to_end_id=INV-1").unwrap();
+    assert_eq!(status, 503, "{body}");
     // The others go on, and so does whoever names several nodes.
     create(&network, "CZK");
     let nodes = format!("{},{}", network.nodes[1].url(), network.nodes[0].url());

@@ -1,0 +1,183 @@
+//! Opening a RocksDB instance.
+//!
+//! - a directory with unexpected content is reported, never replaced, repaired or emptied (but see `lost_table.rs`);
+//! - the conditions on which RocksDB aborts the process are checked before it sees the directory: a full disk, stray files
+//!   and duplicated write-ahead logs;
+//! - writes that are lost with a damaged write-ahead log are reported, with the place of the damage.
+
+use super::{DEFAULT_FAMILY, Database, Durability, Family, UNBOUND, Writes, library_error};
+use crate::engine::directory::{check_room, create_directory, is_new};
+use crate::engine::error::{CURE_RESYNC, StorageError, one_line};
+use crate::engine::lost_table::with_lost_table;
+use crate::engine::metadata::{self, Metadata};
+use crate::engine::options::{Instance, Reads, enlarge_thread_pools};
+use crate::engine::table::Table;
+use crate::engine::wal_check::{LogsEnd, check_logs};
+use rocksdb::{Cache, ColumnFamilyDescriptor, DB};
+use std::path::Path;
+use std::sync::{Mutex, OnceLock};
+use syndic_types::genesis::ChainId;
+
+impl Database {
+    /// Opens an instance below the data directory. The second value tells whether it is new, or its creation was
+    /// interrupted: then the caller fills it and ends with [`Database::finish_creation`].
+    pub(crate) fn open(
+        path: &Path,
+        instance: Instance,
+        tables: &[Family],
+        chain: ChainId,
+    ) -> Result<(Self, bool), StorageError> {
+        let is_new = is_new(path)?;
+        let logs = if is_new {
+            create_directory(path)?;
+            LogsEnd::Whole
+        } else {
+            check_families(path, instance, tables)?;
+            check_logs(path)?
+        };
+        check_room(path)?;
+        enlarge_thread_pools();
+        let (cache, families) = (instance.cache(path)?, with_metadata(tables));
+        let open = || {
+            DB::open_cf_descriptors(&instance.database_options(is_new), path, descriptors(instance, &families, &cache))
+        };
+        let db = open()
+            .or_else(|error| with_lost_table(path, &error, open).ok_or(error))
+            .map_err(|error| with_log(open_error(path, &error), &logs))?;
+        if let LogsEnd::Damaged { file, cause } = &logs {
+            tracing::warn!("{}: {cause}: {}", file.display(), lost_with_log(instance));
+        }
+        let (failed, adding) = (OnceLock::new(), Mutex::new(()));
+        let database = Self { db, path: path.to_owned(), instance, cache, families, failed, logs, adding };
+        match database.stored_chain()? {
+            None => Ok((database, true)),
+            Some(found) if found == chain => Ok((database, false)),
+            // A vote journal is made before its chain is founded; the first chain it meets is its chain for ever.
+            Some(UNBOUND) => {
+                let mut writes = Writes::default();
+                writes.put::<Metadata>(&database, &metadata::CHAIN, &metadata::encode_chain(chain))?;
+                database.write(writes, Durability::Disk)?;
+                Ok((database, false))
+            }
+            Some(found) => Err(StorageError::WrongChain { path: path.to_owned(), found, expected: chain }),
+        }
+    }
+
+    /// Opens an instance that no process writes to, without changing any of its files. Gives `None` where
+    /// [`Database::open`] would find a new one. A damaged write-ahead log is an error.
+    pub(crate) fn open_read_only(
+        path: &Path,
+        instance: Instance,
+        tables: &[Family],
+        chain: ChainId,
+    ) -> Result<Option<Self>, StorageError> {
+        if is_new(path)? {
+            return Ok(None);
+        }
+        check_families(path, instance, tables)?;
+        let logs = check_logs(path)?;
+        if let LogsEnd::Damaged { file, cause } = logs {
+            return Err(StorageError::Damaged { path: file, cause, cure: CURE_RESYNC });
+        }
+        let (cache, families) = (instance.cache(path)?, with_metadata(tables));
+        let options = instance.database_options(false);
+        let db = DB::open_cf_descriptors_read_only(&options, path, descriptors(instance, &families, &cache), false)
+            .map_err(|error| open_error(path, &error))?;
+        let (failed, adding) = (OnceLock::new(), Mutex::new(()));
+        let database = Self { db, path: path.to_owned(), instance, cache, families, failed, logs, adding };
+        match database.stored_chain()? {
+            None => Ok(None),
+            Some(found) if found == chain => Ok(Some(database)),
+            Some(found) => Err(StorageError::WrongChain { path: path.to_owned(), found, expected: chain }),
+        }
+    }
+
+    /// The chain that the instance belongs to; `None` if its creation is unfinished. Another data format is an error.
+    fn stored_chain(&self) -> Result<Option<ChainId>, StorageError> {
+        let Some(format) = self.get::<Metadata>(&metadata::FORMAT)? else { return Ok(None) };
+        if format != metadata::FORMAT_VALUE {
+            let found = String::from_utf8_lossy(&format).into_owned();
+            return Err(StorageError::WrongFormat { path: self.path.clone(), found, known: metadata::FORMAT_TEXT });
+        }
+        let chain = self.get::<Metadata>(&metadata::CHAIN)?.and_then(metadata::decode_chain);
+        chain.map(Some).ok_or_else(|| self.damaged("the chain id record is missing or unreadable"))
+    }
+
+    /// What the start finds wrong with the tables, with the damaged log that is why, if there is one.
+    pub(crate) fn with_log(&self, error: StorageError) -> StorageError {
+        with_log(error, &self.logs)
+    }
+}
+
+fn with_metadata(tables: &[Family]) -> Vec<Family> {
+    let mut families = vec![Family::of::<Metadata>()];
+    families.extend_from_slice(tables);
+    families
+}
+
+fn descriptors(instance: Instance, families: &[Family], cache: &Cache) -> Vec<ColumnFamilyDescriptor> {
+    let default = Family { name: DEFAULT_FAMILY, reads: Reads::Ranges };
+    let missing = families.iter().all(|family| family.name != DEFAULT_FAMILY).then_some(&default);
+    let all = families.iter().chain(missing);
+    all.map(|family| ColumnFamilyDescriptor::new(family.name, instance.family_options(family.reads, cache))).collect()
+}
+
+fn open_error(path: &Path, error: &rocksdb::Error) -> StorageError {
+    let text = one_line(error.as_ref());
+    if text.contains("lock file") || text.contains("lock hold by") {
+        return StorageError::Locked { path: path.to_owned() };
+    }
+    let a_file_is_missing = text.contains("No such file");
+    match library_error(path, error) {
+        StorageError::Disk { path, cause } if a_file_is_missing => {
+            StorageError::Damaged { path, cause, cure: CURE_RESYNC }
+        }
+        StorageError::Defect { what } => {
+            StorageError::Damaged { path: path.to_owned(), cause: what, cure: CURE_RESYNC }
+        }
+        other => other,
+    }
+}
+
+/// The library, or the root of the state, shows that tables are ahead of a damaged log, and neither names the log.
+fn with_log(error: StorageError, logs: &LogsEnd) -> StorageError {
+    match (error, logs) {
+        (StorageError::Damaged { path: _, cause, cure }, LogsEnd::Damaged { file, cause: of_log }) => {
+            StorageError::Damaged { path: file.clone(), cause: format!("{of_log} ({cause})"), cure }
+        }
+        (error, _) => error,
+    }
+}
+
+/// What becomes of the writes behind a damaged part of a log.
+const fn lost_with_log(instance: Instance) -> &'static str {
+    match instance {
+        Instance::Tree => "the state tree is rebuilt if it does not match the chain",
+        Instance::Search => "the next search indexes the lost blocks again",
+        Instance::Chain => {
+            "the blocks after that point are lost on this node, which will fetch and re-execute them if the remaining \
+             data is consistent; check the disk unless there was a power failure"
+        }
+        Instance::Batches => {
+            "the batches after that point are lost on this node, which will fetch those that a block lists; check the \
+             disk unless there was a power failure"
+        }
+        Instance::Journal => "the journal must not be used for voting",
+    }
+}
+
+/// Refuses a directory that holds the tables of another instance, before anything is opened for writing.
+fn check_families(path: &Path, instance: Instance, tables: &[Family]) -> Result<(), StorageError> {
+    let found = DB::list_cf(&instance.database_options(false), path).map_err(|error| open_error(path, &error))?;
+    let is_known = |name: &String| {
+        name == DEFAULT_FAMILY || name == Metadata::NAME || tables.iter().any(|family| family.name == name)
+    };
+    match found.iter().find(|name| !is_known(name)) {
+        None => Ok(()),
+        Some(foreign) => Err(StorageError::Damaged {
+            path: path.to_owned(),
+            cause: format!("it contains the table {foreign}, which belongs to a different store"),
+            cure: "move the chain, batches and journal directories back to their original places",
+        }),
+    }
+}
