@@ -137,6 +137,10 @@ impl PageStore {
     }
 
     /// Stores pages and buckets durably, both ascending. Those without entries are deleted.
+    ///
+    /// An update must have both pages and buckets, so that its key range overlaps that of every earlier update. Under universal
+    /// compaction, RocksDB 7 can place an ingested file that does not overlap a level behind older values of its keys
+    /// (facebook/rocksdb#12257). Only the first build writes one kind alone, and it writes each key once.
     pub(crate) fn write(&self, pages: &[(PageId, Page)], buckets: &[(u32, Node)]) -> Result<(), StorageError> {
         let node = |node: &Node| if node.entries == 0 { Page::default() } else { node.encode().into() };
         let pages = pages.iter().map(|(id, page)| (key(PAGE, id.0), page.clone()));

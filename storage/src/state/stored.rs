@@ -205,3 +205,34 @@ impl StoredTree {
         self.tree.page_bytes() + leaving.map(|page| weight(page)).sum::<usize>() + self.pages.cache.bytes()
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use syndic_types::genesis::ChainId;
+
+    /// See [`PageStore::write`].
+    #[test]
+    fn every_update_of_the_stored_pages_has_pages_and_buckets() {
+        const BUDGET: usize = 4096;
+        let directory = tempfile::tempdir().unwrap();
+        let location = Location::new(directory.path(), ChainId(Digest::ZERO));
+        let mut builder = StoredTree::builder(&location, BUDGET);
+        (0..2000u32).for_each(|number| builder.add(&number.to_be_bytes(), b"first").unwrap());
+        let mut stored = StoredTree::build(&location, BUDGET, builder).unwrap();
+        // Enough files for a compaction, with changed, deleted and restored entries.
+        for round in 0..30u32 {
+            let (key, value) = ((round % 4).to_be_bytes(), round.to_be_bytes());
+            let change = Change::of(&key, (round % 3 != 2).then_some(value.as_slice()));
+            let update = stored.tree.update_in(&stored.pages, vec![change]).unwrap();
+            stored.tree.install(update);
+            let leaving = stored.leave().unwrap();
+            assert!(!leaving.pages.is_empty() && !leaving.buckets.is_empty(), "round {round}");
+            leaving.write().unwrap();
+            stored.forget();
+        }
+        let root = stored.tree.root();
+        drop(stored);
+        assert!(StoredTree::resume(&location, BUDGET, Vec::new(), root).is_some());
+    }
+}
