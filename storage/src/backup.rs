@@ -4,6 +4,9 @@
 //!   between: so a copy has the batches of all its blocks, as far as this node had them;
 //! - a copy is a data directory without a vote journal, and nothing here knows where that lies.
 
+pub(crate) mod record;
+pub(crate) mod verification;
+
 use crate::batches::store::BatchStore;
 use crate::chain::store::{ChainStore, Head};
 use crate::engine::database::{check_unlocked, create_directory};

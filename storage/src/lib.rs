@@ -24,6 +24,10 @@ mod engine;
 pub mod decoders;
 
 pub use backup::DATA_FORMAT;
+#[doc(hidden)]
+pub use backup::record::{last_backup, record_backup};
+#[doc(hidden)]
+pub use backup::verification::{BackupContent, verify_backup};
 pub use batches::store::{BatchInfo, BatchStore, StoredBatch};
 pub use chain::commit::{Commit, Committed};
 pub use chain::reads::TransactionLocation;

@@ -3,7 +3,7 @@
 use crate::fixture::*;
 use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
-use syndic_storage::{BatchStore, ChainStart, ChainStore, Head, StorageError};
+use syndic_storage::{BatchStore, ChainStart, ChainStore, Head, StorageError, verify_backup};
 use syndic_types::genesis::Genesis;
 use syndic_types::numbers::Height;
 
@@ -18,11 +18,20 @@ fn pay(store: &ChainStore, batches: &BatchStore, genesis: &Genesis, number: u64)
 
 /// Opens a copy; gives its last block.
 fn check_whole(copy: &Path, genesis: &Genesis) -> Head {
+    let files = || {
+        let entries = ["chain", "batches"].into_iter().flat_map(|name| std::fs::read_dir(copy.join(name)).unwrap());
+        let paths = entries.map(|entry| entry.unwrap().path());
+        paths.map(|path| (std::fs::read(&path).unwrap(), path)).collect::<std::collections::BTreeSet<_>>()
+    };
+    let before = files();
+    let verified = verify_backup(copy, genesis.chain(), copy, |_, _| {}).unwrap();
+    assert!(files() == before, "verifying changed the backup");
     let (store, start) = open(copy, genesis);
     assert!(matches!(start, ChainStart::Resumed { .. }), "{start:?}");
     let (batches, is_new) = BatchStore::open_or_begin(copy, genesis.chain()).unwrap();
     assert!(!is_new);
     let head = store.head();
+    assert_eq!((verified.head, verified.begins_after), (head, None));
     for height in 1..=head.height.get() {
         let block = store.block(Height::new(height)).unwrap().unwrap();
         assert_eq!(block.batches.len(), 1);

@@ -1,0 +1,92 @@
+//! Verifying the stores of a backup without changing them.
+
+use crate::chain::store::{EncodedHead, Head, TABLES, check_root};
+use crate::chain::write_buffer::Runs;
+use crate::engine::database::{Database, Family, KeyRange};
+use crate::engine::error::{CURE_RESYNC, StorageError};
+use crate::engine::metadata::{self, Metadata};
+use crate::engine::options::Instance;
+use crate::snapshot::export::EncodedOrigin;
+use crate::state::page_store::Location;
+use crate::state::stored::{STATE_CACHE_BYTES, StoredTree};
+use crate::tables;
+use crate::tables::batch_bodies::BatchBodies;
+use crate::tables::batch_index::BatchIndex;
+use crate::tables::batch_times::BatchTimes;
+use crate::tables::blocks::Blocks;
+use crate::tables::roots::Roots;
+use crate::tables::state::State;
+use rocksdb::Direction;
+use std::path::Path;
+use syndic_types::genesis::ChainId;
+use syndic_types::numbers::{Height, Timestamp};
+
+const BATCH_TABLES: [Family; 3] = [Family::of::<BatchBodies>(), Family::of::<BatchIndex>(), Family::of::<BatchTimes>()];
+
+/// Internal: the range of blocks in a verified backup.
+#[doc(hidden)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct BackupContent {
+    /// The last block.
+    pub head: Head,
+    /// The height and time of the block after which the history begins; `None` if it is complete.
+    pub begins_after: Option<(Height, Timestamp)>,
+}
+
+/// Internal: compares all entries of a backup's stores with their checksums, and the state with the root of the last block.
+/// A large state is sorted in a temporary file in `scratch`. `tell` gets the store and the number of entries read from it.
+///
+/// # Errors
+/// A store is missing, damaged or of another chain, or a disk fails.
+#[doc(hidden)]
+pub fn verify_backup(
+    directory: &Path,
+    chain: ChainId,
+    scratch: &Path,
+    mut tell: impl FnMut(&'static str, u64),
+) -> Result<BackupContent, StorageError> {
+    let mut read = |instance: Instance, families: &[Family], missing: &str| -> Result<Database, StorageError> {
+        let path = directory.join(instance.directory_name());
+        let Some(database) = Database::open_read_only(&path, instance, families, chain)? else {
+            return Err(StorageError::Damaged { path, cause: missing.to_owned(), cure: CURE_RESYNC });
+        };
+        database.read_all(|entries| tell(instance.directory_name(), entries))?;
+        Ok(database)
+    };
+    read(Instance::Batches, &BATCH_TABLES, "its batches are missing")?;
+    let database = read(Instance::Chain, &TABLES, "its chain is missing")?;
+    let head = last_block(&database)?;
+    check_state(&database, &head, &Location::new(scratch, chain))?;
+    let origin = database.get::<Metadata>(&metadata::ORIGIN)?.map(|bytes| tables::decode::<EncodedOrigin>(&bytes));
+    let origin = origin
+        .transpose()
+        .map_err(|cause| database.damaged(format!("the record of the first stored block: {cause}")))?;
+    Ok(BackupContent { head, begins_after: origin.map(|(height, time, _)| (height, time)) })
+}
+
+/// The block that the head record names.
+fn last_block(database: &Database) -> Result<Head, StorageError> {
+    let record = database.get::<Metadata>(&metadata::HEAD)?;
+    let (_, _, height, digest, _) = record
+        .and_then(|bytes| tables::decode::<EncodedHead>(&bytes).ok())
+        .ok_or_else(|| database.damaged("the chain head record is missing or unreadable"))?;
+    match (database.get::<Blocks>(&height)?, database.get::<Roots>(&height)?) {
+        (Some(block), Some((state, receipts))) if block.digest() == digest => Ok(Head::after(&block, state, receipts)),
+        _ => Err(database.damaged(format!("block {height} is missing or differs from the block that was executed"))),
+    }
+}
+
+fn check_state(database: &Database, head: &Head, scratch: &Location) -> Result<(), StorageError> {
+    let all = KeyRange { is_read_once: true, ..KeyRange::default() };
+    let mut runs = Runs::default();
+    for run in database.scan::<tables::runs::Runs>(&all, Direction::Forward)? {
+        runs.push(run?.1);
+    }
+    let mut tree = StoredTree::builder(scratch, STATE_CACHE_BYTES);
+    for entry in runs.over::<State, _>(&all, database.scan_raw::<State>(&all, Direction::Forward)?) {
+        let (key, value) = entry?;
+        tree.add(&key, &value)?;
+    }
+    check_root(database, head, tree.finish_into(|_| Ok(()))?.root())
+}
