@@ -1,12 +1,15 @@
 //! `syndic-node doctor`: checks what a node needs from its machine and its network, whether it runs or not.
 
+mod key_files;
+mod running;
+
 use serde::Serialize;
 use std::io::Write;
 use std::net::{SocketAddr, TcpListener, TcpStream, ToSocketAddrs};
 use std::time::{Duration, Instant};
 use syndic_api::access::{Access, credentials, inspect_certificate, real_time};
+use syndic_api_schema::node::{Membership, NodeInfo};
 use syndic_api_schema::status::Status;
-use syndic_client::client::Client;
 use syndic_node_core::config::Config;
 use syndic_node_core::keys::identity::Identity;
 use syndic_node_core::process::free_space::free_bytes;
@@ -42,6 +45,7 @@ struct Doctor<'a> {
     config: &'a Config,
     is_running: bool,
     status: Option<Status>,
+    info: Option<NodeInfo>,
     findings: Vec<Finding>,
 }
 
@@ -51,7 +55,7 @@ struct Doctor<'a> {
 /// A check failed. Warnings are no error.
 pub fn execute(config: &Config, is_json: bool) -> Result<(), RunError> {
     let is_running = ChainStore::is_in_use(&config.data);
-    let mut doctor = Doctor { config, is_running, status: None, findings: Vec::new() };
+    let mut doctor = Doctor { config, is_running, status: None, info: None, findings: Vec::new() };
     let identity = Identity::read(config);
     doctor.note("configuration", identity.as_ref().map(|identity| format!("chain {}", identity.set.chain())));
     doctor.node();
@@ -59,6 +63,7 @@ pub fn execute(config: &Config, is_json: bool) -> Result<(), RunError> {
     doctor.clock(identity.as_ref().ok());
     doctor.disk();
     doctor.certificates();
+    doctor.key_files();
     doctor.links(identity.as_ref().ok());
     let count = |verdict| doctor.findings.iter().filter(|finding| finding.result == verdict).count();
     let (failed, warnings) = (count(Verdict::Failed), count(Verdict::Warning));
@@ -87,28 +92,6 @@ impl Doctor<'_> {
         match found {
             Ok(detail) => self.add(check, Verdict::Ok, detail),
             Err(error) => self.add(check, Verdict::Failed, error.to_string()),
-        }
-    }
-
-    fn node(&mut self) {
-        if !self.is_running {
-            return self.add("node", Verdict::Ok, "not running, so links are only tested with a TCP connection");
-        }
-        let Some(local) = self.config.access.api.iter().find(|endpoint| !endpoint.has_tls) else {
-            let detail =
-                "running, but its status needs a credential: add a loopback address to `api` for the full checks";
-            return self.add("node", Verdict::Warning, detail);
-        };
-        let ask = async { Client::new(&local.to_string())?.status().await };
-        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().map_err(said);
-        match runtime.and_then(|runtime| runtime.block_on(ask).map_err(said)) {
-            Ok(status) => {
-                let running = format!("running, at block {}; {}", status.height, status.voting.reason);
-                self.note("node", status.problem.clone().map_or(Ok(running), Err));
-                status.warnings.iter().for_each(|warning| self.add("node", Verdict::Warning, warning));
-                self.status = Some(status);
-            }
-            Err(error) => self.add("node", Verdict::Failed, error.to_string()),
         }
     }
 
@@ -236,6 +219,14 @@ impl Doctor<'_> {
 
     fn links(&mut self, identity: Option<&Identity>) {
         let config = self.config;
+        if config.is_replica() {
+            return self.upstreams();
+        }
+        // The other members refuse such a node, so no firewall is to blame.
+        if self.info.as_ref().is_some_and(|info| matches!(info.membership, Membership::Suspended | Membership::Removed))
+        {
+            return;
+        }
         let members: std::collections::BTreeMap<String, Option<bool>> = match &self.status {
             Some(status) => {
                 status.peers.iter().map(|peer| (peer.institution.clone(), Some(peer.is_connected))).collect()
@@ -253,6 +244,22 @@ impl Doctor<'_> {
             probes.collect::<Vec<_>>().into_iter().filter_map(|probe| probe.join().ok()).collect()
         });
         self.findings.extend(found);
+    }
+
+    /// Probes the upstreams that a replica has not reported as connected.
+    fn upstreams(&mut self) {
+        let links = self.info.iter().flat_map(|info| &info.upstreams);
+        let connected: Vec<String> = links.filter(|link| link.is_connected).map(|link| link.key.clone()).collect();
+        let failure = if connected.is_empty() { Verdict::Failed } else { Verdict::Warning };
+        for upstream in self.config.upstreams().iter().filter(|peer| !connected.contains(&peer.key.to_string())) {
+            match upstream.addresses.iter().map(|address| reach(address)).reduce(Result::or) {
+                Some(Ok(address)) => self.add("upstream", Verdict::Ok, format!("{address} accepts connections")),
+                Some(Err(reason)) => {
+                    self.add("upstream", failure, format!("{reason}; check that its node runs, and the firewalls"));
+                }
+                None => {}
+            }
+        }
     }
 }
 
