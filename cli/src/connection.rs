@@ -8,7 +8,7 @@ use clap::parser::ValueSource;
 use clap::{ArgMatches, Args};
 use std::path::PathBuf;
 use std::sync::Arc;
-use syndic_client::client::Client;
+use syndic_client::client::{Client, CoverageRecorder};
 use syndic_client::profile::{Profile, ProfileError};
 use syndic_types::account::AccountId;
 
@@ -42,6 +42,9 @@ pub(crate) struct Connection {
     /// The options that were typed on the command line.
     #[arg(skip)]
     typed: Vec<String>,
+    /// What the answers to all clients of this command said about their limits.
+    #[arg(skip)]
+    pub(crate) coverage: CoverageRecorder,
 }
 
 impl std::fmt::Debug for Connection {
@@ -100,7 +103,7 @@ impl Connection {
             Some(name) => self.overriding(Profile::named(name)?, self.given(nodes)),
             None => self.given(nodes),
         };
-        let mut options = profile.options()?;
+        let mut options = profile.options()?.coverage(self.coverage.clone());
         if let Some((account, path)) = &self.read_as {
             options = options.read_as(*account, Arc::new(key_file::load(path, &mut 0)?));
         }

@@ -51,6 +51,10 @@ pub(crate) struct GlobalArguments {
     #[arg(skip)]
     lost: Arc<OnceLock<String>>,
 
+    /// Set once the limits of the answers were told.
+    #[arg(skip)]
+    coverage_told: Arc<OnceLock<()>>,
+
     /// Whether answers are progress, for standard error.
     #[arg(skip)]
     is_quiet: bool,
@@ -67,12 +71,18 @@ impl GlobalArguments {
         Self { is_quiet: true, ..self.clone() }
     }
 
-    /// Answers: the object with `--json`, else the text. Says whether somebody still reads.
+    /// Answers: the object with `--json`, else the text, and then whether it is filtered or stale. Says whether somebody
+    /// still reads.
     pub(crate) fn answer<T: Serialize>(&self, object: &T, text: impl FnOnce() -> String) -> bool {
-        self.print(object, text).unwrap_or_else(|error| {
+        let is_read = self.print(object, text).unwrap_or_else(|error| {
             let _ = self.lost.set(error.to_string());
             false
-        })
+        });
+        let notes = crate::coverage::notes(&self.connection.coverage.get());
+        if !notes.is_empty() && self.coverage_told.set(()).is_ok() {
+            notes.into_iter().for_each(output::note);
+        }
+        is_read
     }
 
     /// Answers what was done. It has happened: the exit status says so, whether or not this can be written, lest

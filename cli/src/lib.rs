@@ -10,6 +10,7 @@ mod clock;
 mod commands;
 mod connection;
 mod context;
+mod coverage;
 mod signing;
 mod submission;
 mod terminal;

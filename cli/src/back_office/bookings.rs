@@ -2,6 +2,7 @@
 
 use crate::back_office::tables::formulas::guard;
 use crate::back_office::tables::workbook::Cell;
+use crate::coverage;
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use crate::terminal::progress::Progress;
@@ -14,6 +15,7 @@ use std::io::{self, BufWriter, IsTerminal, Write};
 use std::path::Path;
 use std::time::{Duration, Instant};
 use syndic_client::api::booking::{BOOKINGS, Booking, BookingKind, BookingPage, BookingsQuery};
+use syndic_client::api::coverage::MISSING_HISTORY_HINT;
 use syndic_client::api::number::Whole;
 use syndic_client::api::problem::ProblemKind;
 use syndic_client::api::transaction::Direction;
@@ -52,14 +54,16 @@ pub(crate) async fn each(
     mut take: impl FnMut(Booking) -> bool,
 ) -> Result<Option<u64>, Failure> {
     query.limit = query.limit.or(Some(PAGE_LIMIT));
-    let progress = Progress::start(0, "bookings read");
+    let (progress, mut missing) = (Progress::start(0, "bookings read"), None);
     loop {
         let page = when_indexed(|| client.fetch::<BookingPage>(BOOKINGS, &query)).await?;
         progress.advance(page.bookings.len() as u64);
+        // A backfill may close the gap after the first pages have passed over it.
+        missing = missing.max(page.missing_through.map(|height| height.0));
         query.after = page.next;
         if !page.bookings.into_iter().all(&mut take) || query.after.is_none() {
             progress.finish();
-            return Ok(page.missing_through.map(|height| height.0));
+            return Ok(missing);
         }
     }
 }
@@ -71,8 +75,8 @@ pub(crate) async fn all(
     take: impl FnMut(Booking) -> bool,
 ) -> Result<(), Failure> {
     each(client, query, take).await?.map_or(Ok(()), |height| {
-        Err(Failure::usage(format!("this node has no history up to block {height}, which the period needs"))
-            .hint("use --node to choose a node that retains the full history, or begin with a later --from date"))
+        Err(Failure::usage(format!("the period needs older blocks: {}", coverage::missing_through(client, height)))
+            .hint(format!("begin with a later --from date, or {MISSING_HISTORY_HINT}")))
     })
 }
 

@@ -25,6 +25,7 @@ use matching::{File, Matched, money_of, remittance_of};
 use spelling::{fold, is_mangled, reference};
 use std::collections::{BTreeSet, HashMap, HashSet};
 use std::hash::{BuildHasher, Hash, RandomState};
+use syndic_client::api::coverage::MISSING_HISTORY_HINT;
 use syndic_client::client::Client;
 use syndic_types::account::AccountId;
 use syndic_types::codec::Text;
@@ -99,8 +100,10 @@ fn refusal(finding: &str, hint: &str) -> Failure {
 fn incomplete(gap: &str) -> Failure {
     refusal(
         &format!("the check for duplicate payments cannot be made: {gap}"),
-        "use a node that retains the full history (--node), and a credential that may read the payer's payments; add \
-         --allow-similar only if you have made sure that none of this was paid before",
+        &format!(
+            "{MISSING_HISTORY_HINT}. The credential must be allowed to read the payer's payments. Add --allow-similar only if \
+             you have made sure that none of this was paid before"
+        ),
     )
 }
 

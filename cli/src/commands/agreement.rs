@@ -5,6 +5,7 @@ mod file;
 mod simulating;
 
 use crate::context::{AssetBook, GlobalArguments};
+use crate::coverage;
 use crate::signing::signing_key::random;
 use crate::submission::acting::{SigningArguments, act, with_reference};
 use crate::submission::outcomes::{decision_text, word};
@@ -326,7 +327,8 @@ async fn show(global: &GlobalArguments, id: Digest) -> Result<(), Failure> {
 }
 
 async fn list(global: &GlobalArguments, account: Option<AccountId>) -> Result<(), Failure> {
-    let mut page = AgreementPage { agreements: all(&global.client()?, (None, account)).await?, next: None };
+    let client = global.client()?;
+    let mut page = AgreementPage { agreements: all(&client, (None, account)).await?, next: None };
     page.agreements.sort_by_key(|agreement| agreement.created);
     global.answer(&page, || {
         let mut rows = table(["id", "status", "first signed", "reference", "title"]);
@@ -339,7 +341,7 @@ async fn list(global: &GlobalArguments, account: Option<AccountId>) -> Result<()
                 terms.title.0.to_string(),
             ]);
         }
-        if page.agreements.is_empty() { "no agreements".to_owned() } else { text(&rows) }
+        if page.agreements.is_empty() { coverage::none_visible(&client, "no agreements") } else { text(&rows) }
     });
     Ok(())
 }

@@ -3,6 +3,7 @@
 use crate::back_office::similar::requested;
 use crate::back_office::stored_files::{self, FileSummary};
 use crate::context::{AssetBook, GlobalArguments, has_protocol_4};
+use crate::coverage;
 use crate::signing::key_file;
 use crate::signing::signing_key::SigningKey;
 use crate::submission::acting::{Signed, SigningArguments, act_signed};
@@ -174,7 +175,11 @@ impl Session<'_> {
                     shown.request.meaning.join("; "),
                 ]);
             }
-            if requests.is_empty() { "there are no such approval requests".to_owned() } else { text(&rows) }
+            if requests.is_empty() {
+                coverage::none_visible(&self.client, "there are no such approval requests")
+            } else {
+                text(&rows)
+            }
         });
         Ok(())
     }

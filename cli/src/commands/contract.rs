@@ -6,6 +6,7 @@ mod testing;
 
 use super::agreement::whole_second;
 use crate::context::{AssetBook, GlobalArguments, has_protocol_4};
+use crate::coverage;
 use crate::submission::acting::{SigningArguments, act, with_reference};
 use crate::submission::outcomes::word;
 use crate::terminal::failure::Failure;
@@ -338,7 +339,7 @@ async fn list(global: &GlobalArguments, client: &Client, account: Option<Account
                 terms.title.0.to_string(),
             ]);
         }
-        if page.contracts.is_empty() { "no contracts".to_owned() } else { text(&rows) }
+        if page.contracts.is_empty() { coverage::none_visible(client, "no contracts") } else { text(&rows) }
     });
     Ok(())
 }

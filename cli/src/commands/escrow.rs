@@ -2,14 +2,15 @@
 
 use super::agreement::{sign_terms, whole_second};
 use crate::context::{AssetBook, GlobalArguments, amount_text};
+use crate::coverage;
 use crate::submission::acting::{SigningArguments, with_reference};
 use crate::terminal::failure::Failure;
-use crate::terminal::output;
 use crate::terms::terms_file::{Names, SIGNING_PERIOD, bounded, time_or_duration, value};
 use clap::ArgGroup;
 use clap::Args;
 use std::collections::BTreeMap;
 use syndic_client::api::booking::BookingsQuery;
+use syndic_client::api::coverage::MISSING_HISTORY_HINT;
 use syndic_client::api::number::Whole;
 use syndic_client::api::payment_record::{PAYMENTS, PaymentPage, PaymentRecordKind};
 use syndic_client::api::problem::ProblemKind;
@@ -113,12 +114,13 @@ impl Escrow {
                 .hint("to pay a second time, give this one another name or add --allow-duplicate")
                 .code("duplicate_terms"));
         }
-        if page.missing_through.is_some() || !page.incomplete.is_empty() {
-            output::note(
-                "note:  this node lacks part of the history, in which an earlier payment of this escrow could be",
-            );
-        }
-        Ok(())
+        let gap = match page.missing_through {
+            Some(height) => coverage::missing_through(client, height.0).to_string(),
+            None if page.incomplete.is_empty() => return Ok(()),
+            None => "this node lacks the content of some of the payer's transactions".to_owned(),
+        };
+        Err(Failure::usage(format!("cannot check whether this escrow was paid before; nothing was sent: {gap}"))
+            .hint(format!("{MISSING_HISTORY_HINT}; or add --allow-duplicate to skip the check")))
     }
 
     fn terms(&self, amount: Amount, now: Timestamp) -> Result<Terms, String> {

@@ -4,6 +4,7 @@ mod routing;
 
 use super::agreement::basis_points;
 use crate::context::{AssetBook, GlobalArguments, amount_text};
+use crate::coverage;
 use crate::submission::acting::{SigningArguments, act, parse, with_reference};
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
@@ -371,7 +372,7 @@ async fn list(
                 name,
             ]);
         }
-        if page.quotes.is_empty() { "no quotes".to_owned() } else { text(&rows) + &legend }
+        if page.quotes.is_empty() { coverage::none_visible(client, "no quotes") } else { text(&rows) + &legend }
     });
     Ok(())
 }

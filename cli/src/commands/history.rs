@@ -1,11 +1,13 @@
 //! `syndic history`: what touched an account, newest first.
 
 use crate::context::{AssetBook, GlobalArguments};
+use crate::coverage;
 use crate::submission::acting::parse;
 use crate::terminal::failure::Failure;
 use crate::terminal::showing::{table, text};
 use clap::Args;
 use syndic_client::api::account::HistoryEntry;
+use syndic_client::api::coverage::MISSING_HISTORY_HINT;
 use syndic_client::api::families::{EventDetail, standing_order};
 use syndic_client::api::page::BeforeQuery;
 use syndic_client::api::transaction::{Direction, Posting, TransactionState};
@@ -48,10 +50,7 @@ pub(crate) async fn run(global: &GlobalArguments, history: &History) -> Result<(
         }
         let more = page.next.as_ref().map(|next| format!("\nnext page: --before {next}"));
         let missing = page.missing_through.map(|height| {
-            format!(
-                "\nthis node has no history up to block {height}; for older entries, use a node that retains the \
-                 full history"
-            )
+            format!("\n{}; for older entries, {MISSING_HISTORY_HINT}", coverage::missing_through(&client, height.0))
         });
         format!("{}{}", text(&rows), more.or(missing).unwrap_or_default())
     });

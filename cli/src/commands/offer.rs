@@ -1,6 +1,7 @@
 //! `syndic offer`: swap assets, or exchange them at a rate.
 
 use crate::context::{AssetBook, GlobalArguments, amount_text};
+use crate::coverage;
 use crate::submission::acting::{SigningArguments, act, act_for_id, parse, with_reference};
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
@@ -96,7 +97,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &OfferCommand) -> Res
                     let (left, want) = (legs_text(&offer.left, &book), legs_text(&rest_wanted(offer), &book));
                     rows.add_row([offer.offer.clone(), offer.from.clone(), format!("{left}{parts}"), want, until]);
                 }
-                if list.offers.is_empty() { "no open offers".to_owned() } else { text(&rows) }
+                if list.offers.is_empty() { coverage::none_visible(&client, "no open offers") } else { text(&rows) }
             });
             Ok(())
         }

@@ -3,6 +3,7 @@
 use super::payments::records;
 use crate::back_office::bookings;
 use crate::context::{AssetBook, GlobalArguments, amount_text};
+use crate::coverage;
 use crate::signing::signing_key::SigningKey;
 use crate::submission::acting::{SigningArguments, act, parse};
 use crate::terminal::failure::Failure;
@@ -149,8 +150,13 @@ impl Reasoned {
                 self.payment
             ))
             .hint("make a new payment instead"))
+        } else if let Some(height) =
+            page.missing_through.filter(|_| page.payments.is_empty() && page.incomplete.is_empty())
+        {
+            let missing = coverage::missing_through(client, height.0);
+            Err(coverage::not_in_history(&format!("payment {}", self.payment), missing))
         } else if page.incomplete.is_empty() {
-            Err(Failure::usage(format!("this node knows no payment {}", self.payment))
+            Err(Failure::usage(coverage::none_visible(client, &format!("this node knows no payment {}", self.payment)))
                 .hint("`syndic payments` finds a payment's id"))
         } else {
             Err(Failure::usage(format!("this node lacks the content of {}", self.payment))

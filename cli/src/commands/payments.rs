@@ -3,6 +3,7 @@
 use crate::back_office::bookings::{self, Entry, Period};
 use crate::back_office::statuses::{self, Statuses};
 use crate::context::{AssetBook, GlobalArguments, amount_text};
+use crate::coverage;
 use crate::submission::outcomes::word;
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
@@ -11,6 +12,7 @@ use clap::Args;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, Booking, BookingKind, BookingsQuery};
+use syndic_client::api::coverage::MISSING_HISTORY_HINT;
 use syndic_client::api::number::Whole;
 use syndic_client::api::payment_record::{PAYMENTS, PaymentLeg, PaymentPage, PaymentRecord};
 use syndic_client::api::payment_status::{PENDING_PAYMENTS, PaymentStatus, REFUSED_PAYMENTS, TrackedPayment};
@@ -220,9 +222,6 @@ impl Found {
             let cells: [&str; 9] = [&time, from, to, &amount, kind, status, reference, &entry.remittance, id];
             all.push(cells.map(str::to_owned));
         }
-        if all.is_empty() {
-            return "no payment matches".to_owned();
-        }
         all.sort_by(|[one, ..], [other, ..]| other.cmp(one));
         rows.add_rows(all);
         let more = if self.has_more || self.has_more_unpaid {
@@ -309,10 +308,10 @@ pub(crate) async fn run(global: &GlobalArguments, search: &Payments) -> Result<(
         booked.extend((!has_more).then_some(booking));
         !has_more
     };
-    if let Some(height) = bookings::each(&client, query.clone(), take).await?.filter(|_| !has_more) {
-        output::note(format_args!(
-            "warning: this node has no history up to block {height}, so older payments are missing"
-        ));
+    let gap = bookings::each(&client, query.clone(), take).await?.filter(|_| !has_more);
+    if let Some(height) = gap {
+        let missing = coverage::missing_through(&client, height);
+        output::note(format_args!("warning: {missing}; for older payments, {MISSING_HISTORY_HINT}"));
     }
     let (not_made, has_more_unpaid) = unpaid(&client, &query, search.limit as usize).await?;
     let records = match booked.first().zip(booked.last()) {
@@ -328,6 +327,12 @@ pub(crate) async fn run(global: &GlobalArguments, search: &Payments) -> Result<(
         booked.into_iter().zip(paired).map(|(booking, record)| related.listed(booking, record, &book, &search.period));
     let unpaid = not_made.into_iter().map(|payment| Unpaid::of(payment, &book, &search.period)).collect();
     let found = Found { payments: listed.collect(), has_more, unpaid, has_more_unpaid };
-    global.answer(&found, || found.text(search.counterparty.map(|account| account.to_string()).as_deref()));
+    global.answer(&found, || {
+        if !found.payments.is_empty() || !found.unpaid.is_empty() {
+            return found.text(search.counterparty.map(|account| account.to_string()).as_deref());
+        }
+        let since = gap.map(|height| format!(" after block {height}")).unwrap_or_default();
+        coverage::none_visible(&client, &format!("no payment matches{since}"))
+    });
     Ok(())
 }

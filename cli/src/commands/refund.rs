@@ -2,6 +2,7 @@
 
 use super::payment_return::{self, Reasoned, Return};
 use crate::context::{AssetBook, GlobalArguments, amount_text};
+use crate::coverage;
 use crate::submission::acting::{SigningArguments, act, parse};
 use crate::terminal::failure::Failure;
 use clap::Args;
@@ -38,6 +39,9 @@ pub(crate) async fn run(global: &GlobalArguments, refund: &Refund) -> Result<(),
     let (id, instruction) =
         (named.transaction, refund.instruction.or(refund.transaction.contains(':').then_some(named.instruction)));
     let payment = client.transaction(id, None, Duration::ZERO).await?;
+    if let Some(missing) = client.coverage().missing_history.filter(|_| payment.height.is_none()) {
+        return Err(coverage::not_in_history(&format!("transaction {id}"), missing));
+    }
     let place = instruction.unwrap_or(0);
     let transfer = payment.content.and_then(|content| {
         content.instructions.into_iter().nth(usize::from(place)).filter(|found| found.kind == InstructionKind::Transfer)

@@ -4,8 +4,10 @@ use super::history::moved;
 use crate::context::{AssetBook, GlobalArguments};
 use crate::submission::acting::parse;
 use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::output;
 use clap::Args;
 use std::time::Duration;
+use syndic_client::api::coverage::MISSING_HISTORY_HINT;
 use syndic_client::api::transaction::{TransactionState, TransactionStatus};
 use syndic_client::time_text::utc;
 use syndic_types::numbers::Timestamp;
@@ -24,7 +26,12 @@ pub(crate) async fn run(global: &GlobalArguments, tx: &Tx) -> Result<(), Failure
     let client = global.client()?;
     let status = client.transaction(parse("transaction", &tx.id)?, None, Duration::from_secs(tx.wait)).await?;
     let book = AssetBook::load(&client).await?;
-    global.answer(&status, || describe(&status, &book));
+    let missing = client.coverage().missing_history.filter(|_| status.state == TransactionState::Unknown);
+    global.answer(&status, || describe(&status, &book, missing.is_some()));
+    if let Some(missing) = missing {
+        output::note(format_args!("note:  {missing}"));
+        output::note(format_args!("hint:  if the transaction may be older, {MISSING_HISTORY_HINT}"));
+    }
     match status.state {
         TransactionState::Applied => Ok(()),
         TransactionState::Refused => Err(Failure::reported(Exit::Refused)),
@@ -33,11 +40,14 @@ pub(crate) async fn run(global: &GlobalArguments, tx: &Tx) -> Result<(), Failure
     }
 }
 
-fn describe(status: &TransactionStatus, book: &AssetBook) -> String {
+fn describe(status: &TransactionStatus, book: &AssetBook, lacks_history: bool) -> String {
     let head = match status.state {
         TransactionState::Applied => "applied; final",
         TransactionState::Refused => "refused by the ledger; final",
         TransactionState::Expired => "expired without being executed; final",
+        TransactionState::Unknown if lacks_history => {
+            "this node cannot tell: it may be pending, or may have been executed before the node's history begins"
+        }
         TransactionState::Unknown => "outcome not known yet; resending the same transaction is safe",
     };
     let mut lines = vec![format!("transaction {}: {head}", status.id)];

@@ -2,6 +2,7 @@
 
 use crate::commands::offer::leg;
 use crate::context::{AssetBook, GlobalArguments, amount_text};
+use crate::coverage;
 use crate::submission::acting::{Secret, Signed, SigningArguments, act, act_signed, parse, with_reference};
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
@@ -194,7 +195,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &VoucherCommand) -> R
                     let (asset, name) = (voucher.asset.clone(), voucher.name.clone());
                     rows.add_row([asset, name, supply, voucher.redeemed.to_string(), paid, until]);
                 }
-                if list.vouchers.is_empty() { "no voucher types".to_owned() } else { text(&rows) }
+                if list.vouchers.is_empty() { coverage::none_visible(&client, "no voucher types") } else { text(&rows) }
             });
             Ok(())
         }

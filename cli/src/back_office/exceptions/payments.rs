@@ -2,10 +2,12 @@
 
 use super::{Exception, Findings, Inquiry};
 use crate::back_office::statuses::{self, Statuses};
+use crate::coverage;
 use crate::terminal::failure::Failure;
 use crate::terminal::quoting::word;
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
+use syndic_client::api::coverage::MISSING_HISTORY_HINT;
 use syndic_client::api::families::mandate::COLLECTIONS_QUERY;
 use syndic_client::api::order::{ORDERS_QUERY_MAX, OrderQuery, OrdersAnswer, OrdersRequest};
 use syndic_client::api::payment_record::PaymentRecordKind;
@@ -58,10 +60,8 @@ impl Inquiry<'_> {
                 );
             }
             if let Some(height) = missing_through {
-                findings.add_gap(format!(
-                    "this node lacks history up to block {height}, which the period needs; use --node to choose a node that \
-                     retains the full history"
-                ));
+                let missing = coverage::missing_through(self.client, *height);
+                findings.add_gap(format!("the period needs older blocks: {missing}; {MISSING_HISTORY_HINT}"));
             }
         }
         findings.exceptions.extend(returned.payments.iter().filter_map(|payment| self.of_returned(payment)));

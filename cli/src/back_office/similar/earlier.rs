@@ -7,6 +7,7 @@ use super::spelling::fold;
 use crate::back_office::{bookings, statuses};
 use crate::clock::now;
 use crate::context::AssetBook;
+use crate::coverage;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::output;
 use futures::StreamExt;
@@ -314,7 +315,7 @@ impl Reader<'_> {
 
     fn note_missing(&self, through: Option<u64>) {
         if let Some(height) = through {
-            self.note_gap(format!("the node {} has no history up to block {height}", self.client.node()));
+            self.note_gap(format!("{}: {}", self.client.node(), coverage::missing_through(self.client, height)));
         }
     }
 

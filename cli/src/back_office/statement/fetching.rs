@@ -5,6 +5,7 @@ use super::{Anchor, BalanceEvidence, Evidence, FORMAT, Section, Statement};
 use crate::back_office::bookings::{self, Period};
 use crate::back_office::statuses;
 use crate::context::AssetBook;
+use crate::coverage;
 use crate::signing::sealing::{Details, Opener};
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::output;
@@ -13,6 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use syndic_client::api::booking::{
     self, Booking, BookingKind, BookingsQuery, EVIDENCE_MAX, EvidenceRequest, PROOF_TRANSACTIONS,
 };
+use syndic_client::api::coverage::MISSING_HISTORY_HINT;
 use syndic_client::api::number::Whole;
 use syndic_client::api::payment_record::PaymentRecordKind;
 use syndic_client::api::text::{AccountText, AssetText, DigestText};
@@ -163,9 +165,11 @@ impl Request<'_> {
             let (earlier, missing) = self
                 .first(BookingsQuery { from: None, until: query.from, newest_first: Some(true), ..query.clone() })
                 .await?;
-            if earlier.is_none() && missing.is_some() {
-                wanted.obstacle =
-                    Some("this node no longer has the account's last booking before the period".to_owned());
+            if let Some(height) = missing.filter(|_| earlier.is_none()) {
+                let missing = coverage::missing_through(self.client, height);
+                wanted.obstacle = Some(format!(
+                    "it needs the account's last booking before the period, but {missing}; {MISSING_HISTORY_HINT}"
+                ));
             }
             let all = earlier.iter().chain(&entries).chain(&later);
             wanted.transactions.extend(all.map(|booking| (booking.height.0, booking.payment.0.transaction)));

@@ -13,6 +13,7 @@ use crate::terminal::failure::{Exit, Failure, NEW_ID_HINT};
 use crate::terminal::output;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
+use syndic_client::api::coverage::MISSING_HISTORY_HINT;
 use syndic_client::api::payment_status::PaymentStatus;
 use syndic_client::time_text::utc;
 use syndic_types::instruction::PaymentId;
@@ -108,10 +109,10 @@ impl PayFile {
             "{uncompared} orders were already paid before protocol 4, but no node can confirm that the payments match the \
              file; no new payment was made"
         );
-        Err(Failure::new(Exit::Unreachable, error).hint(
-            "use --node to choose a node that retains the full history, with a credential that may read both sides of the \
-             payments; --accept-changes reports these orders as unknown",
-        ))
+        Err(Failure::new(Exit::Unreachable, error).hint(format!(
+            "{MISSING_HISTORY_HINT}. The credential must be allowed to read both sides of the payments. \
+             --accept-changes reports these orders as unknown"
+        )))
     }
 
     async fn compare(

@@ -1,8 +1,12 @@
 //! What `syndic settlement` shows: positions, queues and reports.
 
 use crate::context::{AssetBook, GlobalArguments};
+use crate::coverage;
+use crate::submission::acting::parse;
 use crate::terminal::failure::Failure;
 use crate::terminal::showing::{table, text};
+use serde::Serialize;
+use std::collections::BTreeMap;
 use syndic_client::api::families::settlement::SettlementPosition;
 use syndic_client::api::families::settlement::views::{
     Clearing, CycleReport, OBLIGATIONS, ObligationPage, ObligationsQuery, REPORTS, ReportQuery, SETTLEMENT,
@@ -15,6 +19,22 @@ use syndic_client::time_text::utc;
 use syndic_types::asset::AssetCode;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::{Amount, Timestamp};
+
+/// The queued obligations of a member outside the credential's view to one in it.
+#[derive(Serialize)]
+struct Receivable {
+    debtor: InstitutionText,
+    creditor: InstitutionText,
+    owed: Whole,
+}
+
+#[derive(Serialize)]
+struct Positions<'a> {
+    #[serde(flatten)]
+    clearing: &'a Clearing,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    receivables: Vec<Receivable>,
+}
 
 /// What a view works with.
 pub(super) struct View<'a> {
@@ -36,6 +56,39 @@ impl View<'_> {
         } else {
             format!("{sign}{}", self.number(Whole(position.received.0.abs_diff(position.paid.0))))
         }
+    }
+
+    fn no_debts(&self) -> String {
+        let is_filtered = self.client.coverage().filter.is_some();
+        if is_filtered { "no debts in this credential's view" } else { "nobody owes anything" }.to_owned()
+    }
+
+    /// What the institutions outside a filtered view owe to the members in it. A creditor may read those obligations.
+    async fn receivables(&self, found: &Clearing) -> Result<Vec<Receivable>, Failure> {
+        let mut all = Vec::new();
+        if found.members.is_empty() {
+            return Ok(all);
+        }
+        for institution in self.client.institutions().await?.institutions {
+            let debtor: InstitutionCode = parse("institution", &institution.code)?;
+            if found.members.iter().any(|member| member.institution.0 == debtor) {
+                continue;
+            }
+            let query =
+                ObligationsQuery { currency: AssetText(self.currency), debtor: InstitutionText(debtor), after: None };
+            let page: ObligationPage = self.client.pages(OBLIGATIONS, &query).all().await?;
+            let mut sums: BTreeMap<InstitutionCode, u64> = BTreeMap::new();
+            for each in &page.obligations {
+                let sum = sums.entry(each.obligation.creditor.0).or_default();
+                *sum = sum.saturating_add(each.obligation.amount.0);
+            }
+            all.extend(sums.into_iter().map(|(creditor, owed)| Receivable {
+                debtor: InstitutionText(debtor),
+                creditor: InstitutionText(creditor),
+                owed: Whole(owed),
+            }));
+        }
+        Ok(all)
     }
 
     pub(super) async fn positions(&self) -> Result<(), Failure> {
@@ -72,7 +125,12 @@ impl View<'_> {
                 );
             }
         }
-        self.global.answer(&found, || {
+        let receivables = self.receivables(&found).await?;
+        for Receivable { debtor, creditor, owed } in &receivables {
+            let limits = has_limits.then(|| ["?", "?"].map(str::to_owned)).into_iter().flatten();
+            debts.add_row([debtor.0.to_string(), creditor.0.to_string(), self.number(*owed)].into_iter().chain(limits));
+        }
+        self.global.answer(&Positions { clearing: &found, receivables }, || {
             let head = format!(
                 "cycle {} of {} closes at {} if anything is queued. If it closed now:",
                 found.cycle,
@@ -81,7 +139,7 @@ impl View<'_> {
             );
             let legend = "WOULD SETTLE and WOULD STAY count obligations. LACKS is what a member must add if all others do too; \
                           LACKS ALONE, if none does.";
-            let debts = if debts.is_empty() { "nobody owes anything".to_owned() } else { text(&debts) };
+            let debts = if debts.is_empty() { self.no_debts() } else { text(&debts) };
             format!("{head}\n{}\n{legend}\n\n{debts}", text(&members))
         });
         Ok(())
@@ -103,7 +161,11 @@ impl View<'_> {
                     own.reference.0.to_string(),
                 ]);
             }
-            if all.obligations.is_empty() { format!("{debtor} has no queued obligations") } else { text(&rows) }
+            if all.obligations.is_empty() {
+                coverage::none_visible(self.client, &format!("{debtor} has no queued obligations"))
+            } else {
+                text(&rows)
+            }
         });
         Ok(())
     }
