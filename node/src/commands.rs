@@ -2,6 +2,7 @@
 
 pub mod backup;
 pub mod certificate;
+pub mod check_backup;
 pub mod check_config;
 pub mod doctor;
 pub mod init;
@@ -13,6 +14,7 @@ pub mod run;
 pub mod token;
 pub mod verify;
 
+mod backup_source;
 mod copying;
 mod encrypted_backup;
 

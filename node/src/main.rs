@@ -4,8 +4,8 @@ use clap::{CommandFactory, Parser, Subcommand};
 use std::path::PathBuf;
 use std::process::ExitCode;
 use syndic_node::commands::{
-    backup, certificate, check_config, check_user, doctor, init, new_node_key, new_vote_key, recover, restore, run,
-    token, verify,
+    backup, certificate, check_backup, check_config, check_user, doctor, init, new_node_key, new_vote_key, recover,
+    restore, run, token, verify,
 };
 use syndic_node::config::Config;
 use syndic_node::run::RunError;
@@ -72,22 +72,40 @@ enum Command {
     },
     /// Check the stored data by re-executing the chain and comparing every state root. Stop the node first.
     Verify(Place),
-    /// Back up the chain and its batches, even while the node runs. Backups never include keys or the vote journal.
+    /// Back up and verify the chain and its batches, even while the node runs. Backups never include keys or the vote
+    /// journal.
     Backup {
         #[command(flatten)]
         place: Place,
-        /// A new or empty directory for the backup. Only its owner will be able to read it.
+        /// A new or empty directory for the backup. Only its owner will be able to read it. With --encrypt-to, `-`
+        /// writes the backup to standard output.
         #[arg(value_name = "DIR")]
         directory: PathBuf,
         /// Encrypt the backup to this age public key (age1...). Can be repeated.
         #[arg(long, value_name = "RECIPIENT")]
         encrypt_to: Vec<age::x25519::Recipient>,
+        /// Do not count this backup in the node's metrics. Run `syndic-node record-backup` once it is uploaded.
+        #[arg(long)]
+        no_record: bool,
+    },
+    /// Set the time of the last successful backup in the node's metrics to now, after `backup --no-record`.
+    RecordBackup(Place),
+    /// Check that a backup is intact and print the history that it holds. Needs no node or configuration.
+    CheckBackup {
+        /// The backup's directory, its encrypted archive, or `-` for standard input.
+        backup: PathBuf,
+        /// The age identity file that decrypts an encrypted backup.
+        #[arg(long, value_name = "FILE")]
+        identity: Option<PathBuf>,
+        /// A directory for temporary files, with room for a decrypted backup. Defaults to TMPDIR or /tmp.
+        #[arg(long, value_name = "DIR")]
+        scratch: Option<PathBuf>,
     },
     /// Restore the chain from a backup, leaving the vote journal unchanged. Stop the node first.
     Restore {
         #[command(flatten)]
         place: Place,
-        /// The directory that `syndic-node backup` created.
+        /// The directory that `syndic-node backup` created, its encrypted archive, or `-` for standard input.
         #[arg(value_name = "DIR")]
         directory: PathBuf,
         /// The age identity file that decrypts an encrypted backup.
@@ -184,8 +202,13 @@ fn main() -> ExitCode {
             .and_then(|()| load(&place))
             .and_then(run::execute),
         Command::Verify(place) => load_with_logs(&place).and_then(|config| verify::execute(&config)),
-        Command::Backup { place, directory, encrypt_to } => {
-            load_with_logs(&place).and_then(|config| backup::execute_for(&config, &directory, &encrypt_to))
+        Command::Backup { place, directory, encrypt_to, no_record } => {
+            let execute = if no_record { backup::execute_unrecorded } else { backup::execute_for };
+            load_with_logs(&place).and_then(|config| execute(&config, &directory, &encrypt_to))
+        }
+        Command::RecordBackup(place) => load_for_stores(&place).and_then(|config| backup::record(&config)),
+        Command::CheckBackup { backup, identity, scratch } => {
+            check_backup::execute(&backup, identity.as_deref(), scratch.as_deref())
         }
         Command::Restore { place, directory, identity } => {
             load_with_logs(&place).and_then(|config| restore::execute_with(&config, &directory, identity.as_deref()))

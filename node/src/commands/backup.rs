@@ -1,41 +1,67 @@
 //! `syndic-node backup`: chain and batches as they are now, in a directory of their own, also while the node runs. Neither the
 //! vote journal nor a key is ever in it.
 
+use super::backup_source;
 use super::copying::{self, STORES, at};
 use super::encrypted_backup;
 use crate::tasks::backup::manifest::{self, Manifest};
 use crate::tasks::backup::{self, Request};
 use age::x25519::Recipient;
-use std::io::ErrorKind;
+use std::io::{ErrorKind, IsTerminal};
 use std::os::unix::fs::MetadataExt;
 use std::path::Path;
 use syndic_node_core::chain::disaster_recovery::RECOVERIES;
 use syndic_node_core::config::Config;
+use syndic_node_core::process::clock;
 use syndic_node_core::process::run_error::RunError;
 use syndic_node_core::process::run_error::said;
-use syndic_storage::{BatchStore, ChainStart, ChainStore};
+use syndic_storage::{BatchStore, ChainStart, ChainStore, record_backup};
 
-/// Makes a backup in a directory that is new or empty.
+/// Makes and verifies a backup in a directory that is new or empty.
 ///
 /// # Errors
-/// There is no chain, the directory can't be used, the node does not answer, or a disk fails.
+/// There is no chain or it is damaged, the directory can't be used, the node does not answer, or a disk fails.
 pub fn execute(config: &Config, directory: &Path) -> Result<(), RunError> {
     execute_for(config, directory, &[])
 }
 
-/// The same, encrypted to some age recipients unless there are none.
+/// The same, encrypted to some age recipients unless there are none. With recipients, `-` stands for standard output.
 ///
 /// # Errors
 /// As for [`execute`].
 pub fn execute_for(config: &Config, directory: &Path, recipients: &[Recipient]) -> Result<(), RunError> {
-    let (data, place) = (&config.data, directory.display());
+    execute_unrecorded(config, directory, recipients)?;
+    // The backup is good all the same, and monitoring will report it as overdue.
+    if let Err(error) = record(config) {
+        eprintln!("warning: the time of this backup could not be recorded: {error}");
+    }
+    Ok(())
+}
+
+/// Records the present time as that of the last successful backup, for the node's metrics.
+///
+/// # Errors
+/// The disk fails.
+pub fn record(config: &Config) -> Result<(), RunError> {
+    Ok(record_backup(&config.data, clock::now())?)
+}
+
+/// [`execute_for`] without [`record`], for a backup that counts only once it is uploaded.
+///
+/// # Errors
+/// As for [`execute`].
+pub fn execute_unrecorded(config: &Config, directory: &Path, recipients: &[Recipient]) -> Result<(), RunError> {
+    let (data, is_stream) = (&config.data, encrypted_backup::is_stream(directory));
     if !ChainStore::is_there(data)? {
         return Err(said(format!("{} has no chain yet, so there is nothing to back up", data.display())));
     }
-    if !copying::is_free(directory)? {
-        return Err(said(format!("{place} is not empty: use a new directory for each backup")));
+    if is_stream {
+        check_stream(recipients)?;
+    } else if copying::is_free(directory)? {
+        copying::create(directory)?;
+    } else {
+        return Err(said(format!("{} is not empty: use a new directory for each backup", directory.display())));
     }
-    copying::create(directory)?;
     let request = Request::place(data)?;
     if ChainStore::is_in_use(data) {
         request.wait()?
@@ -43,36 +69,82 @@ pub fn execute_for(config: &Config, directory: &Path, recipients: &[Recipient]) 
         copy_stopped(config)?
     }
     let copy = backup::copy(data);
-    let manifest = Manifest::read(&copy)?;
+    let verified = verify_copy(data, &copy);
+    // A node that turns read-only deletes the copy, which then looks damaged.
+    request.check_standing()?;
+    let manifest = verified?;
     // Without them nobody can follow a chain that went on after a lost quorum.
     let recoveries = Some(data.join(RECOVERIES)).filter(|path| path.exists());
-    let is_on_same_disk = if recipients.is_empty() {
-        let is_on_same_disk = take(&copy, directory)?;
+    if recipients.is_empty() {
+        let is_moved = take(&copy, directory)?;
         request.check_standing()?;
+        drop(request);
+        if !is_moved {
+            backup_source::verify(directory, &manifest, directory, |cause| {
+                said(format!(
+                    "the copy in {} is damaged: {cause}; check that disk, and use another directory",
+                    directory.display()
+                ))
+            })?;
+        }
         if recoveries.is_some() {
             copying::copy(data, directory, &[RECOVERIES])?;
         }
         manifest.write(directory).map_err(at(directory))?;
-        is_on_same_disk
+        report(data, directory, &manifest, is_moved, "");
+        return Ok(());
+    }
+    std::fs::remove_file(copy.join(manifest::NAME)).and_then(|()| manifest.write(&copy)).map_err(at(&copy))?;
+    let parts = STORES.into_iter().chain([manifest::NAME]).map(|name| copy.join(name)).chain(recoveries);
+    let parts: Vec<_> = parts.collect();
+    if is_stream {
+        encrypted_backup::stream(&parts, recipients, || request.check_standing())?;
+        eprintln!("backed up the chain and its batches up to block {} to standard output", manifest.height);
+        eprintln!("{}", manifest.history_text());
     } else {
-        let parts = STORES.into_iter().chain([manifest::NAME]).map(|name| copy.join(name)).chain(recoveries);
-        encrypted_backup::write(directory, &parts.collect::<Vec<_>>(), recipients, || request.check_standing())?;
+        encrypted_backup::write(directory, &parts, recipients, || request.check_standing())?;
         let disk = |path: &Path| std::fs::metadata(path).map(|found| found.dev()).ok();
-        disk(directory) == disk(data)
-    };
-    drop(request);
+        report(data, directory, &manifest, disk(directory) == disk(data), " --identity FILE");
+    }
+    Ok(())
+}
+
+fn check_stream(recipients: &[Recipient]) -> Result<(), RunError> {
+    if recipients.is_empty() {
+        return Err(said(
+            "a backup to standard output must be encrypted: add --encrypt-to with a public key from `age-keygen`",
+        ));
+    }
+    if std::io::stdout().is_terminal() {
+        return Err(said("standard output is a terminal: redirect it to a file or a pipe"));
+    }
+    Ok(())
+}
+
+/// The copy shares its table files with the node, so damage to it is damage to the node's data.
+fn verify_copy(data: &Path, copy: &Path) -> Result<Manifest, RunError> {
+    backup_source::verify(copy, &Manifest::read(copy)?, data, |cause| {
+        said(format!(
+            "no backup was made, because the data in {} is damaged: {cause}; check the disk, then stop the node, move \
+             chain and batches aside, and either restore an earlier backup or let the node fetch the chain from its peers",
+            data.display()
+        ))
+    })
+}
+
+fn report(data: &Path, directory: &Path, manifest: &Manifest, is_on_same_disk: bool, restore_options: &str) {
+    let place = directory.display();
     println!("backed up the chain and its batches up to block {} to {place}", manifest.height);
+    println!("{}", manifest.history_text());
     if is_on_same_disk {
         println!("the backup is on the same disk as the node's data: copy it to another disk");
     }
     println!("the backup contains neither the keys nor the vote journal; an old vote journal must never be restored");
     println!(
         "to restore the backup, stop the node, move {0}/chain and {0}/batches aside, and run\n  syndic-node restore \
-         {place}{1} --config node.toml",
-        data.display(),
-        if recipients.is_empty() { "" } else { " --identity FILE" }
+         {place}{restore_options} --config node.toml",
+        data.display()
     );
-    Ok(())
 }
 
 /// No node has the stores open, so this process copies them.

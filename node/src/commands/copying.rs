@@ -1,7 +1,7 @@
 //! Copying the directories of a backup from one disk to another: on the disk when it returns.
 
 use std::fs::{DirBuilder, File};
-use std::io::{ErrorKind, IsTerminal};
+use std::io::{ErrorKind, IsTerminal, Read, Write};
 use std::os::unix::fs::DirBuilderExt;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
@@ -12,6 +12,48 @@ pub(super) const STORES: [&str; 2] = ["batches", "chain"];
 
 /// How often it is said how far it is.
 const SAY_EVERY: Duration = Duration::from_secs(1);
+
+fn say_progress(text: &str) {
+    eprint!("{text}{}", if std::io::stderr().is_terminal() { "\r" } else { "\n" });
+}
+
+/// A reader or writer that reports on standard error how many bytes have passed.
+pub(super) struct Metered<T> {
+    inner: T,
+    verb: &'static str,
+    bytes: u64,
+    told: Instant,
+}
+
+impl<T> Metered<T> {
+    pub(super) fn new(inner: T, verb: &'static str) -> Self {
+        Self { inner, verb, bytes: 0, told: Instant::now() }
+    }
+
+    fn count(&mut self, bytes: usize) {
+        self.bytes = self.bytes.saturating_add(bytes as u64);
+        if self.told.elapsed() >= SAY_EVERY {
+            self.told = Instant::now();
+            say_progress(&format!("{} {} MB", self.verb, self.bytes / 1_000_000));
+        }
+    }
+}
+
+impl<T: Read> Read for Metered<T> {
+    fn read(&mut self, buffer: &mut [u8]) -> std::io::Result<usize> {
+        self.inner.read(buffer).inspect(|bytes| self.count(*bytes))
+    }
+}
+
+impl<T: Write> Write for Metered<T> {
+    fn write(&mut self, buffer: &[u8]) -> std::io::Result<usize> {
+        self.inner.write(buffer).inspect(|bytes| self.count(*bytes))
+    }
+
+    fn flush(&mut self) -> std::io::Result<()> {
+        self.inner.flush()
+    }
+}
 
 /// An error about a place.
 pub(super) fn at(place: &Path) -> impl Fn(std::io::Error) -> RunError {
@@ -60,8 +102,7 @@ pub(super) fn copy(from: &Path, to: &Path, directories: &[&str]) -> Result<(), R
         done += bytes;
         if told.elapsed() >= SAY_EVERY {
             told = Instant::now();
-            let end = if std::io::stderr().is_terminal() { "\r" } else { "\n" };
-            eprint!("copied {} of {} MB{end}", done / 1_000_000, all / 1_000_000);
+            say_progress(&format!("copied {} of {} MB", done / 1_000_000, all / 1_000_000));
         }
     }
     directories.iter().try_for_each(|name| sync(&to.join(name)))?;

@@ -1,6 +1,7 @@
 //! `syndic-node restore`: a backup where a chain was lost. The chain is there whole and checked, or not at all; the vote journal
 //! stays as it is, and none is made.
 
+use super::backup_source::{self, Source};
 use super::copying::{self, STORES, at};
 use super::encrypted_backup;
 use crate::tasks::backup;
@@ -10,11 +11,7 @@ use syndic_node_core::chain::disaster_recovery::RECOVERIES;
 use syndic_node_core::config::Config;
 use syndic_node_core::process::run_error::RunError;
 use syndic_node_core::process::run_error::said;
-use syndic_storage::{BatchStore, ChainStore, Head, StorageError, VoteJournal};
-use syndic_types::genesis::ChainId;
-
-/// Progress is said after so many entries of a store.
-const ENTRIES_BETWEEN_LINES: u64 = 1_000_000;
+use syndic_storage::VoteJournal;
 
 /// Puts a backup into a data directory without chain and batches. What came later the node fetches from its peers.
 ///
@@ -24,21 +21,17 @@ pub fn execute(config: &Config, directory: &Path) -> Result<(), RunError> {
     execute_with(config, directory, None)
 }
 
-/// The same for a backup that may be encrypted, with the age identity file that opens it.
+/// The same for a backup that may be encrypted, with the age identity file that opens it. `-` stands for standard input.
 ///
 /// # Errors
 /// As for [`execute`], or the backup can't be decrypted.
 pub fn execute_with(config: &Config, directory: &Path, identity: Option<&Path>) -> Result<(), RunError> {
     let data = &config.data;
-    let archive = if directory.is_file() { directory.to_owned() } else { directory.join(encrypted_backup::ARCHIVE) };
-    let identity = identity.filter(|_| archive.exists());
-    if archive.exists() && identity.is_none() && archive.extension().is_some_and(|end| end == "age") {
-        return Err(said(format!("{} is encrypted: add --identity FILE, with the age key", archive.display())));
-    }
+    let source = Source::of(directory, identity)?;
     let chain = syndic_node_core::keys::identity::read_chain(config)?;
     let manifest_in =
-        |place: &Path| Manifest::read(place).and_then(|found| found.check(directory, chain).map(|()| found));
-    if identity.is_none() {
+        |place: &Path| Manifest::read(place).and_then(|found| found.check(source.name, chain).map(|()| found));
+    if source.encrypted.is_none() {
         manifest_in(directory)?;
     }
     for store in STORES {
@@ -60,13 +53,14 @@ pub fn execute_with(config: &Config, directory: &Path, identity: Option<&Path>) 
         has_recoveries.then_some(RECOVERIES).into_iter().chain(STORES).collect()
     };
     let prepare = || {
-        let manifest = match identity {
-            Some(identity) => {
-                encrypted_backup::read(&archive, identity, &unfinished).and_then(|()| manifest_in(&unfinished))
+        let manifest = match &source.encrypted {
+            Some((archive, identity)) => {
+                encrypted_backup::read(archive, identity, &unfinished).and_then(|()| manifest_in(&unfinished))
             }
             None => copying::copy(directory, &unfinished, &parts_in(directory)).and_then(|()| manifest_in(directory)),
         }?;
-        check(&unfinished, directory, chain, &manifest).map(|()| manifest)
+        let advice = "use another backup, or start the node without one to fetch the chain from its peers";
+        backup_source::verify(&unfinished, &manifest, &unfinished, |cause| source.unusable(cause, advice))
     };
     let manifest = prepare().inspect_err(|_| drop(backup::remove(&unfinished)))?;
     for part in parts_in(&unfinished) {
@@ -79,7 +73,11 @@ pub fn execute_with(config: &Config, directory: &Path, identity: Option<&Path>) 
         data.display(),
         manifest.height
     );
-    if VoteJournal::is_expected(data) {
+    println!("{}", manifest.history_text());
+    if config.is_replica() {
+        return Ok(());
+    }
+    if VoteJournal::is_expected(&config.journal_directory()) {
         println!("the existing vote journal is unchanged: the node votes as before");
     } else if !config.observe {
         println!(
@@ -90,54 +88,16 @@ pub fn execute_with(config: &Config, directory: &Path, identity: Option<&Path>) 
     Ok(())
 }
 
-/// Reads all that was copied, and compares it with what the backup says of itself.
-fn check(copied: &Path, backup: &Path, chain: ChainId, manifest: &Manifest) -> Result<(), RunError> {
-    eprintln!("verifying the state at block {} and reading all blocks and batches", manifest.height);
-    let unusable = |cause: String| {
-        said(format!(
-            "{}: the backup cannot be used: {cause}; use another backup, or start the node without one to fetch the \
-             chain from its peers",
-            backup.display()
-        ))
-    };
-    match open(copied, chain) {
-        Ok(head) if manifest.ends_with(&head) => Ok(()),
-        Ok(head) => Err(unusable(format!("its last block (height {}) does not match its manifest", head.height))),
-        // The cure that goes with damage is for the stores of a node.
-        Err(StorageError::Damaged { cause, .. }) => Err(unusable(cause)),
-        Err(error) => Err(error.into()),
-    }
-}
-
-/// The last block of a copied chain, if both stores are whole.
-fn open(copied: &Path, chain: ChainId) -> Result<Head, StorageError> {
-    let damaged = |cause: &str| StorageError::Damaged {
-        path: copied.to_owned(),
-        cause: cause.to_owned(),
-        cure: "use another backup",
-    };
-    let (store, _) = ChainStore::open_or_found(copied, chain, || Err(damaged("its chain is not initialized")))?;
-    let (batches, is_new) = BatchStore::open_or_begin(copied, chain)?;
-    if is_new {
-        return Err(damaged("its batches are missing"));
-    }
-    let tell = |what: &'static str| {
-        move |entries: u64| {
-            if entries > 0 && entries.is_multiple_of(ENTRIES_BETWEEN_LINES) {
-                eprintln!("read {entries} entries of the {what}");
-            }
-        }
-    };
-    store.inspect_tables(tell("chain"))?;
-    batches.inspect_tables(tell("batches"))?;
-    Ok(store.head())
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::commands::check_backup;
     use std::collections::BTreeSet;
     use syndic_node_core::testing::{config, found};
+    use syndic_storage::{BatchStore, ChainStore, Head, last_backup};
+    use syndic_types::batch::{BatchLabel, seal};
+    use syndic_types::numbers::Epoch;
+    use syndic_types::signature::SecretKey;
 
     fn names(directory: &Path) -> BTreeSet<String> {
         let entries = std::fs::read_dir(directory).unwrap();
@@ -174,7 +134,7 @@ mod tests {
         let directory = tempfile::tempdir().unwrap();
         let (config, head, backup) = backed_up(directory.path());
         assert!(names(&backup).iter().eq(["backup.json", "batches", "chain"]));
-        assert!(names(&config.data).iter().eq(["batches", "chain", "journal", "vote-journal.mark"]));
+        assert!(names(&config.data).iter().eq(["batches", "chain", "journal", "last-backup", "vote-journal.mark"]));
         let again = crate::commands::backup::execute(&config, &backup).unwrap_err().to_string();
         assert!(again.contains("is not empty"), "{again}");
         check_refused(&config, &backup, "a restore never overwrites data");
@@ -185,7 +145,7 @@ mod tests {
         journal.close().unwrap();
         lose_chain(&config);
         execute(&config, &backup).unwrap();
-        assert!(names(&config.data).iter().eq(["batches", "chain", "journal", "vote-journal.mark"]));
+        assert!(names(&config.data).iter().eq(["batches", "chain", "journal", "last-backup", "vote-journal.mark"]));
         let genesis = syndic_node_core::keys::identity::read_genesis(&config).unwrap();
         assert_eq!(ChainStore::open(&config.data, &genesis).unwrap().0.head(), head);
         let (journal, content) = VoteJournal::open(&config.data, genesis.chain()).unwrap();
@@ -193,6 +153,57 @@ mod tests {
         // The backup is as it was, and serves again.
         drop(journal);
         lose_chain(&config);
+        execute(&config, &backup).unwrap();
+    }
+
+    #[test]
+    fn no_backup_is_made_or_recorded_of_damaged_data() {
+        let directory = tempfile::tempdir().unwrap();
+        let (config, _, _) = backed_up(directory.path());
+        assert!(last_backup(&config.data).is_some());
+        std::fs::remove_file(config.data.join("last-backup")).unwrap();
+        let target = directory.path().join("unrecorded");
+        crate::commands::backup::execute_unrecorded(&config, &target, &[]).unwrap();
+        assert_eq!(last_backup(&config.data), None);
+
+        let genesis = syndic_node_core::keys::identity::read_genesis(&config).unwrap();
+        let batches = BatchStore::open(&config.data, genesis.chain()).unwrap();
+        let key = SecretKey::from_seed(&[1; 32]);
+        let (chain, author) = (genesis.chain(), "AB".parse().unwrap());
+        let label = BatchLabel { chain, epoch: Epoch::ZERO, author, created: genesis.created, sequence: 0 };
+        batches.put_all(&[&seal(label, Vec::new(), &key).unwrap()]).unwrap();
+        let before = names(&config.data.join("batches"));
+        batches.close().unwrap();
+        drop(batches);
+        // No start reads these tables.
+        for name in names(&config.data.join("batches")).difference(&before).filter(|name| name.ends_with(".sst")) {
+            let path = config.data.join("batches").join(name);
+            let mut bytes = std::fs::read(&path).unwrap();
+            bytes[2] ^= 1;
+            std::fs::write(&path, bytes).unwrap();
+        }
+        let target = directory.path().join("damaged");
+        let error = crate::commands::backup::execute(&config, &target).unwrap_err().to_string();
+        assert!(error.contains("no backup was made") && error.contains(".sst"), "{error}");
+        assert!(names(&target).is_empty() && !backup::copy(&config.data).exists());
+        assert_eq!(last_backup(&config.data), None);
+    }
+
+    #[test]
+    fn a_manifest_states_the_history_and_one_of_an_earlier_release_is_accepted() {
+        let directory = tempfile::tempdir().unwrap();
+        let (config, _, backup) = backed_up(directory.path());
+        let path = backup.join("backup.json");
+        let mut manifest: serde_json::Value = serde_json::from_slice(&std::fs::read(&path).unwrap()).unwrap();
+        assert_eq!(manifest["history"], serde_json::json!({"complete": true}));
+        lose_chain(&config);
+        manifest["history"] = serde_json::json!({"complete": false, "after_height": "7", "after_time": "2026-01-01"});
+        std::fs::write(&path, manifest.to_string()).unwrap();
+        assert!(Manifest::read(&backup).unwrap().history_text().contains("partial; it begins after block 7"));
+        check_refused(&config, &backup, "its history does not match its manifest");
+        manifest.as_object_mut().unwrap().remove("history");
+        std::fs::write(&path, manifest.to_string()).unwrap();
+        check_backup::execute(&backup, None, None).unwrap();
         execute(&config, &backup).unwrap();
     }
 
@@ -217,9 +228,17 @@ mod tests {
         let archive = backup.join("backup.tar.age");
         let bytes = std::fs::read(&archive).unwrap();
         assert!(!bytes.windows(10).any(|text| text == b"state_root"));
+        let scratch = tempfile::tempdir().unwrap();
+        let check = || check_backup::execute(&archive, Some(&identity), Some(scratch.path()));
         std::fs::write(&archive, &bytes[..bytes.len() - 1]).unwrap();
-        assert!(restore(1).unwrap_err().contains("cannot unpack"));
+        assert!(restore(1).unwrap_err().contains("cannot unpack") && check().is_err());
+        for length in [0, 100, bytes.len() / 2] {
+            std::fs::write(&archive, &bytes[..length]).unwrap();
+            assert!(restore(1).is_err() && check().is_err(), "{length}");
+        }
         std::fs::write(&archive, &bytes).unwrap();
+        check().unwrap();
+        assert!(names(scratch.path()).is_empty());
         restore(1).unwrap();
         let genesis = syndic_node_core::keys::identity::read_genesis(&config).unwrap();
         assert_eq!(ChainStore::open(&config.data, &genesis).unwrap().0.head(), head);
@@ -253,6 +272,7 @@ mod tests {
             bytes[2] ^= 1;
             std::fs::write(&table, &bytes).unwrap();
             check_refused(&config, &backup, "the backup cannot be used");
+            assert!(check_backup::execute(&backup, None, None).is_err(), "{}", table.display());
             bytes[2] ^= 1;
             std::fs::write(&table, &bytes).unwrap();
         }

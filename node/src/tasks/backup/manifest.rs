@@ -9,14 +9,13 @@ use syndic_api_schema::time_text::utc;
 use syndic_node_core::process::clock;
 use syndic_node_core::process::run_error::RunError;
 use syndic_node_core::process::run_error::said;
-use syndic_storage::{DATA_FORMAT, Head};
+use syndic_storage::{BackupContent, DATA_FORMAT, Head};
 use syndic_types::genesis::ChainId;
 
 pub(crate) const NAME: &str = "backup.json";
 
 /// The text of the file.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
 pub(crate) struct Manifest {
     /// The format of the data directory from which it is.
     format: String,
@@ -29,7 +28,23 @@ pub(crate) struct Manifest {
     /// The root of the state after it.
     state_root: String,
     /// When it was made, in UTC.
-    made: String,
+    pub(crate) made: String,
+    /// The history that it holds. Verification adds this; backups of releases 0.1.0 and 0.2.0 lack it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    history: Option<History>,
+}
+
+/// The blocks that a backup holds, with their transactions and receipts.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+struct History {
+    /// Whether it has every block since the genesis.
+    complete: bool,
+    /// Otherwise, the height of the block after which it begins.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    after_height: Option<Whole>,
+    /// The time of that block, in UTC.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    after_time: Option<String>,
 }
 
 impl Manifest {
@@ -42,6 +57,7 @@ impl Manifest {
             block: head.block.to_string(),
             state_root: head.state_root.to_string(),
             made: utc(clock::now()),
+            history: None,
         }
     }
 
@@ -94,6 +110,50 @@ impl Manifest {
             )));
         }
         Ok(())
+    }
+
+    /// The chain that it names.
+    ///
+    /// # Errors
+    /// The field is not a chain id.
+    pub(crate) fn chain(&self, backup: &Path) -> Result<ChainId, RunError> {
+        self.chain.parse().map(ChainId).map_err(|_| {
+            said(format!(
+                "{}: {NAME} has no valid chain id: the backup was modified; use another backup",
+                backup.display()
+            ))
+        })
+    }
+
+    /// This manifest with the history that was found in the backup's stores.
+    ///
+    /// # Errors
+    /// It states something else than was found.
+    pub(crate) fn confirmed_by(&self, content: &BackupContent) -> Result<Self, String> {
+        if !self.ends_with(&content.head) {
+            return Err(format!("its last block (height {}) does not match its manifest", content.head.height));
+        }
+        let history = History {
+            complete: content.begins_after.is_none(),
+            after_height: content.begins_after.map(|(height, _)| Whole(height.get())),
+            after_time: content.begins_after.map(|(_, time)| utc(time)),
+        };
+        if self.history.as_ref().is_some_and(|stated| *stated != history) {
+            return Err("its history does not match its manifest".to_owned());
+        }
+        Ok(Self { history: Some(history), ..self.clone() })
+    }
+
+    /// One line about the history of a verified backup.
+    pub(crate) fn history_text(&self) -> String {
+        match &self.history {
+            Some(History { after_height: Some(height), after_time: Some(time), .. }) => format!(
+                "history: partial; it begins after block {} ({time}), and earlier payments are not in this backup",
+                height.0
+            ),
+            Some(History { complete: true, .. }) => "history: complete, from the genesis".to_owned(),
+            _ => "history: unknown".to_owned(),
+        }
     }
 
     /// Whether it ends with a block.
