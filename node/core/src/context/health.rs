@@ -97,6 +97,7 @@ impl Monitor {
         shared.network.set_presence(Presence { is_voting, links, duplicates }.encode());
 
         let mut found = Warnings::new();
+        found.extend(shared.board.access_warnings());
         warnings::of_clock(&shared, now, &mut found);
         let upstreams = shared.board.machines().upstreams;
         if upstreams.is_empty() {

@@ -141,6 +141,7 @@ pub struct StatusBoard {
     fault: Mutex<Option<Fault>>,
     lack: Mutex<Option<String>>,
     machines: Mutex<Machines>,
+    access_warnings: Mutex<Vec<(String, String)>>,
     is_resting: AtomicBool,
     /// The newest attested height.
     pub attested: AtomicU64,
@@ -307,6 +308,16 @@ impl StatusBoard {
     #[doc(hidden)]
     pub fn machines(&self) -> Machines {
         read(&self.machines).unwrap_or_default()
+    }
+
+    /// Replaces the warnings about credentials, certificates and reloads, each a key and a text. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn post_access_warnings(&self, warnings: Vec<(String, String)>) {
+        write(&self.access_warnings, |place| *place = warnings);
+    }
+
+    pub(crate) fn access_warnings(&self) -> Vec<(String, String)> {
+        read(&self.access_warnings).unwrap_or_default()
     }
 
     /// How far this node's clock is ahead of the median of its peers' clocks, in milliseconds, from their reports of
