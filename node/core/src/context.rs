@@ -3,11 +3,13 @@
 pub mod health;
 pub mod protocol;
 pub mod sync_status;
+mod two_machines;
 
 use crate::chain::certificate_cache::KnownCertificates;
 use crate::chain::epochs::{EpochInForce, Epochs};
 use crate::chain::expiry_index::ExpiryIndex;
 use crate::chain::members::Members;
+use crate::chain::members::standbys::Machine;
 use crate::chain::snapshots::Snapshots;
 use crate::config::ReadyBounds;
 use crate::mempool::author_quota::AuthorQuota;
@@ -109,24 +111,24 @@ impl NodeContext {
     }
 
     /// The institution that a node key belongs to: by the current epoch's terms, or else by the network's list of
-    /// allowed peers, which also has a node's previous or next key during a key rotation.
+    /// allowed peers, which also has a node's previous or next key during a key rotation, and the link keys.
     pub fn institution_of(&self, node_key: &PublicKey) -> Option<InstitutionCode> {
-        let author = self.epoch().terms.author_of(node_key);
-        author.or_else(|| self.network.name_of(node_key)?.parse().ok())
+        self.machine_of(node_key).map(|machine| machine.institution)
     }
 
     /// The current key of the node that uses `node_key`. After a key rotation, a node may stay connected with its
-    /// previous key for a while.
+    /// previous key for a while. For a link key, this is the node key of its institution.
     pub fn present_key_of(&self, node_key: PublicKey) -> PublicKey {
         let present = self.institution_of(&node_key).and_then(|code| self.members.node_key_of(&code));
         present.unwrap_or(node_key)
     }
 
-    /// The peers, by their current node keys.
+    /// The peers, one for each institution, by its current node key. Of two connected machines it is the one that votes.
     pub fn peers(&self) -> BTreeMap<PublicKey, PeerState> {
         let mut peers = self.network.peers();
         // Connected entries sort last, so that they win if a node appears under both its old and its new key.
-        peers.sort_by_key(|peer| peer.connected);
+        let signs = |name: &str| Machine::named(name).is_some_and(|machine| self.members.standbys().is_signer(machine));
+        peers.sort_by_cached_key(|peer| (peer.connected, signs(&peer.name)));
         peers.into_iter().map(|peer| (self.present_key_of(peer.key), peer)).collect()
     }
 

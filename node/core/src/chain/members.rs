@@ -9,11 +9,14 @@
 //!   weight, votes and batches go by the chain.
 
 pub mod noted_keys;
+#[doc(hidden)]
+pub mod standbys;
 
 use crate::chain::epochs::EpochInForce;
 use crate::config::Config;
+use standbys::Standbys;
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, PoisonError};
 use syndic_network::Peer;
 use syndic_storage::{ChainStore, JournalError, StatePrefix, StorageError};
 use syndic_types::epoch::EpochTerms;
@@ -28,7 +31,28 @@ use tokio::sync::watch;
 pub type MemberList = BTreeMap<InstitutionCode, InstitutionState>;
 
 /// The institutions by the newest state.
-pub struct Members(watch::Sender<Arc<MemberList>>);
+pub struct Members {
+    list: watch::Sender<Arc<MemberList>>,
+    standbys: Standbys,
+    this_machine: Mutex<ThisMachine>,
+}
+
+/// How this machine connects to the members. Internal to Syndic's crates.
+#[doc(hidden)]
+#[derive(Debug, Clone, Default)]
+pub struct ThisMachine {
+    /// Its link key, if it is the second machine of its institution.
+    pub link_key: Option<PublicKey>,
+    /// Why it lacks peers although they are reachable, and what to do.
+    pub isolation: Option<String>,
+}
+
+impl ThisMachine {
+    /// Why it lacks peers although they are reachable, and what to do.
+    pub fn isolation(self) -> Option<String> {
+        self.isolation
+    }
+}
 
 impl Members {
     /// Reads them.
@@ -36,36 +60,57 @@ impl Members {
     /// # Errors
     /// The disk fails.
     pub fn read(store: &ChainStore) -> Result<Self, StorageError> {
-        Ok(Self(watch::Sender::new(Arc::new(list(store)?))))
+        let standbys = Standbys::default();
+        standbys.refresh(store)?;
+        Ok(Self { list: watch::Sender::new(Arc::new(list(store)?)), standbys, this_machine: Mutex::default() })
     }
 
-    /// Reads them again: a block changed one.
+    /// Reads them again: a block changed one, or its standby.
     ///
     /// # Errors
     /// The disk fails.
     pub fn refresh(&self, store: &ChainStore) -> Result<(), StorageError> {
-        self.0.send_replace(Arc::new(list(store)?));
+        self.standbys.refresh(store)?;
+        self.list.send_replace(Arc::new(list(store)?));
         Ok(())
+    }
+
+    /// Their standbys. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub const fn standbys(&self) -> &Standbys {
+        &self.standbys
+    }
+
+    /// How this machine connects to them. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn this_machine(&self) -> ThisMachine {
+        self.this_machine.lock().unwrap_or_else(PoisonError::into_inner).clone()
+    }
+
+    /// Publishes how this machine connects to them. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn post_this_machine(&self, this_machine: ThisMachine) {
+        *self.this_machine.lock().unwrap_or_else(PoisonError::into_inner) = this_machine;
     }
 
     /// Follows their changes.
     pub fn subscribe(&self) -> watch::Receiver<Arc<MemberList>> {
-        self.0.subscribe()
+        self.list.subscribe()
     }
 
     /// As they are now.
     pub fn present(&self) -> Arc<MemberList> {
-        self.0.borrow().clone()
+        self.list.borrow().clone()
     }
 
     /// The node key that an institution has.
     pub fn node_key_of(&self, code: &InstitutionCode) -> Option<PublicKey> {
-        self.0.borrow().get(code)?.node_key
+        self.list.borrow().get(code)?.node_key
     }
 
     /// Whether an institution takes part.
     pub fn takes_part(&self, code: &InstitutionCode) -> bool {
-        self.0.borrow().get(code).is_some_and(|member| member.status == InstitutionStatus::Active)
+        self.list.borrow().get(code).is_some_and(|member| member.status == InstitutionStatus::Active)
     }
 
     /// Refuses a node without a vote journal whose institution stands for election. Of founders the genesis says so; of others
@@ -78,12 +123,12 @@ impl Members {
         if has_journal || config.observe || !stands || !self.takes_part(&config.institution) {
             return Ok(());
         }
-        Err(JournalError::NeverMade { path: config.data.clone() })
+        Err(JournalError::NeverMade { path: config.journal_directory() })
     }
 
     /// Whether an institution took part, and is suspended or removed.
     pub fn is_out(&self, code: &InstitutionCode) -> bool {
-        self.0.borrow().get(code).is_some_and(|member| member.status != InstitutionStatus::Active)
+        self.list.borrow().get(code).is_some_and(|member| member.status != InstitutionStatus::Active)
     }
 }
 
@@ -169,31 +214,39 @@ pub fn allowed(
     addresses: &Addresses,
     named: &NamedKeys,
 ) -> Vec<Peer> {
+    let mut all = nodes_of_all(members, epoch, addresses, named);
+    all.retain(|peer| peer.name != own.as_str());
+    all
+}
+
+/// The same with the node of the own institution.
+fn nodes_of_all(members: &MemberList, epoch: &EpochInForce, addresses: &Addresses, named: &NamedKeys) -> Vec<Peer> {
     let mut nodes = nodes(members, epoch);
     let takes_part = |code: &InstitutionCode| active(members).any(|(active, _)| active == code);
     nodes.extend(named.iter().filter(|(code, _)| takes_part(code)));
-    let others = nodes.into_iter().filter(|(code, _)| code != own);
     let peer = |(code, key): (InstitutionCode, PublicKey)| {
         let is_replaced = members.get(&code).and_then(|member| member.node_key).is_some_and(|present| present != key);
         let known = addresses.get(&code).filter(|_| !is_replaced || named.contains(&(code, key)));
         Peer { key, name: code.to_string(), addresses: known.cloned().unwrap_or_default() }
     };
-    others.map(peer).collect()
+    nodes.into_iter().map(peer).collect()
 }
 
 /// The same for a node that has no chain yet, or is about to replace the one it has: the founders by the genesis, unless other keys
-/// of theirs are named.
+/// of theirs are named, and the second machines whose link keys are named.
 pub fn allowed_to_join(config: &Config, genesis: &EpochTerms) -> Vec<Peer> {
     let mut nodes = named_keys(config, genesis.validators.chain, Height::ZERO);
     let is_named = |code: &InstitutionCode| nodes.iter().any(|(named, _)| named == code);
     let founders: Vec<_> = genesis.authors.iter().filter(|(code, _)| !is_named(code)).copied().collect();
     nodes.extend(founders);
-    let others = nodes.into_iter().filter(|(code, _)| *code != config.institution);
+    let is_second = config.link_key().is_some();
+    let others = nodes.into_iter().filter(|(code, _)| is_second || *code != config.institution);
     let peer = |(code, key): (InstitutionCode, PublicKey)| {
         let addresses = config.peers.get(&code).cloned().unwrap_or_default();
         Peer { key, name: code.to_string(), addresses }
     };
-    others.map(peer).collect()
+    let (addresses, link_keys) = config.standby_peers();
+    others.map(peer).chain(link_keys.into_iter().map(|(code, key)| standbys::second(code, key, &addresses))).collect()
 }
 
 /// The peers that are on a list, and on the next one with another key: nobody looks for them with the old one.
@@ -212,7 +265,7 @@ mod tests {
     use syndic_types::signature::SecretKey;
 
     /// The chain of four banks, in its first epoch.
-    fn begin(directory: &Path) -> (ChainStore, EpochInForce) {
+    pub(super) fn begin(directory: &Path) -> (ChainStore, EpochInForce) {
         found(directory);
         let genesis = crate::keys::identity::read_genesis(&config(directory)).unwrap();
         let store = ChainStore::open(directory, &genesis).unwrap().0;

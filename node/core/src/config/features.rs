@@ -2,6 +2,7 @@
 
 mod backfill;
 pub(crate) mod secrets;
+mod standby;
 
 pub mod replicas;
 
@@ -12,7 +13,7 @@ use std::path::{Path, PathBuf};
 type Check = fn(&Config) -> Result<(), ConfigError>;
 
 /// These run whenever a configuration is loaded or reloaded.
-const CHECKS: &[Check] = &[backfill::check, secrets::check];
+const CHECKS: &[Check] = &[backfill::check, secrets::check, standby::check];
 
 impl Config {
     /// The effective value of a key; empty if it is not set. Internal to Syndic's crates.

@@ -176,6 +176,12 @@ pub const KEYS: &[Key] = &[
                   offline",
     },
     Key {
+        name: "standby_peers",
+        default: Some(""),
+        meaning: "comma-separated addresses of the institutions' second machines, which connect under a link key, as \
+                  CODE=host:port; use CODE=KEY@host:port to let state sync use one",
+    },
+    Key {
         name: "replicas",
         default: Some(""),
         meaning: "comma-separated node keys of the replicas that may follow this node",

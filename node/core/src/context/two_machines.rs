@@ -1,0 +1,96 @@
+//! What a node needs to know about institutions with two machines, its own included.
+
+use crate::chain::members::standbys::Machine;
+use crate::context::NodeContext;
+use crate::context::health::presence;
+use crate::process::clock;
+use std::collections::BTreeMap;
+use syndic_network::PeerState;
+use syndic_types::signature::PublicKey;
+
+impl NodeContext {
+    /// The machine that connects with a key. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn machine_of(&self, key: &PublicKey) -> Option<Machine> {
+        let author = self.epoch().terms.author_of(key).map(|institution| Machine { institution, is_second: false });
+        author.or_else(|| Machine::named(&self.network.name_of(key)?))
+    }
+
+    /// The peers, one for each machine. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn machines(&self) -> Vec<PeerState> {
+        let mut peers = self.network.peers();
+        // Connected entries sort last, so that they win if a machine appears under both its old and its new key.
+        peers.sort_by_key(|peer| peer.connected);
+        let by_name: BTreeMap<String, PeerState> = peers.into_iter().map(|peer| (peer.name.clone(), peer)).collect();
+        by_name.into_values().collect()
+    }
+
+    /// Whether a peer stands for its institution in [`Self::peers`], so that its status counts. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn stands_for_institution(&self, key: &PublicKey) -> bool {
+        let Some(machine) = self.machine_of(key) else { return true };
+        let other = Machine { is_second: !machine.is_second, ..machine };
+        let is_other = |peer: &PeerState| peer.connected && Machine::named(&peer.name) == Some(other);
+        self.members.standbys().is_signer(machine) || !self.network.peers().iter().any(is_other)
+    }
+
+    /// Whether this is a standby whose partner is up, and submits the work that falls due. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn leaves_due_work(&self) -> bool {
+        self.board.machines().is_standby
+            && presence::neighbours(self, clock::now())
+                .get(&self.institution)
+                .is_some_and(|partner| partner.is_voting() == Some(true))
+    }
+
+    /// Why this machine does not vote, if the reason is that its institution has two. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn standby_note(&self) -> Option<String> {
+        let code = self.institution;
+        let candidate = self.members.present().get(&code).and_then(|member| member.candidate)?;
+        let standby = self.members.standbys().of(&code);
+        if self.board.machines().is_standby {
+            return Some(format!("this machine is the standby of {code}: it takes over if the validator fails"));
+        }
+        if standby.is_some_and(|standby| standby.took_over.is_some()) && self.vote_key == Some(candidate.vote_key) {
+            return Some(format!("this machine has taken over the candidacy of {code}, and votes once it is elected"));
+        }
+        let has_two = standby.is_some() || self.members.this_machine().link_key.is_some();
+        self.vote_key.filter(|own| has_two && *own != candidate.vote_key).map(|_| {
+            format!(
+                "this machine's vote key is not registered: to make it the standby, run `syndic institution standby \
+                 set {code} --file standby.json --key FILE`"
+            )
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::testing::{TestNode, key};
+    use syndic_network::Peer;
+    use syndic_types::codec::Version;
+    use syndic_types::families::standby::State;
+
+    #[tokio::test]
+    async fn an_institution_with_two_machines_is_one_peer() {
+        let node = TestNode::new().await;
+        let (shared, code) = (&node.shared, Machine::named("BB").unwrap().institution);
+        let (node_key, link_key) = (shared.members.node_key_of(&code).unwrap(), key(21).public());
+        let candidate = shared.members.present()[&code].candidate.unwrap();
+        let standby = State { version: Version, link_key, candidate, is_swapped: false, took_over: None };
+        shared.members.standbys().replace(BTreeMap::from([(code, standby)]));
+        let peer = |key: PublicKey, name: &str| Peer { key, name: name.to_owned(), addresses: Vec::new() };
+        shared.network.set_allowed(vec![peer(node_key, "BB"), peer(link_key, "BB/2")]).await;
+        while shared.machines().len() < 2 {
+            tokio::time::sleep(std::time::Duration::from_millis(10)).await;
+        }
+        assert_eq!((shared.institution_of(&link_key), shared.present_key_of(link_key)), (Some(code), node_key));
+        let shown = || shared.peers().into_iter().map(|(key, peer)| (key, peer.key)).collect::<Vec<_>>();
+        assert_eq!(shown(), [(node_key, node_key)]);
+        shared.members.standbys().note_signer(Machine { institution: code, is_second: true });
+        assert_eq!(shown(), [(node_key, link_key)]);
+    }
+}
