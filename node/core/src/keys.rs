@@ -8,3 +8,4 @@ pub mod key_wrap;
 pub mod next_vote_key;
 pub mod node_key;
 pub mod node_key_rotation;
+mod refusals;

@@ -1,7 +1,7 @@
 //! The node's identity: its genesis and its keys, read and checked against each other before any store is opened.
 
 use crate::config::Config;
-use crate::keys::node_key::{self, NodeKeys};
+use crate::keys::node_key::{KeyFile, NodeKeys};
 use crate::process::file_error::cure;
 use crate::process::run_error::{RunError, said};
 use std::sync::Arc;
@@ -63,12 +63,15 @@ impl Identity {
         let (genesis, chain) = read_genesis_by(config, genesis_file::read_founders)?;
         let terms = syndic_consensus::election::founders_terms(chain, &genesis).map_err(said)?;
         let set = terms.set().map_err(said)?;
-        let node_key = node_key::read(&config.node_key).map_err(said)?;
-        let node_keys = Arc::new(NodeKeys::new(config.node_key.clone(), node_key.clone()));
-        if config.founder {
+        let key_file = KeyFile::new(config, &config.node_key);
+        let node_key = key_file.read()?;
+        let node_keys = Arc::new(NodeKeys::of_file(key_file, node_key.clone()));
+        // A replica has a key of its own, and never votes.
+        let is_replica = !config.setting("upstream").is_empty();
+        if config.founder && !is_replica {
             check_founder(config, &genesis, &node_key, &node_keys)?;
         }
-        let me = set.index_of(config.institution).filter(|_| !config.observe);
+        let me = set.index_of(config.institution).filter(|_| !config.observe && !is_replica);
         Ok(Self { genesis, terms, set, node_key, node_keys, me })
     }
 }

@@ -3,11 +3,14 @@
 //! - it is the one by which the newest state knows the node. When the members decide on another one, they let the node in with
 //!   either until the epoch is over, so that it changes over without losing a connection. Batches are signed by the terms of
 //!   each epoch, whichever key is shown;
-//! - while nobody lets the node in, its keys take turns: the others may have gone on without it, and know it by a newer one.
+//! - while nobody lets the node in, its keys take turns: the others may have gone on without it, and know it by a newer one;
+//! - the second machine of an institution always shows its link key.
 
 use crate::config::Config;
 use crate::keys::identity::Identity;
-use crate::keys::node_key::NodeKeys;
+use crate::keys::node_key::{KeyFile, NodeKeys};
+use crate::keys::refusals::Refusals;
+use crate::process::run_error::{RunError, said};
 use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -36,6 +39,10 @@ pub struct OwnKey {
     lacks: Option<PublicKey>,
     chain: ChainId,
     listen: SocketAddr,
+    /// Whether `shown` is a link key.
+    is_second: bool,
+    refusals: Refusals,
+    is_refused: bool,
 }
 
 impl OwnKey {
@@ -45,7 +52,61 @@ impl OwnKey {
         let shown = named.and_then(|named| keys.secret_of(named)).unwrap_or_else(|| identity.node_key.clone());
         let (tried, chain, listen) = (shown.public(), identity.set.chain(), config.listen);
         let now = Instant::now();
-        Self { keys, shown, tried, alone_since: now, again_at: now, lacks: None, chain, listen }
+        Self {
+            keys,
+            shown,
+            tried,
+            alone_since: now,
+            again_at: now,
+            lacks: None,
+            chain,
+            listen,
+            is_second: false,
+            refusals: Refusals::default(),
+            is_refused: false,
+        }
+    }
+
+    /// The same, but with the link key if the configuration has one. Internal to Syndic's crates.
+    ///
+    /// # Errors
+    /// The link key cannot be read, or is a node key.
+    #[doc(hidden)]
+    pub fn of(config: &Config, identity: &Identity, named: Option<PublicKey>) -> Result<Self, RunError> {
+        let own = Self::new(config, identity, named);
+        let Some(path) = config.link_key() else { return Ok(own) };
+        let shown = KeyFile::new(config, &path).read()?;
+        if own.keys.secret_of(shown.public()).is_some() {
+            return Err(said(format!(
+                "{}: the link key is a copy of the node key, but a second machine needs a key of its own: create \
+                 the machine with `syndic-node init --standby`",
+                path.display()
+            )));
+        }
+        Ok(Self { shown, is_second: true, ..own })
+    }
+
+    /// The link key, if this is a second machine. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn link_key(&self) -> Option<PublicKey> {
+        self.is_second.then(|| self.shown.public())
+    }
+
+    /// The possible causes and what to do, while the peers refuse this process. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn refusal(&self) -> Option<String> {
+        let causes = match self.link_key() {
+            Some(key) => format!(
+                "Either the link key {key} is not registered yet (`syndic institution standby set`), or a second \
+                 process with the same key is already connected"
+            ),
+            None => "Either a second process with the same node key is already connected (stop one of the two; for a \
+                     read-only copy, create a replica with `syndic-node init --replica`), or the peers do not admit \
+                     the key, because its institution is not admitted, is suspended or removed, or has replaced it"
+                .to_owned(),
+        };
+        self.is_refused
+            .then(|| format!("this node is not connected to any peer: they close each connection at once. {causes}"))
     }
 
     /// What the network starts with.
@@ -61,10 +122,18 @@ impl OwnKey {
     pub async fn next(&mut self, network: &NetworkHandle, named: Option<PublicKey>) -> SecretKey {
         loop {
             // A connection that stands may still be refused by the far side; who answers has let this node in.
-            if network.peers().iter().any(|peer| peer.round_trip.is_some()) {
+            let is_answered = network.peers().iter().any(|peer| peer.round_trip.is_some());
+            if is_answered {
                 self.alone_since = Instant::now();
             }
-            if let Some(next) = self.in_turn().or_else(|| self.named(named)) {
+            let is_refused = self.refusals.look(network.counters().connections, is_answered, Instant::now());
+            let was_refused = std::mem::replace(&mut self.is_refused, is_refused);
+            if !was_refused && let Some(refusal) = self.refusal() {
+                tracing::warn!("{refusal}");
+            }
+            if !self.is_second
+                && let Some(next) = self.in_turn().or_else(|| self.named(named))
+            {
                 return next;
             }
             tokio::time::sleep(LOOK_EVERY).await;
@@ -146,5 +215,22 @@ mod tests {
         // One that was tried in vain has a pause.
         own.again_at = Instant::now() + ALONE_MAX;
         assert!(own.named(Some(new)).is_none());
+    }
+
+    #[test]
+    fn a_second_machine_shows_its_link_key_which_must_not_be_the_node_key() {
+        let directory = tempfile::tempdir().unwrap();
+        found(directory.path());
+        let link_key = SecretKey::from_seed(&[9; 32]);
+        node_key::write(&directory.path().join("AB/link.key"), &link_key).unwrap();
+        let with = |file: &str| {
+            let flags = [("link_key".to_owned(), file.to_owned())];
+            let config = Config::load(&directory.path().join("AB/node.toml"), std::iter::empty(), &flags).unwrap();
+            let identity = Identity::read(&config).unwrap();
+            let own = OwnKey::of(&config, &identity, Some(identity.node_key.public()));
+            own.map(|own| own.network(Vec::new()).identity.public())
+        };
+        assert_eq!(with("link.key").unwrap(), link_key.public());
+        assert!(with("node.key").unwrap_err().to_string().contains("needs a key of its own"));
     }
 }
