@@ -477,10 +477,10 @@ impl Host {
         let Some(code) = epoch.set.get(index).map(|validator| validator.institution) else { return };
         // During a key rotation, a node may be connected with either key until the epoch ends.
         let keys = [self.members.node_key_of(&code), epoch.terms.node_key_of(&code)];
-        for key in keys.into_iter().flatten() {
-            if self.network.send(&key, message) {
-                return;
-            }
+        let _ = keys.into_iter().flatten().any(|key| self.network.send(&key, message));
+        // Either machine of an institution may have the seat.
+        if let Some(standby) = self.members.standbys().of(&code) {
+            self.network.send(&standby.link_key, message);
         }
     }
 

@@ -23,6 +23,7 @@ use syndic_types::message::Message;
 use syndic_types::numbers::{Epoch, Timestamp};
 use syndic_types::recovery::Recovery;
 use syndic_types::signature::PublicKey;
+use syndic_types::validator_set::{ValidatorIndex, ValidatorSet};
 use syndic_types::vote::Attestation;
 use tokio::sync::{Semaphore, mpsc};
 
@@ -84,6 +85,7 @@ pub fn messages(
                 let Some(verified) = votes.verify(from, vote, is_old, |vote| counted(shared, vote.verify(set))) else {
                     continue;
                 };
+                let verified = verified.inspect(|vote| note_signer(shared, set, &from, vote.validator));
                 verified.map(Input::Vote).map_err(|error| error.is_forgery())
             }
             Message::Certificate(certificate) => {
@@ -113,15 +115,20 @@ pub fn messages(
             }
             Message::Start(start) => start.verify(set).map(Input::Start).map_err(|error| error.is_forgery()),
             Message::StartRecord(record) => {
-                record.verify(set).map(Input::StartRecord).map_err(|error| error.is_forgery())
+                let verified = record.verify(set).inspect(|record| note_signer(shared, set, &from, record.validator));
+                verified.map(Input::StartRecord).map_err(|error| error.is_forgery())
             }
             Message::Announce { batches, .. } => {
-                let Some(institution) = shared.institution_of(&from) else { continue };
+                let Some(machine) = shared.machine_of(&from) else { continue };
                 let batches = batches.into_vec();
                 // If the queue is full, the batch arrives by gossip, or is fetched when next announced or listed.
                 let _ = fetcher.try_send(Wanted::Announced { from, batches: batches.clone() });
                 // A non-validator announces batches too, as its only way to resend them, but counts towards no quorum.
-                let Some(validator) = set.index_of(institution) else { continue };
+                let Some(validator) = set.index_of(machine.institution) else { continue };
+                // Nor does a standby, whose announcements would also pass for a sign of life of its validator.
+                if machine.institution == shared.institution || !shared.members.standbys().is_signer(machine) {
+                    continue;
+                }
                 Ok(Input::Announced { epoch: set.epoch(), from: validator, batches })
             }
             Message::Status(status) => {
@@ -136,7 +143,9 @@ pub fn messages(
                          operators, stop this node, and run `syndic-node recover FILE`"
                     );
                 }
-                shared.board.post_peer(shared.present_key_of(from), PeerReport { status, heard: clock::now() });
+                if shared.stands_for_institution(&from) {
+                    shared.board.post_peer(shared.present_key_of(from), PeerReport { status, heard: clock::now() });
+                }
                 continue;
             }
         };
@@ -153,6 +162,16 @@ pub fn messages(
                 }
             }
         }
+    }
+}
+
+/// Learns which of an institution's two machines votes, from a message that its sender signed itself.
+fn note_signer(shared: &NodeContext, set: &ValidatorSet, from: &PublicKey, signer: ValidatorIndex) {
+    let standbys = shared.members.standbys();
+    if let Some(code) = set.get(signer).map(|seat| seat.institution).filter(|code| standbys.of(code).is_some())
+        && let Some(machine) = shared.machine_of(from).filter(|machine| machine.institution == code)
+    {
+        standbys.note_signer(machine);
     }
 }
 
