@@ -1,15 +1,24 @@
-//! Peer admission: keeps the network's allow-list equal to the members of the newest state.
+//! Peer admission: keeps the network's allow-list equal to the members of the newest state, and their standbys.
 
+mod giving_way;
+
+use giving_way::GivingWay;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 use syndic_network::Peer;
-use syndic_node_core::chain::members::{Addresses, NamedKeys, allowed, forget_known, noted_keys, present, replaced};
+use syndic_node_core::chain::members::standbys::Machine;
+use syndic_node_core::chain::members::{
+    Addresses, NamedKeys, ThisMachine, forget_known, noted_keys, present, replaced,
+};
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::keys::node_key_rotation::OwnKey;
+use syndic_node_core::process::machines::MachineLink;
 use tokio::sync::watch;
 
 /// How long a node that got another key just before the end of an epoch may still use the old one: it may be behind.
 const CHANGE_OVER_MAX: Duration = Duration::from_secs(10);
+/// How often the links to the partner and the reports of second processes are looked at.
+const LOOK_EVERY: Duration = Duration::from_millis(500);
 
 /// Tells the network who may connect, and with which key this node does, whenever that changes, until the node ends.
 pub(crate) async fn admit(
@@ -22,10 +31,15 @@ pub(crate) async fn admit(
         (shared.members.subscribe(), shared.epochs.subscribe(), shared.stopping.clone());
     let mut known: Vec<Peer> = Vec::new();
     let mut late_until: Option<Instant> = None;
+    let this = Machine { institution: shared.institution, is_second: own.link_key().is_some() };
+    let mut giving_way = GivingWay::default();
     loop {
         let (list, epoch) = (members.borrow_and_update().clone(), epochs.borrow_and_update().clone());
         forget_known(&mut named_keys, &list, &epoch);
-        let mut allowed = allowed(&list, &epoch, &shared.institution, &addresses, &named_keys);
+        let mut allowed = shared.members.standbys().allowed(&list, &epoch, this, &addresses, &named_keys);
+        giving_way.look(&shared);
+        allowed
+            .retain(|peer| Machine::named(&peer.name).is_none_or(|machine| !giving_way.avoids(&machine.institution)));
         let late = replaced(&known, &allowed);
         if late.is_empty() || late_until.is_some_and(|until| Instant::now() >= until) {
             late_until = None;
@@ -40,14 +54,17 @@ pub(crate) async fn admit(
             noted_keys::write(&shared.data, shared.chain, shared.store.head().height, &others);
             known = allowed;
         }
+        let isolation = giving_way.notice().or_else(|| own.refusal());
+        shared.members.post_this_machine(ThisMachine { link_key: own.link_key(), isolation });
+        let partner = partner(&shared, this);
+        shared.board.post_machines(|machines| machines.partner = partner);
         let named = shared.members.node_key_of(&shared.institution);
-        let late_for = late_until.map_or(Duration::ZERO, |until| until.saturating_duration_since(Instant::now()));
         tokio::select! {
             _ = members.changed() => {}
             _ = epochs.changed() => {}
             Ok(()) = configured.changed() => (addresses, named_keys) = configured.borrow_and_update().clone(),
             _ = stopping.changed() => return,
-            () = tokio::time::sleep(late_for), if late_until.is_some() => {}
+            () = tokio::time::sleep(LOOK_EVERY) => {}
             // Nobody else is let in or cut off for the seconds that this takes.
             key = own.next(&shared.network, named) => tokio::select! {
                 () = own.show(key, &shared.network, &known) => {}
@@ -55,4 +72,13 @@ pub(crate) async fn admit(
             },
         }
     }
+}
+
+/// The link to the other machine of this institution, while it has a standby.
+fn partner(shared: &NodeContext, this: Machine) -> Option<MachineLink> {
+    shared.members.standbys().of(&this.institution)?;
+    let other = Machine { is_second: !this.is_second, ..this };
+    let peer = shared.machines().into_iter().find(|peer| Machine::named(&peer.name) == Some(other))?;
+    let height = shared.board.peers().get(&shared.present_key_of(peer.key)).map(|report| report.status.height);
+    Some(MachineLink { key: peer.key, is_connected: peer.connected, address: peer.address, height })
 }
