@@ -143,3 +143,6 @@ impl Signers<'_, '_> {
         })
     }
 }
+
+#[cfg(test)]
+mod tests;
