@@ -45,6 +45,7 @@ pub(crate) mod quotes;
 pub(crate) mod records;
 pub(crate) mod returns;
 pub(crate) mod settlement;
+pub(crate) mod standbys;
 pub(crate) mod status;
 pub(crate) mod stored_files;
 pub(crate) mod transactions;
@@ -71,7 +72,7 @@ use syndic_api_schema::families::kyc::KYC;
 use syndic_api_schema::families::settlement::views;
 use syndic_api_schema::families::{
     agreement, alias, approvals, attestation, campaign, contract, distribution, entitlement, firm_quote, fx, hold,
-    key_recovery, mandate, payout, policy, restricted_key, sealed, standing_order,
+    key_recovery, mandate, payout, policy, restricted_key, sealed, standby, standing_order,
 };
 use syndic_api_schema::history::HISTORY_RANGE;
 use syndic_api_schema::node::NODE;
@@ -124,6 +125,7 @@ routed! {
     get routes::ASSET => assets::get_asset (Read, Open, Public);
     get routes::ASSET_HOLDERS => assets::list_holders (Read, Scoped, Private);
     get routes::INSTITUTIONS => institutions::list_institutions (Read, Open, Private);
+    get standby::STANDBYS => standbys::list_standbys (Read, Open, Private);
     get routes::PROPOSALS => proposals::list_proposals (Read, Open, Private);
     post routes::PROPOSALS_TRIAL => proposals::try_proposal (Read, Open, Private);
     get routes::PROPOSAL => proposals::get_proposal (Read, Open, Private);

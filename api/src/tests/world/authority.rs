@@ -10,10 +10,13 @@ use syndic_api_schema::families::authority::{ConsentKind, ConsentPage, SUCCESSOR
 use syndic_api_schema::families::firm_quote::QuoteStatus;
 use syndic_api_schema::families::fx::QuotePage;
 use syndic_api_schema::families::policy::ReservationPage;
+use syndic_api_schema::families::standby::{STANDBYS, StandbyFile};
 use syndic_api_schema::governance::{ChangeKind, Proposal};
 use syndic_api_schema::voucher::Voucher;
 use syndic_types::asset::{AssetKind, Power, Powers};
 use syndic_types::families::restricted_key::{self, Permission};
+use syndic_types::families::standby::Registration;
+use syndic_types::genesis::Candidate;
 use syndic_types::instruction::Actor;
 use syndic_types::voucher::{VoucherTerms, Worth};
 
@@ -139,6 +142,27 @@ async fn a_proposal_names_its_new_changes_where_released_clients_skip_them() {
         }
     }
     assert_eq!(world.get::<Value>(SUCCESSORS).await["successors"], json!([{"institution": "EE", "successor": "BB"}]));
+}
+
+#[tokio::test]
+async fn the_list_of_standbys_follows_a_registration_and_a_take_over() {
+    let mut world = World::of(five_banks()).await;
+    let first = five_banks().institutions[0].candidate.unwrap();
+    let (by, second) = ("AA".parse().unwrap(), Candidate { vote_key: key(31).public(), ..first });
+    let file = StandbyFile::new(by, &Registration::new(by, &key(32), second));
+    apply(&mut world, OPERATOR, json!({"kind": "standby-set", "by": "AA", "standby": file.standby})).await;
+    let mut expected = json!({"institution": "AA", "link_key": key(32).public().to_string(),
+        "vote_key": second.vote_key.to_string(), "is_swapped": false});
+    assert_eq!(world.get::<Value>(STANDBYS).await["standbys"], json!([expected]));
+
+    apply(&mut world, 31, json!({"kind": "standby-take-over", "by": "AA", "epoch": "0"})).await;
+    expected["vote_key"] = json!(first.vote_key.to_string());
+    expected["is_swapped"] = json!(true);
+    expected["took_over_in"] = json!("0");
+    assert_eq!(world.get::<Value>(STANDBYS).await["standbys"], json!([expected]));
+
+    apply(&mut world, OPERATOR, json!({"kind": "standby-set", "by": "AA"})).await;
+    assert_eq!(world.get::<Value>(STANDBYS).await["standbys"], json!([]));
 }
 
 #[tokio::test]
