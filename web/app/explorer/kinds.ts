@@ -76,6 +76,8 @@ const NAMES: Record<string, [english: string, chinese: string] | undefined> = {
   'entitlement-claim': ['Claim coupon or principal', '补领本息'],
   'firm-quote-publish': ['Publish firm quote', '发布确定报价'],
   'firm-quote-expire': ['End firm quote', '确定报价到期'],
+  'standby-set': ['Register or remove standby', '登记或撤销备用节点'],
+  'standby-take-over': ['Standby takes over', '备用节点接管'],
   hold: ['Hold', '预授权'],
   alias: ['Alias', '账户别名'],
   'key-recovery': ['Key recovery', '密钥找回'],
