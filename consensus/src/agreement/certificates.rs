@@ -3,6 +3,8 @@
 //! - of each view and kind one certificate is stored, from the last final block's view on;
 //! - a new one that ends the current view or a later one is kept and passed on once, before anything later is
 //!   promised (rule 8);
+//! - none is stored ahead of the current view: a quorum has ended its view, so the node enters the next one. A limit on that
+//!   distance would only keep a node that was away from joining the others;
 //! - once the epoch's last block is final, none counts any more.
 
 use super::chain::Path;

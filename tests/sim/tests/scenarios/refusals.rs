@@ -343,3 +343,19 @@ fn case_151_where_no_result_can_get_a_quorum_it_is_known_who_found_what() {
     }
     assert_eq!(stopped(&stage), None, "nobody knows which of the two is right");
 }
+
+#[test]
+fn no_certificate_is_kept_ahead_of_the_current_view() {
+    let mut stage = Stage::voting(0);
+    let mut highest = 0;
+    let subjects = [Subject::Nullify, Subject::Notarize(Stage::other()), Subject::Finalize(Stage::other())];
+    for (view, subject) in [5_000, 70, 1_000_000].into_iter().zip(subjects) {
+        let certificate = stage.certificate(view, subject);
+        let outputs = stage.step(Input::Certificate(certificate.clone()));
+        let kept = outputs.iter().filter(|output| matches!(output, Output::KeepCertificate(_))).count();
+        highest = view.max(highest);
+        assert_eq!((kept, stage.core.view().get()), (1, highest + 1));
+        let again = stage.step(Input::Certificate(certificate));
+        assert!(!again.iter().any(|output| matches!(output, Output::KeepCertificate(_))));
+    }
+}
