@@ -11,6 +11,7 @@ mod final_blocks;
 mod kept;
 mod leaders;
 mod promises;
+mod seats;
 mod starts;
 mod tallies;
 mod valid_blocks;
@@ -18,6 +19,7 @@ mod valid_blocks;
 pub use ballots::place;
 pub use final_blocks::FinalBlocksChecker;
 pub use promises::PromisesChecker;
+pub use seats::SeatsChecker;
 pub use tallies::Standing;
 
 use super::disk::Disk;
@@ -54,6 +56,8 @@ pub struct Checkers {
     pub promises: PromisesChecker,
     /// Every final block.
     pub final_blocks: FinalBlocksChecker,
+    /// Which machine signs for each seat.
+    pub seats: SeatsChecker,
     ballots: Ballots,
     conservation: ConservationChecker,
     due_blocks: DueBlocksChecker,
@@ -76,6 +80,7 @@ impl Checkers {
         Self {
             promises: PromisesChecker::default(),
             final_blocks: FinalBlocksChecker::new(genesis),
+            seats: SeatsChecker::new(&plan.standbys),
             ballots: Ballots::new(plan.institutions(), first.content(), liars.iter().copied()),
             conservation: ConservationChecker::default(),
             due_blocks: DueBlocksChecker::default(),
@@ -182,6 +187,10 @@ impl Checkers {
         };
         if self.ballots.who(epoch, signer) != at.validator {
             return;
+        }
+        if is_new {
+            let result = self.seats.signs(at.node, at.validator, epoch);
+            self.note(result);
         }
         let result = self.promises.said(at.validator, message, is_new);
         // Of a validator with an older disk it counts what others see.

@@ -18,6 +18,7 @@ use syndic_types::batch::{Batch, BatchContent, CheckedBatch};
 use syndic_types::block::Block;
 use syndic_types::codec::{List, Text, Version};
 use syndic_types::families::hold::Action;
+use syndic_types::families::standby;
 use syndic_types::genesis::{Genesis, GenesisAccount, GenesisAsset, GenesisInstitution, Parameters};
 use syndic_types::governance::Admission;
 use syndic_types::hash::{self, Context, Digest};
@@ -81,6 +82,14 @@ impl State {
     pub fn institution(&self, code: InstitutionCode) -> Option<&InstitutionState> {
         match &**self.values.get(&StateKey::Institution(code))? {
             StateValue::Institution(state) => Some(state),
+            _ => None,
+        }
+    }
+
+    /// An institution's standby.
+    pub fn standby(&self, code: InstitutionCode) -> Option<&standby::State> {
+        match &**self.values.get(&StateKey::Standby(standby::Key(code)))? {
+            StateValue::Standby(state) => Some(state),
             _ => None,
         }
     }
@@ -181,25 +190,29 @@ impl Ledger {
     /// # Panics
     /// They are more than a batch holds.
     pub fn fill(&mut self, batch: &BatchInfo, instructions: Vec<Instruction>) {
-        if instructions.is_empty() {
-            return;
+        for instruction in instructions {
+            self.add(batch, signers(&instruction), vec![instruction]);
         }
-        let transaction = |(place, instruction): (u8, Instruction)| {
-            let mut signers = signers(&instruction);
-            signers.sort_unstable();
-            let mut reference = [place; 16];
-            reference[1..].copy_from_slice(&batch.digest.as_bytes()[1..16]);
-            let content = Transaction {
-                version: Version,
-                chain: members::chain(),
-                valid_until: batch.created.saturating_add(VALIDITY),
-                reference,
-                signers: List::try_from(signers).unwrap(),
-                instructions: List::try_from(vec![instruction]).unwrap(),
-            };
-            SignedTransaction { content, signatures: List::new() }
+    }
+
+    /// Adds one transaction to a batch.
+    ///
+    /// # Panics
+    /// It has too many signers or instructions.
+    pub fn add(&mut self, batch: &BatchInfo, mut signers: Vec<PublicKey>, instructions: Vec<Instruction>) {
+        let transactions = self.transactions.entry(batch.digest).or_default();
+        signers.sort_unstable();
+        let mut reference = [transactions.len() as u8; 16];
+        reference[1..].copy_from_slice(&batch.digest.as_bytes()[1..16]);
+        let content = Transaction {
+            version: Version,
+            chain: members::chain(),
+            valid_until: batch.created.saturating_add(VALIDITY),
+            reference,
+            signers: List::try_from(signers).unwrap(),
+            instructions: List::try_from(instructions).unwrap(),
         };
-        self.transactions.insert(batch.digest, (0u8..).zip(instructions).map(transaction).collect());
+        transactions.push(SignedTransaction { content, signatures: List::new() });
     }
 
     fn batch(&self, info: &BatchInfo) -> CheckedBatch {

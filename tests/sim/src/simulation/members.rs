@@ -79,6 +79,11 @@ pub fn institution_keys() -> &'static [(PublicKey, PublicKey)] {
     KEYS.get_or_init(|| (0..LARGE_SET_MAX).map(|place| (key(101, place).public(), key(201, place).public())).collect())
 }
 
+/// The key under which an institution's second machine connects.
+pub fn link_key(validator: usize) -> SecretKey {
+    key(151, validator)
+}
+
 /// The signature of an institution's operator.
 pub fn signed_by_operator(code: InstitutionCode, digest: &Digest) -> (PublicKey, Signature) {
     let key = key(101, validator_of(code));

@@ -11,6 +11,8 @@ use syndic_types::hash::Digest;
 pub struct Node {
     /// The validator that it is: its own number, or the one of which it is a copy.
     pub validator: usize,
+    /// Where its institution has two machines: which of the validator's two vote keys it has. Any other node has both.
+    pub machine: Option<usize>,
     /// The core, while the process runs.
     pub core: Option<Simplex>,
     /// The disk.
@@ -50,6 +52,7 @@ impl Node {
     pub fn new(disk: Disk, validator: usize, liar: Option<Kind>, skew: i64) -> Self {
         Self {
             validator,
+            machine: None,
             core: None,
             disk,
             timers: BTreeMap::new(),
@@ -72,6 +75,11 @@ impl Node {
     /// Whether the process runs.
     pub const fn is_up(&self) -> bool {
         self.core.is_some()
+    }
+
+    /// Whether peers cannot tell it from another node.
+    pub fn has_identity_of(&self, other: &Self) -> bool {
+        (self.validator, self.machine) == (other.validator, other.machine)
     }
 
     /// The height of the last final block, 0 while the process is down.

@@ -48,7 +48,9 @@ pub struct Plan {
     pub governance: Option<u64>,
     /// How many nodes follow without being validators; they come after the validators.
     pub observers: usize,
-    /// Whether the first of them is admitted on the way, and stands for election.
+    /// The validators that have a second machine. Those nodes come after the observers.
+    pub standbys: Vec<usize>,
+    /// Whether the first observer is admitted on the way, and stands for election.
     pub admits: bool,
     /// Whether who is an epoch behind begins anew with a snapshot of another node.
     pub has_snapshots: bool,
@@ -105,6 +107,7 @@ impl Plan {
             weights: vec![1; validators],
             governance: None,
             observers: 0,
+            standbys: Vec::new(),
             admits: false,
             has_snapshots: false,
             absent: Vec::new(),
@@ -167,7 +170,35 @@ impl Plan {
         plan.outage = random.permille(100).then(|| OUTAGES[random.below(OUTAGES.len())]);
         // By a copy of the luck, so that kept seeds stay the schedules that they were.
         plan.loses_quorum = plan.imaged.is_none() && random.clone().permille(150);
-        plan
+        plan.draw_standbys(random.clone())
+    }
+
+    /// Gives one or two honest validators a standby, in some schedules that have epochs and no upgrade, image or recovery.
+    fn draw_standbys(self, mut random: Random) -> Self {
+        // The first number has decided about the recovery.
+        random.next();
+        let fits = self.parameters.epoch_length > 0
+            && self.parameters.protocol == PARAMETERS.protocol
+            && self.imaged.is_none()
+            && !self.loses_quorum;
+        if !fits || !random.permille(400) {
+            return self;
+        }
+        let mut standbys = vec![random.below(self.weights.len()), random.below(self.weights.len())];
+        standbys.dedup();
+        standbys.retain(|validator| !self.is_lying(*validator) && self.forgets != Some(*validator));
+        if standbys.is_empty() { self } else { self.with_standbys(standbys) }
+    }
+
+    /// Gives these validators a standby each. The chain then has the newest protocol from its genesis on.
+    #[must_use]
+    pub fn with_standbys(self, standbys: Vec<usize>) -> Self {
+        Self { standbys, parameters: Parameters { protocol: PROTOCOL_NEWEST, ..self.parameters }, ..self }
+    }
+
+    /// The protocol of the first epoch.
+    pub fn first_protocol(&self) -> u32 {
+        if self.standbys.is_empty() { PARAMETERS.protocol } else { PROTOCOL_NEWEST }
     }
 
     /// How many institutions there can be: the founders, and who is admitted.

@@ -72,6 +72,8 @@ pub enum Fault {
     VotedOut,
     /// A validator went on with another vote key.
     OtherVoteKey,
+    /// A standby took over.
+    TakeOver,
     /// An epoch began with a new version of the protocol.
     Upgrade,
     /// An institution that was admitted on the way had a seat.
@@ -88,7 +90,7 @@ pub enum Fault {
 
 impl Fault {
     /// Every kind.
-    pub const ALL: [Self; 39] = [
+    pub const ALL: [Self; 40] = [
         Self::Delay,
         Self::Loss,
         Self::Duplicate,
@@ -122,6 +124,7 @@ impl Fault {
         Self::Jailed,
         Self::VotedOut,
         Self::OtherVoteKey,
+        Self::TakeOver,
         Self::Upgrade,
         Self::Admitted,
         Self::Snapshot,
@@ -147,6 +150,8 @@ impl Fault {
             Self::FalseAnswer | Self::Jailed => 200,
             // One decision of many, in the schedules that have any.
             Self::VotedOut | Self::OtherVoteKey | Self::Upgrade | Self::Hold => 100,
+            // One schedule in fifteen has a standby.
+            Self::TakeOver => 200,
             // Few schedules have a node to admit, or one that is an epoch behind.
             Self::Admitted | Self::Snapshot => 400,
             _ => 25,

@@ -9,12 +9,13 @@ mod network;
 mod payments;
 mod recovery;
 mod snapshots;
+mod standbys;
 
 use super::byzantine::Kind;
 use super::checkers::{Broken, Checkers, Standing, place};
 use super::disk::{Disk, FinalBlock, Record};
 use super::ledger::Ledger;
-use super::members::{self, BEGIN};
+use super::members::{self, BEGIN, LARGE_SET_MAX};
 use super::node::Node;
 use super::plan::{EXECUTION_MAX, Imaged, Plan};
 use super::random::Random;
@@ -40,6 +41,8 @@ const LOOK_EVERY: u64 = 500;
 const ANSWER_BLOCKS: usize = 64;
 /// The longest a message takes in a network that behaves, in milliseconds.
 const CALM_DELAY: u64 = 5;
+/// The validator that the checkers see in a machine whose partner has the seat.
+const NO_VALIDATOR: usize = LARGE_SET_MAX - 1;
 
 /// What happens at a moment. Inputs are large, and the queue moves its events.
 enum Event {
@@ -88,6 +91,8 @@ pub struct World {
     pub may_stop: bool,
     /// For scenarios: whose nodes do not say that they are ready for the next epoch.
     pub unready: Vec<usize>,
+    /// For scenarios: the nodes that take over whenever they are the standby.
+    pub takes_over: Vec<usize>,
     /// What must hold.
     pub checkers: Checkers,
     /// Outputs that scenarios look at: evidence, stops and divergences, with the node.
@@ -118,10 +123,12 @@ impl World {
         let set = members::set(&plan.weights);
         let genesis = Block::genesis(members::chain(), BEGIN);
         let liar = |index| plan.liars.iter().find(|(liar, _)| *liar == index).map(|(_, kind)| *kind);
+        let mut terms = first_terms(&set, plan.parameters);
+        terms.parameters.protocol = plan.first_protocol();
         let node = |index| {
             let own_skew = liar(index).and_then(|kind: Kind| kind.skew(&plan.parameters));
             let skew = own_skew.unwrap_or_else(|| plan.skews.get(index).copied().unwrap_or(0));
-            let mut disk = Disk::new(genesis.clone(), first_terms(&set, plan.parameters));
+            let mut disk = Disk::new(genesis.clone(), terms.clone());
             disk.forgets = plan.forgets == Some(index);
             // The copy of an imaged validator comes last.
             let own = if index < plan.weights.len() + plan.observers { index } else { plan.imaged.unwrap().node };
@@ -129,7 +136,12 @@ impl World {
         };
         let copies = usize::from(plan.imaged.is_some_and(|imaged| imaged.is_beside));
         let checkers = Checkers::new(&plan, &genesis, &set);
-        let nodes: Vec<Node> = (0..plan.weights.len() + plan.observers + copies).map(node).collect();
+        let mut nodes: Vec<Node> = (0..plan.weights.len() + plan.observers + copies).map(node).collect();
+        for validator in &plan.standbys {
+            nodes[*validator].machine = Some(0);
+            let disk = Disk::new(genesis.clone(), terms.clone());
+            nodes.push(Node { machine: Some(1), ..Node::new(disk, *validator, None, 0) });
+        }
         let mut world = Self {
             sets: BTreeMap::from([(0, set.clone())]),
             told: BTreeMap::new(),
@@ -143,6 +155,7 @@ impl World {
             filter: None,
             may_stop: false,
             unready: Vec::new(),
+            takes_over: Vec::new(),
             notable: Vec::new(),
             queue: BTreeMap::new(),
             events: 0,
@@ -213,9 +226,9 @@ impl World {
         self.checkers.final_blocks.highest()
     }
 
-    /// Whether this is a second process of a validator.
+    /// Whether this is a second process with a validator's keys.
     fn is_copy(&self, node: usize) -> bool {
-        self.nodes[node].validator != node
+        self.nodes[node].validator != node && self.nodes[node].machine.is_none()
     }
 
     /// The lowest height that an honest node has; 0 while one is down.
@@ -321,7 +334,7 @@ impl World {
         let ends = host.disk.terms_of(host.epoch).ends;
         Some(Standing {
             node,
-            validator: host.validator,
+            validator: if standbys::is_on_standby(host, host.epoch) { NO_VALIDATOR } else { host.validator },
             view: place(Epoch::new(host.epoch as u64), core.view()),
             last_final: place(last.epoch, last.view),
             is_closed: last.epoch.get() == host.epoch as u64 && last.timestamp >= ends && last.height.get() > 0,

@@ -6,3 +6,4 @@ mod exhaustive;
 mod liveness;
 mod refusals;
 mod safety;
+mod standbys;

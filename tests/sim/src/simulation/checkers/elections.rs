@@ -23,6 +23,7 @@ use crate::simulation::plan::Plan;
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_types::certificate::AttestationCertificate;
 use syndic_types::epoch::EpochTerms;
+use syndic_types::families::standby;
 use syndic_types::genesis::{ElectionMethod, Parameters};
 use syndic_types::governance::Change;
 use syndic_types::hash::Digest;
@@ -46,6 +47,8 @@ struct Member {
     is_active: bool,
     /// None while it does not stand.
     vote_key: Option<PublicKey>,
+    /// The vote key of its standby.
+    standby: Option<PublicKey>,
     /// The newest version that its node knows.
     protocol: u32,
     ready: Option<u64>,
@@ -80,7 +83,8 @@ impl ElectionsChecker {
             approves: BTreeSet::from([place]),
             is_active: place < plan.weights.len(),
             vote_key: Some(members::keys()[place].0.public()),
-            protocol: members::PARAMETERS.protocol,
+            standby: None,
+            protocol: plan.first_protocol(),
             ready: None,
             asked_back: None,
             is_barred: false,
@@ -88,7 +92,7 @@ impl ElectionsChecker {
         Self {
             members: plan.weights.iter().chain(plan.admits.then_some(&0)).enumerate().map(member).collect(),
             parameters: plan.parameters,
-            protocol: members::PARAMETERS.protocol,
+            protocol: plan.first_protocol(),
             is_exact: false,
             lying: (0..plan.weights.len())
                 .filter(|place| plan.is_lying(*place))
@@ -113,6 +117,15 @@ impl ElectionsChecker {
                 let member = self.member(*by);
                 (member.ready, member.protocol) = (epoch, *protocol);
             }
+            Instruction::Standby(own) => match **own {
+                standby::Instruction::Set { by, standby: registration } => {
+                    self.member(by).standby = registration.map(|registration| registration.candidate.vote_key);
+                }
+                standby::Instruction::TakeOver { by, .. } => {
+                    let member = self.member(by);
+                    (member.vote_key, member.standby, member.ready) = (member.standby, member.vote_key, None);
+                }
+            },
             Instruction::Unjail { by } => self.member(*by).asked_back = epoch,
             Instruction::Accuse(accusation) => self.member(accusation.accused).is_barred = true,
             Instruction::Propose { changes, .. } => changes.iter().for_each(|change| match change {

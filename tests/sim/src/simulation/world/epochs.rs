@@ -2,6 +2,7 @@
 //! and its next core takes over once a quorum has attested the same.
 
 use super::World;
+use super::standbys::is_on_standby;
 use crate::simulation::byzantine::Kind;
 use crate::simulation::disk::FinalBlock;
 use crate::simulation::ledger::State;
@@ -39,7 +40,8 @@ impl World {
         let host = &self.nodes[node];
         let terms = host.disk.terms_of(epoch);
         let set = terms.set().unwrap();
-        let me = set.index_of(members::code(host.validator)).filter(|_| epoch >= host.disk.signs_from()).map(|index| {
+        let signs = epoch >= host.disk.signs_from() && !is_on_standby(host, epoch);
+        let me = set.index_of(members::code(host.validator)).filter(|_| signs).map(|index| {
             let seat = &set.validators()[usize::from(index.0)];
             let (vote_key, registered) = (members::vote_key(seat).clone(), seat.reveal.epoch);
             Me { index, vote_key, reveal: members::reveal(host.validator, registered) }

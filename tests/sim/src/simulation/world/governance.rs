@@ -13,6 +13,7 @@ use crate::simulation::totals::Fault;
 use syndic_consensus::agreement::BatchInfo;
 use syndic_types::codec::{List, Text};
 use syndic_types::evidence::{Accusation, Evidence};
+use syndic_types::families::standby;
 use syndic_types::genesis::{Candidate, PROTOCOL_NEWEST};
 use syndic_types::governance::Change;
 use syndic_types::instruction::Instruction;
@@ -38,6 +39,9 @@ impl World {
                 Instruction::Accuse(_) => self.totals.count(Fault::Barred),
                 Instruction::Transfer(_) => self.totals.count(Fault::Transfer),
                 Instruction::Hold(_) => self.totals.count(Fault::Hold),
+                Instruction::Standby(own) if matches!(**own, standby::Instruction::TakeOver { .. }) => {
+                    self.totals.count(Fault::TakeOver);
+                }
                 _ => {}
             }
             self.checkers.took_effect(epoch, instruction);
@@ -64,17 +68,18 @@ impl World {
             let is_near = self.nodes[node].liar.is_some() && self.is_connected(node, author);
             let is_validator = self.nodes[node].is_up() && self.nodes[node].validator < self.plan.institutions();
             if is_validator && (node == author || is_near) {
-                said.extend(self.readiness(node));
+                said.extend(self.readiness(node).filter(|_| self.nodes[node].machine.is_none()));
                 said.extend(self.accusation(node));
             }
         }
         said.extend(self.decision(author));
         said.extend(super::payments::drawn(batch));
         self.ledger.fill(batch, said);
+        self.fill_for_machine(author, batch);
     }
 
     /// That a validator's node is ready for the next epoch.
-    fn readiness(&self, node: usize) -> Option<Instruction> {
+    pub(super) fn readiness(&self, node: usize) -> Option<Instruction> {
         let (host, now) = (&self.nodes[node], self.clock(node));
         let (terms, by) = (host.disk.terms_of(host.epoch), members::code(host.validator));
         let epoch = terms.epoch();
@@ -91,7 +96,7 @@ impl World {
             && !self.unready.contains(&node);
         let reveal = || members::reveal(host.validator, epoch).anchor();
         // Two more get the new program in each epoch.
-        let protocol = if host.validator < 2 * (host.epoch + 1) { PROTOCOL_NEWEST } else { 1 };
+        let protocol = if host.validator < 2 * (host.epoch + 1) { PROTOCOL_NEWEST } else { self.plan.first_protocol() };
         says.then(|| Instruction::Ready { by, protocol, reveal: reveal() })
     }
 

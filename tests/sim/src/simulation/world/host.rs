@@ -45,11 +45,12 @@ impl World {
     /// A batch of an author; a few are large, of another epoch, or of an author whose clock is wrong.
     fn batch(&mut self, author: usize) -> BatchInfo {
         let digest = Digest::from_bytes(self.random.bytes());
+        let host = &self.nodes[author];
         let mut info = BatchInfo {
             digest,
-            author: members::code(author),
+            author: members::code(if host.machine.is_some() { host.validator } else { author }),
             created: self.clock(author),
-            epoch: Epoch::new(self.nodes[author].epoch as u64),
+            epoch: Epoch::new(host.epoch as u64),
             bytes: 1_000,
         };
         if self.plan.odd_permille == 0 || !self.random.permille(self.plan.odd_permille) {
@@ -158,7 +159,7 @@ impl World {
     }
 
     pub(super) fn is_reachable(&self, node: usize, peer: usize) -> bool {
-        self.nodes[peer].validator != self.nodes[node].validator
+        !self.nodes[peer].has_identity_of(&self.nodes[node])
             && self.nodes[peer].is_up()
             && self.is_connected(peer, node)
     }

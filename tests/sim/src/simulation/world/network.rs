@@ -157,8 +157,8 @@ impl World {
         let shared = Arc::new(input.clone());
         for receiver in 0..self.nodes.len() {
             // Two processes of one validator have one identity: whichever has the connection hears what it is sent.
-            let validator = self.nodes[receiver].validator;
-            let is_meant = validator != self.nodes[from].validator && only.is_none_or(|only| only == validator);
+            let host = &self.nodes[receiver];
+            let is_meant = !host.has_identity_of(&self.nodes[from]) && only.is_none_or(|only| only == host.validator);
             if !is_meant || self.filter.as_mut().is_some_and(|passes| !passes(from, receiver, input)) {
                 continue;
             }
