@@ -13,7 +13,7 @@ use crate::engine::error::StorageError;
 use crate::engine::metadata::{self, Metadata};
 use crate::engine::sorted_run::Scattered;
 use crate::engine::table::Table;
-use crate::snapshot::export::{EncodedOrigin, Origin};
+use crate::snapshot::export::EncodedOrigin;
 use crate::tables::attestations::Attestations;
 use crate::tables::block_heights::BlockHeights;
 use crate::tables::blocks::Blocks;
@@ -29,7 +29,6 @@ use syndic_ledger::Effects;
 use syndic_types::block::Block;
 use syndic_types::codec::{self, List};
 use syndic_types::numbers::{Height, Timestamp};
-use syndic_types::time_text;
 
 /// A write ends with the block that takes it over this size, because a commit may have to wait for it.
 const WRITE_BYTES: usize = 256 * 1024;
@@ -46,19 +45,6 @@ pub enum Extension {
     NotStaged,
     /// The temporary chain has another block or other roots at the origin.
     OtherChain,
-}
-
-impl Origin {
-    /// Names the missing history and what to do about it, for error messages. Internal to Syndic's crates.
-    #[doc(hidden)]
-    pub fn gap(&self) -> String {
-        format!(
-            "this node's history begins after block {} ({}); ask a node with earlier history, or set `backfill` in \
-             this node's configuration",
-            self.height,
-            time_text::utc(self.timestamp)
-        )
-    }
 }
 
 impl ChainStore {

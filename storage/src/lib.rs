@@ -5,6 +5,7 @@
 //! - a batch or a vote is on disk before the call that stores it returns;
 //! - a disk that fails is never a reason to call a block, a batch or a peer bad.
 
+mod backfill;
 mod backup;
 mod inspection;
 mod pruning;
@@ -23,6 +24,7 @@ mod engine;
 
 pub mod decoders;
 
+pub use backfill::Extension;
 pub use backup::DATA_FORMAT;
 #[doc(hidden)]
 pub use backup::record::{last_backup, record_backup};

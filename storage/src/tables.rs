@@ -20,6 +20,7 @@ pub(crate) mod journal_groups;
 pub(crate) mod receipts;
 pub(crate) mod roots;
 pub(crate) mod runs;
+pub(crate) mod staged_indexes;
 pub(crate) mod state;
 pub(crate) mod transactions;
 
