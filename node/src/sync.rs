@@ -3,3 +3,5 @@
 pub(crate) mod divergence;
 pub(crate) mod resync;
 pub(crate) mod state_sync;
+#[cfg(test)]
+pub(crate) mod test_chain;
