@@ -1,5 +1,6 @@
-//! Catching up: state sync of a new node, resync of one that fell too far behind, and the search for a divergence.
+//! Catching up: state sync, resync of a node that fell too far behind, backfill of history, and the search for a divergence.
 
+pub(crate) mod backfill;
 pub(crate) mod divergence;
 pub(crate) mod resync;
 pub(crate) mod state_sync;

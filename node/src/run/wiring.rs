@@ -9,6 +9,7 @@ use crate::steps::fetch::{Fetcher, WANTED_MAX};
 use crate::steps::persist::{BatchWriter, KEEP_QUEUE_MAX};
 use crate::steps::seal::Sealer;
 use crate::steps::serve::OpenBlocks;
+use crate::sync::backfill;
 use crate::sync::divergence;
 use crate::sync::resync;
 use crate::tasks::expiry;
@@ -180,6 +181,7 @@ pub(super) fn wire(
     pipeline::seal(sealer, waiting, stopper);
     pipeline::gossip(shared.clone(), incoming.batches, keep, stopper);
     let threads = vec![
+        backfill::start(shared.clone(), config, identity.terms.clone(), stopper).map_err(said)?,
         pipeline::keep(keeper, keep_queue, stopper).map_err(said)?,
         pipeline::listen(shared.clone(), incoming.messages, events.clone(), wanted, stopper).map_err(said)?,
         pipeline::agree(host, first, event_queue, stopper).map_err(said)?,
