@@ -88,6 +88,7 @@ mod repo {
 }
 
 mod sync {
+    mod backfill;
     mod divergence;
     mod restore;
     mod resync;
