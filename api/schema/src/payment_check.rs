@@ -346,7 +346,7 @@ pub struct RunOrderPage {
 #[json]
 #[serde(deny_unknown_fields)]
 pub struct RecentPaymentsRequest {
-    /// The payers; for collections, the credited accounts.
+    /// The payers; for collections, the credited accounts, and the creditors for the collections that await their approval.
     pub accounts: Vec<AccountText>,
     /// Whether to list incoming payments of every kind, which a collection may duplicate, instead of outgoing ones.
     #[serde(default)]
@@ -368,7 +368,7 @@ pub struct RecentPaymentsQuery {
 #[json]
 #[derive(Default)]
 pub struct RecentPaymentPage {
-    /// The lines of prepared and scheduled files and the transfers, conversions and holds of open approval requests, the
+    /// The lines of prepared and scheduled files and the payments or collections of open approval requests, the
     /// standing orders that fall due within five days, and then the payments. Returns, refunds and burns are left out.
     pub payments: Vec<KnownPayment>,
     /// Set if this node lacks history in the period: payments in blocks up to this height may be missing.

@@ -60,7 +60,8 @@ struct Checker<'a> {
     api: &'a Api,
     snapshot: &'a StateSnapshot<'a>,
     now: Timestamp,
-    pending: BTreeMap<AccountId, PendingLines>,
+    /// By the owner, and whether the orders are collections.
+    pending: BTreeMap<(AccountId, bool), PendingLines>,
 }
 
 impl Api {
@@ -130,8 +131,7 @@ impl Checker<'_> {
                     let first = Some(known_order(*owner, order, &paid.details, paid.payment, Some(paid.time)));
                     Some(KeyCheck { first, ..compared(differences(details, &paid.details), transaction) })
                 }
-                None if *kind == OrderKind::Payment => self.pending_order(*owner, order, details)?,
-                None => None,
+                None => self.pending_order(*owner, *kind, order, details)?,
             },
             Question::StandingOrder { id, terms, dates } => self.standing_order(id, terms, dates)?,
             Question::Hold { id, details } => self.hold(id, details)?,
@@ -149,19 +149,23 @@ impl Checker<'_> {
     fn pending_order(
         &mut self,
         payer: AccountId,
+        kind: OrderKind,
         order: &Order,
         wanted: &Details,
     ) -> Result<Option<KeyCheck>, Failure> {
-        let lines = match self.pending.entry(payer) {
+        // Collections wait only in approval requests, never in files.
+        let is_collection = kind == OrderKind::Collection;
+        let lines = match self.pending.entry((payer, is_collection)) {
             Entry::Occupied(read) => read.into_mut(),
             Entry::Vacant(unread) => {
                 let mut lines = PendingLines::new();
-                for (file, line) in pending_lines(self.snapshot, payer)? {
+                let stored = if is_collection { Vec::new() } else { pending_lines(self.snapshot, payer)? };
+                for (file, line) in stored {
                     let details = line_details(&line);
                     let known = known_order(payer, &line.order, &details, file.opened, None);
                     lines.entry(line.order).or_insert((known, details));
                 }
-                for requested in requested_payments(self.snapshot, payer)? {
+                for requested in requested_payments(self.snapshot, payer, kind)? {
                     if let Some((order, details)) = requested.order {
                         lines.entry(order).or_insert((requested.known, details));
                     }
@@ -175,6 +179,9 @@ impl Checker<'_> {
                 first: Some(known.clone()),
                 ..result(KeyStatus::Pending, Some(known.payment.0.transaction))
             }));
+        }
+        if is_collection {
+            return Ok(None);
         }
         let Some(payout::State::Claim(opened)) = self.payout(payout::Key::Claim(payer, order.digest()))? else {
             return Ok(None);

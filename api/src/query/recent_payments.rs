@@ -19,7 +19,7 @@ use syndic_api_schema::text::{AccountText, AssetText, DigestText, PaymentText};
 use syndic_ledger::line_details;
 use syndic_storage::{StatePrefix, StateSnapshot};
 use syndic_types::account::AccountId;
-use syndic_types::families::payment_order::{self, remittance_digest};
+use syndic_types::families::payment_order::{self, OrderKind, remittance_digest};
 use syndic_types::hash::Digest;
 use syndic_types::instruction::PaymentId;
 use syndic_types::numbers::{Height, Timestamp};
@@ -103,17 +103,21 @@ impl Api {
             Cursor::History(position) => position,
             Cursor::Pending(first) => {
                 let snapshot = self.shared.store.snapshot()?;
-                // Files of direct debits are never stored.
-                let payers: &[AccountId] = if collections { &[] } else { accounts };
-                for (index, &payer) in payers.iter().enumerate().skip(first) {
+                let kind = if collections { OrderKind::Collection } else { OrderKind::Payment };
+                for (index, &payer) in accounts.iter().enumerate().skip(first) {
                     if page.payments.len() >= PAGE_PAYMENTS {
                         return Ok(RecentPaymentPage { next: Some(Cursor::Pending(index).text()), ..page });
+                    }
+                    page.payments
+                        .extend(requested_payments(&snapshot, payer, kind)?.into_iter().map(|each| each.known));
+                    // Files of direct debits are never stored, and standing orders never collect.
+                    if collections {
+                        continue;
                     }
                     for (file, line) in pending_lines(&snapshot, payer)? {
                         let known = known_order(payer, &line.order, &line_details(&line), file.opened, None);
                         page.payments.push(KnownPayment { kind: Some(PaymentRecordKind::Payout), ..known });
                     }
-                    page.payments.extend(requested_payments(&snapshot, payer)?.into_iter().map(|each| each.known));
                     page.payments.extend(due_standing_orders(&snapshot, payer)?);
                 }
                 let head = snapshot.head();

@@ -253,20 +253,10 @@ impl Session<'_> {
 
     /// Stops if a payment of the request, or of its file, was made meanwhile under another key.
     async fn check_similar(&self, shown: &Shown) -> Result<(), Failure> {
-        let pays = |each: &AnyInstruction| {
-            matches!(
-                each,
-                AnyInstruction::Transfer(_)
-                    | AnyInstruction::Fx(_)
-                    | AnyInstruction::Hold(_)
-                    | AnyInstruction::Payout(_)
-            )
-        };
-        let (Actor::Account(payer), true) = (shown.terms.owner, shown.instructions.iter().any(pays)) else {
-            return Ok(());
-        };
+        let Actor::Account(payer) = shown.terms.owner else { return Ok(()) };
         let files: Vec<_> = releases(&shown.instructions).into_iter().map(|(id, _)| id.opened).collect();
-        requested::check(&self.client, &self.book, (payer, shown.terms.reference.as_str()), &files).await
+        requested::check(&self.client, &self.book, (payer, shown.terms.reference.as_str()), &shown.instructions, &files)
+            .await
     }
 
     async fn reject(&self, Reject { name, signing }: &Reject) -> Result<(), Failure> {

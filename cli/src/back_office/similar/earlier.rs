@@ -63,6 +63,8 @@ pub(super) struct Earlier {
     pub(super) time: Option<Timestamp>,
     /// The reference of the approval request in which it waits.
     pub(super) approval: Option<String>,
+    /// Whether it is known to be a part of a split, which has no references.
+    pub(super) is_split: bool,
 }
 
 impl Earlier {
@@ -120,6 +122,7 @@ impl Earlier {
             instruction: Some(known.payment.0.instruction),
             time: known.time.map(|time| Timestamp::new(time.0)),
             approval: known.approval,
+            is_split: known.kind == Some(PaymentRecordKind::Split),
         }
     }
 
@@ -138,6 +141,7 @@ impl Earlier {
             instruction: None,
             time: Some(Timestamp::new(paid.time.0)),
             approval: None,
+            is_split: false,
         })
     }
 
@@ -156,6 +160,7 @@ impl Earlier {
             instruction: Some(booking.payment.0.instruction),
             time: Some(Timestamp::new(booking.time.0)),
             approval: None,
+            is_split: false,
         })
     }
 }
@@ -335,7 +340,8 @@ impl Reader<'_> {
             let accounts = if is_collection { credited_by(&with_old_keys) } else { with_old_keys };
             self.read_each(accounts, None).await?;
         }
-        let accounts = if is_collection { credited.keys().copied().collect() } else { owners };
+        // A collection is booked at the credited account, but waits for approval at its creditor's.
+        let accounts = Vec::from_iter(accounts.iter().chain(credited.keys()).copied().collect::<BTreeSet<_>>());
         let add = |known: KnownPayment| {
             let is_debit = known.kind == Some(PaymentRecordKind::DirectDebit);
             self.add_recent(Earlier::of_known(known), is_debit);

@@ -42,6 +42,7 @@ fn earlier(text: &str) -> Earlier {
     let (run, row) = text.split_once(':').unwrap_or((RUN, text));
     let paid = order(0, row);
     Earlier {
+        is_split: false,
         account: paid.payer,
         counterparty: paid.payee,
         asset: paid.asset,
@@ -142,6 +143,34 @@ fn an_approval_stops_for_a_payment_with_the_same_money_and_name() {
     assert!(stops("?:x,1,11,INV-9,a", ":x,1,11,inv-9,b") && stops("?INV-9,1,11", ":x,1,11,INV-9"));
     assert!(stops("?001,1,11", "Nov:1,1,11"));
     assert!(!stops("?:x,1,11,INV-9", ":x,1,12,INV-9") && !stops("?1,1,11,,December", "Nov:1,1,11,,November"));
+}
+
+#[test]
+fn an_approval_stops_for_a_split_that_was_paid_meanwhile_but_not_for_any_equal_amount() {
+    let part = |text: &str| Earlier { is_split: true, ..earlier(text) };
+    let stops = |paid: Earlier| requested::first_repeat(&[part("?:x,1,11"), paid]).is_some();
+    assert!(stops(part(":x,1,11")));
+    assert!(!stops(part(":x,1,12")) && !stops(earlier(":x,1,11")));
+}
+
+#[test]
+fn the_approval_of_a_collection_is_compared_with_the_credits_of_its_payee() {
+    use syndic_types::families::mandate::{Action, Collect, Instruction, MandateId};
+    let id = MandateId { payer: account(1), creditor: account(2), reference: "M1".parse().unwrap() };
+    let collect = Collect {
+        payee: account(3),
+        asset: "EUR".parse().unwrap(),
+        amount: Amount::new(5),
+        order: OrderKey { run: RUN.parse().unwrap(), id: "1".parse().unwrap() },
+        end_to_end_id: None,
+        remittance: None,
+    };
+    let credited = |action: Action| -> Vec<Vec<(AccountId, AccountId)>> {
+        let questions = requested::questions(account(2), &[Instruction::Mandate(id.clone(), action).into()]);
+        questions.into_iter().map(|question| question.credited.into_iter().collect()).collect()
+    };
+    assert_eq!(credited(Action::Collect(collect)), [[(account(3), account(2))]]);
+    assert!(credited(Action::Surrender).is_empty());
 }
 
 #[test]

@@ -4,9 +4,11 @@ use super::*;
 use crate::query::stored_files::pending_lines;
 use syndic_api_schema::families::approvals::{ApprovalPage, ApprovalRequest, ApprovalStatus};
 use syndic_api_schema::families::payout::stored::{StoredFilePage, StoredFileStatus, StoredLinePage, StoredLineStatus};
-use syndic_api_schema::payment_check::KEY_CHECKS;
+use syndic_api_schema::payment_check::{KEY_CHECKS, RECENT_PAYMENTS_QUERY, RecentPaymentPage};
+use syndic_api_schema::payment_record::PaymentRecordKind;
 use syndic_api_schema::payment_status::{PENDING_PAYMENTS, REFUSED_PAYMENTS, TrackedPaymentPage};
-use syndic_types::families::{approvals, payout};
+use syndic_types::calendar::Period;
+use syndic_types::families::{approvals, mandate, payout, standing_order};
 use syndic_types::instruction::{Actor, Order, PaymentId};
 use syndic_types::receipt_tree::{ReceiptPath, receipts_root};
 use syndic_types::state::StateKey;
@@ -84,6 +86,63 @@ async fn a_request_awaits_its_key_says_why_it_is_blocked_and_is_hidden_from_its_
     assert_eq!(doors.world.get::<ApprovalRequest>(&one).await.executed_in.unwrap().0, executed.0);
     assert!(doors.world.get::<ApprovalPage>("/v1/approvals?open=true").await.requests.is_empty());
     assert_eq!(open_items(&doors.world).await, json!([]));
+}
+
+#[tokio::test]
+async fn the_splits_standing_orders_and_collections_of_a_request_count_as_pending_payments() {
+    let (mut world, owner, other) = (World::new().await, account(1), account(2));
+    let (asset, amount) = ("CZK".parse().unwrap(), Amount::new(40));
+    let parts = vec![
+        SplitPart { to: other, share: Share::BasisPoints(2_500) },
+        SplitPart { to: account(3), share: Share::Rest },
+    ];
+    let split = Instruction::Split { from: owner, asset, amount, parts: List::try_from(parts).unwrap() };
+    let standing = |reference: &str, first: Timestamp| -> Instruction {
+        let order = standing_order::StandingOrderId { payer: owner, reference: reference.parse().unwrap() };
+        let (period, remittance) = (Period::Month, "".parse().unwrap());
+        let terms = standing_order::Terms {
+            payee: other,
+            asset,
+            amount,
+            first,
+            period,
+            utc_offset: 0,
+            count: None,
+            remittance,
+        };
+        standing_order::Instruction { order, action: standing_order::Action::Create(terms) }.into()
+    };
+    let id = mandate::MandateId { payer: other, creditor: owner, reference: "M1".parse().unwrap() };
+    let order = Order { run: "r".parse().unwrap(), id: "1".parse().unwrap() };
+    let collect = mandate::Collect { payee: owner, asset, amount, order, end_to_end_id: None, remittance: None };
+    let collection: Instruction = mandate::Instruction::Mandate(id, mandate::Action::Collect(collect)).into();
+    let in_a_week = clock::now().saturating_add(7 * 24 * 3_600_000);
+    let all = [split.clone(), standing("rent", in_an_hour()), standing("later", in_a_week), collection];
+    let terms = approvals::Terms { instructions: approvals::Terms::encode_instructions(&all).unwrap(), ..terms(split) };
+    apply(&mut world, vec![approvals::Instruction::Submit { terms, by: key(9).public() }.into()]).await;
+
+    let listed = async |collections: bool| {
+        let request = json!({"accounts": [owner.to_string()], "collections": collections});
+        let (_, page): (_, RecentPaymentPage) = world.post(RECENT_PAYMENTS_QUERY, &request).await;
+        assert!(page.payments.iter().all(|each| each.approval.as_deref() == Some("office-7")), "{page:?}");
+        page.payments
+            .into_iter()
+            .map(|each| (each.kind.unwrap(), each.counterparty.0, each.amount.0))
+            .collect::<Vec<_>>()
+    };
+    let paid = [
+        (PaymentRecordKind::Split, other, 10),
+        (PaymentRecordKind::Split, account(3), 30),
+        (PaymentRecordKind::StandingOrder, other, 40),
+    ];
+    assert_eq!(listed(false).await, paid);
+    assert_eq!(listed(true).await, [(PaymentRecordKind::DirectDebit, other, 40)]);
+    let details = json!({"counterparty": other.to_string(), "asset": "CZK", "amount": "40"});
+    for (kind, expected) in [("collection", "pending"), ("order", "new")] {
+        let keys =
+            json!({"keys": [{"kind": kind, "owner": owner.to_string(), "run": "r", "id": "1", "details": details}]});
+        assert_eq!(world.post::<Value>(KEY_CHECKS, &keys).await.1["checks"][0]["status"], expected, "{kind}");
+    }
 }
 
 #[tokio::test]
