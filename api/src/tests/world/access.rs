@@ -1,6 +1,7 @@
 //! The protected API and the public listener, without their TLS: the system tests have that.
 
 mod back_office;
+mod coverage;
 mod grpc;
 mod names;
 mod pages;

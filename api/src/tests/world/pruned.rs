@@ -1,11 +1,13 @@
 //! What a node says that keeps less than everything.
 
 use super::*;
+use crate::query::Api;
+use crate::query::search::amount_term;
 use syndic_types::numbers::Height;
 use syndic_types::validator_set::ValidatorSetContent;
 
-/// A payment in each of a hundred blocks, and an epoch that ended with the third; gives their ids.
-fn with_an_old_epoch(world: &World) -> Vec<String> {
+/// A payment in each of a hundred blocks, and an epoch that ended with one of them; gives their ids.
+pub(super) fn with_an_old_epoch(world: &World, end: u64) -> Vec<String> {
     let pay = |_| {
         let payment = world.pay(1, None).verify(world.shared.chain).unwrap();
         let id = payment.id.to_string();
@@ -15,7 +17,7 @@ fn with_an_old_epoch(world: &World) -> Vec<String> {
     let ids = (0..100).map(pay).collect();
     let mut next = world.shared.epoch().terms.clone();
     next.validators = ValidatorSetContent { epoch: Epoch::new(1), ..next.validators };
-    next.after = Height::new(3);
+    next.after = Height::new(end);
     world.shared.store.save_epoch(&next).unwrap();
     ids
 }
@@ -23,7 +25,7 @@ fn with_an_old_epoch(world: &World) -> Vec<String> {
 #[tokio::test]
 async fn what_is_left_of_a_history_is_told_and_that_more_is_missing() {
     let world = World::new().await;
-    let ids = with_an_old_epoch(&world);
+    let ids = with_an_old_epoch(&world, 3);
     let path = format!("{}?limit=1000", routes::path(routes::ACCOUNT_HISTORY, &account(1).to_string()));
     let page: HistoryPage = world.get(&path).await;
     assert_eq!((page.entries.len(), page.missing_through), (100, None));
@@ -43,7 +45,7 @@ async fn what_is_left_of_a_history_is_told_and_that_more_is_missing() {
 #[tokio::test]
 async fn who_wants_events_that_are_gone_hears_it() {
     let world = World::new().await;
-    with_an_old_epoch(&world);
+    with_an_old_epoch(&world, 3);
     world.shared.store.prune(&world.shared.batches, 0, || true).unwrap();
     let status = async |cursor: &str| {
         let request = Request::builder().uri(format!("{}?after={cursor}", routes::EVENTS)).header("host", "localhost");
@@ -53,4 +55,33 @@ async fn who_wants_events_that_are_gone_hears_it() {
         assert_eq!(status(cursor).await, expected, "{cursor}");
     }
     assert!(world.problem("/v1/events?after=2:0").await.detail.contains("from 4 onwards"));
+}
+
+#[tokio::test]
+async fn the_search_index_follows_the_history_in_both_directions() {
+    let world = World::new().await;
+    with_an_old_epoch(&world, 30);
+    let (api, all) = (Api::new(world.shared.clone(), Arc::default()), Height::new(1)..Height::new(101));
+    let index = api.indexed(&all).unwrap();
+    let count = || index.find(amount_term(1), all.clone(), false, 1_000).unwrap().len();
+    assert_eq!(count(), 100);
+    // As after a backfill, the history now has blocks below the first one of the index.
+    assert_eq!((index.prune(Height::new(61), None).unwrap(), count()), (None, 40));
+    api.indexed(&all).unwrap();
+    assert_eq!(count(), 100);
+    world.shared.store.prune(&world.shared.batches, 0, || true).unwrap();
+    api.prune_index().unwrap();
+    assert_eq!(count(), 70);
+}
+
+#[tokio::test]
+async fn a_search_that_cannot_write_its_index_is_unavailable_until_it_can() {
+    let world = World::new().await;
+    with_an_old_epoch(&world, 3);
+    let (obstacle, search) = (world.shared.data.join("search"), "/v1/bookings?amount=1");
+    std::fs::write(&obstacle, "").unwrap();
+    let problem = world.problem(search).await;
+    assert!(problem.status == 503 && problem.detail.contains("its disk is full or failing"), "{problem:?}");
+    std::fs::remove_file(&obstacle).unwrap();
+    assert_eq!(world.get_text(search).await.0, StatusCode::OK);
 }
