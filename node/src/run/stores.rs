@@ -9,6 +9,7 @@ use syndic_node_core::config::Config;
 use syndic_node_core::context::protocol;
 use syndic_node_core::keys::identity::Identity;
 use syndic_node_core::keys::identity::read_genesis;
+use syndic_node_core::keys::journal;
 use syndic_node_core::keys::next_vote_key::NextKey;
 use syndic_node_core::process::run_error::RunError;
 use syndic_node_core::process::run_error::said;
@@ -36,13 +37,9 @@ impl Stores {
         // Checked before anything is bound to its chain for good.
         let founding = if ChainStore::is_there(&config.data)? { None } else { Some(read_genesis(config)?) };
         // The journal is read first: nothing below contradicts it. Whoever is no validator yet may be elected.
-        VoteJournal::finish_succession(&config.data).map_err(said)?;
-        let may_vote = identity.me.is_some() || VoteJournal::is_expected(&config.data);
-        let journal = if may_vote && !config.observe {
-            Some(VoteJournal::open(&config.data, chain_id).map_err(said)?)
-        } else {
-            None
-        };
+        journal::prepare(config)?;
+        let may_vote = identity.me.is_some() || VoteJournal::is_expected(&config.journal_directory());
+        let journal = if may_vote && !config.observe { Some(journal::open(config, chain_id)?) } else { None };
         let (chain, start) = ChainStore::open_with_cache(&config.data, chain_id, config.state_cache, || {
             founding.map_or_else(|| read_genesis(config), Ok)
         })?;
@@ -68,7 +65,7 @@ impl Stores {
         // One may have come into force just now.
         hold_to_recoveries()?;
         let in_force = recovered.map_or_else(|| epochs::resume(&chain, &identity.terms), Ok)?;
-        let next_key = Arc::new(NextKey::new(config.data.clone(), chain_id));
+        let next_key = Arc::new(NextKey::of(config, chain_id));
         let journal = match journal {
             Some((present, content)) => {
                 // The process may have ended between the election and the epoch.
