@@ -5,6 +5,7 @@ pub(super) mod consents;
 
 use crate::context::{AssetBook, GlobalArguments};
 use crate::submission::acting::{SigningArguments, act, parse};
+use crate::terminal::display_names::normalised;
 use crate::terminal::failure::Failure;
 use crate::terminal::showing::{table, text};
 use clap::{Args, Subcommand, ValueEnum};
@@ -160,7 +161,14 @@ pub(crate) async fn run(global: &GlobalArguments, command: &Account) -> Result<(
         }
         Account::Open { account, holder, label, signing } => {
             let account = new_account(account)?;
-            (Instruction::AccountOpen { account, keys: holder.keys()?, label: parse("label", label)? }, signing)
+            (
+                Instruction::AccountOpen {
+                    account,
+                    keys: holder.keys()?,
+                    label: parse("label", &normalised("label", label)?)?,
+                },
+                signing,
+            )
         }
         Account::SetKeys { account, holder, suspension, signing } => {
             let (account, keys) = (parse::<AccountId>("account", account)?, holder.keys()?);
@@ -190,9 +198,13 @@ pub(crate) async fn run(global: &GlobalArguments, command: &Account) -> Result<(
         Account::Close { account, remainder, signing } => {
             return remainder.close(global, &client, parse("account", account)?, signing).await;
         }
-        Account::Label { account, label, signing } => {
-            (Instruction::AccountLabel { account: parse("account", account)?, label: parse("label", label)? }, signing)
-        }
+        Account::Label { account, label, signing } => (
+            Instruction::AccountLabel {
+                account: parse("account", account)?,
+                label: parse("label", &normalised("label", label)?)?,
+            },
+            signing,
+        ),
     };
     act(global, &client, signing, &AssetBook::default(), vec![instruction]).await
 }

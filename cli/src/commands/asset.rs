@@ -6,6 +6,7 @@ mod policy;
 use super::account::Grade;
 use crate::context::{AssetBook, GlobalArguments, amount_text, has_protocol_4};
 use crate::submission::acting::{SigningArguments, act, parse};
+use crate::terminal::display_names::{normalised, note_similar_assets};
 use crate::terminal::failure::Failure;
 use crate::terminal::showing::{table, text};
 use clap::{Subcommand, ValueEnum};
@@ -155,8 +156,9 @@ pub(crate) async fn run(global: &GlobalArguments, command: &Asset) -> Result<(),
             return Ok(());
         }
         Asset::Policy(command) => return policy::run(global, &client, command).await,
-        Asset::Create { asset, kind, rules, signing, .. } => {
+        Asset::Create { asset, kind, name, rules, signing, .. } => {
             let (created, book) = (create(command)?, AssetBook::load(&client).await?);
+            note_similar_assets(&client.assets().await?.assets, asset, name);
             let declared = rules.declare(parse("asset", asset)?, *kind, &book)?;
             return act(
                 global,
@@ -204,7 +206,7 @@ fn create(command: &Asset) -> Result<Instruction, Failure> {
             Kind::Points | Kind::Security => AssetKind::Points,
         },
         decimals: *decimals,
-        name: parse("--name", name)?,
+        name: parse("--name", &normalised("--name", name)?)?,
         supply_max: supply_max.as_ref().map(bound).transpose()?,
         powers: Powers { freeze: if *can_freeze { Power::Now } else { Power::Never } },
     })

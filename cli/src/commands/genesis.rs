@@ -2,6 +2,7 @@
 
 use super::verify::read_genesis;
 use crate::context::GlobalArguments;
+use crate::terminal::display_names::{normalised, note_look_alikes};
 use crate::terminal::failure::Failure;
 use crate::terminal::reading;
 use crate::terminal::showing::{table, text};
@@ -163,7 +164,22 @@ pub(super) fn check_founding(genesis: &TypesGenesis, file: &Path) -> Result<usiz
         return Err(fault(format!("{} has {} decimals; the maximum is {DECIMALS_MAX}", asset.asset, asset.decimals)));
     }
     genesis.institutions.iter().try_for_each(|member| check_reveal(member.code, member.candidate)).map_err(fault)?;
+    note_confusing_names(genesis);
     syndic_client::proof_file::validators(genesis).map_err(|error| fault(error.to_string()))
+}
+
+/// Only notes them, because a genesis that an earlier release made must remain usable.
+fn note_confusing_names(genesis: &TypesGenesis) {
+    let members = || genesis.institutions.iter().map(|member| (member.code.as_str(), member.name.as_str()));
+    let assets = || genesis.assets.iter().map(|asset| (asset.asset.as_str(), asset.name.as_str()));
+    for (owner, name) in std::iter::once(("the network", genesis.name.as_str())).chain(members()).chain(assets()) {
+        if let Err(failure) = normalised(&format!("the name of {owner}"), name) {
+            crate::terminal::output::note(format_args!("note:  {}", failure.error));
+        }
+    }
+    note_look_alikes([], members());
+    note_look_alikes([], assets());
+    note_look_alikes([], assets().map(|(code, _)| (code, code)));
 }
 
 /// Refuses a reveal chain with which a validator could not lead, or not start.
@@ -223,6 +239,7 @@ fn read_founder(path: &Path) -> Result<InstitutionEntry, Failure> {
 /// Refuses a description that is unusable whoever the members are.
 pub(super) fn check_description(text: &str) -> Result<(), Failure> {
     let described: Description = toml::from_str(text).map_err(|error| Failure::usage(error.to_string().trim_end()))?;
+    normalised("name", &described.name)?;
     changed_parameters(&ParametersEntry::from(&Parameters::DEFAULT), &described.parameters).map(drop)
 }
 
@@ -241,9 +258,12 @@ pub(crate) fn make(text: &str, founders: Vec<InstitutionEntry>) -> Result<TypesG
         let founder = institutions.iter_mut().find(|institution| institution.code == *code);
         founder.ok_or_else(|| Failure::usage(format!("stakes: there is no institution {code}")))?.stake = Whole(*stake);
     }
+    for member in &mut institutions {
+        member.name = normalised(&format!("institution {}: name", member.code), &member.name)?;
+    }
     let mut file = GenesisFile {
         format: GENESIS_FORMAT.to_owned(),
-        name: described.name.clone(),
+        name: normalised("name", &described.name)?,
         created: Whole(described.created.unwrap_or_else(|| now().get())),
         parameters: changed_parameters(&ParametersEntry::from(&Parameters::DEFAULT), &described.parameters)?,
         institutions,
@@ -323,7 +343,7 @@ fn asset(described: &DescribedAsset) -> Result<AssetEntry, Failure> {
         issuer: described.issuer.clone(),
         kind: described.kind,
         decimals: described.decimals,
-        name: described.name.clone(),
+        name: normalised(&format!("asset {}: name", described.asset), &described.name)?,
         supply_max: described.supply_max.as_ref().map(|text| units(text, described.decimals)).transpose()?,
         can_freeze: described.can_freeze,
     })
@@ -339,7 +359,7 @@ fn account(described: &DescribedAccount, assets: &[DescribedAsset]) -> Result<Ac
     Ok(AccountEntry {
         account: super::account::new_account(&described.account)?.to_string(),
         keys: keys(&described.keys, described.threshold),
-        label: described.label.clone(),
+        label: normalised(&format!("account {}: label", described.account), &described.label)?,
         holdings: described.holdings.iter().map(holding).collect::<Result<_, Failure>>()?,
     })
 }
@@ -428,6 +448,14 @@ mod tests {
     }
 
     #[test]
+    fn an_existing_genesis_with_a_confusing_name_remains_valid() {
+        let text = genesis_file::to_text(&make(&description(), Vec::new()).unwrap());
+        let genesis = genesis_file::parse(&text.replace("Five banks", "Five\u{200b} banks ")).unwrap();
+        assert_eq!(genesis.name.as_str(), "Five\u{200b} banks ");
+        assert_eq!(check_founding(&genesis, Path::new("genesis.json")).unwrap(), 4);
+    }
+
+    #[test]
     fn founders_files_join_the_description() {
         let whole = make(&description(), Vec::new()).unwrap();
         let founders: Vec<InstitutionEntry> =
@@ -466,6 +494,9 @@ mod tests {
             assert!(error.contains(expected), "{error}");
         };
         check("leader_timeout", "leader_patience", "leader_patience");
+        check("Five banks", "Five banks ", "ends with a space");
+        check("Bank DD", "Bank\u{200b} DD", "institution DD: name");
+        check("Koruna", "K\u{43e}runa", "mixes Latin and Cyrillic");
         check("stake = 100", "steak = 100", "steak");
         check("reveal_links = 64\n", "", "syndic-node init");
         check("reveal_links = 64", "reveal_links = 0", "reveal_links of DD is 0");

@@ -3,6 +3,7 @@
 use super::genesis::check_reveal;
 use crate::context::{AssetBook, GlobalArguments};
 use crate::submission::acting::{SigningArguments, act, act_for_id, parse};
+use crate::terminal::display_names::{self, note_look_alikes};
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use crate::terminal::reading;
@@ -328,6 +329,9 @@ async fn changes(client: &Client, new: &New) -> Result<Vec<Change>, Failure> {
     }
     for file in &new.admit {
         let mut admission = read_institution(file)?;
+        let members = client.institutions().await?.institutions;
+        let known = members.iter().map(|member| (member.code.as_str(), member.name.as_str()));
+        note_look_alikes(known, [(admission.institution.as_str(), admission.name.as_str())]);
         if let Some(stake) = stakes.remove(&admission.institution) {
             admission.stake = stake;
         }
@@ -367,8 +371,9 @@ async fn changes(client: &Client, new: &New) -> Result<Vec<Change>, Failure> {
 fn read_institution(file: &std::path::Path) -> Result<syndic_types::governance::Admission, Failure> {
     let fault = |reason: String| Failure::usage(format!("{}: {reason}", file.display()));
     let bytes = reading::bytes(file, reading::SMALL_BYTES_MAX).map_err(|error| fault(error.to_string()))?;
-    let entry: InstitutionEntry = serde_json::from_slice(&bytes)
+    let mut entry: InstitutionEntry = serde_json::from_slice(&bytes)
         .map_err(|error| fault(error.to_string()).hint("expected an institution.json written by `syndic-node init`"))?;
+    entry.name = display_names::normalised(&format!("{}: name", file.display()), &entry.name)?;
     let admission = entry.admission().map_err(|error| fault(error.to_string()))?;
     check_reveal(admission.institution, admission.candidate).map_err(fault)?;
     Ok(admission)

@@ -4,6 +4,7 @@ use super::offer::leg;
 use crate::context::{AssetBook, GlobalArguments};
 use crate::signing::key_file;
 use crate::submission::acting::{SigningArguments, act, parse, with_reference};
+use crate::terminal::display_names::normalised;
 use crate::terminal::failure::Failure;
 use crate::terminal::showing::{table, text};
 use clap::builder::{PossibleValue, PossibleValuesParser};
@@ -139,7 +140,11 @@ impl Grant {
                 .map(|prefix| parse("--asset-prefix", prefix).map(AssetPrefixText))
                 .transpose()?,
             until: Whole(now.saturating_add(self.lasts).get()),
-            label: self.label.as_ref().map(|label| parse("--label", label).map(KeyLabelText)).transpose()?,
+            label: self
+                .label
+                .as_ref()
+                .map(|label| parse("--label", &normalised("--label", label)?).map(KeyLabelText))
+                .transpose()?,
         })
     }
 }

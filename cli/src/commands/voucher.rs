@@ -4,6 +4,7 @@ use crate::commands::offer::leg;
 use crate::context::{AssetBook, GlobalArguments, amount_text};
 use crate::coverage;
 use crate::submission::acting::{Secret, Signed, SigningArguments, act, act_signed, parse, with_reference};
+use crate::terminal::display_names::{normalised, note_similar_assets};
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use crate::terminal::showing::{table, text};
@@ -294,11 +295,12 @@ async fn make(global: &GlobalArguments, client: &Client, book: &AssetBook, creat
         issuer: parse("--issuer", &create.issuer)?,
         kind: AssetKind::Voucher,
         decimals,
-        name: parse("--name", &create.name)?,
+        name: parse("--name", &normalised("--name", &create.name)?)?,
         supply_max: supply_max.transpose().map_err(|reason| Failure::usage(format!("--supply-max: {reason}")))?,
         powers: Powers { freeze: Power::Never },
     };
     let fixed = Instruction::VoucherTerms { asset, terms: Box::new(terms) };
+    note_similar_assets(&client.assets().await?.assets, &create.asset, &create.name);
     act(global, client, &signing, book, vec![created, fixed]).await?;
     if !global.json {
         output::note(format_args!(
