@@ -27,8 +27,8 @@ use syndic_node_core::process::run_error::RunError;
 /// # Errors
 /// That is the case.
 pub fn check_user(config: &Config) -> Result<(), RunError> {
-    let owner = |store: &str| std::fs::metadata(config.data.join(store)).ok().map(|found| found.uid());
-    let other = ["chain", "batches", "journal"].into_iter().filter_map(owner).find(|user| *user != 0);
+    let stores = [config.data.join("chain"), config.data.join("batches"), config.journal_directory().join("journal")];
+    let other = stores.iter().filter_map(|store| Some(std::fs::metadata(store).ok()?.uid())).find(|user| *user != 0);
     match other {
         Some(user) if rustix::process::geteuid().is_root() => Err(RunError::Said(format!(
             "{}: the data belongs to another user, whose node could not read files created by root; run this command \

@@ -6,12 +6,14 @@ mod running;
 use serde::Serialize;
 use std::io::Write;
 use std::net::{SocketAddr, TcpListener, TcpStream, ToSocketAddrs};
+use std::path::Path;
 use std::time::{Duration, Instant};
 use syndic_api::access::{Access, credentials, inspect_certificate, real_time};
 use syndic_api_schema::node::{Membership, NodeInfo};
 use syndic_api_schema::status::Status;
 use syndic_node_core::config::Config;
 use syndic_node_core::keys::identity::Identity;
+use syndic_node_core::keys::journal::check_place;
 use syndic_node_core::process::free_space::free_bytes;
 use syndic_node_core::process::run_error::{RunError, said};
 use syndic_storage::ChainStore;
@@ -23,6 +25,8 @@ const DAY: u64 = 24 * 60 * 60 * 1000;
 /// Certificates and credentials that expire sooner get a warning.
 const EXPIRY_NOTICE: u64 = 21 * DAY;
 const GIGABYTE: u64 = 1_000_000_000;
+/// The check of a separate journal volume, which needs little space.
+const JOURNAL_DISK: &str = "journal disk";
 /// Every vote waits for a durable write, so a slower disk slows the chain.
 const SLOW_SYNC: Duration = Duration::from_millis(50);
 
@@ -61,7 +65,7 @@ pub fn execute(config: &Config, is_json: bool) -> Result<(), RunError> {
     doctor.node();
     doctor.ports();
     doctor.clock(identity.as_ref().ok());
-    doctor.disk();
+    doctor.disks();
     doctor.certificates();
     doctor.key_files();
     doctor.links(identity.as_ref().ok());
@@ -149,10 +153,20 @@ impl Doctor<'_> {
         }
     }
 
-    fn disk(&mut self) {
-        let data = &self.config.data;
+    fn disks(&mut self) {
+        let (config, journal) = (self.config, self.config.journal_directory());
+        self.disk("disk", &config.data);
+        if journal != config.data && !config.observe && !config.is_replica() {
+            match check_place(config) {
+                Ok(()) => self.disk(JOURNAL_DISK, &journal),
+                Err(error) => self.add(JOURNAL_DISK, Verdict::Failed, error.to_string()),
+            }
+        }
+    }
+
+    fn disk(&mut self, check: &str, data: &Path) {
         // An observer has no data directory before its first start.
-        let directory = data.ancestors().find(|path| path.exists()).unwrap_or(std::path::Path::new("."));
+        let directory = data.ancestors().find(|path| path.exists()).unwrap_or(Path::new("."));
         let probe = directory.join(format!("doctor-probe-{}", std::process::id()));
         let measure = || {
             let (mut file, mut times) = (std::fs::File::create_new(&probe)?, Vec::new());
@@ -169,18 +183,20 @@ impl Doctor<'_> {
         let (free, sync) = match measured {
             Ok(measured) => measured,
             Err(error) => {
-                return self.add("disk", Verdict::Failed, format!("cannot write in {}: {error}", directory.display()));
+                return self.add(check, Verdict::Failed, format!("cannot write in {}: {error}", directory.display()));
             }
         };
         let detail =
             format!("{:.1} GB free; a durable write takes {:.1} ms", free as f64 / 1e9, sync.as_secs_f64() * 1e3);
         match free {
-            _ if free < GIGABYTE / 4 => self.add("disk", Verdict::Failed, detail + ": free some space now"),
-            _ if free < 5 * GIGABYTE => self.add("disk", Verdict::Warning, detail + ": add space, or set `keep`"),
-            _ if sync > SLOW_SYNC => {
-                self.add("disk", Verdict::Warning, detail + ": every vote waits for one, so use an SSD")
+            _ if free < GIGABYTE / 4 => self.add(check, Verdict::Failed, detail + ": free some space now"),
+            _ if free < 5 * GIGABYTE && check != JOURNAL_DISK => {
+                self.add(check, Verdict::Warning, detail + ": add space, or set `keep`")
             }
-            _ => self.add("disk", Verdict::Ok, detail),
+            _ if sync > SLOW_SYNC => {
+                self.add(check, Verdict::Warning, detail + ": every vote waits for one, so use an SSD")
+            }
+            _ => self.add(check, Verdict::Ok, detail),
         }
     }
 

@@ -8,6 +8,7 @@ use syndic_consensus::recovery::RecoveryError;
 use syndic_node_core::chain::disaster_recovery::{self, LostQuorumError, Recoveries};
 use syndic_node_core::chain::epochs::EpochInForce;
 use syndic_node_core::config::Config;
+use syndic_node_core::keys::journal;
 use syndic_node_core::process::run_error::RunError;
 use syndic_node_core::process::run_error::said;
 use syndic_storage::{ChainStart, ChainStore, VoteJournal};
@@ -60,11 +61,14 @@ fn is_earlier_and_missing(config: &Config, recovery: &SignedRecovery) -> Result<
 /// The vote journal, if this node has one and the recovery leaves out nothing of it. A power cut can take blocks from
 /// the chain that the journal proves final: at the next start they are executed again.
 fn open_journal(config: &Config, recovery: &SignedRecovery) -> Result<Option<VoteJournal>, RunError> {
-    if !VoteJournal::is_expected(&config.data) {
+    if !config.observe {
+        journal::check_place(config)?;
+    }
+    if !VoteJournal::is_expected(&config.journal_directory()) {
         return Ok(None);
     }
     let content = &recovery.content;
-    let (journal, promises) = VoteJournal::open(&config.data, content.chain).map_err(said)?;
+    let (journal, promises) = journal::open(config, content.chain)?;
     if let Some(followed) = journal.followed().map_err(said)? {
         check_number(content, followed)?;
     }

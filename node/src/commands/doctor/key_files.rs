@@ -1,4 +1,4 @@
-//! The modes of the private keys for TLS.
+//! The modes of the private keys for TLS, and of the PIN file.
 
 use super::{Doctor, Verdict};
 use std::collections::BTreeSet;
@@ -14,6 +14,9 @@ impl Doctor<'_> {
         for (verdict, detail) in paths.iter().filter_map(|path| judge(path)) {
             self.add("TLS key", verdict, detail);
         }
+        if let Some((verdict, detail)) = self.config.setting_path("key_wrap_pin").and_then(|path| judge(&path)) {
+            self.add("PIN file", verdict, detail);
+        }
     }
 }
 
@@ -24,7 +27,7 @@ fn judge(path: &Path) -> Option<(Verdict, String)> {
         (Verdict::Ok, format!("{shown} has mode {mode:03o}"))
     } else {
         let detail = format!(
-            "{shown} has mode {mode:03o}, so other users can read or change it: run `chmod 600` on it, and replace the key \
+            "{shown} has mode {mode:03o}, so other users can read or change it: run `chmod 600` on it, and replace the secret \
              if they may have copied it"
         );
         (Verdict::Failed, detail)
