@@ -2,7 +2,7 @@
 //!
 //! - [`enforce`] is the one place that decides. It looks up the [`policy::Rule`] of the route, and refuses a route without one;
 //! - a handler that returns the data of several accounts narrows its answer with the caller's [`Scope`];
-//! - a reload that fails changes nothing.
+//! - a reload that fails changes no certificate, and [`Access::warnings`] reports it until one succeeds.
 
 pub mod credentials;
 
@@ -12,6 +12,7 @@ pub(crate) mod names;
 pub(crate) mod observe;
 pub(crate) mod policy;
 
+mod certificates;
 mod log;
 mod oidc;
 mod rate_limit;
@@ -20,11 +21,12 @@ mod signed_read;
 mod tls;
 
 pub use caller::{Role, Scope};
-pub use tls::{CertificateFacts, inspect_certificate};
+pub use certificates::{CertificateFacts, inspect_certificate};
 
 use axum_server::tls_rustls::RustlsConfig;
 use credentials::CredentialStore;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::collections::BTreeMap;
+use std::sync::{Mutex, PoisonError};
 use std::time::SystemTime;
 use syndic_node_core::config::{AccessConfig, Config};
 use syndic_node_core::process::run_error::{RunError, said};
@@ -66,7 +68,8 @@ pub struct Access {
     signed_reads: signed_read::SignedReads,
     log: Option<log::AccessLog>,
     pub(crate) requests: observe::RequestMetrics,
-    has_failed_reload: AtomicBool,
+    /// Why the last reload failed, if it did.
+    reload_fault: Mutex<Option<String>>,
 }
 
 impl Default for Access {
@@ -83,7 +86,7 @@ impl Default for Access {
             signed_reads: signed_read::SignedReads::since(real_time()),
             log: None,
             requests: observe::RequestMetrics::default(),
-            has_failed_reload: AtomicBool::new(false),
+            reload_fault: Mutex::default(),
         }
     }
 }
@@ -94,6 +97,19 @@ impl Access {
     /// # Errors
     /// A listener would be unprotected or unusable; the message says what to do.
     pub fn load(config: &AccessConfig) -> Result<Self, RunError> {
+        Self::load_with(config, oidc::Options::default())
+    }
+
+    /// The same with the settings that [`AccessConfig`] does not have. Internal to Syndic's crates.
+    ///
+    /// # Errors
+    /// As for [`Self::load`].
+    #[doc(hidden)]
+    pub fn load_for(config: &Config) -> Result<Self, RunError> {
+        Self::load_with(&config.access, oidc::Options::of(config).map_err(said)?)
+    }
+
+    fn load_with(config: &AccessConfig, options: oidc::Options) -> Result<Self, RunError> {
         if let Some(endpoint) = config.protected() {
             let lacks = [
                 (
@@ -120,7 +136,12 @@ impl Access {
         Ok(Self {
             config: config.clone(),
             credentials,
-            oidc: config.oidc.clone().map(oidc::Provider::new).transpose().map_err(said)?,
+            oidc: config
+                .oidc
+                .clone()
+                .map(|provider| oidc::Provider::new(provider, options))
+                .transpose()
+                .map_err(said)?,
             tls: tls.collect(),
             ..Self::default()
         })
@@ -131,23 +152,42 @@ impl Access {
     /// # Errors
     /// As for [`Self::load`], or the log can't be opened.
     pub fn open(config: &AccessConfig) -> Result<Self, RunError> {
+        Self::load(config)?.with_log()
+    }
+
+    /// The same with the settings that [`AccessConfig`] does not have. Internal to Syndic's crates.
+    ///
+    /// # Errors
+    /// As for [`Self::open`].
+    #[doc(hidden)]
+    pub fn open_for(config: &Config) -> Result<Self, RunError> {
+        Self::load_for(config)?.with_log()
+    }
+
+    fn with_log(self) -> Result<Self, RunError> {
+        let config = &self.config;
         let path = config.log.as_deref().filter(|_| config.is_protected() || config.public.is_some());
-        let access = Self::load(config)?;
-        Ok(Self { log: path.map(log::AccessLog::open).transpose().map_err(said)?, ..access })
+        let log = path.map(log::AccessLog::open).transpose().map_err(said)?;
+        Ok(Self { log, ..self })
     }
 
     /// Reads the certificates that a new configuration names and the credentials again, and reopens the access log. Open
     /// connections stay open.
     ///
     /// # Errors
-    /// A file can't be used. All certificates are then as before.
+    /// A file can't be used, or a new certificate is not valid now. All certificates are then as before.
     pub fn reload(&self, config: &AccessConfig) -> Result<(), RunError> {
         self.log.iter().for_each(log::AccessLog::reopen);
         let listeners: Vec<Listener> = self.tls.iter().map(|(listener, _)| *listener).collect();
         let loaded = load_tls(config, &listeners)?;
+        let objection = self.tls.iter().zip(&loaded).find_map(|((_, tls), (_, next))| tls.objection(next, real_time()));
+        if let Some(objection) = objection {
+            return Err(said(objection));
+        }
         if self.config.is_protected() {
             self.credentials.reload().map_err(said)?;
         }
+        self.oidc.as_ref().map_or(Ok(()), oidc::Provider::reload).map_err(said)?;
         self.tls.iter().zip(loaded).for_each(|((_, tls), (_, loaded))| tls.replace(loaded));
         Ok(())
     }
@@ -163,11 +203,65 @@ impl Access {
 
     /// Records for the metrics whether the node's last reload succeeded.
     pub fn note_reload(&self, has_succeeded: bool) {
-        self.has_failed_reload.store(!has_succeeded, Ordering::Relaxed);
+        self.note_reload_fault((!has_succeeded).then(|| "the cause is in the log".to_owned()));
     }
 
+    /// Records why the node's last reload failed, or that it succeeded. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn note_reload_fault(&self, fault: Option<String>) {
+        *self.reload_fault.lock().unwrap_or_else(PoisonError::into_inner) = fault;
+    }
+
+    fn reload_fault(&self) -> Option<String> {
+        self.reload_fault.lock().unwrap_or_else(PoisonError::into_inner).clone()
+    }
+
+    /// The credentials file is reloaded whenever it changes, so its damage counts too.
     pub(crate) fn has_failed_reload(&self) -> bool {
-        self.has_failed_reload.load(Ordering::Relaxed)
+        self.reload_fault().is_some() || self.credentials_fault().is_some()
+    }
+
+    fn credentials_fault(&self) -> Option<String> {
+        self.config.is_protected().then(|| self.credentials.fault()).flatten()
+    }
+
+    /// Why clients can't use a listener's certificates now. A node starts all the same, because it must vote. Internal to
+    /// Syndic's crates.
+    #[doc(hidden)]
+    pub fn certificate_fault(&self) -> Option<String> {
+        self.tls.iter().find_map(|(_, tls)| tls.fault(real_time()))
+    }
+
+    /// Faults that lock clients out, now or after a restart, each with a constant key. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn warnings(&self) -> Vec<(String, String)> {
+        let reload = self.reload_fault().map(|fault| format!("the node refused its last reload: {fault}"));
+        let credentials =
+            self.credentials_fault().map(|fault| format!("the node keeps the credentials that it last read: {fault}"));
+        let all = [
+            ("reload", reload),
+            ("credentials", credentials),
+            ("certificate", self.certificate_fault()),
+            ("oidc", self.oidc.as_ref().and_then(oidc::Provider::fault)),
+        ];
+        all.into_iter().filter_map(|(key, text)| Some((key.to_owned(), text?))).collect()
+    }
+
+    /// The name and expiry of each token and client certificate name. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn credential_expiries(&self) -> Vec<(String, Timestamp)> {
+        if self.config.is_protected() { self.credentials.expiries() } else { Vec::new() }
+    }
+
+    /// When the CA beside the node's certificate (`node`) and `tls_client_ca` (`client`) expire. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn authority_expiries(&self) -> Vec<(&'static str, Timestamp)> {
+        let mut earliest: BTreeMap<&'static str, Timestamp> = BTreeMap::new();
+        let all = self.tls.iter().flat_map(|(_, tls)| tls.authority_expiries());
+        for (name, expires) in all.filter_map(|(name, expires)| Some((name, expires?))) {
+            earliest.entry(name).and_modify(|known| *known = expires.min(*known)).or_insert(expires);
+        }
+        earliest.into_iter().collect()
     }
 
     /// The name of each listener with TLS, and when its certificate chain expires.

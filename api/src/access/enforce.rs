@@ -117,9 +117,7 @@ impl Gate {
         let enter = |caller: &String, limit| is_long.then(|| self.open.open(caller.clone(), limit)).transpose();
         let ((presented, caller), open) = match self.listener {
             Listener::Metrics if !rule.is_some_and(|Rule(right, ..)| right == Right::Monitor) => {
-                return Err(Failure::not_found(
-                    "the metrics listener serves only /metrics, /health/live and /health/ready",
-                ));
+                return Err(Failure::not_found("the metrics listener serves only /metrics and /health/*"));
             }
             Listener::Local | Listener::Metrics => {
                 self.await_height(request.headers()).await?;

@@ -11,7 +11,7 @@ use prometheus::core::Collector;
 use prometheus::proto::MetricFamily;
 use prometheus::{HistogramOpts, HistogramVec, IntCounterVec, Opts};
 use serde::Serialize;
-use std::net::IpAddr;
+use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
 use std::time::Instant;
 use syndic_node_core::process::latencies::BUCKETS;
@@ -101,9 +101,33 @@ pub(super) fn client_of(access: &Access, listener: Listener, request: &Request) 
     // Each proxy appends the address that it saw. What stands before the first stranger is that stranger's own claim.
     let mut hops = lines.flat_map(|line| line.as_bytes().rsplit(|byte| *byte == b','));
     while public.is_some_and(|public| public.proxies.contains(&client))
-        && let Some(hop) = hops.next().and_then(|hop| std::str::from_utf8(hop).ok()?.trim().parse::<IpAddr>().ok())
+        && let Some(hop) = hops.next().and_then(forwarded_address)
     {
         client = hop.to_canonical();
     }
     Some(client)
+}
+
+/// An item of X-Forwarded-For. Some proxies, such as Azure Application Gateway, add the port.
+fn forwarded_address(hop: &[u8]) -> Option<IpAddr> {
+    let text = std::str::from_utf8(hop).ok()?.trim();
+    let bare = text.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')).unwrap_or(text);
+    bare.parse().ok().or_else(|| text.parse::<SocketAddr>().ok().map(|address| address.ip()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_forwarded_address_may_have_a_port() {
+        let read = |text: &str| forwarded_address(text.as_bytes()).map(|address| address.to_string());
+        for text in ["192.0.2.8", " 192.0.2.8:51234"] {
+            assert_eq!(read(text).as_deref(), Some("192.0.2.8"));
+        }
+        for text in ["2001:db8::1", "[2001:db8::1]", "[2001:db8::1]:443"] {
+            assert_eq!(read(text).as_deref(), Some("2001:db8::1"));
+        }
+        assert_eq!(["unknown", "192.0.2.8:x", ""].map(read), [None, None, None]);
+    }
 }

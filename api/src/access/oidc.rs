@@ -1,21 +1,23 @@
 //! JWTs of an OpenID Connect provider as credentials.
 //!
-//! - the keys come from the configured issuer only, never from a token; no symmetric algorithm is accepted;
+//! - the keys come from the configured issuer or key file only, never from a token; no symmetric algorithm is accepted;
 //! - issuer, audience, subject and expiry are required, and a token without a role and a scope may do nothing;
-//! - the provider is asked at most once in [`FETCH_PAUSE`]; while it is down, the keys known so far stay in use.
+//! - the provider is asked at most once in [`FETCH_PAUSE`]; while it is down or lists no usable key, the keys known so far stay in use.
 
+mod claims;
 mod ring_provider;
 
 use super::caller::{Role, Scope, forbidden, unauthenticated};
 use crate::server::error::Failure;
 use jsonwebtoken::errors::ErrorKind;
 use jsonwebtoken::jwk::{Jwk, PublicKeyUse};
-use jsonwebtoken::{DecodingKey, Validation};
+use jsonwebtoken::{AlgorithmFamily, DecodingKey, Validation};
 use serde_json::Value;
+use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 use syndic_api_schema::problem::ProblemKind;
-use syndic_node_core::config::{OidcConfig, is_secure_url};
+use syndic_node_core::config::{Config, OidcConfig, is_secure_url};
 
 /// The least time between two requests for the keys, whatever key ids callers make up.
 const FETCH_PAUSE: Duration = Duration::from_secs(5);
@@ -29,8 +31,35 @@ const LEEWAY_SECONDS: u64 = 5;
 /// The provider's signing keys, each with its id.
 type Keys = Arc<Vec<(Option<String>, DecodingKey)>>;
 
+/// The settings that [`OidcConfig`] does not have.
+#[derive(Default)]
+pub(super) struct Options {
+    default_scope: Option<Scope>,
+    proxy: Option<reqwest::Proxy>,
+    key_file: Option<PathBuf>,
+}
+
+impl Options {
+    pub(super) fn of(config: &Config) -> Result<Self, String> {
+        let optional = |key: &str| Some(config.setting(key)).filter(|text| !text.is_empty());
+        let default_scope = optional("oidc_default_scope").map(str::parse::<Scope>).transpose();
+        let default_scope =
+            default_scope.map_err(|reason| config.bad_setting("oidc_default_scope", reason).to_string())?;
+        // Only requests with TLS: a plain one is for loopback, and must not leave the machine. The URL may have a password.
+        let proxy = optional("oidc_proxy").map(|url| {
+            let is_http = url.starts_with("http://") || url.starts_with("https://");
+            let proxy = reqwest::Proxy::https(url).ok().filter(|_| is_http);
+            proxy.ok_or("`oidc_proxy`: expected a URL such as http://proxy.example:3128")
+        });
+        Ok(Self { default_scope, proxy: proxy.transpose()?, key_file: config.setting_path("oidc_keys") })
+    }
+}
+
 pub(super) struct Provider {
     config: OidcConfig,
+    options: Options,
+    /// Why the last attempt to get the keys failed, if it did.
+    fault: Mutex<Option<String>>,
     http: reqwest::Client,
     keys: Mutex<Option<(Instant, Keys)>>,
     /// When the keys were last asked for. Locked while they are.
@@ -38,18 +67,51 @@ pub(super) struct Provider {
 }
 
 impl Provider {
-    pub(super) fn new(config: OidcConfig) -> Result<Self, String> {
+    pub(super) fn new(config: OidcConfig, options: Options) -> Result<Self, String> {
         ring_provider::install();
         let _ = rustls::crypto::ring::default_provider().install_default();
         let mut http =
             reqwest::Client::builder().timeout(FETCH_TIMEOUT).no_proxy().redirect(reqwest::redirect::Policy::none());
+        if let Some(proxy) = options.proxy.clone() {
+            http = http.proxy(proxy);
+        }
         if let Some(path) = &config.ca {
             let fault = |error: &dyn std::fmt::Display| format!("oidc_ca {}: {error}", path.display());
             let pem = std::fs::read(path).map_err(|error| fault(&error))?;
             http = http.tls_certs_only(reqwest::Certificate::from_pem_bundle(&pem).map_err(|error| fault(&error))?);
         }
         let http = http.build().map_err(|error| format!("cannot create the client for `oidc_issuer`: {error}"))?;
-        Ok(Self { config, http, keys: Mutex::default(), last_fetch: tokio::sync::Mutex::default() })
+        let last_fetch = tokio::sync::Mutex::default();
+        let provider = Self { config, options, fault: Mutex::default(), http, keys: Mutex::default(), last_fetch };
+        provider.reload()?;
+        Ok(provider)
+    }
+
+    /// Reads the key file again, if there is one.
+    pub(super) fn reload(&self) -> Result<(), String> {
+        if let Some(path) = &self.options.key_file {
+            self.take(Ok(keys_in_file(path)?));
+        }
+        Ok(())
+    }
+
+    pub(super) fn fault(&self) -> Option<String> {
+        self.fault.lock().unwrap_or_else(PoisonError::into_inner).clone()
+    }
+
+    fn take(&self, fetched: Result<Keys, String>) {
+        let fault = match fetched {
+            Ok(keys) => {
+                *self.keys.lock().unwrap_or_else(PoisonError::into_inner) = Some((Instant::now(), keys));
+                None
+            }
+            Err(reason) => {
+                let fault = format!("cannot fetch the signing keys of {}: {reason}", self.config.issuer);
+                tracing::warn!("{fault}");
+                Some(fault)
+            }
+        };
+        *self.fault.lock().unwrap_or_else(PoisonError::into_inner) = fault;
     }
 
     /// The subject, role and scope of a valid token.
@@ -68,7 +130,10 @@ impl Provider {
         let mut reason = "no key of the provider has signed it";
         for (_, key) in keys.iter().filter(|(id, _)| header.kid.is_none() || *id == header.kid) {
             match jsonwebtoken::decode::<Value>(token, key, &validation) {
-                Ok(token) => return self.grant(&token.claims),
+                Ok(token) => {
+                    return claims::grant(&self.config, self.options.default_scope.as_ref(), &token.claims)
+                        .map_err(forbidden);
+                }
                 Err(error) => match error.kind() {
                     ErrorKind::ExpiredSignature => reason = "it has expired",
                     ErrorKind::ImmatureSignature => reason = "it is not valid yet",
@@ -80,24 +145,6 @@ impl Provider {
             }
         }
         Err(invalid(reason))
-    }
-
-    fn grant(&self, claims: &Value) -> Result<(String, Role, Scope), Failure> {
-        let OidcConfig { role_claim, scope_claim, .. } = &self.config;
-        let texts = |name: &str| -> Vec<&str> {
-            // A claim's own name may have dots, as in `https://bank.example/role`.
-            let nested = || name.split('.').try_fold(claims, |value, part| value.get(part));
-            match claims.get(name).or_else(nested) {
-                Some(Value::Array(items)) => items.iter().filter_map(Value::as_str).collect(),
-                other => other.and_then(Value::as_str).into_iter().collect(),
-            }
-        };
-        let role = texts(role_claim).into_iter().filter_map(|name| name.parse::<Role>().ok()).max();
-        let role = role.ok_or_else(|| forbidden(format!("the JWT's claim `{role_claim}` names no role")))?;
-        let scope = texts(scope_claim).join(",").parse();
-        let scope =
-            scope.map_err(|_| forbidden(format!("the JWT's claim `{scope_claim}` is missing or not a scope")))?;
-        Ok((texts("sub").concat(), role, scope))
     }
 
     /// The keys, fetched again if they are old or lack an id.
@@ -115,10 +162,7 @@ impl Provider {
         };
         if last_fetch.is_none_or(|at| at.elapsed() >= FETCH_PAUSE) {
             *last_fetch = Some(Instant::now());
-            match self.fetch().await {
-                Ok(keys) => *self.keys.lock().unwrap_or_else(PoisonError::into_inner) = Some((Instant::now(), keys)),
-                Err(reason) => tracing::warn!("cannot fetch the signing keys of {}: {reason}", self.config.issuer),
-            }
+            self.take(self.fetch().await);
             *last_fetch = Some(Instant::now());
         }
         known().map(|(_, keys)| keys).ok_or_else(|| {
@@ -128,6 +172,9 @@ impl Provider {
     }
 
     async fn fetch(&self) -> Result<Keys, String> {
+        if let Some(path) = &self.options.key_file {
+            return keys_in_file(path);
+        }
         let issuer = &self.config.issuer;
         let discovery = self.get(&format!("{}/.well-known/openid-configuration", issuer.trim_end_matches('/'))).await?;
         if discovery.get("issuer").and_then(Value::as_str) != Some(issuer) {
@@ -135,13 +182,7 @@ impl Provider {
         }
         let url = discovery.get("jwks_uri").and_then(Value::as_str).filter(|url| is_secure_url(url));
         let set = self.get(url.ok_or("its discovery document has no `jwks_uri` with TLS")?).await?;
-        // A key of an unknown kind does not spoil the others.
-        let keys = set.get("keys").and_then(Value::as_array).into_iter().flatten().filter_map(|key| {
-            let key: Jwk = serde_json::from_value(key.clone()).ok()?;
-            let signs = matches!(key.common.public_key_use, None | Some(PublicKeyUse::Signature));
-            Some((key.common.key_id.clone(), DecodingKey::from_jwk(&key).ok().filter(|_| signs)?))
-        });
-        Ok(Arc::new(keys.collect()))
+        keys_in(&set)
     }
 
     async fn get(&self, url: &str) -> Result<Value, String> {
@@ -159,5 +200,73 @@ impl Provider {
             }
         }
         serde_json::from_slice(&bytes).map_err(|error| format!("{url}: {error}"))
+    }
+}
+
+fn keys_in_file(path: &Path) -> Result<Keys, String> {
+    let failed =
+        |reason: String| format!("oidc_keys {}: {reason}; save the provider's JWKS document there", path.display());
+    let bytes = std::fs::read(path).map_err(|error| failed(error.to_string()))?;
+    let set: Value = serde_json::from_slice(&bytes).map_err(|error| failed(error.to_string()))?;
+    keys_in(&set).map_err(failed)
+}
+
+/// The signing keys of a JWKS document; at least one. A key of an unknown kind does not spoil the others.
+fn keys_in(set: &Value) -> Result<Keys, String> {
+    let keys = set.get("keys").and_then(Value::as_array).into_iter().flatten().filter_map(|key| {
+        let key: Jwk = serde_json::from_value(key.clone()).ok()?;
+        let signs = matches!(key.common.public_key_use, None | Some(PublicKeyUse::Signature));
+        let usable = DecodingKey::from_jwk(&key).ok().filter(|key| signs && key.family() != AlgorithmFamily::Hmac)?;
+        Some((key.common.key_id.clone(), usable))
+    });
+    let keys: Vec<_> = keys.collect();
+    if keys.is_empty() { Err("the key set has no usable signing key".to_owned()) } else { Ok(Arc::new(keys)) }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::io::{BufRead, BufReader};
+
+    fn provider(issuer: &str, line: &str) -> Result<Provider, String> {
+        let text = format!("institution = 'YZ'\noidc_issuer = '{issuer}'\noidc_audience = 'syndic'\n{line}");
+        let config = Config::parse(Path::new("/n/node.toml"), &text).unwrap();
+        Provider::new(config.access.oidc.clone().unwrap(), Options::of(&config)?)
+    }
+
+    #[tokio::test]
+    async fn a_document_without_a_usable_key_never_replaces_the_known_keys() {
+        let directory = tempfile::tempdir().unwrap();
+        let file = directory.path().join("keys.json");
+        let start = || provider("https://id.invalid", &format!("oidc_keys = '{}'", file.display()));
+        let good =
+            format!(r#"{{"keys": [{{"kty": "OKP", "kid": "a", "crv": "Ed25519", "x": "{}"}}]}}"#, "A".repeat(43));
+        std::fs::write(&file, &good).unwrap();
+        let running = start().unwrap();
+        for bad in ["", r#"{"error": "later"}"#, r#"{"keys": []}"#, r#"{"keys": [{"kty": "oct", "k": "c2VjcmV0"}]}"#] {
+            std::fs::write(&file, bad).unwrap();
+            assert!(start().is_err() && running.reload().is_err(), "{bad}");
+            *running.last_fetch.lock().await = None;
+            assert_eq!(running.keys_with(Some("other")).await.ok().map(|keys| keys.len()), Some(1), "{bad}");
+            assert!(running.fault().is_some());
+        }
+        std::fs::write(&file, good).unwrap();
+        running.reload().unwrap();
+        assert_eq!(running.fault(), None);
+    }
+
+    #[tokio::test]
+    async fn the_provider_is_reached_through_the_proxy() {
+        let [issuer, proxy] = [(); 2].map(|()| std::net::TcpListener::bind("127.0.0.1:0").unwrap());
+        let (issuer, address) = (issuer.local_addr().unwrap(), proxy.local_addr().unwrap());
+        let (sender, asked) = std::sync::mpsc::sync_channel(1);
+        std::thread::spawn(move || {
+            let (stream, _) = proxy.accept().unwrap();
+            sender.send(BufReader::new(&stream).lines().next().unwrap().unwrap()).unwrap();
+        });
+        let issuer_url = format!("https://{issuer}");
+        assert!(provider(&issuer_url, &format!("oidc_proxy = 'http://{address}'")).unwrap().fetch().await.is_err());
+        assert_eq!(asked.recv_timeout(Duration::from_secs(60)).unwrap(), format!("CONNECT {issuer} HTTP/1.1"));
+        assert!(provider(&issuer_url, "oidc_proxy = 'proxy'").is_err());
     }
 }

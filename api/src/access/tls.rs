@@ -4,81 +4,43 @@
 //! trusted is decided for each request: so a bad one gets a problem document, and an expiry or a new `tls_client_ca` also
 //! binds connections that are open.
 
+use super::certificates::{PemFile, names_of};
 use axum_server::tls_rustls::RustlsConfig;
 use rustls::client::danger::HandshakeSignatureValid;
 use rustls::pki_types::pem::PemObject;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, UnixTime};
-use rustls::server::WebPkiClientVerifier;
 use rustls::server::danger::{ClientCertVerified, ClientCertVerifier};
+use rustls::server::{ParsedCertificate, WebPkiClientVerifier};
 use rustls::{DigitallySignedStruct, DistinguishedName, RootCertStore, ServerConfig, SignatureScheme};
 use std::path::Path;
 use std::sync::{Arc, Mutex, PoisonError};
 use syndic_node_core::config::CertificateFiles;
 use syndic_types::numbers::Timestamp;
-use x509_parser::extensions::GeneralName;
-
-/// What a certificate says.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct CertificateFacts {
-    /// Its common names and DNS names.
-    pub names: Vec<String>,
-    /// When it expires.
-    pub expires: Timestamp,
-}
-
-fn facts_of(certificate: &[u8]) -> Result<CertificateFacts, String> {
-    let (_, parsed) =
-        x509_parser::parse_x509_certificate(certificate).map_err(|error| format!("invalid certificate: {error}"))?;
-    let common = parsed.subject().iter_common_name().filter_map(|name| name.as_str().ok());
-    let alternatives = parsed.subject_alternative_name().ok().flatten();
-    let dns = alternatives.iter().flat_map(|names| &names.value.general_names).filter_map(|name| match name {
-        GeneralName::DNSName(name) => Some(*name),
-        _ => None,
-    });
-    let seconds = u64::try_from(parsed.validity().not_after.timestamp()).unwrap_or_default();
-    let names = common.chain(dns).map(str::to_owned).collect();
-    Ok(CertificateFacts { names, expires: Timestamp::new(seconds.saturating_mul(1000)) })
-}
-
-fn certificates(path: &Path) -> Result<Vec<CertificateDer<'static>>, String> {
-    let found = CertificateDer::pem_file_iter(path).and_then(Iterator::collect::<Result<Vec<_>, _>>);
-    match found.map_err(|error| format!("{}: {error}", path.display()))? {
-        found if found.is_empty() => Err(format!("{}: the file contains no certificate in PEM form", path.display())),
-        found => Ok(found),
-    }
-}
-
-/// The names of the first certificate in a PEM file, and the earliest expiry of all that it contains.
-///
-/// # Errors
-/// The file can't be read, or holds no certificate.
-pub fn inspect_certificate(path: &Path) -> Result<CertificateFacts, String> {
-    let all = certificates(path)?.iter().map(|each| facts_of(each)).collect::<Result<Vec<_>, _>>();
-    let all = all.map_err(|reason| format!("{}: {reason}", path.display()))?;
-    let expires = all.iter().map(|facts| facts.expires).min().unwrap_or_default();
-    Ok(CertificateFacts { names: all.into_iter().next().map(|facts| facts.names).unwrap_or_default(), expires })
-}
 
 /// The files of a listener, read and checked.
 #[derive(Clone)]
 pub(super) struct Loaded {
     server: Arc<ServerConfig>,
     clients: Option<Arc<dyn ClientCertVerifier>>,
-    expires: Timestamp,
+    chain: PemFile,
+    client_ca: Option<PemFile>,
+    /// The CA of `syndic-node certificate`, if it lies beside the chain.
+    own_ca: Option<PemFile>,
 }
 
 impl Loaded {
     pub(super) fn read(files: &CertificateFiles, client_ca: Option<&Path>) -> Result<Self, String> {
         let provider = Arc::new(rustls::crypto::ring::default_provider());
-        let verifier = |path: &Path| {
+        let client_ca_file = client_ca.map(PemFile::read).transpose()?;
+        let verifier = |(path, file): (&Path, &PemFile)| {
             let mut roots = RootCertStore::empty();
-            roots.add_parsable_certificates(certificates(path)?);
+            roots.add_parsable_certificates(file.certificates.clone());
             let built = WebPkiClientVerifier::builder_with_provider(Arc::new(roots), provider.clone()).build();
             built.map_err(|error| format!("{}: {error}", path.display()))
         };
-        let clients = client_ca.map(verifier).transpose()?;
+        let clients = client_ca.zip(client_ca_file.as_ref()).map(verifier).transpose()?;
         let hint = "create one with `syndic-node certificate new --host NAME`";
-        let chain = certificates(&files.chain).map_err(|reason| format!("TLS certificate {reason}; {hint}"))?;
+        let chain = PemFile::read(&files.chain).map_err(|reason| format!("TLS certificate {reason}; {hint}"))?;
         let key = PrivateKeyDer::from_pem_file(&files.key)
             .map_err(|error| format!("TLS key {}: {error}; expected an unencrypted PEM key", files.key.display()))?;
         let builder = ServerConfig::builder_with_provider(provider.clone()).with_safe_default_protocol_versions();
@@ -87,11 +49,22 @@ impl Loaded {
             Some(clients) => builder.with_client_cert_verifier(Arc::new(PossessionOnly(clients.clone()))),
             None => builder.with_no_client_auth(),
         };
-        let mut server = builder.with_single_cert(chain, key).map_err(|error| {
+        let mut server = builder.with_single_cert(chain.certificates.clone(), key).map_err(|error| {
             format!("the TLS key {} cannot be used with {}: {error}", files.key.display(), files.chain.display())
         })?;
         server.alpn_protocols = vec![b"http/1.1".to_vec()];
-        Ok(Self { server: Arc::new(server), clients, expires: inspect_certificate(&files.chain)?.expires })
+        let own_ca = PemFile::read(&files.chain.with_file_name("ca.pem")).ok();
+        Ok(Self { server: Arc::new(server), clients, chain, client_ca: client_ca_file, own_ca })
+    }
+
+    /// Why clients can't use it at a time. Certificates that `present` has too are not judged.
+    fn fault(&self, now: Timestamp, present: Option<&Self>) -> Option<String> {
+        let is_new =
+            |file: &PemFile, old: Option<&PemFile>| old.is_none_or(|old| old.certificates != file.certificates);
+        let chain = Some(&self.chain).filter(|file| is_new(file, present.map(|present| &present.chain)));
+        let present_ca = present.and_then(|present| present.client_ca.as_ref());
+        let client_ca = self.client_ca.as_ref().filter(|file| is_new(file, present_ca));
+        chain.and_then(|file| file.chain_fault(now)).or_else(|| client_ca?.authority_fault(now))
     }
 
     fn for_grpc(&self) -> Arc<ServerConfig> {
@@ -130,7 +103,25 @@ impl Tls {
     }
 
     pub(super) fn expires(&self) -> Timestamp {
-        self.loaded.lock().unwrap_or_else(PoisonError::into_inner).expires
+        self.loaded.lock().unwrap_or_else(PoisonError::into_inner).chain.expires()
+    }
+
+    /// When the node's own CA and the clients' CA expire.
+    pub(super) fn authority_expiries(&self) -> [(&'static str, Option<Timestamp>); 2] {
+        let loaded = self.loaded.lock().unwrap_or_else(PoisonError::into_inner);
+        [("node", &loaded.own_ca), ("client", &loaded.client_ca)]
+            .map(|(name, file)| (name, file.as_ref().map(PemFile::expires)))
+    }
+
+    /// Why clients can't use the present certificates.
+    pub(super) fn fault(&self, now: Timestamp) -> Option<String> {
+        self.loaded.lock().unwrap_or_else(PoisonError::into_inner).fault(now, None)
+    }
+
+    /// Why other certificates must not replace the present ones.
+    pub(super) fn objection(&self, next: &Loaded, now: Timestamp) -> Option<String> {
+        let present = self.loaded.lock().unwrap_or_else(PoisonError::into_inner);
+        next.fault(now, Some(&*present))
     }
 
     /// The names of a client's certificate, if its chain is trusted now.
@@ -140,6 +131,11 @@ impl Tls {
         let (Some(clients), Some((own, issuers))) = (clients, chain.split_first()) else {
             return Err("this node accepts no client certificates".to_owned());
         };
+        if is_unreadable(own) {
+            return Err("it is malformed or not X.509 version 3: issue it again with an extension, such as \
+                        extendedKeyUsage=clientAuth"
+                .to_owned());
+        }
         clients.verify_client_cert(own, issuers, UnixTime::now()).map_err(|error| match error {
             rustls::Error::InvalidCertificate(rustls::CertificateError::ExpiredContext { .. }) => {
                 "it has expired".into()
@@ -149,8 +145,14 @@ impl Tls {
             ) => "its issuer is not in this node's `tls_client_ca`".into(),
             other => other.to_string(),
         })?;
-        Ok(facts_of(own)?.names)
+        names_of(own)
     }
+}
+
+/// The TLS library can't check a signature with such a certificate. The handshake goes on without that check, so that the
+/// client gets a problem document; [`Tls::verify_client`] never accepts the certificate.
+fn is_unreadable(certificate: &CertificateDer<'_>) -> bool {
+    ParsedCertificate::try_from(certificate).is_err()
 }
 
 /// Asks for a certificate without requiring one, and checks only the handshake's signature.
@@ -181,6 +183,9 @@ impl ClientCertVerifier for PossessionOnly {
         certificate: &CertificateDer<'_>,
         signature: &DigitallySignedStruct,
     ) -> Result<HandshakeSignatureValid, rustls::Error> {
+        if is_unreadable(certificate) {
+            return Ok(HandshakeSignatureValid::assertion());
+        }
         self.0.verify_tls12_signature(message, certificate, signature)
     }
 
@@ -190,6 +195,9 @@ impl ClientCertVerifier for PossessionOnly {
         certificate: &CertificateDer<'_>,
         signature: &DigitallySignedStruct,
     ) -> Result<HandshakeSignatureValid, rustls::Error> {
+        if is_unreadable(certificate) {
+            return Ok(HandshakeSignatureValid::assertion());
+        }
         self.0.verify_tls13_signature(message, certificate, signature)
     }
 

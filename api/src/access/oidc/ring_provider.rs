@@ -59,6 +59,8 @@ impl Verifier<Vec<u8>> for RingVerifier {
     fn verify(&self, message: &[u8], signature: &Vec<u8>) -> Result<(), signature::Error> {
         let is_valid = match (self.scheme, self.key.kind()) {
             (Scheme::Rsa(parameters), DecodingKeyKind::RsaModulusExponent { n, e }) => {
+                // Some providers put a zero byte in front (RFC 7518, section 6.3.1.1).
+                let (n, e) = (without_leading_zeros(n), without_leading_zeros(e));
                 RsaPublicKeyComponents { n, e }.verify(parameters, message, signature).is_ok()
             }
             (Scheme::Curve(family, algorithm), DecodingKeyKind::SecretOrDer(point)) if family == self.key.family() => {
@@ -68,6 +70,13 @@ impl Verifier<Vec<u8>> for RingVerifier {
         };
         if is_valid { Ok(()) } else { Err(signature::Error::new()) }
     }
+}
+
+fn without_leading_zeros(mut number: &[u8]) -> &[u8] {
+    while let [0, rest @ ..] = number {
+        number = rest;
+    }
+    number
 }
 
 impl JwtVerifier for RingVerifier {
