@@ -13,7 +13,7 @@ use std::path::{Path, PathBuf};
 type Check = fn(&Config) -> Result<(), ConfigError>;
 
 /// These run whenever a configuration is loaded or reloaded.
-const CHECKS: &[Check] = &[backfill::check, secrets::check, standby::check];
+const CHECKS: &[Check] = &[replicas::check, backfill::check, secrets::check, standby::check];
 
 impl Config {
     /// The effective value of a key; empty if it is not set. Internal to Syndic's crates.
@@ -39,6 +39,6 @@ impl Config {
 
     pub(super) fn check_features(self) -> Result<Self, ConfigError> {
         CHECKS.iter().try_for_each(|check| check(&self))?;
-        Ok(self)
+        Ok(self.with_replica_role())
     }
 }
