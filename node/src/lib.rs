@@ -7,6 +7,8 @@ pub mod run;
 
 pub mod pipeline;
 
+mod replica;
+
 mod tasks;
 
 mod sync;

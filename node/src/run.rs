@@ -50,16 +50,22 @@ pub async fn run(config: Config, api_workers: &tokio::runtime::Handle) -> Result
     let identity = Identity::read(&config)?;
     let access = Arc::new(Access::open(&config.access)?);
     access.load_names(&config)?;
-    fd_limit::prepare(Listeners::handles_max(&config.access), identity.genesis.institutions.len() + ADMITTED_MAX)
-        .map_err(said)?;
+    let connections = identity.genesis.institutions.len() + config.replicas().len() + ADMITTED_MAX;
+    fd_limit::prepare(Listeners::handles_max(&config.access), connections).map_err(said)?;
     state_sync::join(&config, &identity, &access).await?;
     let stores = Stores::open(&config, &identity)?;
     let listeners = Listeners::bind(&access).await.inspect_err(|_| stores.close_unused())?;
-    let own_key = OwnKey::new(&config, &identity, stores.members.node_key_of(&config.institution));
+    let own_key = OwnKey::of(&config, &identity, stores.members.node_key_of(&config.institution))
+        .inspect_err(|_| stores.close_unused())?;
+    stores.members.standbys().configure(&config);
     let named = members::named_keys(&config, identity.set.chain(), stores.chain.head().height);
     let named_keys = members::unknown_keys(&stores.chain, &named).inspect_err(|_| stores.close_unused())?;
     let (list, epoch) = (stores.members.present(), stores.epochs.present());
-    let allowed = members::allowed(&list, &epoch, &config.institution, &config.peers, &named_keys);
+    let allowed = if config.is_replica() {
+        Vec::new()
+    } else {
+        members::allowed(&list, &epoch, &config.institution, &config.peers, &named_keys)
+    };
     let (network, events) = Network::start(own_key.network(allowed)).await.map_err(|error| {
         stores.close_unused();
         said(error)
@@ -69,7 +75,9 @@ pub async fn run(config: Config, api_workers: &tokio::runtime::Handle) -> Result
     tokio::spawn(stop_on_signal(stopper.clone()));
     let running = wire(&config, identity, stores, network.clone(), events, board.clone(), &stopper, stopping.clone())?;
     let (peers, reloaded_peers) = watch::channel((config.peers.clone(), named_keys));
-    tokio::spawn(peer_admission::admit(running.shared.clone(), own_key, reloaded_peers));
+    if !config.is_replica() {
+        tokio::spawn(peer_admission::admit(running.shared.clone(), own_key, reloaded_peers));
+    }
     let reloader = reload::Reloader { started_with: config.clone(), shared: running.shared.clone(), access, peers };
     tokio::spawn(reloader.on(hangups));
     for endpoint in config

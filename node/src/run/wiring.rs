@@ -2,7 +2,6 @@
 
 use super::promises::read_promises;
 use super::stores::Stores;
-use crate::pipeline;
 use crate::steps::consensus::{EVENTS_MAX, Event, Host, Wiring};
 use crate::steps::execute::{Executor, Speculation};
 use crate::steps::fetch::{Fetcher, WANTED_MAX};
@@ -14,6 +13,7 @@ use crate::sync::divergence;
 use crate::sync::resync;
 use crate::tasks::expiry;
 use crate::tasks::{backup, batch_gc, disk_monitor, duties, pruning};
+use crate::{pipeline, replica};
 use std::sync::Arc;
 use std::time::Duration;
 use syndic_network::{NetworkEvents, NetworkHandle};
@@ -25,6 +25,7 @@ use syndic_node_core::context::{health, protocol};
 use syndic_node_core::keys::identity::{Identity, open_genesis};
 use syndic_node_core::mempool::author_quota::AuthorQuota;
 use syndic_node_core::mempool::batch_cache::BatchCache;
+use syndic_node_core::mempool::forwarding::Forwarding;
 use syndic_node_core::mempool::in_flight::InFlight;
 use syndic_node_core::mempool::submit::StateAndWork;
 use syndic_node_core::mempool::waiters::Waiters;
@@ -84,6 +85,11 @@ pub(super) fn wire(
         epochs: epochs.clone(),
     };
     let (submitter, waiting) = pipeline::submit(chain, view);
+    let (forwarding, offers) = config.is_replica().then(Forwarding::new).unzip();
+    let submitter = match forwarding {
+        Some(forwarding) => submitter.forwarding_to(forwarding),
+        None => submitter,
+    };
     if stores.has_crashed {
         submitter.expect_lost_blocks();
     }
@@ -134,7 +140,9 @@ pub(super) fn wire(
     let (host, first) = Host::start(&shared, wiring, (voter, journal), recovered);
     let overdue = shared.reservations.clone();
     tokio::spawn(expiry::refill(shared.clone()));
-    tokio::spawn(expiry::run(shared.clone(), overdue.clone(), identity.node_key));
+    if !config.is_replica() {
+        tokio::spawn(expiry::run(shared.clone(), overdue.clone(), identity.node_key));
+    }
     let sealer = Sealer {
         chain,
         epochs: epochs.clone(),
@@ -178,7 +186,9 @@ pub(super) fn wire(
     };
     let fetcher = Fetcher::new(shared.clone(), keep.clone(), events.clone(), stores.recoveries);
 
-    pipeline::seal(sealer, waiting, stopper);
+    if !config.is_replica() {
+        pipeline::seal(sealer, waiting, stopper);
+    }
     pipeline::gossip(shared.clone(), incoming.batches, keep, stopper);
     let threads = vec![
         backfill::start(shared.clone(), config, identity.terms.clone(), stopper).map_err(said)?,
@@ -188,8 +198,10 @@ pub(super) fn wire(
         pipeline::execute(executor, block_queue, stopper).map_err(said)?,
     ];
     pipeline::greet(incoming.changes, events.clone(), stopper);
+    replica::start(&shared, config, (fetcher.clone(), open.clone()), offers, stopper);
     pipeline::fetch(fetcher, wanted_queue, stopper);
     pipeline::serve(shared.clone(), open, incoming.requests, stopper);
+    tokio::spawn(watch_network(shared.clone(), stopper.clone()));
     tokio::spawn(tell_status(shared.clone()));
     health::start(shared.clone(), stopper);
     tokio::spawn(protocol::watch(shared.clone()));
@@ -200,6 +212,16 @@ pub(super) fn wire(
     tokio::spawn(pruning::prune(shared.clone(), stopper.clone(), config.keep));
     tokio::spawn(resync::watch(shared.clone(), stopper.clone(), config.clone(), identity.terms));
     Ok(Running { shared, events, threads })
+}
+
+/// Shuts the node down if the network's task ends before it is told to. Otherwise the node would run on, cut off for good.
+async fn watch_network(shared: Arc<NodeContext>, stopper: Supervisor) {
+    let (network, stopping) = (shared.network.clone(), shared.stopping.clone());
+    drop(shared);
+    network.ended().await;
+    if !*stopping.borrow() {
+        stopper.fail("internal error: the network task ended; restart the node and report this bug");
+    }
 }
 
 async fn tell_status(shared: Arc<NodeContext>) {

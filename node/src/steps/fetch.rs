@@ -1,6 +1,7 @@
 //! Fetches missing data from peers: batches, single blocks, and the finalized blocks needed to catch up. Peers are
 //! asked in turn, a peer that fails is asked last for a while, and every response is verified.
 
+mod followed;
 mod peer_score;
 
 use super::consensus::Event;
