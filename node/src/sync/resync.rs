@@ -7,7 +7,7 @@
 
 mod stalled;
 
-use crate::sync::state_sync::{BLOCKS_MIN, checked};
+use crate::sync::state_sync::{BLOCKS_MIN, checked, sources};
 use stalled::Standstill;
 use std::fs::File;
 use std::io::Write;
@@ -91,7 +91,7 @@ pub(crate) async fn watch(shared: Arc<NodeContext>, stopper: Supervisor, config:
         let is_only_way = standstill.look(&shared, &config, &standing, has_tried).await;
         let reached = standing.head.height.saturating_add(standing.blocks_behind);
         // Who knows no addresses could ask nobody.
-        let can_join = !has_tried && !config.peers.is_empty();
+        let can_join = !has_tried && sources(&config) > 0;
         if !can_join || !is_only_way && !is_cheaper(reached, clock::now()) {
             continue;
         }

@@ -22,7 +22,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::path::{Path, PathBuf};
-use std::sync::atomic::{AtomicU32, Ordering};
+use std::sync::atomic::{AtomicU32, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 use syndic_network::{Network, NetworkHandle};
@@ -89,7 +89,7 @@ pub(crate) async fn join(config: &Config, identity: &Identity, access: &Arc<Acce
     // Noted by the process that ended so that this one begins; later ones start as usual.
     let replaced_from = resync::begin(&config.data).map_err(said)?.filter(|_| is_there);
     let rejoins = replaced_from.is_some();
-    if config.peers.is_empty()
+    if sources(config) == 0
         || terms.parameters.epoch_length == 0
         || is_there != rejoins
         || config.from_genesis && !rejoins
@@ -99,11 +99,12 @@ pub(crate) async fn join(config: &Config, identity: &Identity, access: &Arc<Acce
         let _ = std::fs::remove_dir_all(config.data.join("joining"));
         return Ok(());
     }
-    let allowed = members::allowed_to_join(config, terms);
-    let mut own_key = OwnKey::new(config, identity, None);
+    let allowed = if config.is_replica() { Vec::new() } else { members::allowed_to_join(config, terms) };
+    let mut own_key = OwnKey::of(config, identity, None)?;
     let listeners = Listeners::bind(access).await?;
     // What agreement says is not for a node without a chain: it waits in its queues.
     let (network, _incoming) = Network::start(own_key.network(allowed.clone())).await.map_err(said)?;
+    network.set_upstreams(config.upstreams());
     let progress = Arc::new(Progress::new("looking for a peer with a snapshot".to_owned()));
     let answering = tokio::spawn(listeners.serve_joining(progress.clone()));
     // State sync can take hours, or wait days for the institution's admission.
@@ -117,13 +118,14 @@ pub(crate) async fn join(config: &Config, identity: &Identity, access: &Arc<Acce
         shunned: Mutex::default(),
         withheld: Mutex::default(),
         late: Mutex::default(),
+        highest_offer: AtomicU64::new(0),
         progress,
     };
     let mut run = std::pin::pin!(joining.run());
     let joined = loop {
         tokio::select! {
             joined = &mut run => break joined,
-            key = own_key.next(&network, None) => own_key.show(key, &network, &allowed).await,
+            key = own_key.next(&network, None), if !config.is_replica() => own_key.show(key, &network, &allowed).await,
         }
     };
     // The address must be free for the API of the running node.
@@ -132,6 +134,11 @@ pub(crate) async fn join(config: &Config, identity: &Identity, access: &Arc<Acce
     network.shutdown().await;
     end_aside(config)?;
     joined
+}
+
+/// How many institutions, or on a replica upstream nodes, the configuration has addresses of.
+pub(crate) fn sources(config: &Config) -> usize {
+    config.peers.len() + config.upstreams().len()
 }
 
 /// Ends what a process was killed at that replaced its chain with a snapshot: the chain is back, or deleted; a node that keeps
@@ -163,6 +170,8 @@ struct Joining<'a> {
     withheld: Mutex<BTreeSet<(PublicKey, Height)>>,
     /// How often each peer's turn has doubled.
     late: Mutex<BTreeMap<PublicKey, u32>>,
+    /// The height of the newest valid snapshot that was offered; 0 if none was.
+    highest_offer: AtomicU64,
     progress: Arc<Progress>,
 }
 
@@ -170,7 +179,14 @@ impl Joining<'_> {
     async fn run(&self) -> Result<(), RunError> {
         loop {
             let Some((source, snapshot)) = self.newest().await else {
-                tracing::info!("no peer has a snapshot: fetching the missing blocks one by one");
+                let cause = match Height::new(self.highest_offer.load(Ordering::Relaxed)) {
+                    height if height == Height::ZERO => "no peer has a snapshot".to_owned(),
+                    height if is_worth_it(height, self.replaced_from) => {
+                        "no peer delivered a complete snapshot".to_owned()
+                    }
+                    height => format!("the peers' newest snapshot, of block {height}, is too early to save time"),
+                };
+                tracing::info!("{cause}: fetching the missing blocks one by one");
                 let _ = std::fs::remove_dir_all(self.config.data.join("joining"));
                 return Ok(());
             };
@@ -217,12 +233,14 @@ impl Joining<'_> {
             let best = self.best_offer(&mut answered).await;
             let is_over = (self.config.founder || self.replaced_from.is_some()) && begun.elapsed() > FOUNDER_PATIENCE;
             let have_answered =
-                answered.len() >= self.config.peers.len() || !answered.is_empty() && begun.elapsed() > OTHERS_PATIENCE;
+                answered.len() >= sources(self.config) || !answered.is_empty() && begun.elapsed() > OTHERS_PATIENCE;
             if best.is_some() || have_answered || is_over {
                 return best;
             }
             let is_alone = self.peers().is_empty();
-            let waits_for = if is_alone {
+            let waits_for = if is_alone && self.config.is_replica() {
+                "no upstream has accepted a connection from this replica yet: check `upstream` here, and `replicas` there".to_owned()
+            } else if is_alone {
                 format!(
                     "no peer has accepted a connection from this node yet: has {} been admitted?",
                     self.config.institution
@@ -258,6 +276,7 @@ impl Joining<'_> {
                 continue;
             }
             let height = offered.block.height;
+            self.highest_offer.fetch_max(height.get(), Ordering::Relaxed);
             let is_withheld = self.withheld.lock().unwrap_or_else(PoisonError::into_inner).contains(&(peer, height));
             // Of equal ones that of the same peer each time: what it gave of ids and blocks goes with no other's.
             let is_better = best

@@ -87,7 +87,8 @@ fn is_lost(is_gone: bool, waited: Duration) -> bool {
 
 /// Whether the node goes on without the blocks that nobody has, and what there is to do.
 fn advice(config: &Config, waited: Duration, has_tried: bool) -> (bool, String) {
-    let connect = "add an archive node (one with the full history) to `peers`";
+    let setting = if config.is_replica() { "upstream" } else { "peers" };
+    let connect = format!("add an archive node (one with the full history) to `{setting}`");
     if config.keep == 0 && config.from_genesis {
         let restore = "or restore an archive node's backup (`syndic-node restore`)";
         let allow = "with `begin = \"snapshot\"` this node would resync from a snapshot automatically";
@@ -113,7 +114,9 @@ fn advice(config: &Config, waited: Duration, has_tried: bool) -> (bool, String) 
 fn ahead(shared: &NodeContext, height: Height) -> Vec<PublicKey> {
     let (reports, now) = (shared.board.peers(), clock::now());
     let is_ahead = |key: &PublicKey| {
-        reports.get(key).is_some_and(|report| now.since(report.heard) < REPORT_AGE_MAX && report.status.height > height)
+        reports
+            .get(&shared.present_key_of(*key))
+            .is_some_and(|report| now.since(report.heard) < REPORT_AGE_MAX && report.status.height > height)
     };
     let connected = shared.network.peers().into_iter().filter(|peer| peer.connected).map(|peer| peer.key);
     connected.filter(is_ahead).collect()

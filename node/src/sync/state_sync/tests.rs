@@ -127,6 +127,7 @@ fn joining<'a>(config: &'a Config, terms: &'a EpochTerms, network: NetworkHandle
         shunned: Mutex::default(),
         withheld: Mutex::default(),
         late: Mutex::default(),
+        highest_offer: std::sync::atomic::AtomicU64::new(0),
         progress: Arc::new(Progress::new(String::new())),
     }
 }
