@@ -175,7 +175,7 @@ impl Executor {
             let age = syndic_node_core::process::clock::now().since(block.timestamp);
             self.board.latencies.finality.observe(age as f64 / 1000.0);
             self.overdue.executed(&effects.changes);
-            if effects.changes.keys().any(|key| matches!(key, StateKey::Institution(_))) {
+            if effects.changes.keys().any(|key| matches!(key, StateKey::Institution(_) | StateKey::Standby(_))) {
                 self.members.refresh(&self.store)?;
             }
             let next = self.elect_after(&block)?;

@@ -57,6 +57,10 @@ pub(crate) async fn run(shared: Arc<NodeContext>, overdue: Arc<ExpiryIndex>, nod
             _ = tick.tick() => {}
             _ = stopping.changed() => return,
         }
+        // Only one of an institution's two machines submits releases.
+        if shared.leaves_due_work() {
+            continue;
+        }
         let now = clock::now();
         let (due, mut transactions) = (overdue.due(shared.institution, now), Vec::new());
         for some in &due {
