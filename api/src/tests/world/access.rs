@@ -209,8 +209,10 @@ async fn every_route_refuses_a_missing_wrong_expired_or_revoked_credential() {
         }
     }
     let valid = doors.token(Role::Operator, "all", |_| {});
+    assert_eq!(ask(&doors.api, &valid, routes::STATUS, None).await.0, 200);
     std::fs::write(&doors.config.access.credentials, "{").unwrap();
-    assert_eq!(ask(&doors.api, &valid, routes::STATUS, None).await.0, 401, "a damaged file admits nobody");
+    assert_eq!(ask(&doors.api, &valid, routes::STATUS, None).await.0, 200, "a damaged file locks nobody out");
+    assert_eq!(ask(&doors.api, &revoked, routes::STATUS, None).await.0, 401, "and admits nobody else");
 }
 
 #[tokio::test]
