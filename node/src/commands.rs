@@ -6,6 +6,8 @@ pub mod check_backup;
 pub mod check_config;
 pub mod doctor;
 pub mod init;
+#[doc(hidden)]
+pub mod move_journal;
 pub mod new_node_key;
 pub mod new_vote_key;
 pub mod recover;
@@ -13,6 +15,8 @@ pub mod restore;
 pub mod run;
 pub mod token;
 pub mod verify;
+#[doc(hidden)]
+pub mod wrap_keys;
 
 mod backup_source;
 mod copying;

@@ -4,8 +4,8 @@ use clap::{CommandFactory, Parser, Subcommand};
 use std::path::PathBuf;
 use std::process::ExitCode;
 use syndic_node::commands::{
-    backup, certificate, check_backup, check_config, check_user, doctor, init, new_node_key, new_vote_key, recover,
-    restore, run, token, verify,
+    backup, certificate, check_backup, check_config, check_user, doctor, init, move_journal, new_node_key,
+    new_vote_key, recover, restore, run, token, verify, wrap_keys,
 };
 use syndic_node::config::Config;
 use syndic_node::run::RunError;
@@ -70,6 +70,8 @@ enum Command {
         #[command(subcommand)]
         command: certificate::Certificate,
     },
+    /// Renew the CA of `syndic-node certificate` for ten years. Certificates that it has issued stay valid.
+    RenewCa(Place),
     /// Check the stored data by re-executing the chain and comparing every state root. Stop the node first.
     Verify(Place),
     /// Back up and verify the chain and its batches, even while the node runs. Backups never include keys or the vote
@@ -123,6 +125,23 @@ enum Command {
     /// Create a new node key, even while the node runs. The node keeps its current key until the members approve the
     /// new one.
     NewNodeKey(Place),
+    /// Move the vote journal to the directory that the `journal` setting names. Stop the node first.
+    MoveJournal {
+        #[command(flatten)]
+        place: Place,
+        /// The directory in which the journal is now. Defaults to the data directory.
+        #[arg(long, value_name = "DIR")]
+        from: Option<PathBuf>,
+    },
+    /// Wrap the vote, node and link keys with the PKCS#11 key that `key_wrap` names, and generate that key if it does not
+    /// exist. Stop the node first.
+    WrapKeys {
+        #[command(flatten)]
+        place: Place,
+        /// Store the keys in plain form again.
+        #[arg(long)]
+        unwrap: bool,
+    },
     /// Apply a disaster recovery file after the quorum is lost permanently. Operators with more than two thirds of the
     /// stake must have signed it. Stop the node first.
     Recover {
@@ -217,6 +236,13 @@ fn main() -> ExitCode {
             load_for_stores(&place).and_then(|config| new_vote_key::execute(&config, while_running))
         }
         Command::NewNodeKey(place) => load(&place).and_then(|config| new_node_key::execute(&config)),
+        Command::MoveJournal { place, from } => {
+            load_for_stores(&place).and_then(|config| move_journal::execute(&config, from.as_deref()))
+        }
+        Command::WrapKeys { place, unwrap } => {
+            load_for_stores(&place).and_then(|config| wrap_keys::execute(&config, !unwrap))
+        }
+        Command::RenewCa(place) => load_for_stores(&place).and_then(|config| certificate::renew_authority(&config)),
         Command::Recover { place, file } => load_with_logs(&place).and_then(|config| recover::execute(&config, &file)),
         Command::CheckConfig { keys: true, .. } => {
             check_config::print_keys();

@@ -48,7 +48,7 @@ pub async fn run(config: Config, api_workers: &tokio::runtime::Handle) -> Result
     let hangups = tokio::signal::unix::signal(tokio::signal::unix::SignalKind::hangup()).map_err(said)?;
     let watchdog = systemd::Watchdog::start();
     let identity = Identity::read(&config)?;
-    let access = Arc::new(Access::open(&config.access)?);
+    let access = Arc::new(Access::open_for(&config)?);
     access.load_names(&config)?;
     let connections = identity.genesis.institutions.len() + config.replicas().len() + ADMITTED_MAX;
     fd_limit::prepare(Listeners::handles_max(&config.access), connections).map_err(said)?;

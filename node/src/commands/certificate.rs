@@ -1,6 +1,7 @@
 //! `syndic-node certificate`: a small certificate authority, for institutions that do not use one of their own.
 //!
 //! Its files `ca.pem` and `ca.key` lie beside the node's certificate. Clients trust `ca.pem`, so a renewal does not concern them.
+//! A renewed authority keeps its name and key, so its old and new certificates vouch for the same certificates.
 
 use super::copying::{self, at};
 use super::token::{self, Grant};
@@ -13,7 +14,7 @@ use std::os::unix::fs::OpenOptionsExt;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 use syndic_api::access::credentials::Proof;
-use syndic_api::access::real_time;
+use syndic_api::access::{inspect_certificate, real_time};
 use syndic_api_schema::time_text::duration;
 use syndic_node_core::config::Config;
 use syndic_node_core::process::run_error::{RunError, said};
@@ -77,7 +78,7 @@ pub fn execute(config: &Config, command: &Certificate) -> Result<(), RunError> {
             let key = KeyPair::generate().map_err(said)?;
             let mut parameters = parameters(&name, Vec::new(), grant.expires)?;
             parameters.extended_key_usages = vec![ExtendedKeyUsagePurpose::ClientAuth];
-            let certificate = parameters.signed_by(&key, &authority(config)?).map_err(said)?;
+            let certificate = parameters.signed_by(&key, &authority(config, grant.expires)?).map_err(said)?;
             write(out, &(certificate.pem() + &key.serialize_pem()), 0o600)?;
             token::register(config, grant, Proof::CertificateName(name))
                 .inspect_err(|_| drop(std::fs::remove_file(out)))?;
@@ -99,7 +100,7 @@ pub(super) fn create(config: &Config, hosts: &[String], validity: u64) -> Result
             files.chain.display()
         )));
     }
-    let (issuer, key) = (authority(config)?, key_at(&files.key)?);
+    let (issuer, key) = (authority(config, validity)?, key_at(&files.key)?);
     let mut parameters = parameters(&format!("Syndic node of {}", config.institution), hosts.to_vec(), validity)?;
     parameters.extended_key_usages = vec![ExtendedKeyUsagePurpose::ServerAuth];
     write(&files.chain, &parameters.signed_by(&key, &issuer).map_err(said)?.pem(), 0o644)?;
@@ -113,8 +114,46 @@ fn beside(config: &Config, name: &str) -> PathBuf {
     config.access.certificate.chain.with_file_name(name)
 }
 
-/// The authority, which is created if it does not exist.
-fn authority(config: &Config) -> Result<Issuer<'static, KeyPair>, RunError> {
+/// Renews the authority for ten years. Internal to Syndic's crates.
+///
+/// # Errors
+/// There is no authority that these commands created, or its files can't be used.
+#[doc(hidden)]
+pub fn renew_authority(config: &Config) -> Result<(), RunError> {
+    let (certificate, key_file) = (beside(config, "ca.pem"), beside(config, "ca.key"));
+    if !key_file.exists() {
+        return Err(said(format!(
+            "{} is missing: restore it, or renew the CA where it was created",
+            key_file.display()
+        )));
+    }
+    if certificate.exists() && inspect_certificate(&certificate).map_err(said)?.names != [authority_name(config)] {
+        return Err(said(format!(
+            "{} was not created by `syndic-node certificate`: renew it where it was issued",
+            certificate.display()
+        )));
+    }
+    let renewed = authority_parameters(config)?.self_signed(&key_at(&key_file)?).map_err(said)?;
+    write(&certificate, &renewed.pem(), 0o644)?;
+    let until = utc(real_time().saturating_add(AUTHORITY_VALIDITY));
+    println!("renewed {}, valid until {until}; the certificates that it has issued stay valid", certificate.display());
+    println!("reload the node, and give the file to every client before its present copy expires");
+    Ok(())
+}
+
+fn authority_name(config: &Config) -> String {
+    format!("Syndic CA of {}", config.institution)
+}
+
+fn authority_parameters(config: &Config) -> Result<CertificateParams, RunError> {
+    let mut parameters = parameters(&authority_name(config), Vec::new(), AUTHORITY_VALIDITY)?;
+    parameters.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
+    parameters.key_usages = vec![KeyUsagePurpose::KeyCertSign, KeyUsagePurpose::CrlSign];
+    Ok(parameters)
+}
+
+/// The authority that is to issue a certificate for some time. It is created if it does not exist.
+fn authority(config: &Config, validity: u64) -> Result<Issuer<'static, KeyPair>, RunError> {
     let (certificate, key_file) = (beside(config, "ca.pem"), beside(config, "ca.key"));
     if certificate.exists() && !key_file.exists() {
         return Err(said(format!(
@@ -123,14 +162,28 @@ fn authority(config: &Config) -> Result<Issuer<'static, KeyPair>, RunError> {
             certificate.display()
         )));
     }
-    let key = key_at(&key_file)?;
-    let mut parameters = parameters(&format!("Syndic CA of {}", config.institution), Vec::new(), AUTHORITY_VALIDITY)?;
-    parameters.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
-    parameters.key_usages = vec![KeyUsagePurpose::KeyCertSign, KeyUsagePurpose::CrlSign];
+    let (key, parameters) = (key_at(&key_file)?, authority_parameters(config)?);
     if !certificate.exists() {
         write(&certificate, &parameters.self_signed(&key).map_err(said)?.pem(), 0o644)?;
+    } else if let Some(warning) = outliving(&certificate, validity)? {
+        eprintln!("warning: {warning}");
     }
     Ok(Issuer::new(parameters, key))
+}
+
+/// A warning if a new certificate would outlive the authority; an error if that has expired.
+fn outliving(authority: &Path, validity: u64) -> Result<Option<String>, RunError> {
+    const RENEW: &str = "run `syndic-node renew-ca`, and give the renewed file to the clients";
+    let (expires, path) = (inspect_certificate(authority).map_err(said)?.expires, authority.display());
+    match expires.since(real_time()) {
+        0 => Err(said(format!("the CA {path} expired at {}: {RENEW}", utc(expires)))),
+        left => Ok((left < validity).then(|| {
+            format!(
+                "the CA {path} expires at {}, and clients refuse this certificate from then on: {RENEW}",
+                utc(expires)
+            )
+        })),
+    }
 }
 
 fn parameters(name: &str, hosts: Vec<String>, validity: u64) -> Result<CertificateParams, RunError> {
@@ -172,4 +225,65 @@ fn write(path: &Path, text: &str, mode: u32) -> Result<(), RunError> {
     file.write_all(text.as_bytes()).and_then(|()| file.sync_all()).map_err(at(path))?;
     std::fs::rename(&next, path).map_err(at(path))?;
     copying::sync(directory)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::commands::check_config;
+    use syndic_api::access::Access;
+    use syndic_node_core::testing::found;
+
+    /// A node whose metrics listener has TLS.
+    fn node(directory: &Path) -> Config {
+        found(directory);
+        let flags = [("metrics".to_owned(), "https://127.0.0.1:0".to_owned())];
+        let config = Config::load(&directory.join("AB/node.toml"), std::iter::empty(), &flags).unwrap();
+        create(&config, &["localhost".to_owned()], VALIDITY_DEFAULT).unwrap();
+        config
+    }
+
+    /// Signs a certificate for the key in a file, valid between two years.
+    fn issue(file: &Path, key: &Path, mut parameters: CertificateParams, (from, until): (i32, i32)) {
+        (parameters.not_before, parameters.not_after) =
+            (rcgen::date_time_ymd(from, 1, 1), rcgen::date_time_ymd(until, 1, 1));
+        write(file, &parameters.self_signed(&key_at(key).unwrap()).unwrap().pem(), 0o644).unwrap();
+    }
+
+    #[test]
+    fn a_certificate_that_is_not_valid_now_fails_the_check_and_never_replaces_one_that_is() {
+        let directory = tempfile::tempdir().unwrap();
+        let config = node(directory.path());
+        let (access, files) = (Access::load_for(&config).unwrap(), &config.access.certificate);
+        let expiries = access.certificate_expiries();
+        check_config::execute(&config).unwrap();
+        for (years, expected) in [((2001, 2002), "expired at"), ((2201, 2202), "is not valid before")] {
+            issue(&files.chain, &files.key, parameters("node", Vec::new(), DAY).unwrap(), years);
+            assert!(access.reload(&config.access).unwrap_err().to_string().contains(expected));
+            assert!(check_config::execute(&config).unwrap_err().to_string().contains(expected));
+            assert_eq!(access.certificate_expiries(), expiries);
+            // A node that starts with it warns, and can still reload its other settings.
+            let started = Access::load_for(&config).unwrap();
+            started.reload(&config.access).unwrap();
+            assert!(started.warnings().iter().any(|(_, text)| text.contains(expected)));
+        }
+    }
+
+    #[test]
+    fn an_expired_authority_issues_nothing_until_it_is_renewed_with_the_same_key() {
+        let directory = tempfile::tempdir().unwrap();
+        let config = node(directory.path());
+        let (certificate, key) = (beside(&config, "ca.pem"), beside(&config, "ca.key"));
+        let secret = std::fs::read(&key).unwrap();
+        assert_eq!(outliving(&certificate, DAY).unwrap(), None);
+        assert!(outliving(&certificate, AUTHORITY_VALIDITY + DAY).unwrap().unwrap().contains("renew-ca"));
+        issue(&certificate, &key, authority_parameters(&config).unwrap(), (2001, 2002));
+        let renew_certificate = || create(&config, &["localhost".to_owned()], DAY);
+        assert!(renew_certificate().unwrap_err().to_string().contains("renew-ca"));
+        renew_authority(&config).unwrap();
+        renew_certificate().unwrap();
+        assert_eq!(std::fs::read(&key).unwrap(), secret);
+        let expires = inspect_certificate(&certificate).unwrap().expires;
+        assert_eq!(Access::load_for(&config).unwrap().authority_expiries(), [("node", expires)]);
+    }
 }

@@ -3,7 +3,8 @@
 use crate::tasks::pruning;
 use syndic_node_core::config::{Config, KEYS};
 use syndic_node_core::keys::identity::Identity;
-use syndic_node_core::process::run_error::RunError;
+use syndic_node_core::keys::journal;
+use syndic_node_core::process::run_error::{RunError, said};
 
 /// Prints every key, its default and its meaning.
 pub fn print_keys() {
@@ -17,12 +18,19 @@ pub fn print_keys() {
 /// Prints what is in force, and checks all that a start checks before it opens the data.
 ///
 /// # Errors
-/// What would keep the node from starting.
+/// What would keep the node from starting, or a certificate that clients would refuse.
 pub fn execute(config: &Config) -> Result<(), RunError> {
     for (key, value, source) in &config.effective {
         println!("{key:<22} {value:<40} {source}");
     }
-    syndic_api::access::Access::load(&config.access)?.load_names(config)?;
+    let access = syndic_api::access::Access::load_for(config)?;
+    access.load_names(config)?;
+    if let Some(fault) = access.certificate_fault() {
+        return Err(said(fault));
+    }
+    if !config.observe {
+        journal::check_place(config)?;
+    }
     let identity = Identity::read(config)?;
     // The accounts too, which later starts need not check.
     syndic_node_core::keys::identity::read_genesis(config)?;

@@ -66,6 +66,8 @@ pub fn execute(config: &Config, is_running: bool) -> Result<(), RunError> {
         }
     );
     println!("  syndic institution stand {} --file {} --key FILE", config.institution, file.display());
+    println!("on a machine that is to be the standby, register it with this command instead:");
+    println!("  syndic institution standby set {} --file {} --key FILE", config.institution, file.display());
     if !is_running {
         println!(
             "registering needs a chain that makes blocks; if validators with a third or more of the weight lost their \

@@ -1,13 +1,17 @@
 //! `syndic-node token`: the credentials of the API. A running node uses a change at once.
 
 use serde_json::json;
+use std::collections::BTreeSet;
 use syndic_api::access::credentials::{self, Credential, Proof, TOKEN_PREFIX};
 use syndic_api::access::{Role, Scope, real_time};
+use syndic_api_schema::genesis_file;
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::time_text::duration;
 use syndic_node_core::config::Config;
+use syndic_node_core::keys::identity::open_genesis;
 use syndic_node_core::process::entropy;
 use syndic_node_core::process::run_error::{RunError, said};
+use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::Timestamp;
 use syndic_types::time_text::utc;
 
@@ -104,6 +108,12 @@ pub(super) fn register(config: &Config, grant: &Grant, proof: Proof) -> Result<(
         Role::Operator | Role::Auditor => Scope::All,
         Role::Reader | Role::Submitter => Scope::Institution(config.institution),
     });
+    let unknown = unknown_institutions(config, &scope);
+    if matches!(&scope, Scope::Institution(code) if code.to_string() == "ALL") && !unknown.is_empty() {
+        return Err(said(
+            "--scope ALL: the genesis and `peers` have no institution ALL; for every account, use --scope all",
+        ));
+    }
     let (now, is_certificate) = (real_time(), matches!(proof, Proof::CertificateName(_)));
     let until = now.saturating_add(*expires);
     let summary = format!("created {name}: role {role}, scope {scope}, valid until {}", utc(until));
@@ -122,6 +132,12 @@ pub(super) fn register(config: &Config, grant: &Grant, proof: Proof) -> Result<(
     };
     credentials::update(&config.access.credentials, add).map_err(said)?;
     eprintln!("{summary}");
+    for code in unknown {
+        eprintln!(
+            "warning: the genesis and `peers` have no institution {code}; unless `syndic institution list` shows it, the \
+             scope is wrong: run `syndic-node token revoke {name}`"
+        );
+    }
     if !config.access.is_protected() {
         eprintln!(
             "note: the API listens only on loopback, where no credential is needed; add another address to `api`"
@@ -133,6 +149,24 @@ pub(super) fn register(config: &Config, grant: &Grant, proof: Proof) -> Result<(
         );
     }
     Ok(())
+}
+
+/// The institutions of a scope that the node's files do not name. Only the chain knows those that were admitted later.
+fn unknown_institutions(config: &Config, scope: &Scope) -> BTreeSet<InstitutionCode> {
+    let mut codes: BTreeSet<InstitutionCode> = match scope {
+        Scope::All => BTreeSet::new(),
+        Scope::Institution(code) => BTreeSet::from([*code]),
+        Scope::Accounts(accounts) => accounts.iter().map(|account| account.institution).collect(),
+    };
+    codes.retain(|code| *code != config.institution && !config.peers.contains_key(code));
+    // A founder's node has no genesis at first.
+    if !codes.is_empty()
+        && let Ok(file) = open_genesis(config)
+        && let Ok((genesis, _)) = genesis_file::read_founders(file)
+    {
+        codes.retain(|code| genesis.institution(*code).is_none());
+    }
+    codes
 }
 
 fn list(config: &Config, is_json: bool) -> Result<(), RunError> {
@@ -163,4 +197,23 @@ fn list(config: &Config, is_json: bool) -> Result<(), RunError> {
         }
     }
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use syndic_node_core::testing::{config, found};
+
+    #[test]
+    fn a_scope_of_an_unknown_institution_is_pointed_out() {
+        let directory = tempfile::tempdir().unwrap();
+        found(directory.path());
+        let config = config(directory.path());
+        let unknown = |scope: &str| unknown_institutions(&config, &scope.parse().unwrap()).len();
+        assert_eq!(["all", "AB", "CD", "CD23-2002", "ZZ"].map(unknown), [0, 0, 0, 0, 1]);
+        let scope = Some("ALL".parse().unwrap());
+        let grant = Grant { name: "app".to_owned(), role: Role::Reader, scope, expires: 1000, rate_limit: None };
+        assert!(register(&config, &grant, Proof::of_token("t")).unwrap_err().to_string().contains("--scope all"));
+        assert!(!config.access.credentials.exists());
+    }
 }

@@ -1,8 +1,9 @@
-//! SIGHUP: the node reads its peers, log level, certificates, credentials and customer names again. If a file is invalid, it
-//! keeps what it had.
+//! SIGHUP: the node reads its peers, replicas, backfill target, log level, certificates, credentials and customer names
+//! again. If a file is invalid, it keeps what it had, and its status warns until a reload succeeds.
 
 use crate::logging;
 use std::sync::Arc;
+use std::time::Duration;
 use syndic_api::access::Access;
 use syndic_node_core::chain::members::{self, Addresses, NamedKeys};
 use syndic_node_core::config::Config;
@@ -12,9 +13,12 @@ use tokio::signal::unix::Signal;
 use tokio::sync::watch;
 
 /// The keys that take effect without a restart.
-const RELOADED: [&str; 8] = [
+const RELOADED: &[&str] = &[
+    "backfill",
     "customer_names",
     "peers",
+    "standby_peers",
+    "replicas",
     "log_level",
     "tls_certificate",
     "tls_key",
@@ -22,6 +26,9 @@ const RELOADED: [&str; 8] = [
     "public_tls_certificate",
     "public_tls_key",
 ];
+
+/// Certificates expire and files get damaged without a signal.
+const REVIEW_EVERY: Duration = Duration::from_secs(1);
 
 pub(super) struct Reloader {
     pub(super) started_with: Config,
@@ -34,14 +41,19 @@ impl Reloader {
     pub(super) async fn on(self, mut hangups: Signal) {
         let (mut stopping, this) = (self.shared.stopping.clone(), Arc::new(self));
         loop {
+            let access = this.access.clone();
+            if let Ok(warnings) = tokio::task::spawn_blocking(move || access.warnings()).await {
+                this.shared.board.post_access_warnings(warnings);
+            }
             tokio::select! {
                 Some(()) = hangups.recv() => {}
+                () = tokio::time::sleep(REVIEW_EVERY) => continue,
                 _ = stopping.wait_for(|stops| *stops) => return,
             }
             let reloader = this.clone();
             let reloaded =
                 tokio::task::spawn_blocking(move || reloader.reload()).await.unwrap_or_else(|error| Err(said(error)));
-            this.access.note_reload(reloaded.is_ok());
+            this.access.note_reload_fault(reloaded.as_ref().err().map(ToString::to_string));
             if let Err(error) = reloaded {
                 tracing::error!("the reload failed, and the node keeps its previous settings: {error}");
             }
@@ -53,8 +65,11 @@ impl Reloader {
         let named_keys =
             members::unknown_keys(store, &members::named_keys(&config, self.shared.chain, store.head().height))?;
         self.access.reload(&config.access)?;
+        self.shared.members.standbys().configure(&config);
+        self.shared.network.set_replicas(config.replicas());
         self.peers.send_replace((config.peers.clone(), named_keys));
         logging::set_level(config.log_level);
+        self.shared.board.backfill.set_target(config.backfill());
         // Last, so that a faulty export of names does not hold up a renewed certificate.
         self.access.load_names(&config)?;
         tracing::info!("reloaded the peers, log level, certificates and credentials");
