@@ -13,6 +13,8 @@ pub mod new_vote_key;
 pub mod recover;
 pub mod restore;
 pub mod run;
+#[doc(hidden)]
+pub mod take_over;
 pub mod token;
 pub mod verify;
 #[doc(hidden)]

@@ -52,6 +52,7 @@ fn check_vote_key(shared: &NodeContext, epoch: &EpochInForce, vote_key: PublicKe
     let sitting = epoch.set.validators().iter().map(|validator| (validator.institution, validator.vote_key));
     let owners: Vec<InstitutionCode> =
         registered.chain(sitting).filter(|(_, key)| *key == vote_key).map(|(code, _)| code).collect();
+    let standby = shared.members.standbys().of(&shared.institution);
     match owners.first() {
         _ if owners.contains(&shared.institution) => Ok(()),
         Some(owner) => Err(RunError::Contradiction(format!(
@@ -60,12 +61,13 @@ fn check_vote_key(shared: &NodeContext, epoch: &EpochInForce, vote_key: PublicKe
             shared.data.display(),
             shared.institution
         ))),
+        None if standby.is_some_and(|standby| standby.candidate.vote_key == vote_key) => Ok(()),
         None => {
             tracing::warn!(
                 %vote_key,
                 "this node's vote key is not registered: the node follows the chain, but cannot be elected until its \
-                 institution is admitted with this key or its operator registers it: syndic institution stand {} \
-                 --file institution.json",
+                 institution is admitted with this key or its operator registers it: syndic institution stand {0} \
+                 --file institution.json (for a standby: syndic institution standby set {0} --file standby.json)",
                 shared.institution
             );
             Ok(())

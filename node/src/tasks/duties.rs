@@ -2,7 +2,10 @@
 //!
 //! - in the second half of each epoch, that it is ready for the next one, with a new reveal chain: without that it is not
 //!   elected;
-//! - who contradicted itself, with the evidence.
+//! - who contradicted itself, with the evidence;
+//! - on a standby, that it takes over. Only the candidate says that it is ready, so a former validator takes nothing back that way.
+
+pub(crate) mod take_over;
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -14,11 +17,12 @@ use syndic_node_core::keys::next_vote_key::NextKey;
 use syndic_node_core::process::clock;
 use syndic_node_core::process::entropy;
 use syndic_types::codec::{List, Version};
+use syndic_types::epoch::EpochTerms;
 use syndic_types::evidence::Accusation;
 use syndic_types::instruction::Instruction;
 use syndic_types::numbers::{Epoch, Timestamp};
 use syndic_types::reveal::{RevealAnchor, RevealChain};
-use syndic_types::signature::SecretKey;
+use syndic_types::signature::{PublicKey, SecretKey};
 use syndic_types::state::{Readiness, StateKey, StateValue};
 use syndic_types::transaction::{Transaction, signers_of};
 
@@ -31,6 +35,7 @@ const VALIDITY: u64 = 60_000;
 
 /// Does a validator's duties until the node ends.
 pub(crate) async fn run(shared: Arc<NodeContext>, own: SecretKey, next: Arc<NextKey>) {
+    tokio::spawn(take_over::run(shared.clone(), own.clone(), next.clone()));
     let mut tick = tokio::time::interval(LOOK_EVERY);
     tick.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
     let mut stopping = shared.stopping.clone();
@@ -51,34 +56,45 @@ pub(crate) async fn run(shared: Arc<NodeContext>, own: SecretKey, next: Arc<Next
         }
         known_jail = jail;
         let now = clock::now();
-        // Of the half epoch in which readiness counts, no more than a quarter is lost to a word that did not arrive.
-        let again = match shared.epoch().terms.parameters.epoch_length {
-            0 => SAY_AGAIN,
-            length => SAY_AGAIN.min(length / 8),
-        };
-        if !clock::is_over(said, again, now) {
+        if !clock::is_over(said, pause(&shared.epoch().terms), now) {
             continue;
         }
         // Whoever changes its key says with the new one that it is ready.
         let registered = shared.members.present().get(&shared.institution).and_then(|member| member.candidate);
-        let replaced = registered.map(|candidate| candidate.vote_key).filter(|key| *key != own.public());
-        let looked = tokio::task::spawn_blocking({
-            let next = next.clone();
-            move || replaced.and_then(|key| next.secret_of(key))
-        });
-        let vote_key = looked.await.ok().flatten().unwrap_or_else(|| own.clone());
-        let instructions = due(&shared, &vote_key, now).await;
-        if !instructions.is_empty() {
+        let registered = registered.map(|candidate| candidate.vote_key);
+        let vote_key = held_key(registered, &own, &next).await.unwrap_or_else(|| own.clone());
+        for instruction in due(&shared, &vote_key, now).await {
             said = now;
-            say(&shared, &vote_key, instructions, now).await;
+            // It is tried again; another node may have brought the same accusation.
+            if let Err(error) = submit(&shared, &vote_key, vec![instruction], now).await {
+                tracing::debug!("this validator's readiness or evidence transaction was not accepted: {error}");
+            }
         }
     }
+}
+
+/// The time after which a transaction that was not executed is sent again, in milliseconds. Of the half epoch in which readiness
+/// counts, no more than a quarter is lost to one that did not arrive.
+fn pause(terms: &EpochTerms) -> u64 {
+    match terms.parameters.epoch_length {
+        0 => SAY_AGAIN,
+        length => SAY_AGAIN.min(length / 8),
+    }
+}
+
+/// The secret half of a registered vote key, if this machine has it.
+async fn held_key(registered: Option<PublicKey>, own: &SecretKey, next: &Arc<NextKey>) -> Option<SecretKey> {
+    let (registered, next) = (registered?, next.clone());
+    if registered == own.public() {
+        return Some(own.clone());
+    }
+    tokio::task::spawn_blocking(move || next.secret_of(registered)).await.ok().flatten()
 }
 
 async fn due(shared: &Arc<NodeContext>, vote_key: &SecretKey, now: Timestamp) -> Vec<Instruction> {
     let mut due = accusations(shared);
     let (members, epoch) = (shared.members.present(), shared.epoch());
-    let (number, parameters) = (epoch.terms.epoch(), epoch.terms.parameters);
+    let number = epoch.terms.epoch();
     let member = members.get(&shared.institution);
     let is_candidate =
         member.and_then(|member| member.candidate).is_some_and(|candidate| candidate.vote_key == vote_key.public());
@@ -92,15 +108,23 @@ async fn due(shared: &Arc<NodeContext>, vote_key: &SecretKey, now: Timestamp) ->
         && !has_stopped
         && Standing::of(shared, now).is_synced()
     {
-        let (key, links) = (vote_key.clone(), election::reveal_links(&parameters));
         let registered = member.and_then(|member| member.candidate).map(|candidate| candidate.reveal);
-        // Many hashes: not for the threads that wait on sockets.
-        let chain = tokio::task::spawn_blocking(move || next_reveal(&key, registered, number, links));
-        if let Ok(reveal) = chain.await {
-            due.push(Instruction::Ready { by: shared.institution, protocol: shared.protocol, reveal });
-        }
+        due.extend(readiness(shared, &epoch.terms, vote_key, registered).await);
     }
     due
+}
+
+/// The declaration that this node is ready for the epoch after that of `terms`.
+async fn readiness(
+    shared: &NodeContext,
+    terms: &EpochTerms,
+    vote_key: &SecretKey,
+    registered: Option<RevealAnchor>,
+) -> Option<Instruction> {
+    let (key, epoch, links) = (vote_key.clone(), terms.epoch(), election::reveal_links(&terms.parameters));
+    // Many hashes: not for the threads that wait on sockets.
+    let reveal = tokio::task::spawn_blocking(move || next_reveal(&key, registered, epoch, links)).await.ok()?;
+    Some(Instruction::Ready { by: shared.institution, protocol: shared.protocol, reveal })
 }
 
 /// Whether what the ledger has of this node's readiness still holds. A newer program says it again: where a new version of the
@@ -128,31 +152,32 @@ fn accusations(shared: &NodeContext) -> Vec<Instruction> {
             Ok(Some(StateValue::FormerVoteKeys(former))) => Some(former),
             _ => None,
         };
-        let bars = accusation.bars(member, former.as_ref(), shared.epoch().terms.epoch());
+        let standby = shared.members.standbys().of(&accusation.accused);
+        let bars = accusation.bars(member, former.as_ref(), shared.epoch().terms.epoch())
+            || standby.is_some_and(|standby| standby.answers_for(&accusation, member));
         bars.then(|| Instruction::Accuse(Box::new(accusation)))
     });
     open.take(1).collect()
 }
 
-async fn say(shared: &NodeContext, vote_key: &SecretKey, instructions: Vec<Instruction>, now: Timestamp) {
+/// Submits one transaction; the error says why it was not accepted.
+async fn submit(
+    shared: &NodeContext,
+    vote_key: &SecretKey,
+    instructions: Vec<Instruction>,
+    now: Timestamp,
+) -> Result<(), String> {
     let keys = [vote_key.clone()];
-    for instruction in instructions {
-        let Ok(reference) = entropy::bytes() else { return };
-        let transaction = Transaction {
-            version: Version,
-            chain: shared.chain,
-            valid_until: now.saturating_add(VALIDITY),
-            reference,
-            signers: signers_of(&keys),
-            instructions: List::try_from(vec![instruction]).unwrap_or_default(),
-        };
-        for verdict in shared.submitter.submit_all(vec![Ok(transaction.sign(&keys))], None).await {
-            // It is tried again; another node may have brought the same accusation.
-            if let Err(error) = verdict {
-                tracing::debug!("this validator's readiness or evidence transaction was not accepted: {error}");
-            }
-        }
-    }
+    let transaction = Transaction {
+        version: Version,
+        chain: shared.chain,
+        valid_until: now.saturating_add(VALIDITY),
+        reference: entropy::bytes().map_err(|error| error.to_string())?,
+        signers: signers_of(&keys),
+        instructions: List::try_from(instructions).unwrap_or_default(),
+    };
+    let verdicts = shared.submitter.submit_all(vec![Ok(transaction.sign(&keys))], None).await;
+    verdicts.into_iter().find_map(Result::err).map_or(Ok(()), |error| Err(error.to_string()))
 }
 
 #[cfg(test)]
