@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 use syndic_node::commands::{
     backup, certificate, check_backup, check_config, check_user, doctor, init, move_journal, new_node_key,
-    new_vote_key, recover, restore, run, token, verify, wrap_keys,
+    new_vote_key, recover, restore, run, take_over, token, verify, wrap_keys,
 };
 use syndic_node::config::Config;
 use syndic_node::run::RunError;
@@ -44,10 +44,14 @@ enum Command {
         init: Box<init::Init>,
         #[command(flatten)]
         listening: init::Listening,
+        #[command(flatten)]
+        machine: Box<init::Machine>,
     },
     /// Run the node until it receives SIGTERM or SIGINT. SIGHUP reloads peers, replicas, backfill, log level,
     /// certificates, tokens and customer names.
     Run(Place),
+    /// Make this running standby the validator from the next epoch, for maintenance of the other machine.
+    TakeOver(Place),
     /// Check the membership, ports, clock, disk, history, certificates and the links to other nodes.
     Doctor {
         #[command(flatten)]
@@ -200,7 +204,8 @@ fn main() -> ExitCode {
         return ExitCode::FAILURE;
     }
     let result = match Arguments::parse().command {
-        Command::Init { init, listening } => init::execute_with(&init, &listening),
+        Command::Init { init, listening, machine } => init::execute_for(&init, &listening, &machine),
+        Command::TakeOver(place) => load_for_stores(&place).and_then(|config| take_over::execute(&config)),
         Command::Doctor { place, json } => load(&place).and_then(|config| doctor::execute(&config, json)),
         Command::Token { place, command } => {
             load_for_stores(&place).and_then(|config| token::execute(&config, &command))

@@ -1,18 +1,24 @@
 //! `syndic-node init`: makes the keys and the configuration of a new node, and the file for the founders.
 
+mod machine;
+
+#[doc(hidden)]
+pub use machine::Machine;
+
+use super::new_vote_key::make_vote_key;
 use std::path::{Path, PathBuf};
 use syndic_api_schema::account::WeightedKey;
-use syndic_api_schema::genesis_file::{self, CandidateEntry, InstitutionEntry, KeysEntry};
+use syndic_api_schema::genesis_file::{self, InstitutionEntry, KeysEntry};
 use syndic_node_core::config::{Config, ConfigError};
-use syndic_node_core::keys::node_key;
+use syndic_node_core::keys::key_wrap::KeyWrap;
+use syndic_node_core::keys::node_key::KeyFile;
 use syndic_node_core::process::entropy;
 use syndic_node_core::process::run_error::RunError;
 use syndic_node_core::process::run_error::said;
 use syndic_storage::VoteJournal;
-use syndic_types::genesis::ChainId;
+use syndic_types::genesis::Genesis;
 use syndic_types::institution::InstitutionCode;
-use syndic_types::numbers::Epoch;
-use syndic_types::reveal::{REVEAL_LINKS_MAX, RevealChain};
+use syndic_types::reveal::REVEAL_LINKS_MAX;
 use syndic_types::signature::{PublicKey, SecretKey};
 
 /// Leader slots that a new reveal chain covers: weeks at full load, or years when idle (see `docs/operate/keys.md`).
@@ -27,7 +33,8 @@ pub struct Init {
     /// The institution's name. Defaults to its code.
     #[arg(long)]
     pub name: Option<String>,
-    /// The institution's public operator key, as printed by `syndic keys show`. Can be repeated.
+    /// The institution's public operator key, as printed by `syndic keys show`. Can be repeated. Not used with
+    /// --standby or --replica.
     #[arg(long = "operator-key", required = true)]
     pub operator_keys: Vec<PublicKey>,
     /// How many of the operator keys must sign together.
@@ -102,18 +109,102 @@ pub fn execute(init: &Init) -> Result<(), RunError> {
 /// # Errors
 /// As for [`execute`].
 pub fn execute_with(init: &Init, listening: &Listening) -> Result<(), RunError> {
-    let [configuration, key_file, founding, genesis, data] =
-        ["node.toml", "node.key", "institution.json", "genesis.json", "data"].map(|name| init.dir.join(name));
-    if let Some(there) = [&configuration, &key_file, &founding].into_iter().find(|path| path.exists()) {
+    execute_for(init, listening, &Machine::default())
+}
+
+/// The same for any kind of machine. Internal to Syndic's crates.
+///
+/// # Errors
+/// As for [`execute`].
+#[doc(hidden)]
+pub fn execute_for(init: &Init, listening: &Listening, machine: &Machine) -> Result<(), RunError> {
+    let [configuration, founding, genesis] =
+        ["node.toml", "institution.json", "genesis.json"].map(|name| init.dir.join(name));
+    let refused = |reason: &dyn std::fmt::Display| said(format!("no files were created: {reason}"));
+    let text = configuration_text(init) + &listening.text() + &machine.text()?;
+    let config = Config::parse(&configuration, &text).map_err(|error| refused(&option_fault(&error)))?;
+    let config = Config { file: Some(configuration.clone()), ..config };
+    check_directory(init, &config)?;
+    check_certificate(&config, listening)?;
+    let joined = init.join.as_deref().map(read_genesis).transpose()?;
+    let has_genesis = genesis.exists();
+    if let Some((_, joined)) = &joined
+        && has_genesis
+        && read_genesis(&genesis)?.1.chain() != joined.chain()
+    {
+        return Err(said(format!(
+            "{} belongs to a different chain: move it aside, or choose another --dir",
+            genesis.display()
+        )));
+    }
+    machine.check(&config, joined.as_ref().map(|(_, joined)| joined)).map_err(|error| refused(&error))?;
+    let node_key = SecretKey::from_seed(&entropy::bytes().map_err(said)?);
+    let mut entry = entry_of(init, node_key.public());
+    if !machine.standby && !machine.replica {
+        entry.admission().map_err(|error| refused(&error))?;
+    }
+    if let Some(wrap) = KeyWrap::of(&config)
+        && wrap.generate_if_absent().map_err(|error| refused(&error))?
+    {
+        println!("generated the wrapping key in the token; without it, the node's keys are lost");
+    }
+
+    std::fs::create_dir_all(&init.dir).map_err(|error| said(format!("{}: {error}", init.dir.display())))?;
+    let steps = if machine.standby {
+        Some(machine.make_standby(init, &config)?)
+    } else if machine.replica {
+        Some(machine::make_replica(&config)?)
+    } else {
+        KeyFile::new(&config, &config.node_key).create(&node_key)?;
+        if !init.observer {
+            entry.candidate = Some(make_vote_key(&config, &config.journal_directory(), init.reveal_links)?);
+        }
+        write_new(&founding, &format!("{}\n", serde_json::to_string_pretty(&entry).map_err(said)?))?;
+        None
+    };
+    write_new(&configuration, &text)?;
+    println!("created {} and the keys for the node of {}", configuration.display(), init.institution);
+    if !listening.tls_hosts.is_empty() {
+        super::certificate::create(&config, &listening.tls_hosts, super::certificate::VALIDITY_DEFAULT)?;
+    }
+    if config.access.is_protected() {
+        println!("the API needs a credential before the node can start: syndic-node token create NAME --role ROLE");
+    }
+    let run = format!("syndic-node run --config {}", configuration.display());
+    let Some((text, joined)) = joined else {
+        println!(
+            "send {} to the genesis members, who create the genesis with `syndic genesis new --founder FILE`",
+            founding.display()
+        );
+        println!("then put the genesis file next to node.toml and start the node: {run}");
+        return Ok(());
+    };
+    if !has_genesis {
+        write_new(&genesis, &text)?;
+    }
+    match steps {
+        Some(steps) => println!("{steps}\nthen start the node: {run}"),
+        None => println!("{}: {run}", how_to_join(&entry, &founding, &joined)),
+    }
+    Ok(())
+}
+
+fn check_directory(init: &Init, config: &Config) -> Result<(), RunError> {
+    let files =
+        ["node.toml", "node.key", "institution.json", "link.key", "standby.json"].map(|name| init.dir.join(name));
+    if let Some(there) = files.iter().find(|path| path.exists()) {
         return Err(said(format!("{} exists: this directory already contains a node", there.display())));
     }
-    if VoteJournal::is_expected(&data) {
-        let cure = "restore its node.toml and node.key, or choose another --dir";
-        return Err(said(format!("{} contains a node's vote journal: {cure}", data.display())));
+    for (directory, option) in [(&config.data, "--dir"), (&config.journal_directory(), "--journal")] {
+        if VoteJournal::is_expected(directory) {
+            let cure = format!("restore its node.toml and node.key, or choose another {option}");
+            return Err(said(format!("{} contains a node's vote journal: {cure}", directory.display())));
+        }
     }
-    let text = configuration_text(init) + &listening.text();
-    let config = Config::parse(&configuration, &text)
-        .map_err(|error| said(format!("no files were created: {}", option_fault(&error))))?;
+    Ok(())
+}
+
+fn check_certificate(config: &Config, listening: &Listening) -> Result<(), RunError> {
     let access = &config.access;
     let mut endpoints = (access.api.iter().map(|endpoint| ("--api", endpoint)))
         .chain(access.metrics.iter().map(|endpoint| ("--metrics", endpoint)))
@@ -127,50 +218,6 @@ pub fn execute_with(init: &Init, listening: &Listening) -> Result<(), RunError> 
             endpoint.address
         )));
     }
-    let joined = init.join.as_deref().map(read_genesis).transpose()?;
-    let has_genesis = genesis.exists();
-    if let Some((_, chain)) = &joined
-        && has_genesis
-        && read_genesis(&genesis)?.1 != *chain
-    {
-        return Err(said(format!(
-            "{} belongs to a different chain: move it aside, or choose another --dir",
-            genesis.display()
-        )));
-    }
-    let node_key = SecretKey::from_seed(&entropy::bytes().map_err(said)?);
-    let mut entry = entry_of(init, node_key.public());
-    entry.admission().map_err(|error| said(format!("no files were created: {error}")))?;
-
-    std::fs::create_dir_all(&init.dir).map_err(|error| said(format!("{}: {error}", init.dir.display())))?;
-    node_key::write(&key_file, &node_key).map_err(said)?;
-    if !init.observer {
-        entry.candidate = Some(make_vote_key(&data, init.reveal_links)?);
-    }
-    write_new(&founding, &format!("{}\n", serde_json::to_string_pretty(&entry).map_err(said)?))?;
-    write_new(&configuration, &text)?;
-    println!("created {} and the keys for the node of {}", configuration.display(), init.institution);
-    if !listening.tls_hosts.is_empty() {
-        super::certificate::create(&config, &listening.tls_hosts, super::certificate::VALIDITY_DEFAULT)?;
-    }
-    if access.is_protected() {
-        println!("the API needs a credential before the node can start: syndic-node token create NAME --role ROLE");
-    }
-    if let Some((text, chain)) = joined {
-        if !has_genesis {
-            write_new(&genesis, &text)?;
-        }
-        tell_how_to_join(&entry, &founding, &configuration, &chain);
-        return Ok(());
-    }
-    println!(
-        "send {} to the genesis members, who create the genesis with `syndic genesis new --founder FILE`",
-        founding.display()
-    );
-    println!(
-        "then put the genesis file next to node.toml and start the node: syndic-node run --config {}",
-        configuration.display()
-    );
     Ok(())
 }
 
@@ -198,48 +245,46 @@ fn entry_of(init: &Init, node_key: PublicKey) -> InstitutionEntry {
     }
 }
 
-/// The text of a genesis file, and the chain that it founds.
-fn read_genesis(path: &Path) -> Result<(String, ChainId), RunError> {
+/// The text of a genesis file, and its content.
+fn read_genesis(path: &Path) -> Result<(String, Genesis), RunError> {
     let failed = |error: &dyn std::fmt::Display| said(format!("{}: {error}", path.display()));
     let text = std::fs::read_to_string(path).map_err(|error| failed(&error))?;
     let genesis = genesis_file::read(text.as_bytes()).map_err(|error| failed(&error))?;
-    Ok((text, genesis.chain()))
+    Ok((text, genesis))
 }
 
-fn tell_how_to_join(entry: &InstitutionEntry, file: &Path, configuration: &Path, chain: &ChainId) {
+/// The next steps of a node that joins a network, up to the command that starts it.
+fn how_to_join(entry: &InstitutionEntry, file: &Path, genesis: &Genesis) -> String {
     let InstitutionEntry { code, operator, node_key, candidate, .. } = entry;
-    println!("chain {chain}: confirm this chain id by telephone with the member that sent the genesis file");
-    println!("send {} to a member, who then proposes to admit {code}:", file.display());
-    println!("  syndic proposal create --admit institution.json --by CODE --key FILE");
-    println!("the members see these public keys before they vote; confirm them to any member that asks:");
-    println!("  node key  {}", node_key.clone().unwrap_or_default());
-    if let Some(candidate) = candidate {
-        println!("  vote key  {}", candidate.vote_key);
+    let (chain, node_key) = (genesis.chain(), node_key.as_deref().unwrap_or_default());
+    let further = "use `syndic-node init --replica` for a node that serves reads, or `syndic-node init --standby` for one that \
+                   takes over";
+    let mut lines =
+        vec![format!("chain {chain}: confirm this chain id by telephone with the member that sent the genesis file")];
+    if genesis.institutions.iter().any(|founder| founder.code.as_str() == code.as_str()) {
+        lines.extend([
+            format!("{code} is already a member, and its peers do not admit this node's key"),
+            format!("to add a machine, start again in an empty directory and {further}"),
+            "to replace a lost node, have a member propose its key:".to_owned(),
+            format!("  syndic proposal create --node-key {code}={node_key} --by CODE --key FILE"),
+            "then start the node".to_owned(),
+        ]);
+        return lines.join("\n");
     }
-    for key in &operator.keys {
-        println!("  operator  {}", key.key);
-    }
+    lines.extend([
+        format!("if {code} became a member after the genesis, stop here and {further}"),
+        format!("send {} to a member, who then proposes to admit {code}:", file.display()),
+        "  syndic proposal create --admit institution.json --by CODE --key FILE".to_owned(),
+        "the members see these public keys before they vote; confirm them to any member that asks:".to_owned(),
+        format!("  node key  {node_key}"),
+    ]);
+    lines.extend(candidate.iter().map(|candidate| format!("  vote key  {}", candidate.vote_key)));
+    lines.extend(operator.keys.iter().map(|key| format!("  operator  {}", key.key)));
     if operator.keys.len() > 1 {
-        println!("  each operator key has weight 1; the signing threshold is {}", operator.threshold);
+        lines.push(format!("  each operator key has weight 1; the signing threshold is {}", operator.threshold));
     }
-    println!(
-        "start the node now, and it will sync as soon as the institution is admitted: syndic-node run --config {}",
-        configuration.display()
-    );
-}
-
-/// Makes a vote key and the journal that keeps it.
-pub(super) fn make_vote_key(data: &Path, reveal_links: u32) -> Result<CandidateEntry, RunError> {
-    let vote_key = SecretKey::from_seed(&entropy::bytes().map_err(said)?);
-    std::fs::create_dir_all(data).map_err(|error| said(format!("{}: {error}", data.display())))?;
-    VoteJournal::create(data, &vote_key).map_err(said)?;
-    let anchor = RevealChain::of_vote_key(&vote_key, Epoch::ZERO, reveal_links).anchor();
-    Ok(CandidateEntry {
-        vote_key: vote_key.public().to_string(),
-        reveal_anchor: anchor.anchor.to_string(),
-        reveal_links: anchor.links,
-        reveal_epoch: None,
-    })
+    lines.push("start the node now, and it will sync as soon as the institution is admitted".to_owned());
+    lines.join("\n")
 }
 
 fn write_new(path: &Path, text: &str) -> Result<(), RunError> {
