@@ -1,10 +1,11 @@
 #!/usr/bin/env bash
-# Runs a Kafka broker and a PostgreSQL server for tests and demonstrations: on loopback, with their data in DIR.
+# Runs Kafka, PostgreSQL and SeaweedFS servers for tests and demonstrations: on loopback, with their data in DIR.
 #
 #   scripts/services.sh postgres-start DIR PORT   prints the connection string
 #   scripts/services.sh kafka-start DIR PORT      prints the bootstrap address; the controller uses PORT+1
-#   scripts/services.sh postgres-stop|postgres-kill|kafka-stop|kafka-kill DIR
-#   scripts/services.sh postgres-install|kafka-install|grpcurl-install
+#   scripts/services.sh seaweedfs-start DIR PORT  prints rclone's variables for the remote `store`; uses ports to PORT+7
+#   scripts/services.sh postgres-stop|postgres-kill|kafka-stop|kafka-kill|seaweedfs-stop|seaweedfs-kill DIR
+#   scripts/services.sh postgres-install|kafka-install|seaweedfs-install|grpcurl-install
 #
 # `start` installs what is missing, keeps the data of an earlier run, and returns when the server is ready. `kill` sends
 # SIGKILL. `install` prints where the programs are. Each command is also a function, such as syndic_postgres_start, for
@@ -12,6 +13,7 @@
 
 syndic_services_cache=${XDG_CACHE_HOME:-$HOME/.cache}/syndic/tools
 syndic_kafka_version=4.4.0
+syndic_seaweedfs_version=4.18
 syndic_grpcurl_version=1.9.3
 
 # ---- processes ----
@@ -63,6 +65,20 @@ syndic_await_exit() {
       sleep 0.05
     done
   done
+}
+
+syndic_service_kill() {
+  local pid
+  pid=$(syndic_service_pid "$1") || return 0
+  kill -KILL "$pid"
+  syndic_await_exit "$pid"
+}
+
+syndic_service_stop() {
+  local pid
+  pid=$(syndic_service_pid "$1") || return 0
+  kill -TERM "$pid"
+  syndic_await_exit "$pid" || syndic_service_kill "$1"
 }
 
 # ---- PostgreSQL ----
@@ -207,19 +223,53 @@ syndic_kafka_start() {
   printf '127.0.0.1:%s\n' "$port"
 }
 
-syndic_kafka_kill() {
-  local pid
-  pid=$(syndic_service_pid "$1") || return 0
-  kill -KILL "$pid"
-  syndic_await_exit "$pid"
+syndic_kafka_kill() { syndic_service_kill "$1"; }
+syndic_kafka_stop() { syndic_service_stop "$1"; }
+
+# ---- SeaweedFS ----
+
+# Prints the directory of weed, rclone and age. Debian has no SeaweedFS.
+syndic_seaweedfs_install() {
+  local prefix=$syndic_services_cache/seaweedfs-$syndic_seaweedfs_version
+  if [ ! -x "$prefix/bin/weed" ]; then
+    command -v micromamba > /dev/null || { syndic_say 'error: installing SeaweedFS needs micromamba'; return 1; }
+    syndic_say "installing SeaweedFS, rclone and age from conda-forge into $prefix"
+    micromamba create -y -q -p "$prefix" --override-channels -c conda-forge "seaweedfs=$syndic_seaweedfs_version" \
+      rclone age >&2 || { rm -rf "$prefix"; return 1; }
+  fi
+  printf '%s\n' "$prefix/bin"
 }
 
-syndic_kafka_stop() {
-  local pid
-  pid=$(syndic_service_pid "$1") || return 0
-  kill -TERM "$pid"
-  syndic_await_exit "$pid" || syndic_kafka_kill "$1"
+# syndic_seaweedfs_answers BIN VARIABLE=VALUE...: whether an object can be stored.
+syndic_seaweedfs_answers() {
+  env "${@:2}" "$1/rclone" --config /dev/null --retries 1 --low-level-retries 1 rcat store:ready/ready <<< yes 2> /dev/null
 }
+
+syndic_seaweedfs_start() {
+  local dir port=$2 bin secret remote=RCLONE_CONFIG_STORE variables
+  bin=$(syndic_seaweedfs_install) && mkdir -p -- "$1/data" && dir=$(realpath -- "$1") || return 1
+  if syndic_service_pid "$dir" > /dev/null; then
+    syndic_say "error: SeaweedFS is already running in $dir"
+    return 1
+  fi
+  secret=$(od -An -N16 -tx1 /dev/urandom | tr -d ' ')
+  (umask 077 && cat > "$dir/s3.json") <<JSON || return 1
+{"identities": [{"name": "syndic", "credentials": [{"accessKey": "syndic", "secretKey": "$secret"}],
+  "actions": ["Admin", "Read", "Write", "List"]}]}
+JSON
+  syndic_service_launch "$dir" "$bin/weed" server -dir "$dir/data" -ip 127.0.0.1 -master.telemetry=false \
+    -master.volumeSizeLimitMB 1024 -volume.max 64 -volume.minFreeSpace 100MiB -volume.preStopSeconds 0 \
+    -s3 -s3.config "$dir/s3.json" -s3.port.iceberg 0 -s3.localSocket "$dir/s3.sock" -filer.localSocket "$dir/filer.sock" \
+    -s3.port "$port" -master.port $((port + 1)) -volume.port $((port + 2)) -filer.port $((port + 3)) \
+    -s3.port.grpc $((port + 4)) -master.port.grpc $((port + 5)) -volume.port.grpc $((port + 6)) -filer.port.grpc $((port + 7))
+  variables=("${remote}_TYPE=s3" "${remote}_PROVIDER=SeaweedFS" "${remote}_ENDPOINT=http://127.0.0.1:$port"
+    "${remote}_ACCESS_KEY_ID=syndic" "${remote}_SECRET_ACCESS_KEY=$secret")
+  syndic_service_await "$dir" SeaweedFS syndic_seaweedfs_answers "$bin" "${variables[@]}" || return 1
+  printf '%s\n' "${variables[@]}"
+}
+
+syndic_seaweedfs_kill() { syndic_service_kill "$1"; }
+syndic_seaweedfs_stop() { syndic_service_stop "$1"; }
 
 # ---- grpcurl ----
 
@@ -242,7 +292,8 @@ if [ "${BASH_SOURCE[0]}" = "$0" ]; then
   . "$(dirname "$0")/environment.sh"
   case "$#:${1:-}:${3:-}" in
     3:postgres-start:[1-9]* | 3:kafka-start:[1-9]* | 2:postgres-stop: | 2:postgres-kill: | 2:kafka-stop: | \
-      2:kafka-kill: | 1:postgres-install: | 1:kafka-install: | 1:grpcurl-install:)
+      2:kafka-kill: | 3:seaweedfs-start:[1-9]* | 2:seaweedfs-stop: | 2:seaweedfs-kill: | 1:seaweedfs-install: | \
+      1:postgres-install: | 1:kafka-install: | 1:grpcurl-install:)
       [[ "${3:-1}" =~ ^[0-9]{1,5}$ ]] || { syndic_say "error: $3 is not a port"; exit 2; }
       "syndic_${1/-/_}" "${@:2}" ;;
     *)
