@@ -97,7 +97,9 @@ impl SearchIndex {
         let path = data_directory.join(Instance::Search.directory_name());
         let open = || Database::open(&path, Instance::Search, &[Family::of::<Terms>(), Family::of::<Indexed>()], chain);
         let (database, is_new) = match open() {
-            Err(error) if !matches!(error, StorageError::Locked { .. }) && path.is_dir() => {
+            Err(error)
+                if !matches!(error, StorageError::Locked { .. } | StorageError::Disk { .. }) && path.is_dir() =>
+            {
                 tracing::warn!("rebuilding the search index, which cannot be opened: {error}");
                 std::fs::remove_dir_all(&path).map_err(|error| disk_error(&path, &error))?;
                 open()?
