@@ -256,8 +256,8 @@ impl Trial {
 
 /// The institutions whose nodes are there, this one's included, by the node keys that they would have.
 fn heard(shared: &NodeContext, terms: &EpochTerms, members: &MemberList) -> BTreeSet<InstitutionCode> {
-    let connected = shared.network.peers().into_iter().filter(|peer| peer.connected);
-    let mut keys: BTreeSet<PublicKey> = connected.map(|peer| peer.key).collect();
+    let mut keys: BTreeSet<PublicKey> =
+        shared.peers().into_iter().filter(|(_, peer)| peer.connected).map(|(key, _)| key).collect();
     let observes = shared.vote_key.is_none()
         && shared.board.agreement().is_some_and(|report| report.voting == VotingState::Observer);
     if !observes {
