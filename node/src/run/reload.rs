@@ -19,6 +19,7 @@ const RELOADED: &[&str] = &[
     "peers",
     "standby_peers",
     "replicas",
+    "upstream",
     "log_level",
     "tls_certificate",
     "tls_key",
@@ -62,11 +63,12 @@ impl Reloader {
 
     fn reload(&self) -> Result<(), RunError> {
         let (config, store) = (self.started_with.reload().map_err(said)?, &self.shared.store);
+        // First, so that removing a replica never waits for a certificate.
+        crate::replica::reload(&self.shared.network, &config);
         let named_keys =
             members::unknown_keys(store, &members::named_keys(&config, self.shared.chain, store.head().height))?;
         self.access.reload(&config.access)?;
         self.shared.members.standbys().configure(&config);
-        self.shared.network.set_replicas(config.replicas());
         self.peers.send_replace((config.peers.clone(), named_keys));
         logging::set_level(config.log_level);
         self.shared.board.backfill.set_target(config.backfill());
