@@ -5,6 +5,7 @@ mod access {
     mod public;
     mod signing;
     mod tls;
+    mod wrapped_keys;
 }
 
 mod back_office {

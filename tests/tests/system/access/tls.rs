@@ -62,6 +62,7 @@ fn client_certificates_and_tokens_hold_across_a_reload_and_a_failed_one() {
          request erp erp.example | issue 1 > c && cat c >> erp.pem
          request expired erp.example | issue -1 > c && cat c >> expired.pem
          request nameless other.example | issue 1 > c && cat c >> nameless.pem
+         request plain erp.example | openssl x509 -req -CA tls/ca.pem -CAkey tls/ca.key > c && cat c >> plain.pem
          openssl req -x509 -newkey ed25519 -nodes -keyout forged.pem -out c -subj /CN=erp.example && cat c >> forged.pem",
     )
     .done();
@@ -85,10 +86,21 @@ fn client_certificates_and_tokens_hold_across_a_reload_and_a_failed_one() {
     };
     let (first, expected) = (served(), [200, 200, 401, 401, 401, 200, 401]);
     assert_eq!(statuses(), expected);
+    // Without extensions, OpenSSL issues version 1 before its release 3.2.
+    let is_version_1 = bash(node, "openssl x509 -in plain.pem -noout -text").done().out.contains("Version: 1");
+    for version in ["--tls-max 1.2", "--tlsv1.3"] {
+        let (status, body) = curl(node, &format!("{version} --cert plain.pem {url}/v1/status"));
+        assert_eq!((status, body.contains("X.509 version 3")), if is_version_1 { (401, true) } else { (200, false) });
+    }
 
+    // Clients keep their copy of the CA's certificate, or take the renewed one.
+    bash(node, "cp tls/ca.pem before.pem; syndic-node renew-ca; test \"$(< before.pem)\" != \"$(< tls/ca.pem)\"")
+        .done();
+    assert_eq!(statuses(), expected);
     node.maintain(&["certificate", "new", "--host", "127.0.0.1", "--expires", "5d"]).done();
     assert_eq!(served(), first);
     node.reload();
+    bash(node, "openssl verify -x509_strict -CAfile before.pem tls/node.pem").done();
     let second = served();
     assert_ne!(second, first);
     assert_eq!(statuses(), expected);
@@ -98,6 +110,7 @@ fn client_certificates_and_tokens_hold_across_a_reload_and_a_failed_one() {
     bash(node, "mv tls/node.key aside && cp tls/ca.key tls/node.key").done();
     node.reload();
     assert!(node.get("/metrics").unwrap().1.contains("syndic_config_last_reload_successful 0"));
+    network.wait("the status warns", || node.get("/v1/status").ok().filter(|(_, body)| body.contains("last reload")));
     assert_eq!((served(), statuses()), (second, expected.to_vec()));
     bash(node, "mv aside tls/node.key; syndic-node token revoke till").done();
     assert_eq!(statuses(), [401, 200, 401, 401, 401, 200, 401]);
