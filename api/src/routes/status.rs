@@ -145,12 +145,11 @@ fn observer_reason(shared: &NodeContext, lacks_quorum: bool) -> String {
         let candidate = shared.members.present().get(&code).and_then(|member| member.candidate);
         candidate.map(|candidate| candidate.vote_key) == shared.vote_key
     };
-    let reason = match (standing, shared.vote_key) {
+    let is_electable = matches!(standing, Membership::Elected | Membership::Candidate);
+    let standby_note = shared.standby_note().filter(|_| is_electable);
+    let reason = standby_note.unwrap_or_else(|| match (standing, shared.vote_key) {
         (Membership::Elected | Membership::Candidate, None) => {
-            return "the node is an observer and never votes: its configuration has `observe = true`".to_owned();
-        }
-        (Membership::Elected | Membership::Candidate, Some(_)) if shared.board.machines().is_standby => {
-            "the node is the standby, and votes after a takeover".to_owned()
+            "the node is an observer and never votes: its configuration has `observe = true`".to_owned()
         }
         (Membership::Elected | Membership::Candidate, Some(_)) if !is_registered() => {
             "the node's vote key is not in this epoch's validator set: it votes once the key is registered (`syndic \
@@ -163,7 +162,7 @@ fn observer_reason(shared: &NodeContext, lacks_quorum: bool) -> String {
         }
         _ if epoch.set.index_of(code).is_some() => explanation,
         _ => format!("{code} has no validator in epoch {}: {explanation}", epoch.set.epoch()),
-    };
+    });
     if lacks_quorum { format!("{reason}; but {WITHOUT_QUORUM}") } else { reason }
 }
 

@@ -231,6 +231,8 @@ fn counts(peer: &Neighbour, is_handing_over: bool) -> bool {
 fn isolation(shared: &NodeContext) -> String {
     let cause = if shared.members.is_out(&shared.institution) {
         membership::of(shared).1
+    } else if let Some(cause) = shared.members.this_machine().isolation() {
+        return cause;
     } else {
         "check the network and the `peers` setting".to_owned()
     };
