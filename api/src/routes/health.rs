@@ -144,7 +144,7 @@ pub(crate) async fn get_metrics(State(api): State<Arc<Api>>) -> impl IntoRespons
         log_lines_dropped: log_queue::dropped(),
         waited_for: shared.waiters.len() as u64,
         clock_offset: shared.board.clock_offset(now),
-        peers: shared.peers().into_values().collect(),
+        peers: shared.machines(),
         network: shared.network.counters(),
         memory: memory(shared),
         disk_free: free_space::free_bytes(&shared.data).ok(),
@@ -155,6 +155,7 @@ pub(crate) async fn get_metrics(State(api): State<Arc<Api>>) -> impl IntoRespons
         board: &shared.board,
     });
     text += &metrics::render_service(&service, &shared.board);
+    text += &metrics::upkeep::render(shared, &api.access);
     ([(header::CONTENT_TYPE, metrics::CONTENT_TYPE)], text)
 }
 

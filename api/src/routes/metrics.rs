@@ -4,6 +4,8 @@
 //!   line in front of its samples;
 //! - labels have few values, all from the genesis or from this software.
 
+pub(crate) mod upkeep;
+
 use crate::access::Access;
 use prometheus::TextEncoder;
 use prometheus::core::Collector;
@@ -213,7 +215,7 @@ pub(crate) fn render_service(service: &Service<'_>, board: &StatusBoard) -> Stri
     }
     page.gauge(
         "config_last_reload_successful",
-        "0 if the last reload (SIGHUP) failed, otherwise 1.",
+        "0 if the last reload (SIGHUP) failed or the credentials file is unreadable, otherwise 1.",
         u8::from(!access.has_failed_reload()),
     );
     page.counter("access_log_lines_dropped", "Access log lines that could not be written.", access.log_lines_dropped());

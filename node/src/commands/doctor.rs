@@ -8,7 +8,7 @@ use std::io::Write;
 use std::net::{SocketAddr, TcpListener, TcpStream, ToSocketAddrs};
 use std::path::Path;
 use std::time::{Duration, Instant};
-use syndic_api::access::{Access, credentials, inspect_certificate, real_time};
+use syndic_api::access::{Access, credentials, real_time};
 use syndic_api_schema::node::{Membership, NodeInfo};
 use syndic_api_schema::status::Status;
 use syndic_node_core::config::Config;
@@ -202,19 +202,23 @@ impl Doctor<'_> {
 
     fn certificates(&mut self) {
         let config = &self.config.access;
-        match Access::load(config) {
+        match Access::load_for(self.config) {
             Ok(access) => {
                 for (listener, expires) in access.certificate_expiries() {
                     self.expiry(format!("certificate `{listener}`"), expires, "renew it, and reload the node");
+                }
+                for (authority, expires) in access.authority_expiries() {
+                    let cure = match authority {
+                        "node" => "run `syndic-node renew-ca`, and give the new ca.pem to the clients",
+                        _ => "replace it, and reload the node",
+                    };
+                    self.expiry(format!("{authority} CA"), expires, cure);
                 }
             }
             Err(error) => return self.add("access", Verdict::Failed, error.to_string()),
         }
         if !config.is_protected() {
             return;
-        }
-        if let Some(authority) = config.client_ca.as_deref().and_then(|path| inspect_certificate(path).ok()) {
-            self.expiry("client CA".to_owned(), authority.expires, "replace it, and reload the node");
         }
         for credential in credentials::read(&config.credentials).unwrap_or_default() {
             let until = Timestamp::new(credential.expires.0);
