@@ -52,6 +52,7 @@ pub(crate) mod sealing_key;
 pub(crate) mod settlement;
 pub(crate) mod sign;
 pub(crate) mod split;
+pub(crate) mod standby;
 pub(crate) mod standing_order;
 pub(crate) mod statement;
 pub(crate) mod status;

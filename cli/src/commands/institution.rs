@@ -45,6 +45,9 @@ pub(crate) enum InstitutionCommand {
     /// Register a validator candidate with a new vote key, or withdraw the candidacy
     #[command(visible_alias = "register-candidate")]
     Stand(Stand),
+    /// Register, remove and list standby machines
+    #[command(subcommand)]
+    Standby(super::standby::StandbyCommand),
     /// Allow gifts to open accounts at this institution for recipients who have none
     Sponsor {
         /// Institution code; its operator key signs
@@ -144,6 +147,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &InstitutionCommand) 
             }
             Ok(())
         }
+        InstitutionCommand::Standby(command) => super::standby::run(global, &client, command).await,
         InstitutionCommand::Unjail { institution, signing } => {
             let by = parse::<InstitutionCode>("institution", institution)?;
             note_lost_quorum(global, &client).await;
