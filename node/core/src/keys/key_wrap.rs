@@ -179,12 +179,19 @@ impl KeyWrap {
         for slot in library.get_slots_with_initialized_token().map_err(explain)? {
             let Ok(found) = library.get_token_info(slot) else { continue };
             if found.label() == token && serial.as_deref().is_none_or(|serial| serial == found.serial_number()) {
-                slots.push(slot);
+                slots.push((slot, found.user_pin_final_try()));
             }
             present.push(format!("token={};serial={}", found.label(), found.serial_number()));
         }
         let slot = match slots.as_slice() {
-            [slot] => *slot,
+            [(slot, false)] => *slot,
+            // A service that restarts with a wrong PIN would lock the token.
+            [(_, true)] => {
+                return Err(format!(
+                    "one more wrong PIN locks the token {token:?}: correct {}, and log in once with the token's own tools",
+                    self.pin_file.display()
+                ));
+            }
             [] => return Err(format!("the token {token:?} is not present: connect it, or name one of {present:?}")),
             _ => return Err(format!("several tokens are labelled {token:?}: name one of {present:?}")),
         };
