@@ -96,6 +96,11 @@ async fn a_node_tells_its_role_and_the_lag_of_the_machines_around_it() {
     let info: NodeInfo = world.get(NODE).await;
     assert_eq!((info.role, info.membership), (NodeRole::Validator, Membership::Elected));
     assert_eq!(info.replicas[0].blocks_behind, Some(Whole(1)));
+    let (_, metrics) = world.get_text("/metrics").await;
+    for line in ["role{role=\"validator\"} 1", "replicas_connected 1", "replica_lag_blocks 1", "history_first_height 0"]
+    {
+        assert!(metrics.contains(&format!("\nsyndic_{line}\n")), "{line} in {metrics}");
+    }
 
     board.post_agreement(reported(VotingState::Observer));
     board.post_machines(|machines| (machines.partner, machines.is_standby) = (Some(link(1)), true));

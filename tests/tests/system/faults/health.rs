@@ -43,8 +43,10 @@ fn a_node_without_a_quorum_or_peers_is_not_healthy_and_logs_the_halt() {
             ["synced 0", "voting 0", "problem 1"].iter().all(|line| metrics.contains(&format!("\nsyndic_{line}\n")))
         );
         assert_eq!([node.get("/health/ready").unwrap().0, node.get("/health/live").unwrap().0], [503, 200]);
+        assert_eq!(node.get("/health/serving").unwrap().0, 200);
     };
     check(&network, "not connected or not voting: EF, GH");
+    wait_status(&network, &network.nodes[0], "disaster-recovery.md");
     wait_log(&network, &network.nodes[0], "the chain is halted");
     network.nodes[1].kill();
     check(&network, "not connected to any peer");
@@ -130,7 +132,7 @@ fn after_blocks_dated_a_year_ahead_the_chain_goes_on_with_the_setting_that_the_n
 }
 
 #[test]
-fn a_log_that_nobody_reads_and_a_hangup_stop_no_validator() {
+fn a_log_that_nobody_reads_and_stray_signals_stop_no_validator() {
     let mut network = Network::found_with(&CODES, "idle_interval = 500\nepoch_length = 2000");
     network.nodes[..2].iter_mut().for_each(Node::start);
     let (_reader, mut writer) = std::io::pipe().unwrap();
@@ -141,7 +143,7 @@ fn a_log_that_nobody_reads_and_a_hangup_stop_no_validator() {
     let wait_epoch =
         |epoch| network.wait("epochs pass", || (number(&network.nodes[2].status()?, "epoch")? >= epoch).then_some(()));
     wait_epoch(2);
-    Said::of(Command::new("sh").args(["-c", &format!("kill -HUP {}", node.0.id())])).done();
+    Said::of(Command::new("sh").args(["-c", &format!("kill -HUP {0} && kill -USR1 {0}", node.0.id())])).done();
     wait_epoch(number(&network.nodes[2].status().unwrap(), "epoch").unwrap() + 2);
 }
 
@@ -196,4 +198,19 @@ fn reveal_chains_that_are_running_out_are_announced() {
     network.nodes.iter_mut().for_each(Node::start);
     wait_log(&network, &network.nodes[0], "its reveal chain is never renewed");
     assert!(syndic_tests::byzantine::measure::metric(&network.nodes[0], "reveal_links_left") < 1024);
+}
+
+#[test]
+fn a_validator_that_withdraws_is_told_everywhere_that_it_still_votes() {
+    let network = Network::running(&CODES);
+    let key = network.argument("AB.key");
+    let said = network.syndic(&["institution", "stand", "AB", "--withdraw", "--force", "--key", &key]).done();
+    assert!(said.err.contains("AB remains a validator and votes until"), "{said:?}");
+    let node = &network.nodes[0];
+    network.wait("AB has withdrawn", || node.get("/v1/node").ok()?.1.contains("not-candidate").then_some(()));
+    for shown in [network.syndic(&["status"]).done().out, node.maintain(&["doctor"]).out] {
+        for part in ["AB is not a candidate", "keep it running", "complete, from the genesis"] {
+            assert!(shown.contains(part), "{part} in {shown}");
+        }
+    }
 }

@@ -68,6 +68,8 @@ fn a_node_joins_from_a_snapshot_though_it_is_killed_and_a_peer_lies() {
     });
     assert_eq!(network.nodes[joined].get("/health/live").unwrap(), (200, "live\n".to_owned()));
     assert_eq!(network.nodes[joined].get("/health/ready").unwrap().0, 503);
+    let doctor = network.nodes[joined].maintain(&["doctor"]).out;
+    assert!(doctor.contains("running; the node is joining") && !doctor.contains("cannot listen"), "{doctor}");
     network.nodes[joined].kill();
     let key = |code: &str| network.argument(&format!("{code}.key"));
     let file = network.nodes[joined].directory.join("institution.json").display().to_string();
