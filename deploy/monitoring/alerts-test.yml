@@ -232,6 +232,16 @@ tests:
         values: 1x10
       - series: syndic_validator_leader_slots{job="syndic", instance="observer", validator="AB"}
         values: 5x10
+      - series: syndic_voting{job="syndic", instance="standby"}
+        values: 0x10
+      - series: syndic_role{job="syndic", instance="standby", role="standby"}
+        values: 1x10
+      - series: syndic_role{job="syndic", instance="bad", role="standby"}
+        values: 0x10
+      - series: syndic_build_info{job="syndic", instance="standby", institution="AB"}
+        values: 1x10
+      - series: syndic_validator_leader_slots{job="syndic", instance="standby", validator="AB"}
+        values: 5x10
     alert_rule_test:
       - alertname: SyndicNotVoting
         eval_time: 1m
@@ -625,3 +635,203 @@ tests:
             exp_annotations:
               summary: "More than 5% of requests to the api listener of bad fail"
               runbook: docs/operate/alerts.md#syndichttperrors
+
+  - name: SyndicCredentialExpiring
+    interval: 1m
+    input_series:
+      - series: syndic_credential_expiry_timestamp_seconds{job="syndic", instance="bad"}
+        values: 1209720x20
+      - series: syndic_credential_expiry_timestamp_seconds{job="syndic", instance="good"}
+        values: 1296000x20
+      - series: syndic_credential_expiry_timestamp_seconds{job="syndic", instance="none"}
+        values: 0x20
+    alert_rule_test:
+      - alertname: SyndicCredentialExpiring
+        eval_time: 1m
+        exp_alerts: []
+      - alertname: SyndicCredentialExpiring
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: syndic, instance: bad}
+            exp_annotations:
+              summary: "A credential of bad has less than 14 days left"
+              runbook: docs/operate/alerts.md#syndiccredentialexpiring
+
+  - name: SyndicCaExpiring
+    interval: 1m
+    input_series:
+      - series: syndic_tls_ca_expiry_timestamp_seconds{job="syndic", instance="bad"}
+        values: 7776120x20
+      - series: syndic_tls_ca_expiry_timestamp_seconds{job="syndic", instance="good"}
+        values: 7862400x20
+      - series: syndic_tls_ca_expiry_timestamp_seconds{job="syndic", instance="none"}
+        values: 0x20
+    alert_rule_test:
+      - alertname: SyndicCaExpiring
+        eval_time: 1m
+        exp_alerts: []
+      - alertname: SyndicCaExpiring
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: syndic, instance: bad}
+            exp_annotations:
+              summary: "A certificate authority of bad has less than 90 days left"
+              runbook: docs/operate/alerts.md#syndiccaexpiring
+
+  - name: SyndicUpstreamDisconnected
+    interval: 1m
+    input_series:
+      - series: syndic_upstreams_connected{job="syndic", instance="bad"}
+        values: 2 1x10
+      - series: syndic_upstreams_configured{job="syndic", instance="bad"}
+        values: 2x11
+      - series: syndic_upstreams_connected{job="syndic", instance="good"}
+        values: 2 1 2x10
+      - series: syndic_upstreams_configured{job="syndic", instance="good"}
+        values: 2x11
+    alert_rule_test:
+      - alertname: SyndicUpstreamDisconnected
+        eval_time: 2m
+        exp_alerts: []
+      - alertname: SyndicUpstreamDisconnected
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: syndic, instance: bad}
+            exp_annotations:
+              summary: "The replica bad is not connected to all of its upstreams"
+              runbook: docs/operate/alerts.md#syndicupstreamdisconnected
+
+  - name: SyndicReplicaDisconnected
+    interval: 1m
+    input_series:
+      - series: syndic_replicas_connected{job="syndic", instance="bad"}
+        values: 2 1x20
+      - series: syndic_replicas_configured{job="syndic", instance="bad"}
+        values: 2x21
+      - series: syndic_replicas_connected{job="syndic", instance="good"}
+        values: 2 1 2x20
+      - series: syndic_replicas_configured{job="syndic", instance="good"}
+        values: 2x21
+    alert_rule_test:
+      - alertname: SyndicReplicaDisconnected
+        eval_time: 5m
+        exp_alerts: []
+      - alertname: SyndicReplicaDisconnected
+        eval_time: 13m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: syndic, instance: bad}
+            exp_annotations:
+              summary: "A replica of bad is not connected"
+              runbook: docs/operate/alerts.md#syndicreplicadisconnected
+
+  - name: SyndicReplicaBehind
+    interval: 1m
+    input_series:
+      - series: syndic_replica_lag_blocks{job="syndic", instance="bad"}
+        values: 0 21x10
+      - series: syndic_replica_lag_blocks{job="syndic", instance="good"}
+        values: 20x11
+    alert_rule_test:
+      - alertname: SyndicReplicaBehind
+        eval_time: 2m
+        exp_alerts: []
+      - alertname: SyndicReplicaBehind
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: syndic, instance: bad}
+            exp_annotations:
+              summary: "A replica of bad is more than 20 blocks behind"
+              runbook: docs/operate/alerts.md#syndicreplicabehind
+
+  - name: SyndicStandbyDisconnected
+    interval: 1m
+    input_series:
+      - series: syndic_standby_connected{job="syndic", instance="bad"}
+        values: 1 0x10
+      - series: syndic_standby_registered{job="syndic", instance="bad"}
+        values: 1x11
+      - series: syndic_standby_connected{job="syndic", instance="good"}
+        values: 1x11
+      - series: syndic_standby_registered{job="syndic", instance="good"}
+        values: 1x11
+      - series: syndic_standby_connected{job="syndic", instance="none"}
+        values: 0x11
+      - series: syndic_standby_registered{job="syndic", instance="none"}
+        values: 0x11
+    alert_rule_test:
+      - alertname: SyndicStandbyDisconnected
+        eval_time: 2m
+        exp_alerts: []
+      - alertname: SyndicStandbyDisconnected
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: syndic, instance: bad}
+            exp_annotations:
+              summary: "bad is not connected to the other machine of its institution"
+              runbook: docs/operate/alerts.md#syndicstandbydisconnected
+
+  - name: SyndicJailed
+    interval: 1m
+    input_series:
+      - series: syndic_jailed{job="syndic", instance="bad"}
+        values: 0 1x10
+      - series: syndic_jailed{job="syndic", instance="good"}
+        values: 0x11
+    alert_rule_test:
+      - alertname: SyndicJailed
+        eval_time: 2m
+        exp_alerts: []
+      - alertname: SyndicJailed
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: syndic, instance: bad}
+            exp_annotations:
+              summary: "The validator of the institution of bad is jailed"
+              runbook: docs/operate/alerts.md#syndicjailed
+
+  - name: SyndicBackfillStuck
+    interval: 1m
+    input_series:
+      - series: syndic_backfill_stuck{job="syndic", instance="bad"}
+        values: 0 1x70
+      - series: syndic_backfill_stuck{job="syndic", instance="good"}
+        values: 0 1x10 0x60
+    alert_rule_test:
+      - alertname: SyndicBackfillStuck
+        eval_time: 30m
+        exp_alerts: []
+      - alertname: SyndicBackfillStuck
+        eval_time: 71m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: syndic, instance: bad}
+            exp_annotations:
+              summary: "The backfill of bad has made no progress for 1 hour"
+              runbook: docs/operate/alerts.md#syndicbackfillstuck
+
+  # The clock starts at 0, so -129000 is 35 hours and 50 minutes ago.
+  - name: SyndicBackupOld
+    interval: 1m
+    input_series:
+      - series: syndic_backup_last_success_timestamp_seconds{job="syndic", instance="bad"}
+        values: -129000x80
+      - series: syndic_build_info{job="syndic", instance="bad", chain="c", institution="AB"}
+        values: 1x80
+      - series: syndic_backup_last_success_timestamp_seconds{job="syndic", instance="validator"}
+        values: -129000x80
+      - series: syndic_build_info{job="syndic", instance="validator", chain="c", institution="CD"}
+        values: 1x80
+      - series: syndic_backup_last_success_timestamp_seconds{job="syndic", instance="replica"}
+        values: 0x80
+      - series: syndic_build_info{job="syndic", instance="replica", chain="c", institution="CD"}
+        values: 1x80
+    alert_rule_test:
+      - alertname: SyndicBackupOld
+        eval_time: 30m
+        exp_alerts: []
+      - alertname: SyndicBackupOld
+        eval_time: 75m
+        exp_alerts:
+          - exp_labels: {severity: warning, chain: c, institution: AB}
+            exp_annotations:
+              summary: "No node of AB has been backed up for 36 hours"
+              runbook: docs/operate/alerts.md#syndicbackupold

@@ -89,7 +89,8 @@ groups:
 
   - name: syndic-consensus
     rules:
-      # The second operand selects the nodes whose own institution is in the validator set.
+      # The second operand selects the nodes whose own institution is in the validator set. A standby or a replica
+      # of such an institution is not meant to vote.
       - alert: SyndicNotVoting
         expr: |
           (syndic_voting{job="syndic"} == 0 unless syndic_problem{job="syndic"} == 1)
@@ -98,6 +99,7 @@ groups:
             and on (instance, validator)
             label_replace(syndic_build_info{job="syndic"}, "validator", "$1", "institution", "(.+)")
           )
+          unless on (instance) syndic_role{job="syndic", role=~"standby|replica"} == 1
         for: 2m
         labels:
           severity: critical
@@ -274,3 +276,91 @@ groups:
         annotations:
           summary: "More than 5% of requests to the {{ $labels.listener }} listener of {{ $labels.instance }} fail"
           runbook: docs/operate/alerts.md#syndichttperrors
+
+      - alert: SyndicCredentialExpiring
+        expr: (syndic_credential_expiry_timestamp_seconds{job="syndic"} > 0) - time() < 14 * 86400
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A credential of {{ $labels.instance }} has less than 14 days left"
+          runbook: docs/operate/alerts.md#syndiccredentialexpiring
+
+      - alert: SyndicCaExpiring
+        expr: (syndic_tls_ca_expiry_timestamp_seconds{job="syndic"} > 0) - time() < 90 * 86400
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A certificate authority of {{ $labels.instance }} has less than 90 days left"
+          runbook: docs/operate/alerts.md#syndiccaexpiring
+
+  - name: syndic-machines
+    rules:
+      - alert: SyndicUpstreamDisconnected
+        expr: syndic_upstreams_connected{job="syndic"} < syndic_upstreams_configured{job="syndic"}
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The replica {{ $labels.instance }} is not connected to all of its upstreams"
+          runbook: docs/operate/alerts.md#syndicupstreamdisconnected
+
+      - alert: SyndicReplicaDisconnected
+        expr: syndic_replicas_connected{job="syndic"} < syndic_replicas_configured{job="syndic"}
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A replica of {{ $labels.instance }} is not connected"
+          runbook: docs/operate/alerts.md#syndicreplicadisconnected
+
+      - alert: SyndicReplicaBehind
+        expr: syndic_replica_lag_blocks{job="syndic"} > 20
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A replica of {{ $labels.instance }} is more than 20 blocks behind"
+          runbook: docs/operate/alerts.md#syndicreplicabehind
+
+      - alert: SyndicStandbyDisconnected
+        expr: syndic_standby_connected{job="syndic"} < syndic_standby_registered{job="syndic"}
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} is not connected to the other machine of its institution"
+          runbook: docs/operate/alerts.md#syndicstandbydisconnected
+
+      - alert: SyndicJailed
+        expr: syndic_jailed{job="syndic"} == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The validator of the institution of {{ $labels.instance }} is jailed"
+          runbook: docs/operate/alerts.md#syndicjailed
+
+      - alert: SyndicBackfillStuck
+        expr: avg_over_time(syndic_backfill_stuck{job="syndic"}[15m]) > 0.5
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: "The backfill of {{ $labels.instance }} has made no progress for 1 hour"
+          runbook: docs/operate/alerts.md#syndicbackfillstuck
+
+      # One backed-up node of an institution is enough.
+      - alert: SyndicBackupOld
+        expr: |
+          time() - max by (chain, institution) (
+            syndic_backup_last_success_timestamp_seconds{job="syndic"}
+            * on (instance) group_left (chain, institution) syndic_build_info{job="syndic"}
+          ) > 36 * 3600
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: "No node of {{ $labels.institution }} has been backed up for 36 hours"
+          runbook: docs/operate/alerts.md#syndicbackupold
