@@ -2,5 +2,6 @@
 
 mod hostile;
 mod mesh;
+mod replicas;
 mod support;
 mod traffic;
