@@ -6,5 +6,6 @@ pub mod market;
 pub mod members;
 pub mod ports;
 pub mod processes;
+pub mod replicas;
 pub mod shell;
 pub mod snapshots;

@@ -91,6 +91,7 @@ mod repo {
 mod sync {
     mod backfill;
     mod divergence;
+    mod replicas;
     mod restore;
     mod resync;
     mod snapshots;
