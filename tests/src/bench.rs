@@ -19,6 +19,7 @@ pub mod load;
 pub mod members;
 pub mod meters;
 pub mod mirror;
+pub mod replica;
 pub mod report;
 pub mod scale;
 pub mod sustained;

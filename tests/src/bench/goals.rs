@@ -18,7 +18,7 @@ enum Bound {
 const LEADER_TIMEOUT: Bound = Bound::AtMost(Parameters::DEFAULT.leader_timeout as f64);
 
 /// The figures by their places in the report (RFC 6901).
-const GOALS: [(&str, Bound); 30] = [
+const GOALS: [(&str, Bound); 31] = [
     ("/file/ratio", Bound::AtLeast(5.0)),
     ("/file/large/time_per_order_ratio", Bound::AtMost(1.5)),
     ("/file/large/client_peak_rss_mb", Bound::AtMost(500.0)),
@@ -46,6 +46,7 @@ const GOALS: [(&str, Bound); 30] = [
     ("/links/cut/final_p99_ms", LEADER_TIMEOUT),
     ("/links/after_outages/0/first_final_after_ms", LEADER_TIMEOUT),
     ("/links/after_outages/1/first_final_after_ms", LEADER_TIMEOUT),
+    ("/replica/ratio", Bound::AtMost(1.1)),
     ("/join/ratio", Bound::AtMost(0.1)),
     ("/join/disturbed/killed_with_parts", Bound::AtLeast(1.0)),
     ("/join/disturbed/was_lied_to", Bound::AtLeast(1.0)),

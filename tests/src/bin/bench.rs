@@ -8,7 +8,7 @@ use syndic_tests::bench::cases;
 use syndic_tests::bench::cases::Extent;
 use syndic_tests::bench::goals;
 use syndic_tests::bench::report::Report;
-use syndic_tests::bench::{bulk, contracts, file, grpc, join, links, members, mirror, scale, sustained};
+use syndic_tests::bench::{bulk, contracts, file, grpc, join, links, members, mirror, replica, scale, sustained};
 
 /// The node's allocator, because `scale` measures the memory of a store in this program.
 #[global_allocator]
@@ -45,6 +45,8 @@ enum Case {
     File,
     /// One validator slow or cut off, and nobody with a quorum
     Links,
+    /// A stalled replica, beside no replica
+    Replica,
     /// Four nodes with 50 and 150 ms between them
     Distant,
     /// A node without a chain: by the genesis, and by a snapshot
@@ -169,6 +171,7 @@ fn main() -> ExitCode {
             Case::File => file::pay(&extent, &mut report),
             Case::Distant => links::distant(&extent, &mut report),
             Case::Links => links::links(&extent, &mut report),
+            Case::Replica => replica::stalled(&extent, &mut report),
             Case::Join => join::join(&extent, &mut report),
             Case::Scale => scale::scale(&extent, &mut report),
             Case::Sustained => sustained::sustained(&extent, &mut report),
