@@ -65,6 +65,7 @@ mod membership {
     mod governance;
     mod members;
     mod recovery;
+    mod standby;
     mod upgrade;
 }
 
