@@ -1,10 +1,10 @@
-//! The disk under the data directory: the node rests before it is full, and goes on when it serves again.
+//! The disks under the data and the vote journal: the node turns read-only before one is full, and resumes when both work.
 //!
 //! - what is left when the node begins to rest is what starting again needs;
 //! - the bounds for resting and for going on lie apart, so that a disk at a bound does not make the node flap.
 
 use std::io::Write;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 use syndic_node_core::context::NodeContext;
@@ -25,8 +25,9 @@ const REST_MIN: Duration = Duration::from_secs(5);
 const PROBE_BYTES: usize = 64 * 1024;
 const PROBE_NAME: &str = "disk-probe";
 
-/// Watches until the node ends.
-pub(crate) async fn watch(shared: Arc<NodeContext>, stopper: Supervisor) {
+/// Watches until the node ends. `journal` is the directory that holds the vote journal, if the node has one.
+pub(crate) async fn watch(shared: Arc<NodeContext>, journal: PathBuf, stopper: Supervisor) {
+    let journal = Some(journal).filter(|journal| *journal != shared.data && journal.is_dir());
     let mut stopping = shared.stopping.clone();
     let mut tick = tokio::time::interval(LOOK_EVERY);
     tick.set_missed_tick_behavior(MissedTickBehavior::Delay);
@@ -40,16 +41,19 @@ pub(crate) async fn watch(shared: Arc<NodeContext>, stopper: Supervisor) {
         if shared.board.fault().is_some_and(|fault| !fault.is_passing) {
             continue;
         }
-        let looking = shared.clone();
+        let (looking, journal) = (shared.clone(), journal.clone());
         if !shared.board.is_resting() {
-            let looked = tokio::task::spawn_blocking(move || check_room(&looking.data)).await;
+            let looked = tokio::task::spawn_blocking(move || {
+                check_room(&looking.data).and_then(|()| journal.as_deref().map_or(Ok(()), check_room))
+            })
+            .await;
             if let Ok(Err(error)) = looked {
                 stopper.rest(&error);
             }
             continue;
         }
         if rests_since.get_or_insert_with(Instant::now).elapsed() >= REST_MIN
-            && tokio::task::spawn_blocking(move || serves_again(&looking)).await.unwrap_or(false)
+            && tokio::task::spawn_blocking(move || serves_again(&looking, journal.as_deref())).await.unwrap_or(false)
         {
             tracing::info!("the disk is usable again: restarting in the same process to leave read-only mode");
             return stopper.start_again();
@@ -72,11 +76,14 @@ pub(crate) fn check_room(data: &Path) -> Result<(), StorageError> {
     }
 }
 
-fn serves_again(shared: &NodeContext) -> bool {
+fn serves_again(shared: &NodeContext, journal: Option<&Path>) -> bool {
     let logs = |usage: Result<syndic_storage::DiskUsage, StorageError>| usage.map_or(0, |usage| usage.log_bytes);
     let needed =
         ROOM_BYTES.saturating_add(logs(shared.store.disk_usage())).saturating_add(logs(shared.batches.disk_usage()));
-    free_bytes(&shared.data).is_ok_and(|free| free >= needed) && probe(&shared.data).is_ok()
+    let serves = |directory: &Path, needed: u64| {
+        free_bytes(directory).is_ok_and(|free| free >= needed) && probe(directory).is_ok()
+    };
+    serves(&shared.data, needed) && journal.is_none_or(|journal| serves(journal, ROOM_BYTES))
 }
 
 /// Writes a file, syncs it and takes it away.
