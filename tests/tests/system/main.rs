@@ -96,6 +96,7 @@ mod sync {
     mod restore;
     mod resync;
     mod snapshots;
+    mod streamed_backup;
 }
 
 mod usage {
