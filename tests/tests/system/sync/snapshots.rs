@@ -124,6 +124,16 @@ fn a_node_joins_from_a_snapshot_though_it_is_killed_and_a_peer_lies() {
             states?.iter().map(|status| (text(status, "height"), text(status, "state_root"))).collect();
         states.iter().all(|state| *state == states[0]).then_some(())
     });
+    // A transaction that it does not know may be older than its history.
+    let (unknown, key) = ("07".repeat(32), network.argument("AB.key"));
+    for (arguments, status) in
+        [(vec!["tx", unknown.as_str()], 4), (vec!["return", unknown.as_str(), "--key", key.as_str()], 2)]
+    {
+        let mut command = Command::new(programs().join("syndic"));
+        let said = Said::of(command.args(["--node", &network.nodes[joined].url()]).args(&arguments));
+        assert!(said.status == status && !said.out.contains("not known yet"), "{said:?}");
+        assert!(said.err.contains("no history up to block ") && said.err.contains("`backfill`"), "{said:?}");
+    }
     // What it can prove begins with the genesis all the same.
     let mut prove = Command::new(programs().join("syndic"));
     prove.args(["--node", &network.nodes[joined].url(), "proof", "balance", &payer_account, "CZK"]);
