@@ -1,6 +1,7 @@
 //! The system tests, in one program so that the workspace is linked once. `docs/internals/testing.md` says how to run them.
 
 mod access {
+    mod filtered_views;
     mod oidc;
     mod public;
     mod signing;
