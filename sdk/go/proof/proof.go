@@ -13,7 +13,11 @@ import (
 const maxProofSize = 1 << 20
 
 // ErrInvalid is returned for a proof that does not verify.
-var ErrInvalid = errors.New("invalid proof")
+var ErrInvalid = errors.New("unverified proof")
+
+// ErrUndecided comes with [ErrInvalid] if the proof may be genuine, but the trusted set does not lead to its
+// validators: it is older than the checkpoint, or a disaster recovery lies between them. Use another trust anchor.
+var ErrUndecided = errors.New("cannot tell with this trust anchor")
 
 var errKind = errors.New("the value does not belong to the key")
 

@@ -137,3 +137,12 @@ func TestChainIDCoversAssetsAndAccounts(t *testing.T) {
 		t.Errorf("got %s", got)
 	}
 }
+
+func TestOlderProofIsUndecided(t *testing.T) {
+	if _, err := Verify(read("receipt"), later); !errors.Is(err, ErrUndecided) || !errors.Is(err, ErrInvalid) {
+		t.Errorf("an older proof: got %v", err)
+	}
+	if _, err := VerifyBytes([]byte{0}, later); err == nil || errors.Is(err, ErrUndecided) {
+		t.Errorf("a damaged proof: got %v", err)
+	}
+}

@@ -78,8 +78,8 @@ func (s *ValidatorSet) checkCertificate(certificate wire.AttestationCertificate)
 		return nil, fmt.Errorf("the attestation is for chain %s, not %s", attestation.Chain, s.Chain())
 	}
 	if attestation.Epoch != s.Epoch() {
-		return nil, fmt.Errorf("the attestation is from epoch %d, but the validators are those of epoch %d",
-			attestation.Epoch, s.Epoch())
+		return nil, fmt.Errorf("%w: the attestation is from epoch %d, but the validators are those of epoch %d",
+			ErrUndecided, attestation.Epoch, s.Epoch())
 	}
 	validators, signers := s.content.Validators, signerIndices(certificate)
 	if len(certificate.Signatures.Signers) != (len(validators)+7)/8 || len(signers) != len(signatures) ||
@@ -139,7 +139,7 @@ func (s *ValidatorSet) follow(step wire.EpochStep) (*ValidatorSet, error) {
 		return nil, err
 	}
 	if err := s.checkQuorum(keys); err != nil {
-		return nil, err
+		return nil, fmt.Errorf("%w: %w", ErrUndecided, err)
 	}
 	return next, nil
 }

@@ -77,3 +77,12 @@ def test_an_edited_checkpoint_is_refused(tmp_path: Path) -> None:
     (tmp_path / "edited.json").write_text(CURRENT.checkpoint().replace(CURRENT.fingerprint, "00" * 32))
     with pytest.raises(ProofError, match="fingerprint"):
         Verifier.from_checkpoint(tmp_path / "edited.json")
+
+
+def test_a_proof_that_is_older_than_the_anchor_is_undecided_and_a_changed_one_is_not() -> None:
+    validators = ledger.VALIDATOR_SET_CONTENT.decode(bytes.fromhex(json.loads(CURRENT.checkpoint())["set"]))
+    with pytest.raises(ProofError, match="cannot tell") as older:
+        Verifier(dataclasses.replace(validators, epoch=1 << 40)).verify(RECEIPT)
+    with pytest.raises(ProofError) as changed:
+        CURRENT.verify({**RECEIPT, "height": "0"})
+    assert (older.value.is_undecided, changed.value.is_undecided) == (True, False)

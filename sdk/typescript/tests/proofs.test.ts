@@ -145,3 +145,8 @@ test('another chain and files of other kinds are refused', () => {
     assert.throws(() => sdk.readTrustAnchor(text), { name: 'ProofError', code: 'format' });
   }
 });
+
+test('a proof that is older than the checkpoint is undecided, and a changed one is not', () => {
+  assert.throws(() => verifyProof(fixture('receipt'), checkpoint), { code: 'signatures', isUndecided: true });
+  assert.throws(() => verifyProof(fixture('receipt').replace('"credit"', '"debit"'), genesis), { isUndecided: false });
+});

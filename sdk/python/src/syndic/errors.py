@@ -51,3 +51,7 @@ class SigningError(SyndicError):
 
 class ProofError(SyndicError):
     """A proof, checkpoint or genesis file failed verification."""
+
+    #: Whether the proof may be genuine, but the trust anchor does not lead to its validators: it is older than the
+    #: checkpoint, or a disaster recovery lies between them. Verify it with another anchor.
+    is_undecided: bool = False

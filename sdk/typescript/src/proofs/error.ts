@@ -11,13 +11,23 @@ export type ProofErrorCode = 'format' | 'chain' | 'signatures' | 'path' | 'chang
 export class ProofError extends Error {
   override readonly name = 'ProofError';
   readonly code: ProofErrorCode;
+  /**
+   * The proof may be genuine, but the trust anchor does not lead to its validators: it is older than the checkpoint, or
+   * a disaster recovery lies between them. Verify it with another anchor.
+   */
+  readonly isUndecided: boolean;
 
-  constructor(code: ProofErrorCode, message: string) {
+  constructor(code: ProofErrorCode, message: string, isUndecided = false) {
     super(message);
     this.code = code;
+    this.isUndecided = isUndecided;
   }
 }
 
 export function fail(code: ProofErrorCode, message: string): never {
   throw new ProofError(code, message);
+}
+
+export function undecided(reason: string): never {
+  throw new ProofError('signatures', `cannot tell with this trust anchor: ${reason}`, true);
 }

@@ -7,7 +7,7 @@ import * as codecs from '../generated/codecs.js';
 import type { AttestationCertificate, EpochStep, Validator, ValidatorSetContent } from '../generated/types.js';
 import { digestOf } from '../identifiers.js';
 import { digest, ed25519Bytes } from '../well-known.js';
-import { fail } from './error.js';
+import { fail, undecided } from './error.js';
 
 /** The validators of one epoch, which the verifier trusts. */
 export interface TrustAnchor extends ValidatorSetContent {
@@ -34,13 +34,10 @@ export function trustAnchorOf(set: ValidatorSetContent): TrustAnchor {
   return { ...set, fingerprint: digestOf('syndic 2026 validator set v1', codecs.ValidatorSetContent, set) };
 }
 
-function requireQuorum(signers: readonly Validator[], set: TrustAnchor): void {
+function requireQuorum(signers: readonly Validator[], set: TrustAnchor, refuse: (reason: string) => never): void {
   const [weight, total] = [weightOf(signers), weightOf(set.validators)];
   if (3n * weight <= 2n * total) {
-    fail(
-      'signatures',
-      `the signers have ${weight} of ${total} of the weight of epoch ${set.epoch}: more than 2/3 is needed`,
-    );
+    refuse(`the signers have ${weight} of ${total} of the weight of epoch ${set.epoch}: more than 2/3 is needed`);
   }
 }
 
@@ -57,16 +54,13 @@ export function verifyCertificate(certificate: AttestationCertificate, set: Trus
   const { attestation, signatures } = certificate;
   if (attestation.chain !== set.chain) fail('chain', 'an attestation is from another chain');
   if (attestation.epoch !== set.epoch) {
-    fail(
-      'signatures',
-      `the attestation is from epoch ${attestation.epoch}, but the validators are of epoch ${set.epoch}`,
-    );
+    undecided(`the attestation is from epoch ${attestation.epoch}, but the validators are of epoch ${set.epoch}`);
   }
   const badBitmap = (): never => fail('signatures', 'the list of signers does not fit the validator set');
   const signers = signerIndices(certificate).map((index) => set.validators[index] ?? badBitmap());
   if (signatures.signers.length !== Math.ceil(set.validators.length / 8)) badBitmap();
   if (signatures.signatures.length !== signers.length) badBitmap();
-  requireQuorum(signers, set);
+  requireQuorum(signers, set, (reason) => fail('signatures', reason));
   const message = digestOf('syndic 2026 attestation v1', tuple(digest, codecs.Attestation), [
     set.fingerprint,
     attestation,
@@ -104,6 +98,6 @@ export function followStep(step: EpochStep, trusted: TrustAnchor): TrustAnchor {
   // The step skips epochs, so its signers must be a quorum of both sets.
   const keys = new Set(verifyCertificate(step.proof, next).map(({ voteKey }) => voteKey));
   const trustedSigners = trusted.validators.filter(({ voteKey }) => keys.has(voteKey));
-  requireQuorum(trustedSigners, trusted);
+  requireQuorum(trustedSigners, trusted, undecided);
   return next;
 }

@@ -33,6 +33,8 @@ const t = defineMessages(
     excluded: 'Excluded',
     debts: 'Obligations between members',
     noDebts: 'Nothing is owed.',
+    noOwnDebts: 'No member in your scope owes anything.',
+    receivables: 'The debts of other members are not shown. “syndic settlement positions” lists what they owe you.',
     debtor: 'Debtor',
     creditor: 'Creditor',
     limit: 'Net debit limit',
@@ -66,6 +68,8 @@ const t = defineMessages(
     excluded: '不参与本场',
     debts: '成员间待清算款项',
     noDebts: '没有待清算款项。',
+    noOwnDebts: '授权范围内的成员没有应付款项。',
+    receivables: '此处不显示其他成员的应付款项。可用“syndic settlement positions”查看应收款项。',
     debtor: '付款机构',
     creditor: '收款机构',
     limit: '净借记限额',
@@ -90,6 +94,7 @@ function Net({ position, currency }: { position: Api['SettlementPosition']; curr
 
 function Clearing({ clearing }: { clearing: Api['Clearing'] }): VNode {
   const { currency, cycle, cutoff, interval, members } = clearing;
+  const isFiltered = !seesEverything(useSession());
   const debts = members.flatMap(({ institution, bilaterals }) =>
     bilaterals.filter(({ owed }) => owed !== '0').map((debt) => ({ ...debt, institution })),
   );
@@ -130,10 +135,11 @@ function Clearing({ clearing }: { clearing: Api['Clearing'] }): VNode {
         ]}
       />
       <h3>{t.debts}</h3>
+      {isFiltered && <p class="small">{t.receivables}</p>}
       <Table
         label={t.debts}
         items={debts}
-        empty={t.noDebts}
+        empty={isFiltered ? t.noOwnDebts : t.noDebts}
         columns={[
           { head: t.debtor, cell: ({ institution }) => <InstitutionLink code={institution} /> },
           { head: t.creditor, cell: ({ counterparty }) => <InstitutionLink code={counterparty} /> },

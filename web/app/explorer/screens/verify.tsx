@@ -21,6 +21,8 @@ const t = defineMessages(
     badAnchor: 'This is not a valid genesis file or checkpoint.',
     valid: 'The proof is valid.',
     invalid: 'The proof is not valid.',
+    undecided: 'This genesis file or checkpoint cannot tell whether the proof is valid.',
+    otherAnchor: 'For an older proof, use an earlier one. After a disaster recovery, use its checkpoint.',
     balance: 'The validators attested this balance.',
     applied: 'The validators attested that this transaction was applied.',
     refused: 'It proves that the transaction was refused: no funds moved.',
@@ -28,7 +30,7 @@ const t = defineMessages(
       'The file is damaged, or is not the proof of a transaction or a balance. ' +
       'For statements and other proofs, use “syndic verify”.',
     chain: 'It belongs to a different chain than the genesis file or checkpoint.',
-    signatures: 'The trusted validators did not sign it, or it is older than the checkpoint.',
+    signatures: 'The trusted validators did not sign it.',
     path: 'Its content is not part of the block that the validators signed.',
     changed: 'The file was changed: its text differs from the signed data.',
     facts: 'What it proves',
@@ -49,12 +51,14 @@ const t = defineMessages(
     badAnchor: '这不是有效的创世文件或检查点。',
     valid: '验证通过。',
     invalid: '验证未通过。',
+    undecided: '无法用所选创世文件或检查点判断该凭证是否有效。',
+    otherAnchor: '较早的凭证请使用更早的检查点或创世文件；灾难恢复之后的凭证请使用恢复时生成的检查点。',
     balance: '验证节点已签名确认该余额。',
     applied: '验证节点已签名确认该交易执行成功。',
     refused: '该凭证证明的是交易被拒绝，资金未发生变动。',
     format: '文件已损坏，或不是交易、余额凭证。对账单等其他凭证请用“syndic verify”验证。',
     chain: '该凭证与所选创世文件或检查点不属于同一条链。',
-    signatures: '该凭证没有可信验证节点的签名，或早于所选检查点。',
+    signatures: '该凭证没有可信验证节点的签名。',
     path: '凭证内容不在验证节点签名的区块中。',
     changed: '文件已被改动，其内容与签名数据不一致。',
     facts: '凭证内容',
@@ -150,8 +154,9 @@ function Verdict({ proof, trusted }: { proof: string; trusted: Trusted }): VNode
   const result = useMemo(() => attempt(() => verifyProof(proof, trusted.anchor)), [proof, trusted]);
   if (!(result instanceof ProofError)) return <Proven fact={result} trusted={trusted} />;
   return (
-    <Notice tone="danger">
-      <strong>{t.invalid}</strong> {t[result.code]}
+    <Notice tone={result.isUndecided ? 'warning' : 'danger'}>
+      <strong>{result.isUndecided ? t.undecided : t.invalid}</strong>{' '}
+      {result.isUndecided ? t.otherAnchor : t[result.code]}
       <div class="small">
         <NodeText>{result.message}</NodeText>
       </div>

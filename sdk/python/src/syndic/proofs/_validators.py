@@ -37,7 +37,7 @@ class ValidatorSet:
         if attestation.chain != self.content.chain:
             raise ProofError("the attestation is of another chain")
         if attestation.epoch != self.epoch:
-            raise ProofError(f"the attestation is of epoch {attestation.epoch}, the validators of epoch {self.epoch}")
+            raise _undecided(f"the attestation is of epoch {attestation.epoch}, the validators of epoch {self.epoch}")
         indices, signatures = signers(certificate), certificate.signatures.signatures
         if (
             len(certificate.signatures.signers) != (len(validators) + 7) // 8
@@ -68,8 +68,14 @@ class ValidatorSet:
         if _is_edited_checksum(step.besides, digest("document", later.encoded)):
             raise ProofError(f"the step to epoch {later.epoch} was changed")
         if not self._is_quorum(later.check(step.proof)):
-            raise ProofError(f"too few trusted validators signed for epoch {later.epoch}")
+            raise _undecided(f"too few trusted validators signed for epoch {later.epoch}")
         return later
+
+
+def _undecided(reason: str) -> ProofError:
+    error = ProofError(f"cannot tell with this trust anchor: {reason}")
+    error.is_undecided = True
+    return error
 
 
 def signers(certificate: ledger.AttestationCertificate) -> list[int]:

@@ -96,7 +96,7 @@ public final class Validators {
             ProofException.require(attestation.nextTerms().equals(Optional.of(terms)), name + " was not elected");
         } else {
             ProofException.require(!hasDamagedChecksum(step), name + " has a damaged checksum");
-            ProofException.require(isQuorum(next.check(step.proof())), name + " has too few trusted signers");
+            ProofException.requireAnchored(isQuorum(next.check(step.proof())), name + " has too few trusted signers");
         }
         return next;
     }
@@ -104,7 +104,8 @@ public final class Validators {
     /** Checks a certificate of this epoch, and returns the keys that signed it. */
     List<PublicKey> check(Wire.AttestationCertificate certificate) {
         Wire.Attestation attestation = certificate.attestation();
-        ProofException.require(attestation.chain().equals(chain()) && attestation.epoch() == epoch(),
+        ProofException.require(attestation.chain().equals(chain()), "the attestation is of another chain");
+        ProofException.requireAnchored(attestation.epoch() == epoch(),
                 "the attestation is not of epoch " + Long.toUnsignedString(epoch()) + " of this chain");
         List<Integer> signers = signers(certificate.signatures());
         List<Signature> signatures = certificate.signatures().signatures();

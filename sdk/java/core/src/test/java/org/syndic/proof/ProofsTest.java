@@ -38,6 +38,14 @@ class ProofsTest {
     }
 
     @Test
+    void aProofWithoutTheStepsFromItsAnchorIsUndecided() throws IOException {
+        byte[] encoded = HexFormat.of().parseHex(Documents.parse(read("balance.json")).get("proof").textValue());
+        Wire.Proof proof = Wire.Proof.CODEC.decode(encoded);
+        assertTrue(assertThrows(ProofException.class, () -> founders.check(proof.attested())).isUndecided());
+        assertFalse(assertThrows(ProofException.class, () -> Proofs.verify("{}", founders)).isUndecided());
+    }
+
+    @Test
     void provesABalanceAcrossEpochs() throws IOException {
         var balance = assertInstanceOf(Proven.Balance.class, Proofs.verify(FILES.resolve("balance.json"), founders));
         assertEquals(AccountId.parse("AB11-1001"), balance.account());
