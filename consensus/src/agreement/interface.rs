@@ -299,8 +299,8 @@ pub enum StopReason {
     /// Our key announced a start that is not older than ours.
     #[error(
         "incarnation {newer} of this vote key is known, but this process is incarnation {own}: another process is \
-         using the key, or the disk was rolled back; stop any other process, and create a new vote key for this node \
-         with `syndic-node new-vote-key`"
+         using the key, or the disk was rolled back; stop any other process, then stop this node and create a new \
+         vote key with `syndic-node new-vote-key`"
     )]
     NewerStart {
         /// Ours.
@@ -311,8 +311,8 @@ pub enum StopReason {
     /// Our key signed something in a view that we did not sign.
     #[error(
         "this vote key signed a message in view {view} that is not in this node's vote journal: another process is \
-         using the key, or the journal is an older copy; stop any other process, and create a new vote key for this \
-         node with `syndic-node new-vote-key`"
+         using the key, or the journal is an older copy; stop any other process, then stop this node and create a \
+         new vote key with `syndic-node new-vote-key`"
     )]
     ForeignVote {
         /// The view.
