@@ -15,6 +15,7 @@ use axum::extract::State;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use syndic_api_schema::election::{Elected, ElectionQuery, LeftOut, LeftOutReason, TrialElection};
+use syndic_api_schema::node::NodeRole;
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::routes;
 use syndic_consensus::agreement::VotingState;
@@ -36,7 +37,7 @@ use syndic_types::state::{InstitutionState, InstitutionStatus, StateKey, StateVa
 /// Performs a dry run of the next election.
 ///
 /// Use it to check whether the other validators would still have a quorum before a validator withdraws or changes its
-/// vote key.
+/// vote key. A replica cannot tell, and answers with status 404.
 #[utoipa::path(
     get,
     path = routes::ELECTION,
@@ -50,6 +51,10 @@ pub(crate) async fn hold_election(
 ) -> Result<Json<TrialElection>, Failure> {
     let read = move |api: &Api| {
         let shared = &api.shared;
+        // Not 503, after which a load balancer would take the replica out of service.
+        if let Some(reason) = cannot_tell(shared) {
+            return Err(Failure::not_found(reason));
+        }
         let mut trial = Trial::of(shared, parameters(shared), (*shared.members.present()).clone());
         if let Some(text) = &query.withdraws {
             trial.withdraw(parsed("withdraws", text)?)?;
@@ -67,6 +72,15 @@ pub(crate) async fn hold_election(
         Ok(trial.hold())
     };
     api.long_read(read).await.map(Json)
+}
+
+/// Why this node cannot tell which candidates are online, if it cannot.
+pub(super) fn cannot_tell(shared: &NodeContext) -> Option<String> {
+    (super::node::role(shared) == NodeRole::Replica).then(|| {
+        "cannot tell whether the next validators would have a quorum, because this node is a replica and is not \
+         connected to the other members: ask the validator or its standby (--node URL)"
+            .to_owned()
+    })
 }
 
 /// The institutions as the election at the end of an epoch sees them.

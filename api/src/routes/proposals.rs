@@ -2,7 +2,7 @@
 
 mod history;
 
-use super::elections::Trial;
+use super::elections::{Trial, cannot_tell};
 use super::openapi::Problems;
 use crate::query::Api;
 use crate::server::error::{Failure, parsed};
@@ -388,15 +388,15 @@ fn judge(shared: &NodeContext, changes: &[governance::Change]) -> (Option<TrialE
         }
     }
     let trial = Trial::of(shared, parameters, members);
-    let election = trial.hold();
+    let unknown = cannot_tell(shared);
+    let election = unknown.is_none().then(|| trial.hold());
     // Before protocol 3 a proposal sets all parameters; since then it updates those that it names.
     let sets_all = changes.iter().any(|change| matches!(change, governance::Change::SetParameters(_)));
     let after = (parameters.protocol, parameters.protocol_from);
     let is_named = sets_all || after != (before.protocol, before.protocol_from);
     let wanted = (is_named && parameters.protocol > moment.protocol).then_some(after);
-    let warnings = wanted.and_then(|wanted| unready(&trial, wanted)).into_iter().chain(election.warning());
-    let warnings = warnings.collect();
-    (Some(election), warnings)
+    let quorum = unknown.or_else(|| election.as_ref().and_then(TrialElection::warning));
+    (election, wanted.and_then(|wanted| unready(&trial, wanted)).into_iter().chain(quorum).collect())
 }
 
 /// Whose nodes do not know a version of the protocol that is wanted from an epoch on, if there are any.

@@ -160,7 +160,8 @@ pub(crate) async fn run(global: &GlobalArguments, command: &InstitutionCommand) 
 async fn note_lost_quorum(global: &GlobalArguments, client: &Client) {
     let Ok(status) = client.status().await else { return };
     let (heard, total) = (Weight::new(status.voting.weight_heard.0), Weight::new(status.voting.weight_total.0));
-    if !global.json && status.problem.is_some() && !heard.is_quorum_of(total) {
+    // A replica lists no peers, and cannot tell.
+    if !global.json && status.problem.is_some() && !status.peers.is_empty() && !heard.is_quorum_of(total) {
         output::note(
             "note:  the node hears no quorum, and this transaction needs one; if validators with a third or more of the \
              weight lost their vote keys or data, see `syndic recovery` and docs/operate/disaster-recovery.md",

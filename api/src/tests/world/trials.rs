@@ -6,6 +6,7 @@ use syndic_api_schema::election::TrialElection;
 use syndic_api_schema::governance::{Proposal, TrialAnswer, TrialRequest};
 use syndic_api_schema::validator::StakeShare;
 use syndic_consensus::turns::Turns;
+use syndic_node_core::process::machines::MachineLink;
 use syndic_types::governance::Change;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::state::{InstitutionState, InstitutionStatus, Offence};
@@ -152,4 +153,17 @@ async fn a_proposal_shows_what_weight_it_leaves_and_how_it_is_taken_back() {
     let undo: Vec<String> = proposal.differences.into_iter().filter_map(|difference| difference.undo).collect();
     assert!(undo[0].starts_with("not possible: "), "{undo:?}");
     assert_eq!(undo[1], "a proposal with --stake BB=100");
+}
+
+#[tokio::test]
+async fn a_replica_says_that_it_cannot_tell_whether_a_quorum_would_be_left() {
+    let world = World::of(five_banks()).await;
+    let upstream = MachineLink { key: key(9).public(), is_connected: true, address: None, height: None };
+    world.shared.board.post_machines(|machines| machines.upstreams = vec![upstream]);
+    assert!(world.problem("/v1/election?withdraws=EE").await.detail.starts_with("cannot tell"));
+    let change = Change::Remove { institution: "EE".parse().unwrap() };
+    let request = TrialRequest { by: "AA".to_owned(), changes: vec![(&change).into()] };
+    let (_, answer): (_, TrialAnswer) = world.post(routes::PROPOSALS_TRIAL, &request).await;
+    assert!(answer.election.is_none(), "{answer:?}");
+    assert!(matches!(&answer.warnings[..], [only] if only.starts_with("cannot tell")), "{answer:?}");
 }
