@@ -322,10 +322,11 @@ extended! {
         pub stake_against: Whole,
         /// The stake required to pass. Like `stake_in_favour` and `stake_against`, it is based on the current stakes.
         pub stake_needed: Whole,
-        /// For a closed proposal: the tally based on the stakes and parameters at the time it closed.
+        /// For a closed proposal: the tally based on the stakes and parameters at the time it closed. Omitted if
+        /// the node lacks the history to tell.
         pub final_tally: Option<Tally>,
         /// A dry run of the next election with the changes applied. Present only for an open proposal that can take effect,
-        /// and omitted in lists.
+        /// and omitted in lists and on a replica.
         pub election: Option<TrialElection>,
         /// Risks and unmet prerequisites, for example that the next validator set would have no quorum. Present only for an
         /// open proposal, and omitted in lists.

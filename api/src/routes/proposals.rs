@@ -10,6 +10,7 @@ use crate::server::extract::{Arguments, JsonBody, page_limit};
 use axum::Json;
 use axum::extract::{Path, State};
 use history::{History, When};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use syndic_api_schema::election::TrialElection;
 use syndic_api_schema::genesis_file::ParametersEntry;
@@ -178,11 +179,12 @@ fn describe(history: &History<'_>, number: ProposalNumber, state: &ProposalState
     // A proposal that is over is described by the parameters and stakes of that time.
     let when = (if is_open { Timestamp::MAX } else { decided.unwrap_or(state.until) }, number.0);
     let (members, parameters) = (&history.members, history.parameters(when, state));
-    let Tally { votes, stake_in_favour, stake_against, stake_needed } = tally(history, (Timestamp::MAX, 0), state);
+    let Tally { votes, stake_in_favour, stake_against, stake_needed } =
+        tally(state, members, &history.present, |code| members.get(code).map_or(Weight::ZERO, stake_that_counts));
     let difference = |change| Difference {
-        meaning: meaning(change, &parameters),
+        meaning: meaning(change, parameters.as_ref()),
         now: is_open.then(|| present(change, members)).flatten(),
-        undo: is_open.then(|| undo(change, members, &parameters)).flatten(),
+        undo: is_open.then(|| undo(change, members, &history.present)).flatten(),
     };
     Proposal {
         number: Whole(number.0),
@@ -199,15 +201,27 @@ fn describe(history: &History<'_>, number: ProposalNumber, state: &ProposalState
         stake_in_favour,
         stake_against,
         stake_needed,
-        final_tally: (!is_open).then(|| tally(history, when, state)),
+        final_tally: (!is_open).then(|| final_tally(history, when, state)).flatten(),
         // An election on trial costs too much for each of a list.
         election: None,
         warnings: Vec::new(),
     }
 }
 
-fn tally(history: &History<'_>, when: When, state: &ProposalState) -> Tally {
-    let stake = |code: &InstitutionCode| history.stake(when, code);
+/// None if the stakes or the parameters of that time are unknown.
+fn final_tally(history: &History<'_>, when: When, state: &ProposalState) -> Option<Tally> {
+    let parameters = history.parameters(when, state)?;
+    let stakes = history.members.keys().map(|code| Some((*code, history.stake(when, code)?)));
+    let stakes: BTreeMap<InstitutionCode, Weight> = stakes.collect::<Option<_>>()?;
+    Some(tally(state, &history.members, &parameters, |code| stakes.get(code).copied().unwrap_or(Weight::ZERO)))
+}
+
+fn tally(
+    state: &ProposalState,
+    members: &MemberList,
+    parameters: &Parameters,
+    stake: impl Fn(&InstitutionCode) -> Weight,
+) -> Tally {
     let ballot = |(code, approves): &(InstitutionCode, bool)| Ballot {
         institution: code.to_string(),
         approves: *approves,
@@ -222,7 +236,7 @@ fn tally(history: &History<'_>, when: When, state: &ProposalState) -> Tally {
                 .fold(0u64, |sum, vote| sum.saturating_add(vote.stake.0)),
         )
     };
-    let needed = stake_needed(history.members.keys().map(stake), &history.parameters(when, state));
+    let needed = stake_needed(members.keys().map(&stake), parameters);
     Tally { stake_in_favour: voted(true), stake_against: voted(false), stake_needed: Whole(needed), votes }
 }
 
@@ -232,7 +246,14 @@ fn reverted(history: &History<'_>, state: &ProposalState) -> Option<String> {
         governance::Change::SetParameters(parameters) => Some(parameters),
         _ => None,
     })?;
-    let meant = differing(&history.parameters((state.proposed, 0), state), wanted);
+    let Some(then) = history.parameters((state.proposed, 0), state) else {
+        return Some(format!(
+            "this proposal was created before proposal {} took effect, and this node lacks the history to tell \
+             whether it would undo that change: create a new proposal instead",
+            history.last_parameter_change()?
+        ));
+    };
+    let meant = differing(&then, wanted);
     let unmeant =
         differing(&history.present, wanted).into_iter().filter(|(name, ..)| meant.iter().all(|each| each.0 != *name));
     let unmeant: Vec<String> = unmeant.map(|(name, now, old)| format!("{name} from {now} back to {old}")).collect();
@@ -263,8 +284,11 @@ pub(crate) fn parameters(shared: &NodeContext) -> Parameters {
 }
 
 /// A change in words; of parameters those that differ.
-fn meaning(change: &governance::Change, now: &Parameters) -> String {
+fn meaning(change: &governance::Change, now: Option<&Parameters>) -> String {
     let governance::Change::SetParameters(parameters) = change else { return change_meaning(change) };
+    let Some(now) = now else {
+        return "set the parameters; this node lacks the history to tell which of them differed".to_owned();
+    };
     let differing = differing(now, parameters);
     let differing: Vec<String> =
         differing.into_iter().map(|(name, old, new)| format!("{name} from {old} to {new}")).collect();
@@ -428,6 +452,13 @@ fn unready(trial: &Trial, (wanted, from): (u32, Epoch)) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_change_is_not_compared_with_unknown_parameters() {
+        let change = governance::Change::SetParameters(Box::new(Parameters::DEFAULT));
+        assert_eq!(meaning(&change, Some(&Parameters::DEFAULT)), "change no parameter");
+        assert!(meaning(&change, None).contains("lacks the history"));
+    }
 
     #[test]
     fn a_page_costs_what_it_holds_and_leads_over_what_was_forgotten() {

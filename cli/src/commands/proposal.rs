@@ -167,7 +167,7 @@ fn tally_of(proposal: &Proposal) -> Tally {
     final_tally.unwrap_or(Tally { votes, stake_in_favour, stake_against, stake_needed })
 }
 
-/// A node of release 0.1.0 knows only what a proposal would need today.
+/// A node of release 0.1.0, or one that lacks the history, knows only what a proposal would need today.
 fn is_needed_known(proposal: &Proposal) -> bool {
     is_open(proposal) || proposal.final_tally.is_some()
 }

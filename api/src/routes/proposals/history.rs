@@ -1,6 +1,6 @@
 //! Parameters and stakes as they were at an earlier time, worked out from the proposals that were enacted.
 //!
-//! The ledger forgets old proposals. A stake that only a forgotten one had changed is taken from the genesis.
+//! The ledger forgets old proposals. A value that a forgotten one may have set is unknown.
 
 use super::{NUMBERS_PER_PAGE_MAX, parameters, stake_that_counts};
 use crate::server::error::Failure;
@@ -18,10 +18,18 @@ use syndic_types::state::{InstitutionStatus, ProposalOutcome, ProposalState, Sta
 /// A point in the history: a block's time, and within a block the number of a proposal.
 pub(super) type When = (Timestamp, u64);
 
-/// The value just before a point; none if it was never changed, and `first` if it was changed only later.
-fn before<T: Copy>(changes: &BTreeMap<When, T>, when: When, first: impl FnOnce() -> T) -> Option<T> {
-    let earlier = changes.range(..when).next_back().map(|(_, value)| *value);
-    earlier.or_else(|| (!changes.is_empty()).then(first))
+/// The value just before a point: `present` if it was never changed, and `first` if it was changed only later.
+fn before<T: Copy>(
+    changes: &BTreeMap<When, T>,
+    when: When,
+    present: T,
+    first: impl FnOnce() -> Option<T>,
+) -> Option<T> {
+    match changes.range(..when).next_back() {
+        Some((_, value)) => Some(*value),
+        None if changes.is_empty() => Some(present),
+        None => first(),
+    }
 }
 
 pub(super) struct History<'a> {
@@ -31,6 +39,7 @@ pub(super) struct History<'a> {
     parameters: BTreeMap<When, Parameters>,
     stakes: BTreeMap<InstitutionCode, BTreeMap<When, Weight>>,
     active: BTreeMap<InstitutionCode, BTreeMap<When, bool>>,
+    admitted: BTreeMap<InstitutionCode, When>,
     is_complete: bool,
 }
 
@@ -38,8 +47,8 @@ impl<'a> History<'a> {
     pub(super) fn read(shared: &'a NodeContext, snapshot: &StateSnapshot<'_>) -> Result<Self, Failure> {
         let newest = super::newest_number(snapshot)?;
         let (members, present) = (shared.members.present(), parameters(shared));
-        let (parameters, stakes, active) = Default::default();
-        let mut history = Self { shared, members, present, parameters, stakes, active, is_complete: false };
+        let (parameters, stakes, active, admitted) = Default::default();
+        let mut history = Self { shared, members, present, parameters, stakes, active, admitted, is_complete: false };
         let (mut found, mut enacted) = (0, BTreeMap::new());
         for number in (1..=newest).rev().take(NUMBERS_PER_PAGE_MAX) {
             let Some(StateValue::Proposal(state)) = snapshot.get(&StateKey::Proposal(ProposalNumber(number)))? else {
@@ -80,17 +89,18 @@ impl<'a> History<'a> {
             | Change::AssignBankCode { .. } => return,
         };
         let Some(code) = change.institution() else { return };
+        if matches!(change, Change::Admit(_)) {
+            self.admitted.insert(code, when);
+        }
         self.stakes.entry(code).or_default().extend(stake.map(|stake| (when, stake)));
         self.active.entry(code).or_default().extend(is_active.map(|is_active| (when, is_active)));
     }
 
-    /// The parameters just before a point in the life of a proposal.
-    pub(super) fn parameters(&self, when: When, proposal: &ProposalState) -> Parameters {
-        let first = || {
-            let of_its_epoch = if self.is_complete { None } else { self.epoch_parameters(proposal) };
-            of_its_epoch.unwrap_or(self.shared.genesis.parameters)
-        };
-        before(&self.parameters, when, first).unwrap_or(self.present)
+    /// The parameters just before a point in the life of a proposal, if they are known.
+    pub(super) fn parameters(&self, when: When, proposal: &ProposalState) -> Option<Parameters> {
+        let first =
+            || if self.is_complete { Some(self.shared.genesis.parameters) } else { self.epoch_parameters(proposal) };
+        before(&self.parameters, when, self.present, first)
     }
 
     fn epoch_parameters(&self, proposal: &ProposalState) -> Option<Parameters> {
@@ -99,18 +109,18 @@ impl<'a> History<'a> {
         Some(store.epoch(block.epoch).ok()??.parameters)
     }
 
-    /// The stake that counted for an institution's vote just before a point.
-    pub(super) fn stake(&self, when: When, code: &InstitutionCode) -> Weight {
-        let Some(member) = self.members.get(code) else { return Weight::ZERO };
-        let founder = self.shared.genesis.institution(*code);
+    /// The stake that counted for an institution's vote just before a point, if it is known.
+    pub(super) fn stake(&self, when: When, code: &InstitutionCode) -> Option<Weight> {
+        let was_member = self.admitted.get(code).is_none_or(|admitted| *admitted < when);
+        let Some(member) = self.members.get(code).filter(|_| was_member) else { return Some(Weight::ZERO) };
         let (Some(stakes), Some(active)) = (self.stakes.get(code), self.active.get(code)) else {
-            return stake_that_counts(member);
+            return Some(stake_that_counts(member));
         };
-        let is_active =
-            before(active, when, || founder.is_some()).unwrap_or(member.status == InstitutionStatus::Active);
-        let stake =
-            before(stakes, when, || founder.map_or(Weight::ZERO, |founder| founder.stake)).unwrap_or(member.stake);
-        if is_active { stake } else { Weight::ZERO }
+        let founder = self.shared.genesis.institution(*code).filter(|_| self.is_complete);
+        if !before(active, when, member.status == InstitutionStatus::Active, || founder.map(|_| true))? {
+            return Some(Weight::ZERO);
+        }
+        before(stakes, when, member.stake, || founder.map(|founder| founder.stake))
     }
 
     /// Whether an open proposal can no longer take effect, because what it names has changed.
@@ -125,5 +135,20 @@ impl<'a> History<'a> {
     /// The last proposal that changed the parameters.
     pub(super) fn last_parameter_change(&self) -> Option<u64> {
         self.parameters.keys().next_back().map(|(_, number)| *number)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_value_from_before_the_oldest_known_change_can_be_unknown() {
+        let at = |number: u64| (Timestamp::MAX, number);
+        let changes = BTreeMap::from([(at(5), 50), (at(7), 70)]);
+        assert_eq!(before(&changes, at(7), 70, || None), Some(50));
+        assert_eq!(before(&changes, at(5), 70, || Some(10)), Some(10));
+        assert_eq!(before(&changes, at(5), 70, || None), None);
+        assert_eq!(before(&BTreeMap::new(), at(5), 70, || None), Some(70));
     }
 }
