@@ -18,6 +18,8 @@ pub mod proof_file;
 pub mod trust;
 
 pub mod decoders;
+#[doc(hidden)]
+pub mod display_name;
 
 #[cfg(test)]
 mod genesis_file_tests;

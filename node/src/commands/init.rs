@@ -9,6 +9,7 @@ use super::new_vote_key::make_vote_key;
 use std::path::{Path, PathBuf};
 use syndic_api_schema::account::WeightedKey;
 use syndic_api_schema::genesis_file::{self, InstitutionEntry, KeysEntry};
+use syndic_client::display_name;
 use syndic_node_core::config::{Config, ConfigError};
 use syndic_node_core::keys::key_wrap::KeyWrap;
 use syndic_node_core::keys::node_key::KeyFile;
@@ -140,6 +141,7 @@ pub fn execute_for(init: &Init, listening: &Listening, machine: &Machine) -> Res
     machine.check(&config, joined.as_ref().map(|(_, joined)| joined)).map_err(|error| refused(&error))?;
     let node_key = SecretKey::from_seed(&entropy::bytes().map_err(said)?);
     let mut entry = entry_of(init, node_key.public());
+    entry.name = display_name::normalised("--name", &entry.name).map_err(|error| refused(&error))?;
     if !machine.standby && !machine.replica {
         entry.admission().map_err(|error| refused(&error))?;
     }

@@ -207,6 +207,21 @@ mod tests {
     }
 
     #[test]
+    fn a_name_is_normalised_or_refused_before_any_file_is_created() {
+        let directory = tempfile::tempdir().unwrap();
+        found(directory.path());
+        let operator = key(1).public().to_string();
+        let named =
+            |name: &str| create(directory.path(), "new", &["--observer", "--operator-key", &operator, "--name", name]);
+        let refused = named("Bank\u{200b} AB").unwrap_err().to_string();
+        assert!(refused.contains("--name") && refused.contains("U+200B"), "{refused}");
+        assert!(!directory.path().join("new").exists());
+        named("Zu\u{308}rcher  Bank").unwrap();
+        let file = std::fs::read_to_string(directory.path().join("new/institution.json")).unwrap();
+        assert!(file.contains("\"Z\u{fc}rcher Bank\""), "{file}");
+    }
+
+    #[test]
     fn a_member_is_not_told_to_propose_its_admission() {
         let directory = tempfile::tempdir().unwrap();
         found(directory.path());
