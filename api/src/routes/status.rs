@@ -254,8 +254,9 @@ impl Api {
         let measure = |api: &Self| {
             let mut parts = disk_parts("chain", &api.shared.store.disk_usage()?);
             parts.extend(disk_parts("batches", &api.shared.batches.disk_usage()?));
+            let directory = api.shared.board.journal_directory().unwrap_or_else(|| api.shared.data.clone());
             // An observer has none.
-            if let Ok(journal) = DiskUsage::of_journal(&api.shared.data) {
+            if let Ok(journal) = DiskUsage::of_journal(&directory) {
                 parts.extend(disk_parts("journal", &journal));
             }
             for name in ["search", "snapshots", "backfill"] {

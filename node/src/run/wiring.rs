@@ -205,6 +205,7 @@ pub(super) fn wire(
     tokio::spawn(tell_status(shared.clone()));
     health::start(shared.clone(), stopper);
     tokio::spawn(protocol::watch(shared.clone()));
+    shared.board.post_journal_directory(config.journal_directory());
     tokio::spawn(disk_monitor::watch(shared.clone(), config.journal_directory(), stopper.clone()));
     tokio::spawn(batch_gc::remove(shared.clone(), stopper.clone()));
     tokio::spawn(backup::watch(shared.clone()));

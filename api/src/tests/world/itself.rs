@@ -115,6 +115,16 @@ async fn a_node_tells_its_role_and_the_lag_of_the_machines_around_it() {
 }
 
 #[tokio::test]
+async fn a_journal_outside_the_data_directory_counts_as_disk_usage() {
+    let (world, volume) = (World::new().await, tempfile::tempdir().unwrap());
+    std::fs::create_dir(volume.path().join("journal")).unwrap();
+    std::fs::write(volume.path().join("journal/000004.log"), [0; 321]).unwrap();
+    world.shared.board.post_journal_directory(volume.path().to_owned());
+    let (_, metrics) = world.get_text("/metrics").await;
+    assert!(metrics.contains("syndic_disk_bytes{part=\"journal/log\"} 321\n"), "{metrics}");
+}
+
+#[tokio::test]
 async fn the_search_index_and_the_snapshots_count_as_disk_usage() {
     let world = World::new().await;
     let directory = world.shared.data.join("snapshots/7");

@@ -3,6 +3,7 @@
 
 use super::machines::Machines;
 use std::collections::{BTreeMap, BTreeSet};
+use std::path::PathBuf;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::{Duration, Instant};
@@ -141,6 +142,7 @@ pub struct StatusBoard {
     fault: Mutex<Option<Fault>>,
     lack: Mutex<Option<String>>,
     machines: Mutex<Machines>,
+    journal_directory: Mutex<Option<PathBuf>>,
     access_warnings: Mutex<Vec<(String, String)>>,
     is_resting: AtomicBool,
     /// The newest attested height.
@@ -308,6 +310,18 @@ impl StatusBoard {
     #[doc(hidden)]
     pub fn machines(&self) -> Machines {
         read(&self.machines).unwrap_or_default()
+    }
+
+    /// Publishes the directory that holds the vote journal. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn post_journal_directory(&self, directory: PathBuf) {
+        write(&self.journal_directory, |place| *place = Some(directory));
+    }
+
+    /// The directory that holds the vote journal, once it is published. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn journal_directory(&self) -> Option<PathBuf> {
+        read(&self.journal_directory).flatten()
     }
 
     /// Replaces the warnings about credentials, certificates and reloads, each a key and a text. Internal to Syndic's crates.
