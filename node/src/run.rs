@@ -50,7 +50,7 @@ pub async fn run(config: Config, api_workers: &tokio::runtime::Handle) -> Result
     let identity = Identity::read(&config)?;
     let access = Arc::new(Access::open_for(&config)?);
     access.load_names(&config)?;
-    let connections = identity.genesis.institutions.len() + config.replicas().len() + ADMITTED_MAX;
+    let connections = machines_max(identity.genesis.institutions.len(), &config);
     fd_limit::prepare(Listeners::handles_max(&config.access), connections).map_err(said)?;
     state_sync::join(&config, &identity, &access).await?;
     let stores = Stores::open(&config, &identity)?;
@@ -109,6 +109,11 @@ pub async fn run(config: Config, api_workers: &tokio::runtime::Handle) -> Result
     }
 }
 
+/// How many machines can be connected at once. Every institution can have a second one.
+fn machines_max(founders: usize, config: &Config) -> usize {
+    2 * (founders + ADMITTED_MAX) + config.replicas().len() + config.upstreams().len()
+}
+
 async fn stop_on_signal(stopper: Supervisor) {
     use tokio::signal::unix::{SignalKind, signal};
     let (Ok(mut terminate), Ok(mut interrupt)) = (signal(SignalKind::terminate()), signal(SignalKind::interrupt()))
@@ -123,4 +128,19 @@ async fn stop_on_signal(stopper: Supervisor) {
     tracing::info!("stopping");
     systemd::stopping();
     stopper.stop();
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use syndic_node_core::testing::{found, key};
+
+    #[test]
+    fn the_file_budget_covers_second_machines_and_replicas() {
+        let directory = tempfile::tempdir().unwrap();
+        found(directory.path());
+        let file = directory.path().join("AB/node.toml");
+        let text = format!("replicas = \"{}\"\n{}", key(77).public(), std::fs::read_to_string(&file).unwrap());
+        assert_eq!(machines_max(100, &Config::parse(&file, &text).unwrap()), 2 * (100 + ADMITTED_MAX) + 1);
+    }
 }
