@@ -22,7 +22,7 @@ pub mod wrap_keys;
 
 mod backup_source;
 mod copying;
-mod encrypted_backup;
+pub(crate) mod encrypted_backup;
 
 use std::os::unix::fs::MetadataExt;
 use syndic_node_core::config::Config;

@@ -4,7 +4,7 @@ mod follow;
 mod forward;
 mod links;
 mod serve;
-mod wire;
+pub(crate) mod wire;
 
 use crate::steps::fetch::Fetcher;
 use crate::steps::serve::{OpenBlocks, requests};

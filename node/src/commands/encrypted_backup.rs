@@ -5,7 +5,7 @@
 use super::copying::{self, Metered, at};
 use age::x25519::Recipient;
 use std::fs::File;
-use std::io::{self, BufReader, BufWriter, Write};
+use std::io::{self, BufReader, BufWriter, Read, Write};
 use std::os::fd::AsFd;
 use std::path::{Path, PathBuf};
 use syndic_node_core::process::run_error::{RunError, said};
@@ -74,6 +74,27 @@ fn pack(
     finish().map_err(|error| said(format!("{}: {error}; the backup is incomplete", name.display())))
 }
 
+/// Reads a decrypted archive to its end, and returns the relative paths of its entries. `unpack` can refuse an entry.
+pub(crate) fn read_entries<R: Read>(
+    plain: R,
+    mut unpack: impl FnMut(&mut tar::Entry<'_, R>) -> io::Result<bool>,
+) -> io::Result<Vec<PathBuf>> {
+    let (mut unpacked, mut files) = (Vec::new(), tar::Archive::new(plain));
+    for entry in files.entries()? {
+        let mut entry = entry?;
+        // Anybody can encrypt to the public key, so the archive may hold links that lead out of the directory.
+        let kind = entry.header().entry_type();
+        if !(kind.is_file() || kind.is_dir() || kind.is_gnu_sparse()) || !unpack(&mut entry)? {
+            return Err(io::Error::other("it holds something that is no file of a backup"));
+        }
+        let path = entry.path()?.into_owned();
+        unpacked.push(path.strip_prefix("/").unwrap_or(&path).to_owned());
+    }
+    // The last chunk is authenticated only when it is read.
+    io::copy(&mut files.into_inner(), &mut io::sink())?;
+    Ok(unpacked)
+}
+
 /// Unpacks an archive, or standard input, into a directory, durably.
 pub(super) fn read(archive: &Path, identity: &Path, into: &Path) -> Result<(), RunError> {
     let identities = File::open(identity).and_then(|file| age::IdentityFile::from_buffer(BufReader::new(file)));
@@ -96,19 +117,8 @@ pub(super) fn read(archive: &Path, identity: &Path, into: &Path) -> Result<(), R
     copying::create(into)?;
     eprintln!("decrypting {}", archive.display());
     let unpack = || {
-        let (mut unpacked, mut files) = (Vec::new(), tar::Archive::new(plain));
-        for entry in files.entries()? {
-            let mut entry = entry?;
-            // Anybody can encrypt to the public key, so the archive may hold links that lead out of the directory.
-            let kind = entry.header().entry_type();
-            if !(kind.is_file() || kind.is_dir() || kind.is_gnu_sparse()) || !entry.unpack_in(into)? {
-                return Err(io::Error::other("it holds something that is no file of a backup"));
-            }
-            unpacked.push(into.join(entry.path()?.strip_prefix("/").unwrap_or(&entry.path()?)));
-        }
-        // The last chunk is authenticated only when it is read.
-        io::copy(&mut files.into_inner(), &mut io::sink())?;
-        unpacked.iter().try_for_each(|path| File::open(path)?.sync_all())
+        let unpacked = read_entries(plain, |entry| entry.unpack_in(into))?;
+        unpacked.iter().try_for_each(|path| File::open(into.join(path))?.sync_all())
     };
     unpack().map_err(|error| {
         let advice = match error.kind() {

@@ -157,6 +157,17 @@ pub(super) fn decode_answers(bytes: &[u8]) -> Option<Vec<Answer>> {
     answers.into_vec().into_iter().map(answer).collect()
 }
 
+/// Decodes a message and encodes it again; `None` if it is invalid, or if no message has this name.
+pub(crate) fn reencode(name: &str, bytes: &[u8]) -> Option<Vec<u8>> {
+    match name {
+        "poll" => Poll::decode(bytes).map(Poll::encode),
+        "update" => Update::decode(bytes).map(Update::encode),
+        "transactions" => decode_transactions(bytes).map(|all| codec::encode(&all)),
+        "answers" => decode_answers(bytes).map(|all| encode_answers(all.into_iter())),
+        _ => None,
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

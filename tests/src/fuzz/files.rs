@@ -17,6 +17,16 @@ use syndic_types::codec::List;
 use syndic_types::genesis::Genesis;
 use syndic_types::validator_set::ValidatorSet;
 
+/// An archive of one small file.
+fn tar_archive() -> Vec<u8> {
+    let padded = |text: &str, length: usize| text.bytes().chain(std::iter::repeat(0)).take(length).collect::<Vec<u8>>();
+    // Name, mode, owner, group, size and time; then the checksum, which counts its own field as spaces; then the type.
+    let fields = [("backup.json", 100), ("600", 8), ("0", 8), ("0", 8), ("2", 12), ("0", 12)];
+    let (start, end) = (fields.map(|(text, length)| padded(text, length)).concat(), padded("0", 356));
+    let sum: u32 = start.iter().chain(&[b' '; 8]).chain(&end).copied().map(u32::from).sum();
+    [start, padded(&format!("{sum:06o}"), 8), end, padded("{}", 3 * 512)].concat()
+}
+
 const JSON_WORDS: &[&str] =
     &["{", "}", "[", "]", "\"", ":", ",", "null", "true", "1e309", "\"0\"", "\\u0000", "\\ud800", "[[[[[[[[[[[["];
 const TOML_WORDS: &[&str] = &[
@@ -109,7 +119,17 @@ pub(super) fn targets() -> Vec<Target> {
         "format": syndic_storage::DATA_FORMAT, "chain": chain.to_string(), "height": "7", "block": "00", "state_root": "00", "made": "",
     });
     let known_nodes = format!("{chain} 500\nAB={}\nCD={}\n", fixture::key(1).public(), fixture::key(2).public());
+    let wrapped_key =
+        format!("syndic node key v1 (wrapped by a PKCS#11 key)\n{} {}\n", fixture::key(1).public(), "07".repeat(60));
     vec![
+        Target::of_text("file_wrapped_node_key", &[&wrapped_key], &["\n", " ", "ed25519:"], |text| {
+            node_key::parse_wrapped(text).is_some_and(|keys| !keys.is_empty())
+        }),
+        Target::new("file_backup_archive", vec![tar_archive()], |bytes| {
+            let paths = syndic_node::decoders::backup_archive(bytes).unwrap_or_default();
+            assert!(paths.iter().all(|path| path.is_relative()), "{paths:?}");
+            !paths.is_empty()
+        }),
         Target::of_text("file_backup_manifest", &[&compact(&manifest)], JSON_WORDS, move |text| {
             syndic_node::decoders::backup_manifest(text, chain)
         }),

@@ -3,9 +3,11 @@
 
 use super::codec::made;
 use super::targets::Target;
+use crate::network::fixture;
 use syndic_network::decoders;
-use syndic_types::codec;
-use syndic_types::message::{MESSAGE_BYTES_MAX, Request};
+use syndic_types::codec::{self, Bytes, List};
+use syndic_types::message::{MESSAGE_BYTES_MAX, NodeStatus, Request};
+use syndic_types::numbers::{Epoch, Height, Timestamp, View};
 
 pub(super) fn targets() -> Vec<Target> {
     vec![
@@ -17,7 +19,29 @@ pub(super) fn targets() -> Vec<Target> {
             again.is_some()
         }),
         Target::new("peer_address", addresses(), |bytes| decoders::address(bytes).is_some()),
+        replica_message("poll", codec::encode(&(Epoch::ZERO, Height::new(7), Height::new(6), true, false))),
+        replica_message("update", update()),
+        replica_message("transactions", codec::encode(&list_of(Bytes::<100>::try_from(vec![7u8; 100]).ok()))),
+        replica_message("answers", codec::encode(&list_of([(0u8, None::<u8>, None::<u8>), (7, None, None)]))),
     ]
+}
+
+fn replica_message(name: &'static str, seed: Vec<u8>) -> Target {
+    Target::new(&format!("replica_{name}"), vec![seed], move |bytes| {
+        let again = syndic_node::decoders::replica_message(name, bytes);
+        assert!(again.as_ref().is_none_or(|again| again == bytes), "a message has two encodings");
+        again.is_some()
+    })
+}
+
+fn list_of<T>(items: impl IntoIterator<Item = T>) -> List<T, 16> {
+    List::try_from(items.into_iter().collect::<Vec<T>>()).unwrap_or_default()
+}
+
+fn update() -> Vec<u8> {
+    let status = NodeStatus { epoch: Epoch::ZERO, view: View::ZERO, height: Height::ZERO, clock: Timestamp::MAX };
+    let (blocks, batches) = (list_of([fixture::block()]), list_of([fixture::batch()]));
+    codec::encode(&(status, true, blocks, None::<u8>, batches, list_of([fixture::attested()])))
 }
 
 /// What is accepted of a stream is its beginning, unchanged.

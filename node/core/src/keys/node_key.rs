@@ -224,16 +224,16 @@ impl KeyFile {
     }
 
     fn keys_in(&self, text: &str) -> Result<Vec<SecretKey>, RunError> {
-        let Some(lines) = text.strip_prefix(WRAPPED_HEADER) else { return parse(text).ok_or_else(|| self.not_a_key()) };
+        if !text.starts_with(WRAPPED_HEADER) {
+            return parse(text).ok_or_else(|| self.not_a_key());
+        }
         let failed = |reason: &dyn std::fmt::Display| said(format!("{}: {reason}", self.path.display()));
         let wrap = self.wrap.as_ref().ok_or_else(|| failed(&super::key_wrap::WRAPPED))?;
-        let key_in = |line: &str| -> Result<SecretKey, RunError> {
-            let (public, wrapped) = line.split_once(' ').ok_or_else(|| self.not_a_key())?;
-            let wrapped = hex::decode(wrapped).map_err(|_| self.not_a_key())?;
+        let key_in = |(public, wrapped): (&str, Vec<u8>)| -> Result<SecretKey, RunError> {
             let key = wrap.unwrap_key(&wrapped).map_err(|error| failed(&error))?;
             if key.public().to_string() == public { Ok(key) } else { Err(self.not_a_key()) }
         };
-        lines.lines().filter(|line| !line.is_empty()).map(key_in).collect()
+        parse_wrapped(text).ok_or_else(|| self.not_a_key())?.into_iter().map(key_in).collect()
     }
 
     /// A wrapped key follows its public key, by which an operator finds its line.
@@ -249,6 +249,17 @@ impl KeyFile {
     fn not_a_key(&self) -> RunError {
         said(NodeKeyError::NotAKey { path: self.path.clone() })
     }
+}
+
+/// Each public key in the text of a wrapped key file, with its wrapped secret. Internal to Syndic's crates.
+#[doc(hidden)]
+pub fn parse_wrapped(text: &str) -> Option<Vec<(&str, Vec<u8>)>> {
+    let lines = text.strip_prefix(WRAPPED_HEADER)?.lines().filter(|line| !line.is_empty());
+    let entries = lines.map(|line| {
+        let (public, wrapped) = line.split_once(' ')?;
+        Some((public, hex::decode(wrapped).ok()?))
+    });
+    entries.collect()
 }
 
 /// Reads the text of a key file; none if it is no such text.
