@@ -44,18 +44,18 @@ impl Submitter {
             let Ok(SignedTransaction { content, .. }) = signed else { continue };
             let id = verdict.as_ref().map_or_else(|_| content.id(), |id| *id);
             if let Some(answer) = answer {
-                *verdict = self.verdict_of(id, content, answer.await.unwrap_or(Answer::Unavailable));
+                // At shutdown the forwarder drops offers that an upstream may already have.
+                *verdict = self.verdict_of(id, content, answer.await.unwrap_or(Answer::Accepted));
             } else if verdict.is_ok() {
                 *verdict = Err(SubmitError::QueueFull);
             } else if is_cut_off && verdict.as_ref().is_err_and(SubmitError::is_transient) {
                 *verdict = Err(no_upstream());
             }
-            // An earlier submission of it may still be executed, so no refusal that says "not queued" is true.
+            // An earlier submission of it may still be executed, so no refusal that says "not queued" is true. That
+            // includes an expiry by this node's clock: a block that it has not executed yet may hold the transaction.
             let is_final = matches!(
                 verdict,
-                Err(SubmitError::Malformed(_)
-                    | SubmitError::Inactive
-                    | SubmitError::Skipped(SkipReason::Duplicate | SkipReason::Expired))
+                Err(SubmitError::Malformed(_) | SubmitError::Inactive | SubmitError::Skipped(SkipReason::Duplicate))
             );
             if verdict.is_err() && !is_final && forwarding.contains(&id) {
                 *verdict = Ok(id);
@@ -81,7 +81,7 @@ impl Submitter {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::mempool::forwarding::Offer;
+    use crate::mempool::forwarding::{Encoded, Offer};
     use crate::process::clock;
     use crate::testing::TestNode;
     use std::time::{Duration, Instant};
@@ -125,6 +125,26 @@ mod tests {
         node.execute(vec![payment.verify(node.shared.chain).unwrap()], clock::now());
         forwarding.confirm(&node.shared.store).unwrap();
         assert_eq!(forwarding.unconfirmed(), 0);
+    }
+
+    #[tokio::test]
+    async fn a_replica_does_not_refuse_a_transaction_that_an_upstream_may_have() {
+        let node = TestNode::new().await;
+        let (forwarding, mut offers) = Forwarding::new();
+        let replica = node.shared.submitter.clone().forwarding_to(forwarding.clone());
+        let payment = node.pay(10, None);
+        let shutdown = async { drop(offers.recv().await.unwrap()) };
+        let (verdicts, ()) = tokio::join!(replica.submit_all(vec![Ok(payment.clone())], None), shutdown);
+        assert!(matches!(verdicts[..], [Ok(_)]), "{verdicts:?}");
+
+        let valid_until = clock::now().saturating_sub(1000);
+        let late = node.sign(payment.content.instructions.into_vec().remove(0), valid_until);
+        let verdicts = replica.submit_all(vec![Ok(late.clone())], None).await;
+        assert!(matches!(verdicts[..], [Err(SubmitError::Skipped(SkipReason::Expired))]), "{verdicts:?}");
+        let bytes = syndic_types::codec::encode(&late).into();
+        forwarding.keep(Encoded { id: late.content.id(), valid_until, bytes }, Instant::now());
+        let verdicts = replica.submit_all(vec![Ok(late)], None).await;
+        assert!(matches!(verdicts[..], [Ok(_)]), "{verdicts:?}");
     }
 
     #[tokio::test]
