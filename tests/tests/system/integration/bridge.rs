@@ -1,8 +1,11 @@
-//! What the bridge refuses to do: follow a redirect, or skip events. `scripts/demo integration` has its outages.
+//! What the bridge refuses to do: follow a redirect, skip events, or end on a stray signal.
+//! `scripts/demo integration` has its outages.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't reach its network has failed")]
 
+use rustix::process::{Pid, Signal, kill_process};
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpListener;
+use std::os::unix::process::ExitStatusExt;
 use std::process::{Command, Stdio};
 use syndic_client::genesis_file;
 use syndic_storage::{BatchStore, ChainStore};
@@ -67,9 +70,15 @@ fn a_redirect_is_not_followed_and_a_pruned_cursor_is_an_error_unless_another_nod
 
     let mut running = bridge(&network, &[0, 1], &receiver, &["run"]).stderr(Stdio::null()).spawn().unwrap();
     let calls = std::panic::catch_unwind(std::panic::AssertUnwindSafe(|| {
-        ["307 Temporary Redirect\r\nlocation: /elsewhere", "200 OK"].map(|head| answer(&network, &receiver, head))
+        let first = answer(&network, &receiver, "307 Temporary Redirect\r\nlocation: /elsewhere");
+        // None of these may end the bridge.
+        for signal in [Signal::HUP, Signal::USR1, Signal::USR2, Signal::ALARM, Signal::IO] {
+            kill_process(Pid::from_child(&running), signal).unwrap();
+        }
+        [first, answer(&network, &receiver, "200 OK")]
     }));
-    running.kill().and_then(|()| running.wait()).unwrap();
+    let ended = running.kill().and_then(|()| running.wait()).unwrap();
+    assert_eq!(ended.signal(), Some(Signal::KILL.as_raw()), "a stray signal ended the bridge");
     let [first, second] = calls.unwrap();
     assert!(first.0.starts_with("POST /hook ") && first.1.ends_with(&account), "{first:?}");
     assert_eq!(first, second);
