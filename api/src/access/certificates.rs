@@ -61,9 +61,19 @@ pub(super) struct PemFile {
 
 impl PemFile {
     pub(super) fn read(path: &Path) -> Result<Self, String> {
+        Self::read_filtered(path, |_| true)
+    }
+
+    /// Reads a list of authorities and skips the malformed ones, which a bundle of many may contain.
+    pub(super) fn read_authorities(path: &Path) -> Result<Self, String> {
+        Self::read_filtered(path, |certificate| parse(certificate).is_ok())
+    }
+
+    fn read_filtered(path: &Path, is_wanted: fn(&[u8]) -> bool) -> Result<Self, String> {
         let failed = |reason: String| format!("{}: {reason}", path.display());
         let found = CertificateDer::pem_file_iter(path).and_then(Iterator::collect::<Result<Vec<_>, _>>);
-        let certificates = found.map_err(|error| failed(error.to_string()))?;
+        let mut certificates = found.map_err(|error| failed(error.to_string()))?;
+        certificates.retain(|certificate| is_wanted(certificate.as_ref()));
         if certificates.is_empty() {
             return Err(failed("the file contains no certificate in PEM form".to_owned()));
         }
@@ -118,5 +128,24 @@ mod tests {
         assert_eq!(times.map(|now| file.authority_fault(now).is_none()), [false, true, true, true, false]);
         assert!(file.chain_fault(times[0]).unwrap().contains("a.pem is not valid before"));
         assert!(file.chain_fault(times[4]).unwrap().contains("a.pem expired at"));
+    }
+
+    #[test]
+    fn a_malformed_certificate_is_skipped_among_authorities_but_not_in_a_chain() {
+        let bundle = concat!(
+            "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n",
+            "-----BEGIN CERTIFICATE-----\n",
+            "MIIBCjCBvaADAgECAhQNyrCaJLZAAsRyiS1zCobh+j/UJDAFBgMrZXAwDTELMAkG\n",
+            "A1UEAwwCY2EwHhcNMjYxMjI5MTcyNzE5WhcNMjYxMjMwMTcyNzE5WjANMQswCQYD\n",
+            "VQQDDAJjYTAqMAUGAytlcAMhAKh1PthuouPqDXIUNUUrXkO3XOH/7rbBH8b3VuOv\n",
+            "CYYxoy8wLTAMBgNVHRMEBTADAQH/MB0GA1UdDgQWBBRqypGmwnoK3W5taj9KGkTO\n",
+            "6wp0ejAFBgMrZXADQQBFD46SZA8SpVbki7Id1/4GvSl34V9aO6lpCBii0j2+6vuv\n",
+            "cVx8VEhrStJZ/9pYuHKhLvWYmMw10F4tE0jrarMA\n",
+            "-----END CERTIFICATE-----\n",
+        );
+        let file = tempfile::NamedTempFile::new().unwrap();
+        std::fs::write(file.path(), bundle).unwrap();
+        assert_eq!(PemFile::read_authorities(file.path()).unwrap().certificates.len(), 1);
+        assert!(PemFile::read(file.path()).is_err_and(|error| error.contains("invalid certificate")));
     }
 }

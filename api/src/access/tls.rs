@@ -31,7 +31,7 @@ pub(super) struct Loaded {
 impl Loaded {
     pub(super) fn read(files: &CertificateFiles, client_ca: Option<&Path>) -> Result<Self, String> {
         let provider = Arc::new(rustls::crypto::ring::default_provider());
-        let client_ca_file = client_ca.map(PemFile::read).transpose()?;
+        let client_ca_file = client_ca.map(PemFile::read_authorities).transpose()?;
         let verifier = |(path, file): (&Path, &PemFile)| {
             let mut roots = RootCertStore::empty();
             roots.add_parsable_certificates(file.certificates.clone());
