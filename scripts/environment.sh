@@ -84,6 +84,25 @@ syndic_apt_try_install() {
   return "$status"
 }
 
+# syndic_install_servers REASON SERVER...: installs the servers that are missing. Debian starts and enables a server when
+# it installs it, so a temporary policy-rc.d prevents the start, and the service is disabled afterwards.
+syndic_install_servers() (
+  reason=$1 missing=() policy=/usr/sbin/policy-rc.d status=0
+  syndic_apt_lock
+  for server in "${@:2}"; do PATH=$PATH:/usr/sbin:/sbin command -v "$server" > /dev/null || missing+=("$server"); done
+  [ "${#missing[@]}" -gt 0 ] || exit 0
+  if [ ! -e "$policy" ] && syndic_apt_is_usable; then
+    trap 'syndic_as_root rm -f "$policy"' EXIT
+    printf '#!/bin/sh\nexit 101\n' | syndic_as_root tee "$policy" > /dev/null
+    syndic_as_root chmod +x "$policy"
+  fi
+  syndic_apt_install "$reason" "${missing[@]}" || status=$?
+  for server in "${missing[@]}"; do
+    [ ! -e "/etc/init.d/$server" ] || syndic_as_root /usr/sbin/update-rc.d "$server" disable >&2
+  done
+  exit "$status"
+)
+
 # Tests that run at the same time install packages, and apt-get fails if another one is running. Calls can be nested.
 syndic_apt_lock() {
   syndic_apt_locks=$((${syndic_apt_locks:-0} + 1))
