@@ -1,0 +1,97 @@
+# docs/operate/kubernetes.md has the steps of an installation.
+
+# The image from scripts/package or the Containerfile, in your registry. Required.
+image: ""
+imagePullSecrets: []
+
+# The institution's code. Required.
+institution: ""
+# Read only when a new validator writes its institution.json. `operatorKeys` are public keys.
+name: ""
+operatorKeys: []
+operatorThreshold: 1
+# False if the institution joins an existing network, or if governance has replaced its node key.
+founder: true
+
+# The other institutions' first and second machines, as CODE: host:port.
+peers: {}
+standbyPeers: {}
+
+# A ConfigMap with the key genesis.json. The pods wait until it exists.
+genesisConfigMap: syndic-genesis
+# A Secret with the key node.key. Without it, the validator uses the key that it created on its data volume.
+nodeKeySecret: ""
+# A Secret for files that `settings` name, mounted at /etc/syndic/files.
+filesSecret: ""
+# Further keys of node.toml for all nodes. Each role has `settings` too, which take precedence.
+settings: {}
+
+api:
+  # A Secret with the keys tls.crt and tls.key.
+  tlsSecret: syndic-tls
+  # A Secret with the key credentials.json. It may be "" if `settings` has `oidc_issuer`.
+  credentialsSecret: syndic-credentials
+  service:
+    type: ClusterIP
+    annotations: {}
+  # Ports of the listeners that `settings` open, such as grpc: 7444.
+  extraPorts: {}
+
+# Every role also accepts nodeSelector, tolerations, affinity, priorityClassName, podLabels and podAnnotations.
+# Kubernetes cannot change `data` and `journal` after the installation.
+validator:
+  # The public node key, from institution.json. Replicas need it.
+  nodeKey: ""
+  # Run the pod without the node, for commands that need a stopped node.
+  maintenance: false
+  settings: {}
+  # The Service through which the other institutions connect.
+  service: { type: ClusterIP, annotations: {} }
+  data: { size: 100Gi, storageClass: "" }
+  # Never snapshot, back up or clone this volume.
+  journal: { size: 1Gi, storageClass: "" }
+  resources: { requests: { cpu: "2", memory: 4Gi } }
+
+standby:
+  enabled: false
+  # The public link key, from standby.json. With it, the replicas also follow the standby.
+  linkKey: ""
+  maintenance: false
+  settings: {}
+  service: { type: ClusterIP, annotations: {} }
+  data: { size: 100Gi, storageClass: "" }
+  journal: { size: 1Gi, storageClass: "" }
+  resources: { requests: { cpu: "2", memory: 4Gi } }
+
+replicas:
+  count: 0
+  # The replicas' public keys. The validator and the standby admit only these.
+  keys: []
+  # /health/serving keeps the replicas in the API's Service while the chain is halted.
+  readinessPath: /health/ready
+  maintenance: false
+  settings: {}
+  data: { size: 100Gi, storageClass: "" }
+  resources: { requests: { cpu: "2", memory: 4Gi } }
+
+bridge:
+  enabled: false
+  # A Secret with the keys token and ca.pem, and the sinks' secrets. It is mounted at /etc/syndic/bridge.
+  secret: syndic-bridge
+  # The [[webhook]], [[kafka]] and [[postgres]] tables of bridge.toml.
+  sinks: ""
+  data: { size: 1Gi, storageClass: "" }
+  resources: { requests: { cpu: 100m, memory: 256Mi } }
+
+# A CronJob that runs syndic-backup in the first replica's pod.
+backup:
+  enabled: false
+  schedule: "0 2 * * *"
+  # REMOTE:PATH for rclone, and age public keys.
+  destination: ""
+  recipients: []
+  # A Secret with rclone's RCLONE_CONFIG_* variables.
+  secret: syndic-backup
+  # An image that has kubectl on its PATH.
+  kubectlImage: ""
+  resources: { requests: { cpu: 10m, memory: 64Mi } }
