@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 use syndic_tests::network::processes::Said;
-use syndic_tests::network::shell::Shell;
+use syndic_tests::network::shell::{Shell, checkout};
 
 /// Makes a demonstration generate its files.
 const WITHOUT_DATA: &str = "SYNDIC_DATA=/nonexistent";
@@ -21,7 +21,7 @@ fn every_demonstration_takes_the_common_options_and_rejects_wrong_ones() {
     let shell = Shell::in_checkout();
     let help = shell.run("scripts/demo --help").done().out;
     let names = help.lines().filter_map(|line| line.strip_prefix("  scripts/demo ")?.split(' ').next());
-    assert_eq!(names.clone().count(), 11, "{help}");
+    assert_eq!(names.clone().count(), 12, "{help}");
     for name in names {
         assert_eq!(shell.run(&format!("scripts/demo {name} --help")).done().out, help);
         for (arguments, error) in [
@@ -224,4 +224,20 @@ fn generated_orders_are_netted_and_a_bond_and_a_cross_border_payment_settle() {
 #[ignore = "needs data"]
 fn a_real_banks_orders_are_netted_with_return_flows() {
     check_settlement(&with_data(), 5177);
+}
+
+#[test]
+#[ignore = "needs nginx"]
+fn a_standby_takes_the_seat_under_load_and_a_backfilled_replica_gives_the_archives_statement() {
+    let shell = Shell::installed();
+    // Not through a link to `scripts`: the demonstration reads `deploy/nginx` from the checkout.
+    let demo = checkout().join("scripts/demo");
+    let report =
+        shell.run(&format!("'{}' failover --json --base-port {}", demo.display(), shell.base_port)).done().json();
+    let (payments, backfill) = (&report["payments"], &report["backfill"]);
+    assert_eq!([&payments["in_statement"], &backfill["in_statement"]], [&payments["confirmed"]; 2], "{report}");
+    for count in [&payments["without_validator"], &report["standby"]["led_block"], &backfill["payments"]] {
+        assert!(count.as_u64().unwrap() > 0, "{report}");
+    }
+    assert_eq!(report["old_machine"], serde_json::json!({"state": "observer", "last_vote_view": null}), "{report}");
 }
