@@ -70,6 +70,8 @@ pub async fn run(config: Config, api_workers: &tokio::runtime::Handle) -> Result
         stores.close_unused();
         said(error)
     })?;
+    // Before the slow wiring: a replica that is turned away backs off, and the log would call its key unlisted.
+    network.set_replicas(config.replicas());
     let board = Arc::new(StatusBoard::default());
     let (stopper, stopping) = Supervisor::new(board.clone());
     tokio::spawn(stop_on_signal(stopper.clone()));

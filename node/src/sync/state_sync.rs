@@ -105,6 +105,7 @@ pub(crate) async fn join(config: &Config, identity: &Identity, access: &Arc<Acce
     // What agreement says is not for a node without a chain: it waits in its queues.
     let (network, _incoming) = Network::start(own_key.network(allowed.clone())).await.map_err(said)?;
     network.set_upstreams(config.upstreams());
+    network.set_replicas(config.replicas());
     let progress = Arc::new(Progress::new("looking for a peer with a snapshot".to_owned()));
     let answering = tokio::spawn(listeners.serve_joining(progress.clone()));
     // State sync can take hours, or wait days for the institution's admission.
