@@ -184,14 +184,16 @@ impl Task<'_> {
                 let executed = report.executed.map_or(0, Height::get);
                 tracing::info!("backfill: executed {executed} of {missing_through} blocks");
             }
-            Phase::Storing => tracing::info!("backfill: adding verified blocks below block {missing_through}"),
+            Phase::Storing if missing_through > 0 => {
+                tracing::info!("backfill: adding verified blocks below block {missing_through}");
+            }
             Phase::Done if missing_through == 0 => tracing::info!("backfill complete: this node holds all history"),
             Phase::Done if report.is_limited_by_keep => tracing::info!(
                 "backfill complete: the history begins after block {missing_through}, because `keep` would prune \
                  older blocks; raise `keep` to hold more"
             ),
             Phase::Done => tracing::info!("backfill complete: the history begins after block {missing_through}"),
-            Phase::Off | Phase::Stuck => {}
+            Phase::Off | Phase::Storing | Phase::Stuck => {}
         }
     }
 
