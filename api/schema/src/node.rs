@@ -101,7 +101,11 @@ impl LinkedMachine {
 impl NodeInfo {
     /// Every link, with the role of the machine at its other end.
     pub fn links(&self) -> Vec<(&'static str, &LinkedMachine)> {
-        let partner = if self.role == NodeRole::Standby { "validator" } else { "standby" };
+        let partner = match self.role {
+            NodeRole::Standby => "validator",
+            NodeRole::Validator => "standby",
+            NodeRole::Replica | NodeRole::Observer => "partner",
+        };
         let upstreams = self.upstreams.iter().map(|link| ("upstream", link));
         let replicas = self.replicas.iter().map(|link| ("replica", link));
         upstreams.chain(self.partner.iter().map(|link| (partner, link))).chain(replicas).collect()

@@ -23,7 +23,9 @@ pub(crate) async fn list_standbys(State(api): State<Arc<Api>>) -> Result<Json<St
         let mut standbys = Vec::new();
         for (code, _) in members.iter().filter(|(_, member)| member.status != InstitutionStatus::Removed) {
             if let Some(StateValue::Standby(state)) = snapshot.get(&StateKey::Standby(Key(*code)))? {
-                standbys.push(Standby::new(*code, &state));
+                let mut standby = Standby::new(*code, &state);
+                standby.is_swapped = api.shared.is_second_candidate(*code).unwrap_or(state.is_swapped);
+                standbys.push(standby);
             }
         }
         Ok(Standbys { standbys })

@@ -3,7 +3,8 @@
 pub mod health;
 pub mod protocol;
 pub mod sync_status;
-mod two_machines;
+#[doc(hidden)]
+pub mod two_machines;
 
 use crate::chain::certificate_cache::KnownCertificates;
 use crate::chain::epochs::{EpochInForce, Epochs};

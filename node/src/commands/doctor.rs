@@ -1,7 +1,7 @@
 //! `syndic-node doctor`: checks what a node needs from its machine and its network, whether it runs or not.
 
 mod key_files;
-mod running;
+pub(super) mod running;
 
 use serde::Serialize;
 use std::io::Write;

@@ -1,16 +1,18 @@
 //! `syndic-node new-vote-key`: a new vote journal with a new key, for a node whose journal is lost or damaged, was restored from a
 //! copy, or whose key is to be replaced. The old journal is moved aside and never used again.
 
+use super::doctor::running::role_of;
 use super::init;
 use std::path::{Path, PathBuf};
 use syndic_api_schema::genesis_file::{CandidateEntry, InstitutionEntry, KeysEntry};
+use syndic_api_schema::node::NodeRole;
 use syndic_api_schema::number::Whole;
 use syndic_node_core::config::Config;
 use syndic_node_core::keys::journal;
 use syndic_node_core::process::entropy;
 use syndic_node_core::process::run_error::RunError;
 use syndic_node_core::process::run_error::said;
-use syndic_storage::{VoteJournal, next_journal_directory};
+use syndic_storage::{ChainStore, VoteJournal, next_journal_directory};
 use syndic_types::numbers::Epoch;
 use syndic_types::reveal::RevealChain;
 use syndic_types::signature::SecretKey;
@@ -36,7 +38,14 @@ pub fn execute(config: &Config, is_running: bool) -> Result<(), RunError> {
     } else {
         // A token that can't be used must show before the present journal is given up.
         journal::stored_form(config, &SecretKey::from_seed(&[0; 32]))?;
-        VoteJournal::retire(&directory).map_err(said)?
+        VoteJournal::retire(&directory).map_err(|error| {
+            let cure = if ChainStore::is_in_use(&config.data) {
+                "; to keep the node running, add --while-running"
+            } else {
+                ""
+            };
+            said(format!("{error}{cure}"))
+        })?
     };
     let candidate = make_vote_key(config, if is_running { &next } else { &directory }, init::REVEAL_LINKS_DEFAULT)?;
     let vote_key = candidate.vote_key.clone();
@@ -56,18 +65,11 @@ pub fn execute(config: &Config, is_running: bool) -> Result<(), RunError> {
         );
     }
     println!("created the vote key {vote_key}");
+    let role = if is_running { role_of(config) } else { None };
     println!(
         "{}",
-        if is_running {
-            "the node keeps voting with its current key; register the new key, which takes over after the next \
-             election:"
-        } else {
-            "start the node and register the key once the node is synced; it will vote one or two epochs later:"
-        }
+        next_steps(&format!("{} --file {} --key FILE", config.institution, file.display()), is_running, role)
     );
-    println!("  syndic institution stand {} --file {} --key FILE", config.institution, file.display());
-    println!("on a machine that is to be the standby, register it with this command instead:");
-    println!("  syndic institution standby set {} --file {} --key FILE", config.institution, file.display());
     if !is_running {
         println!(
             "registering needs a chain that makes blocks; if validators with a third or more of the weight lost their \
@@ -75,6 +77,25 @@ pub fn execute(config: &Config, is_running: bool) -> Result<(), RunError> {
         );
     }
     Ok(())
+}
+
+/// How to register the key. `role` is `None` if the node cannot be asked.
+fn next_steps(arguments: &str, is_running: bool, role: Option<NodeRole>) -> String {
+    let as_standby = format!("  syndic institution standby set {arguments}");
+    let when = match role {
+        Some(NodeRole::Standby) => return format!("this machine is the standby; register its new key:\n{as_standby}"),
+        _ if is_running => {
+            "the node keeps its current key; register the new key, which takes over after the next election:"
+        }
+        _ => "start the node and register the key once the node is synced; it will vote one or two epochs later:",
+    };
+    let as_validator = format!("{when}\n  syndic institution stand {arguments}");
+    if role == Some(NodeRole::Validator) {
+        return as_validator;
+    }
+    format!(
+        "{as_validator}\nif the institution's other machine is the validator, use this command instead:\n{as_standby}"
+    )
 }
 
 /// Makes a vote key, and in a directory the journal that keeps it.
@@ -88,4 +109,20 @@ pub(super) fn make_vote_key(config: &Config, directory: &Path, reveal_links: u32
         reveal_links: anchor.links,
         reveal_epoch: None,
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_standby_is_never_told_to_replace_the_validators_key() {
+        let commands = |role| {
+            let said = next_steps("AB", true, role);
+            [said.contains("institution stand AB"), said.contains("standby set AB")]
+        };
+        assert_eq!(commands(Some(NodeRole::Standby)), [false, true]);
+        assert_eq!(commands(Some(NodeRole::Validator)), [true, false]);
+        assert_eq!(commands(None), [true, true]);
+    }
 }

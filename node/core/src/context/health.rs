@@ -94,7 +94,10 @@ impl Monitor {
         let is_voting = is_signing && shared.board.fault().is_none() && silence < STALLED && !is_far_behind;
         let links = peers.keys().copied().filter(|code| epoch.set.index_of(*code).is_some()).collect();
         let duplicates = peers.iter().filter(|(_, peer)| peer.duplicate.is_some()).map(|(code, _)| *code).collect();
-        shared.network.set_presence(Presence { is_voting, links, duplicates }.encode());
+        let mut published = Presence { is_voting, links, duplicates }.encode();
+        published
+            .extend(shared.members.standbys().of(&shared.institution).map(|_| shared.board.machines().holding as u8));
+        shared.network.set_presence(published);
 
         let mut found = Warnings::new();
         found.extend(shared.board.access_warnings());
@@ -102,6 +105,7 @@ impl Monitor {
         let upstreams = shared.board.machines().upstreams;
         if upstreams.is_empty() {
             warnings::of_peers(&shared, &peers, &mut found);
+            found.extend(shared.failover_fault().map(|text| ("failover".to_owned(), text)));
         }
         let reveal_links_left = warnings::of_reveals(&shared, &mut found);
         let problem = if silence >= STALLED {
@@ -111,7 +115,7 @@ impl Monitor {
         };
         // Links come up one after the other when a node starts, and a report that was delayed looks like a wrong clock.
         let has_lasted = |key: &String| {
-            !matches!(key.as_str(), "links" | "clock")
+            !matches!(key.as_str(), "links" | "standby links" | "failover" | "clock")
                 || self.seen.get(key).is_some_and(|(since, _)| since.elapsed() >= LOGGED_AFTER)
         };
         let warnings = found.iter().filter(|(key, _)| has_lasted(key)).map(|(_, text)| text.clone()).collect();

@@ -4,11 +4,68 @@ use crate::chain::members::standbys::Machine;
 use crate::context::NodeContext;
 use crate::context::health::presence;
 use crate::process::clock;
+use crate::process::machines::Holding;
 use std::collections::BTreeMap;
 use syndic_network::PeerState;
+use syndic_types::institution::InstitutionCode;
 use syndic_types::signature::PublicKey;
 
+/// How the warning begins that an institution's two machines cannot replace each other. Internal to Syndic's crates.
+#[doc(hidden)]
+pub const NO_FAILOVER: &str = "no failover";
+
+/// `partner` is `None` if the other machine is not connected.
+fn judge_failover(code: InstitutionCode, own: Holding, partner: Option<Holding>) -> Option<String> {
+    let unregistered = |machine: &str| {
+        format!(
+            "{machine} has no registered vote key: while the candidate's machine votes, run `syndic institution standby \
+             set {code} --file FILE --key FILE` with the standby.json or institution.json that was written last on \
+             {machine}"
+        )
+    };
+    let cause = match (own, partner) {
+        (Holding::Neither, _) => unregistered("this machine"),
+        (_, None) => {
+            format!("the other machine of {code} is not connected: start it, and run `syndic-node doctor` there")
+        }
+        (_, Some(Holding::Neither)) => unregistered("the other machine"),
+        _ => return None,
+    };
+    Some(format!("{NO_FAILOVER}: {cause}"))
+}
+
 impl NodeContext {
+    /// The registered vote key that a machine has, if it is this one, or is connected and says so.
+    fn holding_of(&self, machine: Machine) -> Option<Holding> {
+        let is_second = self.members.this_machine().link_key.is_some();
+        if machine == (Machine { institution: self.institution, is_second }) {
+            return Some(self.board.machines().holding);
+        }
+        let peer =
+            self.machines().into_iter().find(|peer| peer.connected && Machine::named(&peer.name) == Some(machine))?;
+        presence::holding_in(&self.network.presence_of(&peer.key)?)
+    }
+
+    /// Why this institution's registered standby could not replace its validator.
+    pub(crate) fn failover_fault(&self) -> Option<String> {
+        let institution = self.institution;
+        self.members.standbys().of(&institution)?;
+        self.members.present().get(&institution).and_then(|member| member.candidate)?;
+        let partner = Machine { institution, is_second: self.members.this_machine().link_key.is_none() };
+        judge_failover(institution, self.board.machines().holding, self.holding_of(partner))
+    }
+
+    /// Whether an institution's second machine is its candidate, if one of the two machines has told. The chain only counts
+    /// take-overs, and does not know on which machine a registered key was created. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn is_second_candidate(&self, institution: InstitutionCode) -> Option<bool> {
+        [true, false].into_iter().find_map(|is_second| match self.holding_of(Machine { institution, is_second })? {
+            Holding::Candidate => Some(is_second),
+            Holding::Standby => Some(!is_second),
+            Holding::Neither => None,
+        })
+    }
+
     /// The machine that connects with a key. Internal to Syndic's crates.
     #[doc(hidden)]
     pub fn machine_of(&self, key: &PublicKey) -> Option<Machine> {
@@ -50,8 +107,11 @@ impl NodeContext {
         let code = self.institution;
         let candidate = self.members.present().get(&code).and_then(|member| member.candidate)?;
         let standby = self.members.standbys().of(&code);
-        if self.board.machines().is_standby {
-            return Some(format!("this machine is the standby of {code}: it takes over if the validator fails"));
+        if let Some(standby) = standby.filter(|_| self.board.machines().is_standby) {
+            return Some(format!(
+                "this machine is the standby of {code}: it takes over if the validator fails, with the vote key {}",
+                standby.candidate.vote_key
+            ));
         }
         if standby.is_some_and(|standby| standby.took_over.is_some()) && self.vote_key == Some(candidate.vote_key) {
             return Some(format!("this machine has taken over the candidacy of {code}, and votes once it is elected"));
@@ -92,5 +152,20 @@ mod tests {
         assert_eq!(shown(), [(node_key, node_key)]);
         shared.members.standbys().note_signer(Machine { institution: code, is_second: true });
         assert_eq!(shown(), [(node_key, link_key)]);
+    }
+
+    #[test]
+    fn failover_needs_two_connected_machines_with_a_registered_key_each() {
+        let code = Machine::named("BB").unwrap().institution;
+        assert_eq!(judge_failover(code, Holding::Candidate, Some(Holding::Standby)), None);
+        assert_eq!(judge_failover(code, Holding::Standby, Some(Holding::Candidate)), None);
+        for (own, partner, cause) in [
+            (Holding::Candidate, Some(Holding::Neither), "the other machine has no registered vote key"),
+            (Holding::Neither, Some(Holding::Candidate), "this machine has no registered vote key"),
+            (Holding::Candidate, None, "is not connected"),
+        ] {
+            let said = judge_failover(code, own, partner).unwrap();
+            assert!(said.starts_with(NO_FAILOVER) && said.contains(cause), "{said}");
+        }
     }
 }

@@ -16,6 +16,18 @@ pub struct MachineLink {
     pub height: Option<Height>,
 }
 
+/// Which of its institution's two registered vote keys a machine has. The numbers are sent to peers.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub enum Holding {
+    /// It can neither be elected nor take over.
+    #[default]
+    Neither = 0,
+    /// The standby's.
+    Standby = 1,
+    /// The candidate's.
+    Candidate = 2,
+}
+
 /// All such links, connected or not.
 #[derive(Debug, Clone, Default)]
 pub struct Machines {
@@ -27,4 +39,6 @@ pub struct Machines {
     pub partner: Option<MachineLink>,
     /// Whether this machine holds the registered standby's vote key.
     pub is_standby: bool,
+    /// The registered vote key that this machine has, while its institution has a standby.
+    pub holding: Holding,
 }

@@ -3,10 +3,11 @@
 use super::{Doctor, Verdict};
 use std::time::Duration;
 use syndic_api_schema::history::{HISTORY_RANGE, HistoryRange};
-use syndic_api_schema::node::{Membership, NODE, NodeInfo};
+use syndic_api_schema::node::{Membership, NODE, NodeInfo, NodeRole};
 use syndic_api_schema::status::Status;
 use syndic_client::client::{Client, ClientError};
-use syndic_node_core::config::Endpoint;
+use syndic_node_core::config::{Config, Endpoint};
+use syndic_node_core::context::two_machines::NO_FAILOVER;
 
 /// A joining node answers at once, and another program on its port may never answer.
 const JOINING_TIMEOUT: Duration = Duration::from_secs(3);
@@ -32,6 +33,14 @@ fn joining(endpoint: &Endpoint) -> Option<String> {
 async fn ask(endpoint: &Endpoint) -> Result<(Status, Option<NodeInfo>, Option<HistoryRange>), ClientError> {
     let client = Client::new(&endpoint.to_string())?;
     Ok((client.status().await?, client.fetch(NODE, &()).await.ok(), client.fetch(HISTORY_RANGE, &()).await.ok()))
+}
+
+/// The role of the running node, if it tells that without a credential.
+pub(in crate::commands) fn role_of(config: &Config) -> Option<NodeRole> {
+    let local = config.access.api.iter().find(|endpoint| !endpoint.has_tls)?;
+    let asked = async { tokio::time::timeout(JOINING_TIMEOUT, ask(local)).await.map_err(|error| error.to_string()) };
+    let (_, info, _) = block_on(asked).ok()?.ok()?;
+    info.map(|info| info.role)
 }
 
 impl Doctor<'_> {
@@ -63,7 +72,13 @@ impl Doctor<'_> {
         };
         let running = format!("running, at block {}; {}", status.height, status.voting.reason);
         self.note("node", status.lacks.clone().or(status.problem.clone()).map_or(Ok(running), Err));
-        status.warnings.iter().for_each(|warning| self.add("node", Verdict::Warning, warning));
+        for warning in &status.warnings {
+            self.add(
+                "node",
+                if warning.starts_with(NO_FAILOVER) { Verdict::Failed } else { Verdict::Warning },
+                warning,
+            );
+        }
         info.iter().for_each(|info| self.role(info));
         history.iter().for_each(|history| self.history(history));
         (self.status, self.info) = (Some(status), info);

@@ -15,6 +15,7 @@ use syndic_node_core::context::health::presence;
 use syndic_node_core::context::sync_status::Standing;
 use syndic_node_core::keys::next_vote_key::NextKey;
 use syndic_node_core::process::clock;
+use syndic_node_core::process::machines::Holding;
 use syndic_node_core::process::status::Health;
 use syndic_types::epoch::EpochTerms;
 use syndic_types::families::standby::{self, State};
@@ -60,7 +61,16 @@ impl Task {
         let (code, epoch) = (shared.institution, shared.epoch());
         let (standby, waited) = (shared.members.standbys().of(&code), request::age(&shared.data));
         let vote_key = held_key(standby.map(|standby| standby.candidate.vote_key), &self.own, &self.next).await;
-        self.post_role(vote_key.is_some());
+        let candidate = standby.and_then(|_| shared.members.present().get(&code).and_then(|member| member.candidate));
+        let is_candidate =
+            held_key(candidate.map(|candidate| candidate.vote_key), &self.own, &self.next).await.is_some();
+        // A standby whose next key became the candidate's must not take over from itself with the key that it retires.
+        let vote_key = vote_key.filter(|_| !is_candidate);
+        self.post_role(match (is_candidate, vote_key.is_some()) {
+            (true, _) => Holding::Candidate,
+            (false, true) => Holding::Standby,
+            (false, false) => Holding::Neither,
+        });
         let Some((standby, vote_key)) = standby.zip(vote_key) else {
             self.in_sync_since = None;
             if waited.is_some() {
@@ -102,7 +112,9 @@ impl Task {
         }
     }
 
-    fn post_role(&self, is_standby: bool) {
+    fn post_role(&self, holding: Holding) {
+        self.shared.board.post_machines(|machines| machines.holding = holding);
+        let is_standby = holding == Holding::Standby;
         if self.shared.board.machines().is_standby != is_standby {
             self.shared.board.post_machines(|machines| machines.is_standby = is_standby);
             tracing::info!("this machine is {} the standby", if is_standby { "now" } else { "no longer" });
@@ -148,9 +160,22 @@ impl Task {
         if terms.validators.validators.iter().any(|seat| seat.vote_key == own.public()) {
             return Ok(format!("this machine is the candidate of {code}, and already has the seat"));
         }
+        let peers = presence::neighbours(&self.shared, clock::now());
+        let others = terms.validators.validators.iter().map(|seat| seat.institution).filter(|other| *other != code);
+        let unlinked: Vec<String> =
+            others.filter(|other| !peers.contains_key(other)).map(|other| other.to_string()).collect();
+        let warning = if unlinked.is_empty() {
+            String::new()
+        } else {
+            format!(
+                "\nwarning: this machine is not connected to {}: run `syndic-node doctor`, and repair the links before \
+                 it votes",
+                unlinked.join(", ")
+            )
+        };
         Ok(format!(
             "this machine is the candidate of {code}; if elected, it votes from epoch {}, which begins at about {}\n\
-             keep the other machine running until `syndic status` shows that this one votes",
+             keep the other machine running until `syndic status` shows that this one votes{warning}",
             terms.epoch().saturating_add(1),
             utc(terms.ends)
         ))

@@ -1,6 +1,7 @@
 //! Who can really exchange votes: each node publishes whether it votes and which validators it is connected with.
 
 use crate::context::NodeContext;
+use crate::process::machines::Holding;
 use std::collections::BTreeMap;
 use syndic_types::codec::{self, List};
 use syndic_types::institution::{INSTITUTIONS_MAX, InstitutionCode};
@@ -28,9 +29,21 @@ impl Presence {
     }
 
     fn decode(bytes: &[u8]) -> Option<Self> {
+        Self::decode_exact(bytes).or_else(|| Self::decode_exact(bytes.split_last()?.1))
+    }
+
+    fn decode_exact(bytes: &[u8]) -> Option<Self> {
         let (is_voting, links, duplicates): (bool, Codes, Codes) = codec::decode(bytes, bytes.len()).ok()?;
         Some(Self { is_voting, links: links.into_vec(), duplicates: duplicates.into_vec() })
     }
+}
+
+/// The byte that a machine appends to its presence while its institution has a standby. Standbys need protocol 4, so no
+/// older node receives it.
+pub(crate) fn holding_in(bytes: &[u8]) -> Option<Holding> {
+    let (last, presence) = bytes.split_last()?;
+    Presence::decode_exact(presence)?;
+    [Holding::Neither, Holding::Standby, Holding::Candidate].into_iter().find(|holding| *holding as u8 == *last)
 }
 
 /// A connected peer.
@@ -65,4 +78,19 @@ pub fn neighbours(shared: &NodeContext, now: Timestamp) -> BTreeMap<InstitutionC
         Some((shared.institution_of(&peer.key)?, neighbour))
     });
     neighbours.collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_presence_is_read_with_and_without_the_held_key() {
+        let mut bytes = Presence { is_voting: true, links: Vec::new(), duplicates: Vec::new() }.encode();
+        assert!(Presence::decode(&bytes).unwrap().is_voting);
+        assert_eq!(holding_in(&bytes), None);
+        bytes.push(Holding::Standby as u8);
+        assert!(Presence::decode(&bytes).unwrap().is_voting);
+        assert_eq!(holding_in(&bytes), Some(Holding::Standby));
+    }
 }

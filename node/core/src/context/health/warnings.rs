@@ -57,12 +57,25 @@ pub(super) fn of_peers(shared: &NodeContext, peers: &BTreeMap<InstitutionCode, N
     let voting = validators
         .filter_map(|(code, peer)| Some((*code, peer.presence.as_ref().filter(|_| peer.is_voting() == Some(true))?)));
     let voting: BTreeMap<_, _> = voting.collect();
+    // The seat's links are those of the other machine, if that one votes.
+    let is_partner_voting = voting.contains_key(&own);
+    let unlinked = voting.get(&own).into_iter().flat_map(|partner| &partner.links);
+    let unlinked: Vec<String> =
+        unlinked.filter(|other| **other != own && !peers.contains_key(*other)).map(ToString::to_string).collect();
+    if !unlinked.is_empty() {
+        let text = format!(
+            "this machine is not connected to {}, unlike the validator of {own}, so its votes would not reach them \
+             directly after a take-over: check `peers` here, their `standby_peers`, and the firewalls",
+            unlinked.join(", ")
+        );
+        warnings.insert("standby links".to_owned(), text);
+    }
     let mut missing = Vec::new();
     for (code, presence) in &voting {
         missing.extend(
             voting.keys().filter(|other| code < *other && !presence.links.contains(other)).map(|other| (*code, *other)),
         );
-        if epoch.set.index_of(own).is_some() {
+        if epoch.set.index_of(own).is_some() && !is_partner_voting {
             missing.extend(
                 presence
                     .links
