@@ -16,6 +16,7 @@ use std::path::PathBuf;
 use std::time::Duration;
 use syndic_client::api::election::{ElectionQuery, TrialElection};
 use syndic_client::api::families::authority::{SUCCESSORS, Successors};
+use syndic_client::api::families::standby::{STANDBYS, Standbys};
 use syndic_client::api::institution::{Institution, InstitutionStatus};
 use syndic_client::client::Client;
 use syndic_client::genesis_file::InstitutionEntry;
@@ -77,6 +78,9 @@ pub(crate) struct Stand {
     /// Withdraw the candidacy
     #[arg(long)]
     withdraw: bool,
+    /// With a standby: confirm that the file is from the validator's machine, and not from the standby
+    #[arg(long, conflicts_with = "withdraw")]
+    validator: bool,
     /// Skip the election dry run and submit despite its warnings
     #[arg(long)]
     force: bool,
@@ -137,6 +141,9 @@ pub(crate) async fn run(global: &GlobalArguments, command: &InstitutionCommand) 
             let candidate = stand.file.as_deref().map(read_candidate).transpose()?;
             note_lost_quorum(global, &client).await;
             if !stand.force {
+                if candidate.is_some() && !stand.validator {
+                    check_no_standby(&client, by).await?;
+                }
                 look_ahead(global, &client, by, candidate.as_ref()).await?;
             }
             let withdraws = candidate.is_none();
@@ -154,6 +161,24 @@ pub(crate) async fn run(global: &GlobalArguments, command: &InstitutionCommand) 
             act(global, &client, signing, &AssetBook::default(), vec![Instruction::Unjail { by }]).await
         }
     }
+}
+
+/// A file does not tell which machine wrote it, and registering the standby's leaves the validator's machine without a key.
+async fn check_no_standby(client: &Client, by: InstitutionCode) -> Result<(), Failure> {
+    if !has_protocol_4(client).await? {
+        return Ok(());
+    }
+    let all = client.fetch::<Standbys>(STANDBYS, &()).await?;
+    if all.standbys.iter().all(|each| each.institution.0 != by) {
+        return Ok(());
+    }
+    Err(Failure::usage(format!(
+        "{by} has a standby, and this command replaces the validator's vote key; nothing was sent"
+    ))
+    .hint(format!(
+        "pass the standby's file to `syndic institution standby set {by}`; if the file is from the validator's machine, \
+         add --validator"
+    )))
 }
 
 /// A new vote key or an unjail request cannot restore a quorum, because executing it needs one.
