@@ -32,6 +32,7 @@ pub fn execute(config: &Config) -> Result<(), RunError> {
         journal::check_place(config)?;
     }
     let identity = Identity::read(config)?;
+    journal::check_present(config, &identity)?;
     // The accounts too, which later starts need not check.
     syndic_node_core::keys::identity::read_genesis(config)?;
     println!("\nchain        {}", identity.set.chain());
@@ -83,6 +84,9 @@ mod tests {
         assert!(refused("node_key", "../CD/node.key").contains("a different node key for AB"));
         assert!(refused("customer_names", "node.toml").contains("expected the columns `account` and `name`"));
         assert!(refused("genesis", "node.toml").contains("genesis file"));
+        assert!(refused("data", "elsewhere").contains("so the node cannot start"));
+        let replica = load(&[("data", "elsewhere"), ("founder", "false"), ("node_key", "../CD/node.key")]);
+        assert!(execute(&replica).unwrap_err().to_string().contains("set `upstream`"));
         let config = load(&[("peers", "AB=x:1,ZZ=x:2,CD=x:3,EF=x:4"), ("keep", "10800"), ("snapshot_every", "10801")]);
         let without_epochs = Parameters { epoch_length: 0, ..Parameters::DEFAULT };
         assert!(pruning::warning(&config, &without_epochs).unwrap().contains("no effect"));

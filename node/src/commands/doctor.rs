@@ -13,7 +13,7 @@ use syndic_api_schema::node::{Membership, NodeInfo};
 use syndic_api_schema::status::Status;
 use syndic_node_core::config::Config;
 use syndic_node_core::keys::identity::Identity;
-use syndic_node_core::keys::journal::check_place;
+use syndic_node_core::keys::journal::{check_place, check_present};
 use syndic_node_core::process::free_space::free_bytes;
 use syndic_node_core::process::run_error::{RunError, said};
 use syndic_storage::ChainStore;
@@ -48,6 +48,8 @@ struct Finding {
 struct Doctor<'a> {
     config: &'a Config,
     is_running: bool,
+    /// Whether a joining replica says that no upstream accepts it.
+    is_refused: bool,
     status: Option<Status>,
     info: Option<NodeInfo>,
     findings: Vec<Finding>,
@@ -59,9 +61,14 @@ struct Doctor<'a> {
 /// A check failed. Warnings are no error.
 pub fn execute(config: &Config, is_json: bool) -> Result<(), RunError> {
     let is_running = ChainStore::is_in_use(&config.data);
-    let mut doctor = Doctor { config, is_running, status: None, info: None, findings: Vec::new() };
+    let mut doctor = Doctor { config, is_running, is_refused: false, status: None, info: None, findings: Vec::new() };
     let identity = Identity::read(config);
     doctor.note("configuration", identity.as_ref().map(|identity| format!("chain {}", identity.set.chain())));
+    if let Ok(identity) = &identity
+        && let Err(error) = check_present(config, identity)
+    {
+        doctor.add("vote journal", Verdict::Failed, error.to_string());
+    }
     doctor.node();
     doctor.ports();
     doctor.clock(identity.as_ref().ok());
@@ -204,6 +211,9 @@ impl Doctor<'_> {
         let config = &self.config.access;
         match Access::load_for(self.config) {
             Ok(access) => {
+                if let Err(error) = access.load_names(self.config) {
+                    self.add("customer names", Verdict::Failed, error.to_string());
+                }
                 for (listener, expires) in access.certificate_expiries() {
                     self.expiry(format!("certificate `{listener}`"), expires, "renew it, and reload the node");
                 }
@@ -240,7 +250,7 @@ impl Doctor<'_> {
     fn links(&mut self, identity: Option<&Identity>) {
         let config = self.config;
         if config.is_replica() {
-            return self.upstreams();
+            return self.upstreams(identity);
         }
         // The other members refuse such a node, so no firewall is to blame.
         if self.info.as_ref().is_some_and(|info| matches!(info.membership, Membership::Suspended | Membership::Removed))
@@ -267,13 +277,32 @@ impl Doctor<'_> {
     }
 
     /// Probes the upstreams that a replica has not reported as connected.
-    fn upstreams(&mut self) {
+    fn upstreams(&mut self, identity: Option<&Identity>) {
+        if let Some(identity) = identity {
+            let detail = format!("{}, which each upstream must list in `replicas`", identity.node_key.public());
+            self.add("replica key", Verdict::Ok, detail);
+        }
+        let is_link_down = self.is_refused || self.info.is_some();
         let links = self.info.iter().flat_map(|info| &info.upstreams);
         let connected: Vec<String> = links.filter(|link| link.is_connected).map(|link| link.key.clone()).collect();
         let failure = if connected.is_empty() { Verdict::Failed } else { Verdict::Warning };
         for upstream in self.config.upstreams().iter().filter(|peer| !connected.contains(&peer.key.to_string())) {
             match upstream.addresses.iter().map(|address| reach(address)).reduce(Result::or) {
-                Some(Ok(address)) => self.add("upstream", Verdict::Ok, format!("{address} accepts connections")),
+                Some(Ok(address)) if is_link_down => {
+                    let detail = format!(
+                        "not connected, although {address} accepts connections: check that its key is {}, and that its \
+                         `replicas` setting lists this replica's key; this node's log names any other key that answers",
+                        upstream.key
+                    );
+                    self.add("upstream", failure, detail);
+                }
+                Some(Ok(address)) => {
+                    self.add(
+                        "upstream",
+                        Verdict::Ok,
+                        format!("{address} accepts connections; the keys were not tested"),
+                    );
+                }
                 Some(Err(reason)) => {
                     self.add("upstream", failure, format!("{reason}; check that its node runs, and the firewalls"));
                 }

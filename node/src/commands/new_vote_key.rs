@@ -1,7 +1,7 @@
 //! `syndic-node new-vote-key`: a new vote journal with a new key, for a node whose journal is lost or damaged, was restored from a
 //! copy, or whose key is to be replaced. The old journal is moved aside and never used again.
 
-use super::doctor::running::role_of;
+use super::doctor::running::ask_locally;
 use super::init;
 use std::path::{Path, PathBuf};
 use syndic_api_schema::genesis_file::{CandidateEntry, InstitutionEntry, KeysEntry};
@@ -65,7 +65,7 @@ pub fn execute(config: &Config, is_running: bool) -> Result<(), RunError> {
         );
     }
     println!("created the vote key {vote_key}");
-    let role = if is_running { role_of(config) } else { None };
+    let role = if is_running { ask_locally(config).and_then(|(_, info)| info).map(|info| info.role) } else { None };
     println!(
         "{}",
         next_steps(&format!("{} --file {} --key FILE", config.institution, file.display()), is_running, role)

@@ -38,6 +38,7 @@ impl Stores {
         let founding = if ChainStore::is_there(&config.data)? { None } else { Some(read_genesis(config)?) };
         // The journal is read first: nothing below contradicts it. Whoever is no validator yet may be elected.
         journal::prepare(config)?;
+        journal::check_role(config, identity)?;
         let may_vote = identity.me.is_some() || VoteJournal::is_expected(&config.journal_directory());
         let journal = if may_vote && !config.observe { Some(journal::open(config, chain_id)?) } else { None };
         let (chain, start) = ChainStore::open_with_cache(&config.data, chain_id, config.state_cache, || {

@@ -3,6 +3,7 @@
 //! A journal is created only together with a new key, and is never copied except by a move. So an empty or missing volume
 //! stops the node, and never gives a key a second journal.
 
+use super::identity::Identity;
 use super::key_wrap::{KeyWrap, NOT_WRAPPED, WRAPPED};
 use crate::config::Config;
 use crate::process::run_error::{RunError, said};
@@ -39,6 +40,50 @@ pub fn check_place(config: &Config) -> Result<(), RunError> {
              vote-journal.mark and next-vote-key in it, and mount the journal's volume"
         )
     }))
+}
+
+/// Whether a founding validator has no journal, so that it cannot start. An interrupted change of the key leaves the next one.
+fn is_missing(config: &Config, identity: &Identity) -> bool {
+    let directory = config.journal_directory();
+    identity.me.is_some()
+        && !VoteJournal::is_expected(&directory)
+        && !VoteJournal::is_expected(&next_journal_directory(&directory))
+}
+
+/// Refuses the files of a replica that has lost its `upstream` setting. Internal to Syndic's crates.
+///
+/// # Errors
+/// The node would be a validator, but has neither a journal nor the node key that the genesis lists.
+#[doc(hidden)]
+pub fn check_role(config: &Config, identity: &Identity) -> Result<(), RunError> {
+    let listed = identity.genesis.institution(config.institution).and_then(|own| own.node_key);
+    if !is_missing(config, identity) || listed.is_some_and(|key| identity.node_keys.secret_of(key).is_some()) {
+        return Ok(());
+    }
+    Err(said(format!(
+        "{} has no vote journal, and {} is not the node key that the genesis lists for {}: if this node is a replica, \
+         set `upstream`; if it is the validator, mount the journal's volume, or run `syndic-node new-vote-key`",
+        config.journal_directory().display(),
+        config.node_key.display(),
+        config.institution
+    )))
+}
+
+/// Checks, without opening it, that a node has the journal that its start needs. Internal to Syndic's crates.
+///
+/// # Errors
+/// It has not.
+#[doc(hidden)]
+pub fn check_present(config: &Config, identity: &Identity) -> Result<(), RunError> {
+    check_role(config, identity)?;
+    if !is_missing(config, identity) {
+        return Ok(());
+    }
+    Err(said(format!(
+        "{} has no vote journal, so the node cannot start: check `data` and `journal`, and that their volumes are \
+         mounted; if the journal is lost, run `syndic-node new-vote-key`",
+        config.journal_directory().display()
+    )))
 }
 
 /// Whether another path leads to the directory of the `journal` setting.
@@ -134,7 +179,8 @@ fn fault(directory: &Path, reason: &dyn std::fmt::Display) -> AnyError {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::testing::{found, genesis};
+    use crate::keys::identity::read_chain;
+    use crate::testing::found;
 
     #[test]
     fn a_changed_setting_or_an_empty_volume_stops_the_node_and_creates_no_journal() {
@@ -144,7 +190,7 @@ mod tests {
             let flags = [("journal".to_owned(), journal.to_owned())];
             Config::load(&directory.path().join("AB/node.toml"), std::iter::empty(), &flags).unwrap()
         };
-        let start = |config: &Config| prepare(config).and_then(|()| open(config, genesis().chain())).map(drop);
+        let start = |config: &Config| prepare(config).and_then(|()| open(config, read_chain(config)?)).map(drop);
         let refusal = |config: &Config| start(config).unwrap_err().to_string();
         start(&load("../AB/data")).unwrap();
         let (moved, empty) = (load("votes"), load("empty"));

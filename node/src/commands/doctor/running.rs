@@ -3,7 +3,7 @@
 use super::{Doctor, Verdict};
 use std::time::Duration;
 use syndic_api_schema::history::{HISTORY_RANGE, HistoryRange};
-use syndic_api_schema::node::{Membership, NODE, NodeInfo, NodeRole};
+use syndic_api_schema::node::{Membership, NODE, NodeInfo};
 use syndic_api_schema::status::Status;
 use syndic_client::client::{Client, ClientError};
 use syndic_node_core::config::{Config, Endpoint};
@@ -13,6 +13,8 @@ use syndic_node_core::context::two_machines::NO_FAILOVER;
 const JOINING_TIMEOUT: Duration = Duration::from_secs(3);
 /// How a node in state sync begins every answer.
 const JOINING: &str = "the node is joining";
+/// What a joining replica says while it has no link.
+const NO_UPSTREAM: &str = "no upstream has accepted";
 
 fn block_on<T>(work: impl Future<Output = Result<T, String>>) -> Result<T, String> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
@@ -35,12 +37,17 @@ async fn ask(endpoint: &Endpoint) -> Result<(Status, Option<NodeInfo>, Option<Hi
     Ok((client.status().await?, client.fetch(NODE, &()).await.ok(), client.fetch(HISTORY_RANGE, &()).await.ok()))
 }
 
-/// The role of the running node, if it tells that without a credential.
-pub(in crate::commands) fn role_of(config: &Config) -> Option<NodeRole> {
+/// What the running node says of itself, if it answers without a credential.
+pub(in crate::commands) fn ask_locally(config: &Config) -> Option<(Status, Option<NodeInfo>)> {
     let local = config.access.api.iter().find(|endpoint| !endpoint.has_tls)?;
     let asked = async { tokio::time::timeout(JOINING_TIMEOUT, ask(local)).await.map_err(|error| error.to_string()) };
-    let (_, info, _) = block_on(asked).ok()?.ok()?;
-    info.map(|info| info.role)
+    let (status, info, _) = block_on(asked).ok()?.ok()?;
+    Some((status, info))
+}
+
+/// Whether a node is configured to hold every block.
+fn is_archive(config: &Config) -> bool {
+    config.setting("begin") == "genesis" && config.keep == 0
 }
 
 impl Doctor<'_> {
@@ -51,6 +58,7 @@ impl Doctor<'_> {
         let plain = local.or(config.access.metrics.as_ref().filter(|endpoint| !endpoint.has_tls));
         if let Some(progress) = plain.and_then(joining) {
             self.is_running = true;
+            self.is_refused = progress.contains(NO_UPSTREAM);
             return self.add("node", Verdict::Warning, format!("running; {progress}"));
         }
         if !self.is_running && plain.is_none() && self.may_be_joining() {
@@ -106,7 +114,13 @@ impl Doctor<'_> {
     }
 
     fn history(&mut self, history: &HistoryRange) {
-        self.add("history", Verdict::Ok, history.held_text());
+        if !history.is_complete && is_archive(self.config) {
+            let cure = "`begin` and `keep` ask for the full history: set `backfill = \"genesis\"`, and let no peer prune \
+                        until it is complete";
+            self.add("history", Verdict::Warning, format!("{}; {cure}", history.held_text()));
+        } else {
+            self.add("history", Verdict::Ok, history.held_text());
+        }
         if let Some(text) = history.backfill_text() {
             self.add("backfill", if history.backfill.state == "stuck" { Verdict::Warning } else { Verdict::Ok }, text);
         }
