@@ -50,8 +50,6 @@ pub(crate) fn reload(network: &NetworkHandle, config: &Config) {
     network.set_replicas(config.replicas());
     if network.is_replica() == config.is_replica() {
         network.set_upstreams(config.upstreams());
-    } else {
-        tracing::warn!("adding or removing `upstream` takes effect only after a restart");
     }
 }
 

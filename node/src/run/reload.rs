@@ -41,9 +41,11 @@ pub(super) struct Reloader {
 impl Reloader {
     pub(super) async fn on(self, mut hangups: Signal) {
         let (mut stopping, this) = (self.shared.stopping.clone(), Arc::new(self));
+        let mut pending: Option<String> = None;
         loop {
             let access = this.access.clone();
-            if let Ok(warnings) = tokio::task::spawn_blocking(move || access.warnings()).await {
+            if let Ok(mut warnings) = tokio::task::spawn_blocking(move || access.warnings()).await {
+                warnings.extend(pending.clone().map(|text| ("restart".to_owned(), text)));
                 this.shared.board.post_access_warnings(warnings);
             }
             tokio::select! {
@@ -55,13 +57,18 @@ impl Reloader {
             let reloaded =
                 tokio::task::spawn_blocking(move || reloader.reload()).await.unwrap_or_else(|error| Err(said(error)));
             this.access.note_reload_fault(reloaded.as_ref().err().map(ToString::to_string));
-            if let Err(error) = reloaded {
-                tracing::error!("the reload failed, and the node keeps its previous settings: {error}");
+            match reloaded {
+                Ok(keys) => {
+                    pending = (!keys.is_empty())
+                        .then(|| format!("changed settings take effect only after a restart: {}", keys.join(", ")));
+                }
+                Err(error) => tracing::error!("the reload failed, and the node keeps its previous settings: {error}"),
             }
         }
     }
 
-    fn reload(&self) -> Result<(), RunError> {
+    /// Returns the changed keys that await a restart.
+    fn reload(&self) -> Result<Vec<&'static str>, RunError> {
         let (config, store) = (self.started_with.reload().map_err(said)?, &self.shared.store);
         // First, so that removing a replica never waits for a certificate.
         crate::replica::reload(&self.shared.network, &config);
@@ -75,11 +82,38 @@ impl Reloader {
         // Last, so that a faulty export of names does not hold up a renewed certificate.
         self.access.load_names(&config)?;
         tracing::info!("reloaded the peers, log level, certificates and credentials");
-        for ((key, before, _), (_, now, _)) in self.started_with.effective.iter().zip(&config.effective) {
-            if before != now && !RELOADED.contains(key) {
-                tracing::warn!("the new value of `{key}` takes effect only after a restart");
-            }
+        let keys = awaiting_restart(&self.started_with, &config);
+        for key in &keys {
+            tracing::warn!("the new value of `{key}` takes effect only after a restart");
         }
-        Ok(())
+        Ok(keys)
+    }
+}
+
+fn awaiting_restart(started_with: &Config, config: &Config) -> Vec<&'static str> {
+    let changes_role = started_with.is_replica() != config.is_replica();
+    let mut keys = Vec::new();
+    for ((key, before, _), (_, now, _)) in started_with.effective.iter().zip(&config.effective) {
+        if before != now && (!RELOADED.contains(key) || (changes_role && *key == "upstream")) {
+            keys.push(*key);
+        }
+    }
+    keys
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::path::Path;
+    use syndic_node_core::testing::key;
+
+    #[test]
+    fn a_new_role_awaits_a_restart_and_a_new_upstream_does_not() {
+        let parse =
+            |text: &str| Config::parse(Path::new("node.toml"), &format!("institution = \"AB\"\n{text}")).unwrap();
+        let replica = |port: u16| parse(&format!("upstream = \"{}@a:{port}\"", key(1).public()));
+        assert!(awaiting_restart(&replica(1), &replica(2)).is_empty());
+        assert_eq!(awaiting_restart(&replica(1), &parse("")), ["upstream"]);
+        assert_eq!(awaiting_restart(&parse(""), &parse("ready_late = 6")), ["ready_late"]);
     }
 }
