@@ -65,6 +65,11 @@ struct Found {
     /// Those that are pending or were refused. They have a list of their own, because programs take the others for paid.
     unpaid: Vec<Unpaid>,
     has_more_unpaid: bool,
+    /// False if matching payments may be in blocks that the node lacks.
+    is_complete: bool,
+    /// The last of those blocks.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    missing_through: Option<Whole>,
 }
 
 #[derive(Serialize)]
@@ -311,6 +316,11 @@ pub(crate) async fn run(global: &GlobalArguments, search: &Payments) -> Result<(
     let gap = bookings::each(&client, query.clone(), take).await?.filter(|_| !has_more);
     if let Some(height) = gap {
         let missing = coverage::missing_through(&client, height);
+        if booked.is_empty() && (query.from.is_some() || query.until.is_some()) {
+            return Err(Failure::usage(format!("the period needs older blocks: {missing}"))
+                .hint(format!("begin with a later --from date, or {MISSING_HISTORY_HINT}"))
+                .code("history_missing"));
+        }
         output::note(format_args!("warning: {missing}; for older payments, {MISSING_HISTORY_HINT}"));
     }
     let (not_made, has_more_unpaid) = unpaid(&client, &query, search.limit as usize).await?;
@@ -326,7 +336,14 @@ pub(crate) async fn run(global: &GlobalArguments, search: &Payments) -> Result<(
     let listed =
         booked.into_iter().zip(paired).map(|(booking, record)| related.listed(booking, record, &book, &search.period));
     let unpaid = not_made.into_iter().map(|payment| Unpaid::of(payment, &book, &search.period)).collect();
-    let found = Found { payments: listed.collect(), has_more, unpaid, has_more_unpaid };
+    let found = Found {
+        payments: listed.collect(),
+        has_more,
+        unpaid,
+        has_more_unpaid,
+        is_complete: gap.is_none(),
+        missing_through: gap.map(Whole),
+    };
     global.answer(&found, || {
         if !found.payments.is_empty() || !found.unpaid.is_empty() {
             return found.text(search.counterparty.map(|account| account.to_string()).as_deref());
