@@ -17,7 +17,10 @@ pub(crate) fn notes(coverage: &Coverage) -> Vec<String> {
     let stale = coverage.block_age.filter(|age| *age > STALE_AFTER).map(|age| {
         format!("warning: the node's newest block is {} seconds old, so this answer may be out of date", age.as_secs())
     });
-    filtered.into_iter().chain(stale).collect()
+    let cut_off = coverage
+        .is_cut_off
+        .then(|| "warning: the replica is not connected to any upstream, so this answer may be out of date".to_owned());
+    filtered.into_iter().chain(stale).chain(cut_off).collect()
 }
 
 /// The text of an empty list, which claims no more than the credential can see.
@@ -51,5 +54,7 @@ mod tests {
         (coverage.filter, coverage.block_age) = (Some(Filter::Accounts(1)), Some(Duration::from_secs(90)));
         let said = notes(&coverage).join("\n");
         assert!(said.contains("sees only the data of one account") && said.contains("90 seconds old"), "{said}");
+        coverage.is_cut_off = true;
+        assert!(notes(&coverage).concat().contains("not connected to any upstream"));
     }
 }

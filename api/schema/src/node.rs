@@ -9,6 +9,9 @@ pub const NODE: &str = "/v1/node";
 /// A response header: the age of the newest block that the node had executed when it began to answer, in milliseconds.
 pub const BLOCK_AGE_HEADER: &str = "syndic-block-age";
 
+/// A response header of a replica that is not connected to any upstream, so that its answer may be out of date.
+pub const CUT_OFF_HEADER: &str = "syndic-cut-off";
+
 /// The role of a node, and its links to the other machines of its institution.
 #[json]
 pub struct NodeInfo {

@@ -11,7 +11,7 @@ use axum::http::{HeaderValue, header};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use std::sync::Arc;
-use syndic_api_schema::node::{BLOCK_AGE_HEADER, NodeRole};
+use syndic_api_schema::node::{BLOCK_AGE_HEADER, CUT_OFF_HEADER, NodeRole};
 use syndic_api_schema::problem::ProblemKind;
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::context::health::presence;
@@ -98,6 +98,10 @@ pub(crate) async fn add_block_age(State(shared): State<Arc<NodeContext>>, reques
     let mut response = next.run(request).await;
     if response.status().is_success() {
         response.headers_mut().insert(BLOCK_AGE_HEADER, HeaderValue::from(age));
+        let upstreams = shared.board.machines().upstreams;
+        if !upstreams.is_empty() && upstreams.iter().all(|upstream| !upstream.is_connected) {
+            response.headers_mut().insert(CUT_OFF_HEADER, HeaderValue::from_static("true"));
+        }
     }
     response
 }

@@ -4,7 +4,7 @@ use reqwest::header::HeaderMap;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 use syndic_api_schema::coverage::{FILTERED_HEADER, Filter, MISSING_HISTORY_HEADER, MissingHistory};
-use syndic_api_schema::node::BLOCK_AGE_HEADER;
+use syndic_api_schema::node::{BLOCK_AGE_HEADER, CUT_OFF_HEADER};
 
 /// The limits of the answers so far. Nodes of release 0.2.0 and earlier state none.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -16,6 +16,8 @@ pub struct Coverage {
     pub filter: Option<Filter>,
     /// The age of the node's newest block at the last answer.
     pub block_age: Option<Duration>,
+    /// Whether an answer came from a replica that was not connected to any upstream.
+    pub is_cut_off: bool,
 }
 
 /// Collects the [`Coverage`] of the clients that were given it with [`super::ClientOptions::coverage`]. Clones share it.
@@ -37,6 +39,7 @@ impl CoverageRecorder {
             missing_history: known.missing_history.into_iter().chain(missing).max_by_key(|missing| missing.through),
             filter: text(FILTERED_HEADER).and_then(Filter::from_header).or(known.filter),
             block_age: age.or(known.block_age),
+            is_cut_off: known.is_cut_off || headers.contains_key(CUT_OFF_HEADER),
         };
     }
 }
@@ -57,8 +60,10 @@ mod tests {
             recorder.record(&headers);
         };
         record(&[(MISSING_HISTORY_HEADER, "through=9"), (FILTERED_HEADER, "accounts=2"), (BLOCK_AGE_HEADER, "90000")]);
+        record(&[(CUT_OFF_HEADER, "true")]);
         record(&[(MISSING_HISTORY_HEADER, "through=4"), (BLOCK_AGE_HEADER, "5")]);
-        let Coverage { missing_history, filter, block_age } = recorder.get();
+        let Coverage { missing_history, filter, block_age, is_cut_off } = recorder.get();
+        assert!(is_cut_off);
         assert_eq!(missing_history.map(|missing| missing.through.get()), Some(9));
         assert_eq!((filter, block_age), (Some(Filter::Accounts(2)), Some(Duration::from_millis(5))));
     }

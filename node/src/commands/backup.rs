@@ -62,6 +62,12 @@ pub fn execute_unrecorded(config: &Config, directory: &Path, recipients: &[Recip
     } else {
         return Err(said(format!("{} is not empty: use a new directory for each backup", directory.display())));
     }
+    if config.is_replica()
+        && ChainStore::is_in_use(data)
+        && let Some(problem) = super::doctor::running::ask_locally(config).and_then(|(status, _)| status.problem)
+    {
+        eprintln!("warning: this backup may lack the newest blocks: {problem}");
+    }
     let request = Request::place(data)?;
     if ChainStore::is_in_use(data) {
         request.wait()?
