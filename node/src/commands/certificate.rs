@@ -123,7 +123,8 @@ pub fn renew_authority(config: &Config) -> Result<(), RunError> {
     let (certificate, key_file) = (beside(config, "ca.pem"), beside(config, "ca.key"));
     if !key_file.exists() {
         return Err(said(format!(
-            "{} is missing: restore it, or renew the CA where it was created",
+            "{} is missing: restore it, or renew the CA where it was created; if this node never had a CA, \
+             `syndic-node certificate new` creates one",
             key_file.display()
         )));
     }

@@ -19,5 +19,9 @@ pub fn execute(config: &Config) -> Result<(), RunError> {
     println!("created the node key {public} and appended it to {}", config.node_key.display());
     println!("the node keeps using its current key and switches automatically once the members approve the new one:");
     println!("  syndic proposal create --node-key {institution}={public} --by {institution} --key FILE");
+    println!(
+        "before they approve, copy the key file to the standby, if there is one, and add the new key to `upstream` on \
+         each replica"
+    );
     Ok(())
 }

@@ -78,7 +78,7 @@ pub fn execute_with(config: &Config, directory: &Path, identity: Option<&Path>) 
         return Ok(());
     }
     if VoteJournal::is_expected(&config.journal_directory()) {
-        println!("the existing vote journal is unchanged: the node votes as before");
+        println!("the existing vote journal is unchanged: the node keeps its vote key");
     } else if !config.observe {
         println!(
             "there is no vote journal, because backups never include it; to vote, create a new vote key before you \
