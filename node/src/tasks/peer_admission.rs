@@ -57,8 +57,9 @@ pub(crate) async fn admit(
         let isolation = giving_way.notice().or_else(|| own.refusal());
         shared.members.post_this_machine(ThisMachine { link_key: own.link_key(), isolation });
         let partner = partner(&shared, this);
-        shared.board.post_machines(|machines| machines.partner = partner);
         let named = shared.members.node_key_of(&shared.institution);
+        let lacked = own.lacked(named);
+        shared.board.post_machines(|machines| (machines.partner, machines.lacked_node_key) = (partner, lacked));
         tokio::select! {
             _ = members.changed() => {}
             _ = epochs.changed() => {}

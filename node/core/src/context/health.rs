@@ -106,6 +106,7 @@ impl Monitor {
         if upstreams.is_empty() {
             warnings::of_peers(&shared, &peers, &mut found);
             found.extend(shared.failover_fault().map(|text| ("failover".to_owned(), text)));
+            found.extend(shared.node_key_fault().map(|text| ("node key".to_owned(), text)));
         }
         let reveal_links_left = warnings::of_reveals(&shared, &mut found);
         let problem = if silence >= STALLED {

@@ -14,6 +14,10 @@ use syndic_types::signature::PublicKey;
 #[doc(hidden)]
 pub const NO_FAILOVER: &str = "no failover";
 
+/// How the warning begins that a machine lacks its institution's node key. Internal to Syndic's crates.
+#[doc(hidden)]
+pub const NO_NODE_KEY: &str = "node key missing";
+
 /// `partner` is `None` if the other machine is not connected.
 fn judge_failover(code: InstitutionCode, own: Holding, partner: Option<Holding>) -> Option<String> {
     let unregistered = |machine: &str| {
@@ -44,6 +48,19 @@ impl NodeContext {
         let peer =
             self.machines().into_iter().find(|peer| peer.connected && Machine::named(&peer.name) == Some(machine))?;
         presence::holding_in(&self.network.presence_of(&peer.key)?)
+    }
+
+    /// Says that the node key was rotated on the other machine only, if so. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn node_key_fault(&self) -> Option<String> {
+        let (code, machines) = (self.institution, self.board.machines());
+        self.members.standbys().of(&code)?;
+        let key = machines.lacked_node_key.filter(|_| machines.upstreams.is_empty())?;
+        Some(format!(
+            "{NO_NODE_KEY}: the key file lacks {key}, the registered node key of {code}; from the epoch that names it, this \
+             machine cannot accept payments, keep the seat or take over: copy node.key from the other machine, which \
+             needs no restart"
+        ))
     }
 
     /// Why this institution's registered standby could not replace its validator.

@@ -92,6 +92,12 @@ impl OwnKey {
         self.is_second.then(|| self.shown.public())
     }
 
+    /// The registered node key, if the key file lacks it. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn lacked(&self, named: Option<PublicKey>) -> Option<PublicKey> {
+        named.filter(|key| self.keys.secret_of(*key).is_none())
+    }
+
     /// The possible causes and what to do, while the peers refuse this process. Internal to Syndic's crates.
     #[doc(hidden)]
     pub fn refusal(&self) -> Option<String> {
@@ -206,6 +212,8 @@ mod tests {
         let mut own = OwnKey::new(&config, &identity, Some(new));
         let (network, _events) = Network::start(own.network(Vec::new())).await.unwrap();
         assert!(own.named(Some(new)).is_none() && own.in_turn().is_none());
+        let foreign = Some(SecretKey::from_seed(&[77; 32]).public());
+        assert_eq!([own.lacked(Some(old)), own.lacked(foreign)], [None, foreign]);
         // Nobody was there for a while.
         own.alone_since = own.alone_since.checked_sub(ALONE_MAX).unwrap();
         let turn = own.next(&network, Some(new)).await;

@@ -41,4 +41,6 @@ pub struct Machines {
     pub is_standby: bool,
     /// The registered vote key that this machine has, while its institution has a standby.
     pub holding: Holding,
+    /// The institution's registered node key, if this machine's key file lacks it.
+    pub lacked_node_key: Option<PublicKey>,
 }

@@ -7,7 +7,7 @@ use syndic_api_schema::node::{Membership, NODE, NodeInfo};
 use syndic_api_schema::status::Status;
 use syndic_client::client::{Client, ClientError};
 use syndic_node_core::config::{Config, Endpoint};
-use syndic_node_core::context::two_machines::NO_FAILOVER;
+use syndic_node_core::context::two_machines::{NO_FAILOVER, NO_NODE_KEY};
 
 /// A joining node answers at once, and another program on its port may never answer.
 const JOINING_TIMEOUT: Duration = Duration::from_secs(3);
@@ -81,11 +81,8 @@ impl Doctor<'_> {
         let running = format!("running, at block {}; {}", status.height, status.voting.reason);
         self.note("node", status.lacks.clone().or(status.problem.clone()).map_or(Ok(running), Err));
         for warning in &status.warnings {
-            self.add(
-                "node",
-                if warning.starts_with(NO_FAILOVER) { Verdict::Failed } else { Verdict::Warning },
-                warning,
-            );
+            let is_failure = warning.starts_with(NO_FAILOVER) || warning.starts_with(NO_NODE_KEY);
+            self.add("node", if is_failure { Verdict::Failed } else { Verdict::Warning }, warning);
         }
         info.iter().for_each(|info| self.role(info));
         history.iter().for_each(|history| self.history(history));
