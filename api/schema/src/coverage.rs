@@ -13,7 +13,7 @@ pub const FILTERED_HEADER: &str = "syndic-filtered";
 
 /// What to do about missing history.
 pub const MISSING_HISTORY_HINT: &str = "use a node that retains the full history (an archive), or have this node's operator \
-                                        fetch it with the `backfill` setting";
+                                        fetch it with the `backfill` setting, and raise `keep` if the node prunes";
 
 /// The blocks that a node lacks, because it pruned them or began with state sync. It has all later ones.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

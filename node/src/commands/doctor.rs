@@ -24,6 +24,8 @@ const CONNECT_TIMEOUT: Duration = Duration::from_secs(3);
 const DAY: u64 = 24 * 60 * 60 * 1000;
 /// Certificates and credentials that expire sooner get a warning.
 const EXPIRY_NOTICE: u64 = 21 * DAY;
+/// `syndic` compares a new payment with those of this period, and pays nothing if it cannot.
+const DUPLICATE_WINDOW: u64 = 5 * DAY;
 const GIGABYTE: u64 = 1_000_000_000;
 /// The check of a separate journal volume, which needs little space.
 const JOURNAL_DISK: &str = "journal disk";
@@ -163,6 +165,11 @@ impl Doctor<'_> {
     fn disks(&mut self) {
         let (config, journal) = (self.config, self.config.journal_directory());
         self.disk("disk", &config.data);
+        if (1..DUPLICATE_WINDOW / 1000).contains(&config.keep) {
+            let detail = "`keep` is less than five days, which the check for duplicate payments needs: raise it if \
+                          `syndic` pays through this node";
+            self.add("retention", Verdict::Warning, detail);
+        }
         if journal != config.data && !config.observe && !config.is_replica() {
             match check_place(config) {
                 Ok(()) => self.disk(JOURNAL_DISK, &journal),
