@@ -65,7 +65,8 @@ fn check_vote_key(shared: &NodeContext, epoch: &EpochInForce, vote_key: PublicKe
         None => {
             tracing::warn!(
                 %vote_key,
-                "this node's vote key is not registered: the node follows the chain, but cannot be elected until its \
+                "this node's vote key is not registered in the blocks that it has so far; if `syndic status` still says \
+                 so once it is synced, the node follows the chain, but cannot be elected until its \
                  institution is admitted with this key or its operator registers it: syndic institution stand {0} \
                  --file institution.json (for a standby: syndic institution standby set {0} --file standby.json)",
                 shared.institution
