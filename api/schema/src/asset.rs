@@ -1,22 +1,10 @@
 //! Assets.
 
+pub use crate::asset_kind::AssetKind;
 use crate::families::policy::AssetPolicy;
 use crate::number::Whole;
 use crate::text::AccountText;
 use syndic_api_schema_derive::json;
-
-/// The type of an asset.
-#[json]
-#[derive(Copy)]
-#[serde(rename_all = "kebab-case")]
-pub enum AssetKind {
-    /// Money.
-    Currency,
-    /// Loyalty points.
-    Points,
-    /// Vouchers and coupons, with terms.
-    Voucher,
-}
 
 /// An asset.
 #[json]

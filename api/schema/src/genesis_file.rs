@@ -9,7 +9,7 @@ mod read;
 mod stream;
 mod write;
 
-use crate::asset::AssetKind;
+use crate::asset_kind::AssetKind;
 use crate::keys::WeightedKey;
 use crate::number::Whole;
 use std::fmt;

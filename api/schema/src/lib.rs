@@ -9,6 +9,7 @@
 pub mod access;
 pub mod account;
 pub mod asset;
+mod asset_kind;
 pub mod auction;
 pub mod audit;
 pub mod block;

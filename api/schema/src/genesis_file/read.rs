@@ -4,7 +4,7 @@ use super::{
     AccountEntry, AssetEntry, CandidateEntry, ElectionEntry, GENESIS_FORMAT, GenesisFile, GenesisFileError,
     InstitutionEntry, KeysEntry, ParametersEntry, fault,
 };
-use crate::asset::AssetKind;
+use crate::asset_kind::AssetKind;
 use std::fmt::Display;
 use std::str::FromStr;
 use syndic_types::account::{KeySet, WeightedKey};

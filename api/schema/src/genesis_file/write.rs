@@ -4,7 +4,7 @@ use super::{
     AccountEntry, AssetEntry, CandidateEntry, ElectionEntry, GENESIS_FORMAT, GenesisFile, HoldingEntry,
     InstitutionEntry, KeysEntry, ParametersEntry,
 };
-use crate::asset::AssetKind;
+use crate::asset_kind::AssetKind;
 use crate::keys::weighted_keys;
 use crate::number::Whole;
 use syndic_types::account::KeySet;
