@@ -112,7 +112,7 @@ impl ChainStore {
         self.database.write(writes, Durability::Process).map(|()| Extension::Moved)
     }
 
-    /// Adds a block's receipts, finalization and index entries to a write; `false` if they or its batches are missing.
+    /// Adds a block's receipts, certificates and index entries to a write; `false` if they or its batches are missing.
     fn copy_results(
         &self,
         replayed: &Self,
@@ -128,6 +128,10 @@ impl ChainStore {
         }
         self.copy::<Receipts>(replayed, &block.height, writes)?;
         self.copy::<Finalizations>(replayed, &block.height, writes)?;
+        // The origin that an earlier backfill left may have no certificate.
+        if self.attested(block.height)?.is_none() {
+            self.copy::<Attestations>(replayed, &block.height, writes)?;
+        }
         let mut indexes = Runs::default();
         indexes.push(staged);
         self.copy_index::<Histories>(&indexes, writes)?;
