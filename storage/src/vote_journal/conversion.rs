@@ -45,10 +45,12 @@ impl VoteJournal {
 }
 
 fn check_gone(journal: &Path, secret: &[u8; 32]) -> Result<(), StorageError> {
+    // Table files are compressed, which can merge the key's first or last bytes with those around them.
+    let middle = &secret[8..24];
     for (name, _) in database::files(journal)? {
         let file = journal.join(name);
         let bytes = std::fs::read(&file).map_err(|error| disk_error(&file, &error))?;
-        if bytes.windows(secret.len()).any(|window| window == secret.as_slice()) {
+        if bytes.windows(middle.len()).any(|window| window == middle) {
             let cause = "the file still contains the plain vote key".to_owned();
             return Err(StorageError::Damaged { path: file, cause, cure: CURE_LEFTOVER });
         }

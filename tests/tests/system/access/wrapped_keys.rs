@@ -16,7 +16,8 @@ fn reveals(path: &Path, seed: &[u8; 32]) -> bool {
         return std::fs::read_dir(path).unwrap().any(|entry| reveals(&entry.unwrap().path(), seed));
     }
     let (bytes, digits) = (std::fs::read(path).unwrap_or_default(), hex::encode(seed));
-    [seed.as_slice(), digits.as_bytes()].iter().any(|form| bytes.windows(form.len()).any(|window| window == *form))
+    // Compression can merge the ends of a seed with the bytes around it.
+    [&seed[8..24], digits.as_bytes()].iter().any(|form| bytes.windows(form.len()).any(|window| window == *form))
 }
 
 #[test]
