@@ -123,16 +123,14 @@ fn mark_of(block: Digest) -> Digest {
     hash::hash_of(Context::Name, &(TERMS_VERSION, block))
 }
 
-/// The answer when the index cannot be opened or written. A full disk is no internal error: other reads still work.
+/// The answer when the index cannot be opened or written. Other reads still work, so this is no internal error.
 fn unavailable(error: StorageError) -> Failure {
-    if !matches!(error, StorageError::Disk { .. }) {
-        return error.into();
-    }
     tracing::warn!("cannot update the search index: {error}");
-    Failure::new(ProblemKind::NotReady, "this node cannot update its search index, because its disk is full or failing")
-        .with_hint(
-            "use another node, or list an account's bookings without a search filter; this node's log has the cause",
-        )
+    Failure::new(
+        ProblemKind::NotReady,
+        "this node cannot update its search index: its disk is full or failing, or a file is damaged",
+    )
+    .with_hint("use another node, or list an account's bookings without a search filter; this node's log has the cause")
 }
 
 /// Prunes the index with the history, for as long as the API exists.
