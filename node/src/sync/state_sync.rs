@@ -243,7 +243,8 @@ impl Joining<'_> {
                 "no upstream has accepted a connection from this replica yet: check `upstream` here, and `replicas` there".to_owned()
             } else if is_alone {
                 format!(
-                    "no peer has accepted a connection from this node yet: has {} been admitted?",
+                    "no peer has accepted a connection from this node yet: has {} been admitted? A standby must also be \
+                     registered with `syndic institution standby set`",
                     self.config.institution
                 )
             } else {
