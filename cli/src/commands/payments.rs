@@ -314,16 +314,16 @@ pub(crate) async fn run(global: &GlobalArguments, search: &Payments) -> Result<(
         !has_more
     };
     let gap = bookings::each(&client, query.clone(), take).await?.filter(|_| !has_more);
+    let (not_made, has_more_unpaid) = unpaid(&client, &query, search.limit as usize).await?;
     if let Some(height) = gap {
         let missing = coverage::missing_through(&client, height);
-        if booked.is_empty() && (query.from.is_some() || query.until.is_some()) {
+        if booked.is_empty() && not_made.is_empty() && (query.from.is_some() || query.until.is_some()) {
             return Err(Failure::usage(format!("the period needs older blocks: {missing}"))
                 .hint(format!("begin with a later --from date, or {MISSING_HISTORY_HINT}"))
                 .code("history_missing"));
         }
         output::note(format_args!("warning: {missing}; for older payments, {MISSING_HISTORY_HINT}"));
     }
-    let (not_made, has_more_unpaid) = unpaid(&client, &query, search.limit as usize).await?;
     let records = match booked.first().zip(booked.last()) {
         Some((newest, oldest)) => {
             let (from, until) = (Some(oldest.time), Some(Whole(newest.time.0.saturating_add(1))));
