@@ -190,13 +190,16 @@ pub(super) fn wire(
         pipeline::seal(sealer, waiting, stopper);
     }
     pipeline::gossip(shared.clone(), incoming.batches, keep, stopper);
-    let threads = vec![
+    let mut threads = vec![
         backfill::start(shared.clone(), config, identity.terms.clone(), stopper).map_err(said)?,
         pipeline::keep(keeper, keep_queue, stopper).map_err(said)?,
         pipeline::listen(shared.clone(), incoming.messages, events.clone(), wanted, stopper).map_err(said)?,
         pipeline::agree(host, first, event_queue, stopper).map_err(said)?,
         pipeline::execute(executor, block_queue, stopper).map_err(said)?,
     ];
+    if config.is_replica() {
+        threads.push(backfill::certificates::start(shared.clone(), stopper).map_err(said)?);
+    }
     pipeline::greet(incoming.changes, events.clone(), stopper);
     replica::start(&shared, config, (fetcher.clone(), open.clone()), offers, stopper);
     pipeline::fetch(fetcher, wanted_queue, stopper);

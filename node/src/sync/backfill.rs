@@ -8,6 +8,7 @@
 //! - One thread does the work. It pauses as long as it computes, and whenever the node has a backlog of its own blocks.
 //! - Blocks that `keep` would prune are executed but not added.
 
+pub(crate) mod certificates;
 mod replay;
 mod sources;
 

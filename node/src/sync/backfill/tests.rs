@@ -258,3 +258,25 @@ fn keep_limits_the_target_only_where_it_would_prune() {
     assert_eq!(start_of(at(0), 30, times), (at(70_000), true));
     assert_eq!(start_of(at(80_000), 30, times), (at(80_000), false));
 }
+
+#[test]
+fn a_replica_fetches_the_certificates_that_it_missed_and_takes_no_false_one() {
+    let (archive, mut own) = (archive(), World::new());
+    own.knows_vote_keys = false;
+    own.blocks(6);
+    let held = || (1..=6).filter(|height| own.store.attested(Height::new(*height)).unwrap().is_some()).count();
+    let step = |peers: &[(&World, Forgery)], patience: Duration| {
+        let mut cursor = certificates::Cursor { next: Height::ZERO, lacking_since: None };
+        cursor.step(&own.store, &mut Peers(peers.to_vec()), Height::new(7), patience, || false).unwrap();
+        cursor.next.get()
+    };
+    let forged: Forgery = |response| {
+        if let Response::Attested(Some(certificate)) = response {
+            certificate.attestation.next_terms = Some(Digest::ZERO);
+        }
+    };
+    assert_eq!((step(&[], Duration::ZERO), held()), (1, 0), "without an answer it waits");
+    assert_eq!((step(&[(&archive, forged)], Duration::MAX), held()), (1, 0));
+    assert_eq!((step(&[(&archive, forged)], Duration::ZERO), held()), (7, 0), "it gives up what nobody has");
+    assert_eq!((step(&[(&archive, forged), (&archive, HONEST)], Duration::MAX), held()), (7, 6));
+}
