@@ -4576,6 +4576,19 @@ func decodeEventKindPaymentOrder(d *decoder) (v EventKindPaymentOrder) {
 func (EventKindPaymentOrder) isEventKind() {
 }
 
+func (v EventKindStandby) encode(e *encoder) {
+	putUint[uint32](24, e)
+	put(e, "Value", v.Value, putVariant[StandbyEvent])
+}
+
+func decodeEventKindStandby(d *decoder) (v EventKindStandby) {
+	v.Value = decodeStandbyEvent(d)
+	return v
+}
+
+func (EventKindStandby) isEventKind() {
+}
+
 func decodeEventKind(d *decoder) EventKind {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -4627,6 +4640,8 @@ func decodeEventKind(d *decoder) EventKind {
 		return decodeEventKindApprovals(d)
 	case 23:
 		return decodeEventKindPaymentOrder(d)
+	case 24:
+		return decodeEventKindStandby(d)
 	default:
 		d.fail(checkTag("EventKind", tag))
 		return nil
@@ -7371,6 +7386,19 @@ func decodeInstructionPaymentOrder(d *decoder) (v InstructionPaymentOrder) {
 func (InstructionPaymentOrder) isInstruction() {
 }
 
+func (v InstructionStandby) encode(e *encoder) {
+	putUint[uint32](67, e)
+	put(e, "Value", v.Value, putVariant[StandbyInstruction])
+}
+
+func decodeInstructionStandby(d *decoder) (v InstructionStandby) {
+	v.Value = decodeStandbyInstruction(d)
+	return v
+}
+
+func (InstructionStandby) isInstruction() {
+}
+
 func decodeInstruction(d *decoder) Instruction {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -7508,6 +7536,8 @@ func decodeInstruction(d *decoder) Instruction {
 		return decodeInstructionApprovals(d)
 	case 66:
 		return decodeInstructionPaymentOrder(d)
+	case 67:
+		return decodeInstructionStandby(d)
 	default:
 		d.fail(checkTag("Instruction", tag))
 		return nil
@@ -13639,6 +13669,19 @@ func decodeRefusalReasonPaymentOrder(d *decoder) (v RefusalReasonPaymentOrder) {
 func (RefusalReasonPaymentOrder) isRefusalReason() {
 }
 
+func (v RefusalReasonStandby) encode(e *encoder) {
+	putUint[uint32](128, e)
+	put(e, "Value", v.Value, putVariant[StandbyRefusal])
+}
+
+func decodeRefusalReasonStandby(d *decoder) (v RefusalReasonStandby) {
+	v.Value = decodeStandbyRefusal(d)
+	return v
+}
+
+func (RefusalReasonStandby) isRefusalReason() {
+}
+
 func decodeRefusalReason(d *decoder) RefusalReason {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -13898,6 +13941,8 @@ func decodeRefusalReason(d *decoder) RefusalReason {
 		return decodeRefusalReasonApprovals(d)
 	case 127:
 		return decodeRefusalReasonPaymentOrder(d)
+	case 128:
+		return decodeRefusalReasonStandby(d)
 	default:
 		d.fail(checkTag("RefusalReason", tag))
 		return nil
@@ -15620,6 +15665,161 @@ func decodeSponsorshipState(d *decoder) (v SponsorshipState) {
 	return v
 }
 
+func decodeStandbyEvent(d *decoder) StandbyEvent {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	default:
+		d.fail(checkTag("StandbyEvent", tag))
+		return nil
+	}
+}
+
+func (v StandbyInstructionSet) encode(e *encoder) {
+	putUint[uint32](0, e)
+	put(e, "By", v.By, putInstitution)
+	put(e, "Standby", v.Standby, putOption(StandbyRegistration.encode))
+}
+
+func decodeStandbyInstructionSet(d *decoder) (v StandbyInstructionSet) {
+	v.By = getInstitution(d)
+	v.Standby = getOption(decodeStandbyRegistration)(d)
+	return v
+}
+
+func (StandbyInstructionSet) isStandbyInstruction() {
+}
+
+func (v StandbyInstructionTakeOver) encode(e *encoder) {
+	putUint[uint32](1, e)
+	put(e, "By", v.By, putInstitution)
+	put(e, "Epoch", v.Epoch, Epoch.encode)
+}
+
+func decodeStandbyInstructionTakeOver(d *decoder) (v StandbyInstructionTakeOver) {
+	v.By = getInstitution(d)
+	v.Epoch = decodeEpoch(d)
+	return v
+}
+
+func (StandbyInstructionTakeOver) isStandbyInstruction() {
+}
+
+func decodeStandbyInstruction(d *decoder) StandbyInstruction {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeStandbyInstructionSet(d)
+	case 1:
+		return decodeStandbyInstructionTakeOver(d)
+	default:
+		d.fail(checkTag("StandbyInstruction", tag))
+		return nil
+	}
+}
+
+func (v StandbyKey) encode(e *encoder) {
+	putInstitution(Institution(v), e)
+}
+
+func decodeStandbyKey(d *decoder) (v StandbyKey) {
+	return StandbyKey(getInstitution(d))
+}
+
+func (v StandbyRefusalNoStandby) encode(e *encoder) {
+	putUint[uint32](0, e)
+	put(e, "Value", v.Value, putInstitution)
+}
+
+func decodeStandbyRefusalNoStandby(d *decoder) (v StandbyRefusalNoStandby) {
+	v.Value = getInstitution(d)
+	return v
+}
+
+func (StandbyRefusalNoStandby) isStandbyRefusal() {
+}
+
+func (v StandbyRefusalLinkKeyNotProved) encode(e *encoder) {
+	putUint[uint32](1, e)
+}
+
+func decodeStandbyRefusalLinkKeyNotProved(d *decoder) (v StandbyRefusalLinkKeyNotProved) {
+	return v
+}
+
+func (StandbyRefusalLinkKeyNotProved) isStandbyRefusal() {
+}
+
+func (v StandbyRefusalWrongEpoch) encode(e *encoder) {
+	putUint[uint32](2, e)
+	Epoch.encode(Epoch(v), e)
+}
+
+func decodeStandbyRefusalWrongEpoch(d *decoder) (v StandbyRefusalWrongEpoch) {
+	return StandbyRefusalWrongEpoch(decodeEpoch(d))
+}
+
+func (StandbyRefusalWrongEpoch) isStandbyRefusal() {
+}
+
+func (v StandbyRefusalRepeated) encode(e *encoder) {
+	putUint[uint32](3, e)
+	Epoch.encode(Epoch(v), e)
+}
+
+func decodeStandbyRefusalRepeated(d *decoder) (v StandbyRefusalRepeated) {
+	return StandbyRefusalRepeated(decodeEpoch(d))
+}
+
+func (StandbyRefusalRepeated) isStandbyRefusal() {
+}
+
+func decodeStandbyRefusal(d *decoder) StandbyRefusal {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeStandbyRefusalNoStandby(d)
+	case 1:
+		return decodeStandbyRefusalLinkKeyNotProved(d)
+	case 2:
+		return decodeStandbyRefusalWrongEpoch(d)
+	case 3:
+		return decodeStandbyRefusalRepeated(d)
+	default:
+		d.fail(checkTag("StandbyRefusal", tag))
+		return nil
+	}
+}
+
+func (v StandbyRegistration) encode(e *encoder) {
+	put(e, "LinkKey", v.LinkKey, PublicKey.encode)
+	put(e, "LinkProof", v.LinkProof, putOption(Signature.encode))
+	put(e, "Candidate", v.Candidate, Candidate.encode)
+}
+
+func decodeStandbyRegistration(d *decoder) (v StandbyRegistration) {
+	v.LinkKey = decodePublicKey(d)
+	v.LinkProof = getOption(decodeSignature)(d)
+	v.Candidate = decodeCandidate(d)
+	return v
+}
+
+func (v StandbyState) encode(e *encoder) {
+	putByte(1, e)
+	put(e, "LinkKey", v.LinkKey, PublicKey.encode)
+	put(e, "Candidate", v.Candidate, Candidate.encode)
+	put(e, "IsSwapped", v.IsSwapped, putBool)
+	put(e, "TookOver", v.TookOver, putOption(Epoch.encode))
+}
+
+func decodeStandbyState(d *decoder) (v StandbyState) {
+	d.version(1)
+	v.LinkKey = decodePublicKey(d)
+	v.Candidate = decodeCandidate(d)
+	v.IsSwapped = getBool(d)
+	v.TookOver = getOption(decodeEpoch)(d)
+	return v
+}
+
 func (v StandingOrderActionCreate) encode(e *encoder) {
 	putUint[uint32](0, e)
 	StandingOrderTerms.encode(StandingOrderTerms(v), e)
@@ -16573,6 +16773,18 @@ func decodeStateKeyPaymentOrder(d *decoder) (v StateKeyPaymentOrder) {
 func (StateKeyPaymentOrder) isStateKey() {
 }
 
+func (v StateKeyStandby) encode(e *encoder) {
+	putUint[uint32](53, e)
+	StandbyKey.encode(StandbyKey(v), e)
+}
+
+func decodeStateKeyStandby(d *decoder) (v StateKeyStandby) {
+	return StateKeyStandby(decodeStandbyKey(d))
+}
+
+func (StateKeyStandby) isStateKey() {
+}
+
 func decodeStateKey(d *decoder) StateKey {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -16682,6 +16894,8 @@ func decodeStateKey(d *decoder) StateKey {
 		return decodeStateKeyApprovals(d)
 	case 52:
 		return decodeStateKeyPaymentOrder(d)
+	case 53:
+		return decodeStateKeyStandby(d)
 	default:
 		d.fail(checkTag("StateKey", tag))
 		return nil
@@ -17351,6 +17565,18 @@ func decodeStateValuePaymentOrder(d *decoder) (v StateValuePaymentOrder) {
 func (StateValuePaymentOrder) isStateValue() {
 }
 
+func (v StateValueStandby) encode(e *encoder) {
+	putUint[uint32](53, e)
+	StandbyState.encode(StandbyState(v), e)
+}
+
+func decodeStateValueStandby(d *decoder) (v StateValueStandby) {
+	return StateValueStandby(decodeStandbyState(d))
+}
+
+func (StateValueStandby) isStateValue() {
+}
+
 func decodeStateValue(d *decoder) StateValue {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -17460,6 +17686,8 @@ func decodeStateValue(d *decoder) StateValue {
 		return decodeStateValueApprovals(d)
 	case 52:
 		return decodeStateValuePaymentOrder(d)
+	case 53:
+		return decodeStateValueStandby(d)
 	default:
 		d.fail(checkTag("StateValue", tag))
 		return nil
@@ -18570,6 +18798,18 @@ func decodeInto(d *decoder, target any) {
 		*target = decodeSplitPart(d)
 	case *SponsorshipState:
 		*target = decodeSponsorshipState(d)
+	case *StandbyEvent:
+		*target = decodeStandbyEvent(d)
+	case *StandbyInstruction:
+		*target = decodeStandbyInstruction(d)
+	case *StandbyKey:
+		*target = decodeStandbyKey(d)
+	case *StandbyRefusal:
+		*target = decodeStandbyRefusal(d)
+	case *StandbyRegistration:
+		*target = decodeStandbyRegistration(d)
+	case *StandbyState:
+		*target = decodeStandbyState(d)
 	case *StandingOrderAction:
 		*target = decodeStandingOrderAction(d)
 	case *StandingOrderChange:

@@ -2054,7 +2054,7 @@ type Event struct {
 // [EventKindMandate], [EventKindStandingOrder], [EventKindAttestation], [EventKindAgreement],
 // [EventKindSettlement], [EventKindFX], [EventKindPolicy], [EventKindDistribution], [EventKindKYC],
 // [EventKindSealed], [EventKindContract], [EventKindCampaign], [EventKindAuthority], [EventKindEntitlement],
-// [EventKindFirmQuote], [EventKindApprovals], [EventKindPaymentOrder].
+// [EventKindFirmQuote], [EventKindApprovals], [EventKindPaymentOrder], [EventKindStandby].
 type EventKind interface {
 	Value
 	isEventKind()
@@ -2168,6 +2168,11 @@ type EventKindApprovals struct {
 // EventKindPaymentOrder: Of `payment_order`.
 type EventKindPaymentOrder struct {
 	Value PaymentOrderEvent
+}
+
+// EventKindStandby: Of `standby`.
+type EventKindStandby struct {
+	Value StandbyEvent
 }
 
 // Failure: Why a payment failed in a transaction that was applied all the same: a line of a payout, or a date of a
@@ -3084,7 +3089,7 @@ const (
 // [InstructionAgreement], [InstructionSettlement], [InstructionFX], [InstructionPolicy],
 // [InstructionDistribution], [InstructionKYC], [InstructionSealed], [InstructionContract], [InstructionCampaign],
 // [InstructionAuthority], [InstructionEntitlement], [InstructionFirmQuote], [InstructionApprovals],
-// [InstructionPaymentOrder].
+// [InstructionPaymentOrder], [InstructionStandby].
 type Instruction interface {
 	Value
 	isInstruction()
@@ -3562,6 +3567,11 @@ type InstructionApprovals struct {
 // InstructionPaymentOrder: An instruction of `payment_order`.
 type InstructionPaymentOrder struct {
 	Value PaymentOrderInstruction
+}
+
+// InstructionStandby: An instruction of `standby`.
+type InstructionStandby struct {
+	Value StandbyInstruction
 }
 
 // Invariant: A rule that no transaction breaks. The tags are part of the format: new ones are added at the end.
@@ -5790,7 +5800,7 @@ type Refusal struct {
 // [RefusalReasonSettlement], [RefusalReasonFX], [RefusalReasonPolicy], [RefusalReasonDistribution],
 // [RefusalReasonKYC], [RefusalReasonSealed], [RefusalReasonContract], [RefusalReasonCampaign],
 // [RefusalReasonAuthority], [RefusalReasonEntitlement], [RefusalReasonFirmQuote], [RefusalReasonApprovals],
-// [RefusalReasonPaymentOrder].
+// [RefusalReasonPaymentOrder], [RefusalReasonStandby].
 type RefusalReason interface {
 	Value
 	isRefusalReason()
@@ -6433,6 +6443,11 @@ type RefusalReasonApprovals struct {
 // RefusalReasonPaymentOrder: Of `payment_order`.
 type RefusalReasonPaymentOrder struct {
 	Value PaymentOrderRefusal
+}
+
+// RefusalReasonStandby: Of `standby`.
+type RefusalReasonStandby struct {
+	Value StandbyRefusal
 }
 
 // RequestState: A request as the ledger keeps it.
@@ -7276,6 +7291,77 @@ type SponsorshipState struct {
 	Accounts uint32
 }
 
+// StandbyEvent: There are none. It has no values.
+type StandbyEvent interface {
+	Value
+	isStandbyEvent()
+}
+
+// StandbyInstruction: An instruction. It is one of [StandbyInstructionSet], [StandbyInstructionTakeOver].
+type StandbyInstruction interface {
+	Value
+	isStandbyInstruction()
+}
+
+// StandbyInstructionSet: Registers or replaces the institution's standby, or removes it. The operator signs.
+type StandbyInstructionSet struct {
+	By      Institution
+	Standby *StandbyRegistration
+}
+
+// StandbyInstructionTakeOver: Swaps the institution's candidate with its standby's. It is valid only in `epoch`,
+// so a delayed transaction cannot undo a later take-over. The standby's vote key signs.
+type StandbyInstructionTakeOver struct {
+	By    Institution
+	Epoch Epoch
+}
+
+// StandbyKey: The state key of an institution's standby.
+type StandbyKey Institution
+
+// StandbyRefusal: Why an instruction is refused. It is one of [StandbyRefusalNoStandby],
+// [StandbyRefusalLinkKeyNotProved], [StandbyRefusalWrongEpoch], [StandbyRefusalRepeated].
+type StandbyRefusal interface {
+	Value
+	isStandbyRefusal()
+}
+
+// StandbyRefusalNoStandby: This institution has no standby.
+type StandbyRefusalNoStandby struct {
+	Value Institution
+}
+
+// StandbyRefusalLinkKeyNotProved: The link key's proof of possession is missing or invalid.
+type StandbyRefusalLinkKeyNotProved struct{}
+
+// StandbyRefusalWrongEpoch: The take-over does not name the current epoch, which is this one.
+type StandbyRefusalWrongEpoch Epoch
+
+// StandbyRefusalRepeated: The institution has already had a take-over in this epoch.
+type StandbyRefusalRepeated Epoch
+
+// StandbyRegistration: The keys with which a standby is registered.
+type StandbyRegistration struct {
+	// The key under which the second machine connects to peers.
+	LinkKey PublicKey
+	// The link key's proof of possession. It may be absent if that key is already registered.
+	LinkProof *Signature
+	// The standby's vote key and reveal chain.
+	Candidate Candidate
+}
+
+// StandbyState: A standby. The entry stays when its institution is suspended or removed, and then has no effect.
+type StandbyState struct {
+	// The key under which the second machine connects to peers. A take-over does not change it.
+	LinkKey PublicKey
+	// The vote key and reveal chain of the machine that can take over.
+	Candidate Candidate
+	// Whether take-overs have left the candidacy with the machine that has the link key.
+	IsSwapped bool
+	// The epoch of the last take-over.
+	TookOver *Epoch
+}
+
 // StandingOrderAction: What to do with a standing order. It is one of [StandingOrderActionCreate],
 // [StandingOrderActionCancel], [StandingOrderActionRun], [StandingOrderActionResume].
 type StandingOrderAction interface {
@@ -7421,7 +7507,7 @@ type StandingOrderTerms struct {
 // [StateKeyPaymentReturn], [StateKeyMandate], [StateKeyStandingOrder], [StateKeyAttestation], [StateKeyAgreement],
 // [StateKeySettlement], [StateKeyFX], [StateKeyPolicy], [StateKeyDistribution], [StateKeyKYC], [StateKeySealed],
 // [StateKeyContract], [StateKeyCampaign], [StateKeyAuthority], [StateKeyEntitlement], [StateKeyFirmQuote],
-// [StateKeyApprovals], [StateKeyPaymentOrder].
+// [StateKeyApprovals], [StateKeyPaymentOrder], [StateKeyStandby].
 type StateKey interface {
 	Value
 	isStateKey()
@@ -7647,6 +7733,9 @@ type StateKeyApprovals ApprovalsKey
 // StateKeyPaymentOrder: Of `payment_order`.
 type StateKeyPaymentOrder PaymentOrderKey
 
+// StateKeyStandby: Of `standby`.
+type StateKeyStandby StandbyKey
+
 // StateProof: What the state says about one key, and the way to the state root.
 type StateProof struct {
 	// The key.
@@ -7671,7 +7760,7 @@ type StateProof struct {
 // [StateValueStandingOrder], [StateValueAttestation], [StateValueAgreement], [StateValueSettlement],
 // [StateValueFX], [StateValuePolicy], [StateValueDistribution], [StateValueKYC], [StateValueSealed],
 // [StateValueContract], [StateValueCampaign], [StateValueAuthority], [StateValueEntitlement],
-// [StateValueFirmQuote], [StateValueApprovals], [StateValuePaymentOrder].
+// [StateValueFirmQuote], [StateValueApprovals], [StateValuePaymentOrder], [StateValueStandby].
 type StateValue interface {
 	Value
 	isStateValue()
@@ -7859,6 +7948,9 @@ type StateValueApprovals ApprovalsState
 type StateValuePaymentOrder struct {
 	Value PaymentOrderState
 }
+
+// StateValueStandby: Of `standby`.
+type StateValueStandby StandbyState
 
 // Statement: What a proof is about. It is one of [StatementState], [StatementReceipt], [StatementLine].
 type Statement interface {

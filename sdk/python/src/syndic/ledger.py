@@ -2698,6 +2698,11 @@ class PaymentOrderKey:
 PAYMENT_ORDER_KEY: codec.Codec[PaymentOrderKey] = codec.Struct(PaymentOrderKey, account=ACCOUNT_ID, digest=DIGEST)
 
 
+#: The state key of an institution's standby.
+StandbyKey: TypeAlias = str
+STANDBY_KEY: codec.Codec[StandbyKey] = codec.INSTITUTION
+
+
 @dataclass(frozen=True)
 class StateKeyParameters:
     """The consortium's parameters."""
@@ -3067,6 +3072,13 @@ class StateKeyPaymentOrder:
     value: PaymentOrderKey
 
 
+@dataclass(frozen=True)
+class StateKeyStandby:
+    """Of `standby`."""
+
+    value: StandbyKey
+
+
 #: What a value of the state is about. The tags are part of the format.
 StateKey: TypeAlias = (
     StateKeyParameters
@@ -3122,6 +3134,7 @@ StateKey: TypeAlias = (
     | StateKeyFirmQuote
     | StateKeyApprovals
     | StateKeyPaymentOrder
+    | StateKeyStandby
 )
 STATE_KEY: codec.Codec[StateKey] = codec.Union(
     "StateKey",
@@ -3179,6 +3192,7 @@ STATE_KEY: codec.Codec[StateKey] = codec.Union(
         50: codec.Struct(StateKeyFirmQuote, value=FIRM_QUOTE_KEY),
         51: codec.Struct(StateKeyApprovals, value=APPROVALS_KEY),
         52: codec.Struct(StateKeyPaymentOrder, value=PAYMENT_ORDER_KEY),
+        53: codec.Struct(StateKeyStandby, value=STANDBY_KEY),
     },
 )
 
@@ -4190,6 +4204,11 @@ PaymentOrderEvent: TypeAlias = NoReturn
 PAYMENT_ORDER_EVENT: codec.Codec[PaymentOrderEvent] = codec.Union("PaymentOrderEvent", {})
 
 
+#: There are none.
+StandbyEvent: TypeAlias = NoReturn
+STANDBY_EVENT: codec.Codec[StandbyEvent] = codec.Union("StandbyEvent", {})
+
+
 @dataclass(frozen=True)
 class EventKindIdempotency:
     """Of `idempotency`."""
@@ -4358,6 +4377,13 @@ class EventKindPaymentOrder:
     value: PaymentOrderEvent
 
 
+@dataclass(frozen=True)
+class EventKindStandby:
+    """Of `standby`."""
+
+    value: StandbyEvent
+
+
 #: An event, by its family.
 EventKind: TypeAlias = (
     EventKindIdempotency
@@ -4384,6 +4410,7 @@ EventKind: TypeAlias = (
     | EventKindFirmQuote
     | EventKindApprovals
     | EventKindPaymentOrder
+    | EventKindStandby
 )
 EVENT_KIND: codec.Codec[EventKind] = codec.Union(
     "EventKind",
@@ -4412,6 +4439,7 @@ EVENT_KIND: codec.Codec[EventKind] = codec.Union(
         21: codec.Struct(EventKindFirmQuote, value=FIRM_QUOTE_EVENT),
         22: codec.Struct(EventKindApprovals, value=APPROVALS_EVENT),
         23: codec.Struct(EventKindPaymentOrder, value=PAYMENT_ORDER_EVENT),
+        24: codec.Struct(EventKindStandby, value=STANDBY_EVENT),
     },
 )
 
@@ -6508,6 +6536,47 @@ PAYMENT_ORDER_REFUSAL: codec.Codec[PaymentOrderRefusal] = codec.Union(
 
 
 @dataclass(frozen=True)
+class StandbyRefusalNoStandby:
+    """This institution has no standby."""
+
+    value: str
+
+
+@dataclass(frozen=True)
+class StandbyRefusalLinkKeyNotProved:
+    """The link key's proof of possession is missing or invalid."""
+
+
+@dataclass(frozen=True)
+class StandbyRefusalWrongEpoch:
+    """The take-over does not name the current epoch, which is this one."""
+
+    value: Epoch
+
+
+@dataclass(frozen=True)
+class StandbyRefusalRepeated:
+    """The institution has already had a take-over in this epoch."""
+
+    value: Epoch
+
+
+#: Why an instruction is refused.
+StandbyRefusal: TypeAlias = (
+    StandbyRefusalNoStandby | StandbyRefusalLinkKeyNotProved | StandbyRefusalWrongEpoch | StandbyRefusalRepeated
+)
+STANDBY_REFUSAL: codec.Codec[StandbyRefusal] = codec.Union(
+    "StandbyRefusal",
+    {
+        0: codec.Struct(StandbyRefusalNoStandby, value=codec.INSTITUTION),
+        1: codec.Struct(StandbyRefusalLinkKeyNotProved),
+        2: codec.Struct(StandbyRefusalWrongEpoch, value=EPOCH),
+        3: codec.Struct(StandbyRefusalRepeated, value=EPOCH),
+    },
+)
+
+
+@dataclass(frozen=True)
 class RefusalReasonUnauthorised:
     """Signatures are missing."""
 
@@ -7469,6 +7538,13 @@ class RefusalReasonPaymentOrder:
     value: PaymentOrderRefusal
 
 
+@dataclass(frozen=True)
+class RefusalReasonStandby:
+    """Of `standby`."""
+
+    value: StandbyRefusal
+
+
 #: Why the ledger refused an instruction. The tags are part of the format: new ones are added at the end.
 RefusalReason: TypeAlias = (
     RefusalReasonUnauthorised
@@ -7599,6 +7675,7 @@ RefusalReason: TypeAlias = (
     | RefusalReasonFirmQuote
     | RefusalReasonApprovals
     | RefusalReasonPaymentOrder
+    | RefusalReasonStandby
 )
 REFUSAL_REASON: codec.Codec[RefusalReason] = codec.Union(
     "RefusalReason",
@@ -7743,6 +7820,7 @@ REFUSAL_REASON: codec.Codec[RefusalReason] = codec.Union(
         125: codec.Struct(RefusalReasonFirmQuote, value=FIRM_QUOTE_REFUSAL),
         126: codec.Struct(RefusalReasonApprovals, value=APPROVALS_REFUSAL),
         127: codec.Struct(RefusalReasonPaymentOrder, value=PAYMENT_ORDER_REFUSAL),
+        128: codec.Struct(RefusalReasonStandby, value=STANDBY_REFUSAL),
     },
 )
 
@@ -9051,6 +9129,30 @@ SPONSORSHIP_STATE: codec.Codec[SponsorshipState] = codec.Struct(
 
 
 @dataclass(frozen=True, kw_only=True)
+class StandbyState:
+    """A standby. The entry stays when its institution is suspended or removed, and then has no effect."""
+
+    #: The key under which the second machine connects to peers. A take-over does not change it.
+    link_key: PublicKey
+    #: The vote key and reveal chain of the machine that can take over.
+    candidate: Candidate
+    #: Whether take-overs have left the candidacy with the machine that has the link key.
+    is_swapped: bool
+    #: The epoch of the last take-over.
+    took_over: Epoch | None = None
+
+
+STANDBY_STATE: codec.Codec[StandbyState] = codec.Struct(
+    StandbyState,
+    version=codec.Version(1),
+    link_key=PUBLIC_KEY,
+    candidate=CANDIDATE,
+    is_swapped=codec.BOOL,
+    took_over=codec.Option(EPOCH),
+)
+
+
+@dataclass(frozen=True, kw_only=True)
 class VoucherTermsState:
     """The terms as the ledger keeps them."""
 
@@ -9463,6 +9565,13 @@ class StateValuePaymentOrder:
     value: PaymentOrderState
 
 
+@dataclass(frozen=True)
+class StateValueStandby:
+    """Of `standby`."""
+
+    value: StandbyState
+
+
 #: A value of the state.
 StateValue: TypeAlias = (
     StateValueParameters
@@ -9518,6 +9627,7 @@ StateValue: TypeAlias = (
     | StateValueFirmQuote
     | StateValueApprovals
     | StateValuePaymentOrder
+    | StateValueStandby
 )
 STATE_VALUE: codec.Codec[StateValue] = codec.Union(
     "StateValue",
@@ -9575,5 +9685,6 @@ STATE_VALUE: codec.Codec[StateValue] = codec.Union(
         50: codec.Struct(StateValueFirmQuote, value=FIRM_QUOTE_STATE),
         51: codec.Struct(StateValueApprovals, value=APPROVALS_STATE),
         52: codec.Struct(StateValuePaymentOrder, value=PAYMENT_ORDER_STATE),
+        53: codec.Struct(StateValueStandby, value=STANDBY_STATE),
     },
 )

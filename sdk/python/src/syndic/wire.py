@@ -3851,6 +3851,55 @@ PAYMENT_ORDER_INSTRUCTION: codec.Codec[PaymentOrderInstruction] = codec.Union(
 
 
 @dataclass(frozen=True, kw_only=True)
+class StandbyRegistration:
+    """The keys with which a standby is registered."""
+
+    #: The key under which the second machine connects to peers.
+    link_key: PublicKey
+    #: The link key's proof of possession. It may be absent if that key is already registered.
+    link_proof: Signature | None = None
+    #: The standby's vote key and reveal chain.
+    candidate: Candidate
+
+
+STANDBY_REGISTRATION: codec.Codec[StandbyRegistration] = codec.Struct(
+    StandbyRegistration,
+    link_key=PUBLIC_KEY,
+    link_proof=codec.Option(SIGNATURE),
+    candidate=CANDIDATE,
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class StandbyInstructionSet:
+    """Registers or replaces the institution's standby, or removes it. The operator signs."""
+
+    by: str
+    standby: StandbyRegistration | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class StandbyInstructionTakeOver:
+    """Swaps the institution's candidate with its standby's. It is valid only in `epoch`, so a delayed transaction
+    cannot undo a later take-over. The standby's vote key signs.
+    """
+
+    by: str
+    epoch: Epoch
+
+
+#: An instruction.
+StandbyInstruction: TypeAlias = StandbyInstructionSet | StandbyInstructionTakeOver
+STANDBY_INSTRUCTION: codec.Codec[StandbyInstruction] = codec.Union(
+    "StandbyInstruction",
+    {
+        0: codec.Struct(StandbyInstructionSet, by=codec.INSTITUTION, standby=codec.Option(STANDBY_REGISTRATION)),
+        1: codec.Struct(StandbyInstructionTakeOver, by=codec.INSTITUTION, epoch=EPOCH),
+    },
+)
+
+
+@dataclass(frozen=True, kw_only=True)
 class InstructionAccountOpen:
     """An institution opens an account under its code."""
 
@@ -4479,6 +4528,13 @@ class InstructionPaymentOrder:
     value: PaymentOrderInstruction
 
 
+@dataclass(frozen=True)
+class InstructionStandby:
+    """An instruction of `standby`."""
+
+    value: StandbyInstruction
+
+
 #: What a transaction asks for. The order of the variants is part of the wire format.
 Instruction: TypeAlias = (
     InstructionAccountOpen
@@ -4548,6 +4604,7 @@ Instruction: TypeAlias = (
     | InstructionFirmQuote
     | InstructionApprovals
     | InstructionPaymentOrder
+    | InstructionStandby
 )
 INSTRUCTION: codec.Codec[Instruction] = codec.Union(
     "Instruction",
@@ -4669,6 +4726,7 @@ INSTRUCTION: codec.Codec[Instruction] = codec.Union(
         64: codec.Struct(InstructionFirmQuote, value=FIRM_QUOTE_INSTRUCTION),
         65: codec.Struct(InstructionApprovals, value=APPROVALS_INSTRUCTION),
         66: codec.Struct(InstructionPaymentOrder, value=PAYMENT_ORDER_INSTRUCTION),
+        67: codec.Struct(InstructionStandby, value=STANDBY_INSTRUCTION),
     },
 )
 

@@ -958,6 +958,7 @@ export const EventKind: c.Codec<t.EventKind> = /* @__PURE__ */ c.lazy(() =>
     FirmQuote: [21, c.struct({ value: FirmQuoteEvent })],
     Approvals: [22, c.struct({ value: ApprovalsEvent })],
     PaymentOrder: [23, c.struct({ value: PaymentOrderEvent })],
+    Standby: [24, c.struct({ value: StandbyEvent })],
   }),
 );
 
@@ -1467,6 +1468,7 @@ export const Instruction: c.Codec<t.Instruction> = /* @__PURE__ */ c.lazy(() =>
     FirmQuote: [64, c.struct({ value: FirmQuoteInstruction })],
     Approvals: [65, c.struct({ value: ApprovalsInstruction })],
     PaymentOrder: [66, c.struct({ value: PaymentOrderInstruction })],
+    Standby: [67, c.struct({ value: StandbyInstruction })],
   }),
 );
 
@@ -2640,6 +2642,7 @@ export const RefusalReason: c.Codec<t.RefusalReason> = /* @__PURE__ */ c.lazy(()
     FirmQuote: [125, c.struct({ value: FirmQuoteRefusal })],
     Approvals: [126, c.struct({ value: ApprovalsRefusal })],
     PaymentOrder: [127, c.struct({ value: PaymentOrderRefusal })],
+    Standby: [128, c.struct({ value: StandbyRefusal })],
   }),
 );
 
@@ -3065,6 +3068,48 @@ export const SponsorshipState: c.Codec<t.SponsorshipState> = /* @__PURE__ */ c.l
   c.struct({ version: c.version(1), accounts: c.u32 }),
 );
 
+export const StandbyEvent: c.Codec<t.StandbyEvent> = /* @__PURE__ */ c.lazy(() =>
+  c.names({}),
+);
+
+export const StandbyInstruction: c.Codec<t.StandbyInstruction> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    Set: [0, c.struct({ by: w.institution, standby: c.option(StandbyRegistration) })],
+    TakeOver: [1, c.struct({ by: w.institution, epoch: Epoch })],
+  }),
+);
+
+export const StandbyKey: c.Codec<t.StandbyKey> = /* @__PURE__ */ c.lazy(() =>
+  w.institution,
+);
+
+export const StandbyRefusal: c.Codec<t.StandbyRefusal> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    NoStandby: [0, c.struct({ value: w.institution })],
+    LinkKeyNotProved: [1],
+    WrongEpoch: [2, c.struct({ value: Epoch })],
+    Repeated: [3, c.struct({ value: Epoch })],
+  }),
+);
+
+export const StandbyRegistration: c.Codec<t.StandbyRegistration> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({
+    linkKey: PublicKey,
+    linkProof: c.option(Signature),
+    candidate: Candidate,
+  }),
+);
+
+export const StandbyState: c.Codec<t.StandbyState> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({
+    version: c.version(1),
+    linkKey: PublicKey,
+    candidate: Candidate,
+    isSwapped: c.bool,
+    tookOver: c.option(Epoch),
+  }),
+);
+
 export const StandingOrderAction: c.Codec<t.StandingOrderAction> = /* @__PURE__ */ c.lazy(() =>
   c.union({
     Create: [0, StandingOrderTerms],
@@ -3186,6 +3231,7 @@ export const StateKey: c.Codec<t.StateKey> = /* @__PURE__ */ c.lazy(() =>
     FirmQuote: [50, FirmQuoteKey],
     Approvals: [51, ApprovalsKey],
     PaymentOrder: [52, PaymentOrderKey],
+    Standby: [53, c.struct({ value: StandbyKey })],
   }),
 );
 
@@ -3253,6 +3299,7 @@ export const StateValue: c.Codec<t.StateValue> = /* @__PURE__ */ c.lazy(() =>
     FirmQuote: [50, FirmQuoteState],
     Approvals: [51, ApprovalsState],
     PaymentOrder: [52, c.struct({ value: PaymentOrderState })],
+    Standby: [53, StandbyState],
   }),
 );
 

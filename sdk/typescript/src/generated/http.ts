@@ -35,6 +35,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/health/serving": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Serving probe: checks that the node can answer reads, even while the chain is halted or the node is read-only. */
+        get: operations["get_serving"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/metrics": {
         parameters: {
             query?: never;
@@ -675,7 +692,7 @@ export interface paths {
         /**
          * Performs a dry run of the next election.
          * @description Use it to check whether the other validators would still have a quorum before a validator withdraws or changes its
-         *     vote key.
+         *     vote key. A replica cannot tell, and answers with status 404.
          */
         get: operations["hold_election"];
         put?: never;
@@ -740,6 +757,23 @@ export interface paths {
          *     Browsers never send that secret to the server.
          */
         get: operations["get_gift"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/history": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Returns the range of history that the node holds, and the progress of its backfill. */
+        get: operations["get_history_range"];
         put?: never;
         post?: never;
         delete?: never;
@@ -893,6 +927,23 @@ export interface paths {
         put?: never;
         /** Returns the holders' names of accounts in the caller's scope, from the records of this node's institution. */
         post: operations["query_names"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/node": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Returns the role of the node and the standing of its institution. */
+        get: operations["get_node"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -1660,6 +1711,23 @@ export interface paths {
          * @description Reading does not redeem the voucher. Redemption requires the code's secret key and the merchant's keys.
          */
         get: operations["get_shown"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/standbys": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the standbys of institutions. */
+        get: operations["list_standbys"];
         put?: never;
         post?: never;
         delete?: never;
@@ -3281,6 +3349,19 @@ export interface components {
         Awards: {
             /** @description The awards, by clause. Empty if the credential may not see the agreement. */
             awards: components["schemas"]["Award"][];
+        };
+        /** @description The progress of a backfill. */
+        BackfillProgress: {
+            /** @description The last block that the backfill has executed, on its way from the genesis to `missing_through`. */
+            executed_height?: components["schemas"]["Whole"];
+            /** @description Whether the backfill stops short of its target because the `keep` setting would prune older blocks. */
+            is_limited_by_keep: boolean;
+            /** @description Why the backfill is stuck, and what to do. */
+            reason?: string;
+            /** @description One of `off`, `executing`, `storing`, `stuck` and `done`. */
+            state: string;
+            /** @description The `backfill` setting: `off`, `genesis`, or a time in RFC 3339 format. */
+            target: string;
         };
         /** @description An account's balance of one asset. */
         Balance: {
@@ -4908,6 +4989,24 @@ export interface components {
             /** @description Cursor for the next page: pass it as `before`. Absent on the last page. */
             next?: string;
         };
+        /** @description One end of a range of history. */
+        HistoryPoint: {
+            /** @description The block height. */
+            height: components["schemas"]["Whole"];
+            /** @description The block time, in milliseconds since 1970. */
+            time: components["schemas"]["Whole"];
+        };
+        /** @description The range of history that a node holds. */
+        HistoryRange: {
+            /** @description The backfill of missing history. */
+            backfill: components["schemas"]["BackfillProgress"];
+            /** @description The latest executed block. */
+            head: components["schemas"]["HistoryPoint"];
+            /** @description Whether the node holds every block since the genesis. */
+            is_complete: boolean;
+            /** @description The last block whose transactions the node lacks; it holds all later ones. Absent if the history is complete. */
+            missing_through?: components["schemas"]["HistoryPoint"];
+        };
         /** @description Totals of the audited history. */
         HistoryTotals: {
             /** @description The number of blocks, including the genesis block. */
@@ -5274,7 +5373,7 @@ export interface components {
             institution: string;
         };
         /** @description An instruction, by its `kind`. Later versions add kinds. */
-        Instruction: components["schemas"]["AccountCloseInstruction"] | components["schemas"]["AccountFreezeInstruction"] | components["schemas"]["AccountLabelInstruction"] | components["schemas"]["AccountOpenInstruction"] | components["schemas"]["AccountSetKeysInstruction"] | components["schemas"]["AccountUnfreezeInstruction"] | components["schemas"]["AccuseInstruction"] | components["schemas"]["AgreementApproveInstruction"] | components["schemas"]["AgreementCancelInstruction"] | components["schemas"]["AgreementDivideInstruction"] | components["schemas"]["AgreementRefundInstruction"] | components["schemas"]["AgreementRevealInstruction"] | components["schemas"]["AgreementRunInstruction"] | components["schemas"]["AgreementSignInstruction"] | components["schemas"]["AgreementWithdrawInstruction"] | components["schemas"]["AliasAddInstruction"] | components["schemas"]["AliasRemoveInstruction"] | components["schemas"]["ApprovalsApproveInstruction"] | components["schemas"]["ApprovalsExecuteInstruction"] | components["schemas"]["ApprovalsRejectInstruction"] | components["schemas"]["ApprovalsSubmitInstruction"] | components["schemas"]["AssetBurnInstruction"] | components["schemas"]["AssetCreateInstruction"] | components["schemas"]["AssetFreezeHolderInstruction"] | components["schemas"]["AssetMintInstruction"] | components["schemas"]["AttestationPublishInstruction"] | components["schemas"]["AuctionBidInstruction"] | components["schemas"]["AuctionCreateInstruction"] | components["schemas"]["AuctionRevealInstruction"] | components["schemas"]["AuctionSealInstruction"] | components["schemas"]["AuctionSettleInstruction"] | components["schemas"]["AuthoritySuspendInstruction"] | components["schemas"]["CampaignPauseInstruction"] | components["schemas"]["CampaignResumeInstruction"] | components["schemas"]["ContractCallInstruction"] | components["schemas"]["ContractCancelInstruction"] | components["schemas"]["ContractRunInstruction"] | components["schemas"]["ContractSignInstruction"] | components["schemas"]["ContractStopInstruction"] | components["schemas"]["ContractUploadInstruction"] | components["schemas"]["ContractWithdrawInstruction"] | components["schemas"]["DelegateInstruction"] | components["schemas"]["DistributionAnnounceInstruction"] | components["schemas"]["DistributionCancelInstruction"] | components["schemas"]["DistributionDeferInstruction"] | components["schemas"]["DistributionLimitInstruction"] | components["schemas"]["DistributionPayInstruction"] | components["schemas"]["EntitlementClaimInstruction"] | components["schemas"]["FirmQuoteExpireInstruction"] | components["schemas"]["FirmQuotePublishInstruction"] | components["schemas"]["FxPayInstruction"] | components["schemas"]["FxQuoteInstruction"] | components["schemas"]["FxWithdrawInstruction"] | components["schemas"]["GiftClaimInstruction"] | components["schemas"]["GiftCreateInstruction"] | components["schemas"]["GiftReturnInstruction"] | components["schemas"]["HoldCaptureInstruction"] | components["schemas"]["HoldDeferInstruction"] | components["schemas"]["HoldExpireInstruction"] | components["schemas"]["HoldIncreaseInstruction"] | components["schemas"]["HoldReleaseInstruction"] | components["schemas"]["HoldReserveInstruction"] | components["schemas"]["IdempotencyKeyInstruction"] | components["schemas"]["KeyRecoveryCompleteInstruction"] | components["schemas"]["KeyRecoveryObjectInstruction"] | components["schemas"]["KeyRecoveryStartInstruction"] | components["schemas"]["KeyRecoveryWithdrawInstruction"] | components["schemas"]["KycAttestInstruction"] | components["schemas"]["KycConsentInstruction"] | components["schemas"]["KycRelyInstruction"] | components["schemas"]["KycRevokeInstruction"] | components["schemas"]["KycWithdrawInstruction"] | components["schemas"]["MandateAmendInstruction"] | components["schemas"]["MandateAnnounceInstruction"] | components["schemas"]["MandateCeilingInstruction"] | components["schemas"]["MandateCollectInstruction"] | components["schemas"]["MandateGrantInstruction"] | components["schemas"]["MandateGuaranteeInstruction"] | components["schemas"]["MandatePauseInstruction"] | components["schemas"]["MandateRefundInstruction"] | components["schemas"]["MandateRefuseInstruction"] | components["schemas"]["MandateResumeInstruction"] | components["schemas"]["MandateRevokeInstruction"] | components["schemas"]["MandateSurrenderInstruction"] | components["schemas"]["OfferCreateInstruction"] | components["schemas"]["OfferReturnInstruction"] | components["schemas"]["OfferTakeInstruction"] | components["schemas"]["PaymentOrderCreateDatedInstruction"] | components["schemas"]["PaymentReturnPartInstruction"] | components["schemas"]["PaymentReturnRecallInstruction"] | components["schemas"]["PaymentReturnSendInstruction"] | components["schemas"]["PayoutCancelInstruction"] | components["schemas"]["PayoutChunkInstruction"] | components["schemas"]["PayoutLineInstruction"] | components["schemas"]["PayoutOpenInstruction"] | components["schemas"]["PayoutPrepareInstruction"] | components["schemas"]["PayoutReleaseInstruction"] | components["schemas"]["PayoutStoreInstruction"] | components["schemas"]["PolicyAbandonInstruction"] | components["schemas"]["PolicyAllowInstruction"] | components["schemas"]["PolicyClawBackInstruction"] | components["schemas"]["PolicyDeclareInstruction"] | components["schemas"]["PolicyEndReservationInstruction"] | components["schemas"]["PolicyExpireInstruction"] | components["schemas"]["PolicyPauseInstruction"] | components["schemas"]["PolicyRenounceInstruction"] | components["schemas"]["PolicyTrustInstruction"] | components["schemas"]["ProposeInstruction"] | components["schemas"]["ReadyInstruction"] | components["schemas"]["RecordBatchInstruction"] | components["schemas"]["RecordPutInstruction"] | components["schemas"]["RefundInstruction"] | components["schemas"]["RequestCancelInstruction"] | components["schemas"]["RequestCreateInstruction"] | components["schemas"]["RequestPayInstruction"] | components["schemas"]["RequireInstruction"] | components["schemas"]["RestrictedKeyGrantInstruction"] | components["schemas"]["RestrictedKeyRevokeInstruction"] | components["schemas"]["SealedAttachInstruction"] | components["schemas"]["SealedRegisterInstruction"] | components["schemas"]["SettlementCloseInstruction"] | components["schemas"]["SettlementCloseOutInstruction"] | components["schemas"]["SettlementConvertInstruction"] | components["schemas"]["SettlementEndTariffInstruction"] | components["schemas"]["SettlementJoinInstruction"] | components["schemas"]["SettlementLeaveInstruction"] | components["schemas"]["SettlementLimitInstruction"] | components["schemas"]["SettlementOpenInstruction"] | components["schemas"]["SettlementOweInstruction"] | components["schemas"]["SettlementReprioritiseInstruction"] | components["schemas"]["SettlementTariffInstruction"] | components["schemas"]["SettlementVoucherInstruction"] | components["schemas"]["SettlementWaiveInstruction"] | components["schemas"]["SplitInstruction"] | components["schemas"]["SponsorInstruction"] | components["schemas"]["StandInstruction"] | components["schemas"]["StandingOrderCancelInstruction"] | components["schemas"]["StandingOrderCreateInstruction"] | components["schemas"]["StandingOrderResumeInstruction"] | components["schemas"]["StandingOrderRunInstruction"] | components["schemas"]["TransferInstruction"] | components["schemas"]["UnjailInstruction"] | components["schemas"]["VoteInstruction"] | components["schemas"]["VoucherAcceptInstruction"] | components["schemas"]["VoucherReverseInstruction"] | components["schemas"]["VoucherShowInstruction"] | components["schemas"]["VoucherTermsInstruction"] | components["schemas"]["VoucherWithdrawInstruction"];
+        Instruction: components["schemas"]["AccountCloseInstruction"] | components["schemas"]["AccountFreezeInstruction"] | components["schemas"]["AccountLabelInstruction"] | components["schemas"]["AccountOpenInstruction"] | components["schemas"]["AccountSetKeysInstruction"] | components["schemas"]["AccountUnfreezeInstruction"] | components["schemas"]["AccuseInstruction"] | components["schemas"]["AgreementApproveInstruction"] | components["schemas"]["AgreementCancelInstruction"] | components["schemas"]["AgreementDivideInstruction"] | components["schemas"]["AgreementRefundInstruction"] | components["schemas"]["AgreementRevealInstruction"] | components["schemas"]["AgreementRunInstruction"] | components["schemas"]["AgreementSignInstruction"] | components["schemas"]["AgreementWithdrawInstruction"] | components["schemas"]["AliasAddInstruction"] | components["schemas"]["AliasRemoveInstruction"] | components["schemas"]["ApprovalsApproveInstruction"] | components["schemas"]["ApprovalsExecuteInstruction"] | components["schemas"]["ApprovalsRejectInstruction"] | components["schemas"]["ApprovalsSubmitInstruction"] | components["schemas"]["AssetBurnInstruction"] | components["schemas"]["AssetCreateInstruction"] | components["schemas"]["AssetFreezeHolderInstruction"] | components["schemas"]["AssetMintInstruction"] | components["schemas"]["AttestationPublishInstruction"] | components["schemas"]["AuctionBidInstruction"] | components["schemas"]["AuctionCreateInstruction"] | components["schemas"]["AuctionRevealInstruction"] | components["schemas"]["AuctionSealInstruction"] | components["schemas"]["AuctionSettleInstruction"] | components["schemas"]["AuthoritySuspendInstruction"] | components["schemas"]["CampaignPauseInstruction"] | components["schemas"]["CampaignResumeInstruction"] | components["schemas"]["ContractCallInstruction"] | components["schemas"]["ContractCancelInstruction"] | components["schemas"]["ContractRunInstruction"] | components["schemas"]["ContractSignInstruction"] | components["schemas"]["ContractStopInstruction"] | components["schemas"]["ContractUploadInstruction"] | components["schemas"]["ContractWithdrawInstruction"] | components["schemas"]["DelegateInstruction"] | components["schemas"]["DistributionAnnounceInstruction"] | components["schemas"]["DistributionCancelInstruction"] | components["schemas"]["DistributionDeferInstruction"] | components["schemas"]["DistributionLimitInstruction"] | components["schemas"]["DistributionPayInstruction"] | components["schemas"]["EntitlementClaimInstruction"] | components["schemas"]["FirmQuoteExpireInstruction"] | components["schemas"]["FirmQuotePublishInstruction"] | components["schemas"]["FxPayInstruction"] | components["schemas"]["FxQuoteInstruction"] | components["schemas"]["FxWithdrawInstruction"] | components["schemas"]["GiftClaimInstruction"] | components["schemas"]["GiftCreateInstruction"] | components["schemas"]["GiftReturnInstruction"] | components["schemas"]["HoldCaptureInstruction"] | components["schemas"]["HoldDeferInstruction"] | components["schemas"]["HoldExpireInstruction"] | components["schemas"]["HoldIncreaseInstruction"] | components["schemas"]["HoldReleaseInstruction"] | components["schemas"]["HoldReserveInstruction"] | components["schemas"]["IdempotencyKeyInstruction"] | components["schemas"]["KeyRecoveryCompleteInstruction"] | components["schemas"]["KeyRecoveryObjectInstruction"] | components["schemas"]["KeyRecoveryStartInstruction"] | components["schemas"]["KeyRecoveryWithdrawInstruction"] | components["schemas"]["KycAttestInstruction"] | components["schemas"]["KycConsentInstruction"] | components["schemas"]["KycRelyInstruction"] | components["schemas"]["KycRevokeInstruction"] | components["schemas"]["KycWithdrawInstruction"] | components["schemas"]["MandateAmendInstruction"] | components["schemas"]["MandateAnnounceInstruction"] | components["schemas"]["MandateCeilingInstruction"] | components["schemas"]["MandateCollectInstruction"] | components["schemas"]["MandateGrantInstruction"] | components["schemas"]["MandateGuaranteeInstruction"] | components["schemas"]["MandatePauseInstruction"] | components["schemas"]["MandateRefundInstruction"] | components["schemas"]["MandateRefuseInstruction"] | components["schemas"]["MandateResumeInstruction"] | components["schemas"]["MandateRevokeInstruction"] | components["schemas"]["MandateSurrenderInstruction"] | components["schemas"]["OfferCreateInstruction"] | components["schemas"]["OfferReturnInstruction"] | components["schemas"]["OfferTakeInstruction"] | components["schemas"]["PaymentOrderCreateDatedInstruction"] | components["schemas"]["PaymentReturnPartInstruction"] | components["schemas"]["PaymentReturnRecallInstruction"] | components["schemas"]["PaymentReturnSendInstruction"] | components["schemas"]["PayoutCancelInstruction"] | components["schemas"]["PayoutChunkInstruction"] | components["schemas"]["PayoutLineInstruction"] | components["schemas"]["PayoutOpenInstruction"] | components["schemas"]["PayoutPrepareInstruction"] | components["schemas"]["PayoutReleaseInstruction"] | components["schemas"]["PayoutStoreInstruction"] | components["schemas"]["PolicyAbandonInstruction"] | components["schemas"]["PolicyAllowInstruction"] | components["schemas"]["PolicyClawBackInstruction"] | components["schemas"]["PolicyDeclareInstruction"] | components["schemas"]["PolicyEndReservationInstruction"] | components["schemas"]["PolicyExpireInstruction"] | components["schemas"]["PolicyPauseInstruction"] | components["schemas"]["PolicyRenounceInstruction"] | components["schemas"]["PolicyTrustInstruction"] | components["schemas"]["ProposeInstruction"] | components["schemas"]["ReadyInstruction"] | components["schemas"]["RecordBatchInstruction"] | components["schemas"]["RecordPutInstruction"] | components["schemas"]["RefundInstruction"] | components["schemas"]["RequestCancelInstruction"] | components["schemas"]["RequestCreateInstruction"] | components["schemas"]["RequestPayInstruction"] | components["schemas"]["RequireInstruction"] | components["schemas"]["RestrictedKeyGrantInstruction"] | components["schemas"]["RestrictedKeyRevokeInstruction"] | components["schemas"]["SealedAttachInstruction"] | components["schemas"]["SealedRegisterInstruction"] | components["schemas"]["SettlementCloseInstruction"] | components["schemas"]["SettlementCloseOutInstruction"] | components["schemas"]["SettlementConvertInstruction"] | components["schemas"]["SettlementEndTariffInstruction"] | components["schemas"]["SettlementJoinInstruction"] | components["schemas"]["SettlementLeaveInstruction"] | components["schemas"]["SettlementLimitInstruction"] | components["schemas"]["SettlementOpenInstruction"] | components["schemas"]["SettlementOweInstruction"] | components["schemas"]["SettlementReprioritiseInstruction"] | components["schemas"]["SettlementTariffInstruction"] | components["schemas"]["SettlementVoucherInstruction"] | components["schemas"]["SettlementWaiveInstruction"] | components["schemas"]["SplitInstruction"] | components["schemas"]["SponsorInstruction"] | components["schemas"]["StandInstruction"] | components["schemas"]["StandbySetInstruction"] | components["schemas"]["StandbyTakeOverInstruction"] | components["schemas"]["StandingOrderCancelInstruction"] | components["schemas"]["StandingOrderCreateInstruction"] | components["schemas"]["StandingOrderResumeInstruction"] | components["schemas"]["StandingOrderRunInstruction"] | components["schemas"]["TransferInstruction"] | components["schemas"]["UnjailInstruction"] | components["schemas"]["VoteInstruction"] | components["schemas"]["VoucherAcceptInstruction"] | components["schemas"]["VoucherReverseInstruction"] | components["schemas"]["VoucherShowInstruction"] | components["schemas"]["VoucherTermsInstruction"] | components["schemas"]["VoucherWithdrawInstruction"];
         /**
          * @description An instruction: its `kind`, and the fields that `InstructionKind` lists for that kind. Any other field is
          *     rejected. Amounts are in minor units, and times are in milliseconds since 1970.
@@ -5356,7 +5455,7 @@ export interface components {
             /** @description The keys that will control the account. */
             keys?: components["schemas"]["WeightedKey"][];
             /** @enum {string} */
-            kind: "account-close" | "account-freeze" | "account-label" | "account-open" | "account-set-keys" | "account-unfreeze" | "accuse" | "agreement-approve" | "agreement-cancel" | "agreement-divide" | "agreement-refund" | "agreement-reveal" | "agreement-run" | "agreement-sign" | "agreement-withdraw" | "alias-add" | "alias-remove" | "approvals-approve" | "approvals-execute" | "approvals-reject" | "approvals-submit" | "asset-burn" | "asset-create" | "asset-freeze-holder" | "asset-mint" | "attestation-publish" | "auction-bid" | "auction-create" | "auction-reveal" | "auction-seal" | "auction-settle" | "authority-suspend" | "campaign-pause" | "campaign-resume" | "contract-call" | "contract-cancel" | "contract-run" | "contract-sign" | "contract-stop" | "contract-upload" | "contract-withdraw" | "delegate" | "distribution-announce" | "distribution-cancel" | "distribution-defer" | "distribution-limit" | "distribution-pay" | "entitlement-claim" | "firm-quote-expire" | "firm-quote-publish" | "fx-pay" | "fx-quote" | "fx-withdraw" | "gift-claim" | "gift-create" | "gift-return" | "hold-capture" | "hold-defer" | "hold-expire" | "hold-increase" | "hold-release" | "hold-reserve" | "idempotency-key" | "key-recovery-complete" | "key-recovery-object" | "key-recovery-start" | "key-recovery-withdraw" | "kyc-attest" | "kyc-consent" | "kyc-rely" | "kyc-revoke" | "kyc-withdraw" | "mandate-amend" | "mandate-announce" | "mandate-ceiling" | "mandate-collect" | "mandate-grant" | "mandate-guarantee" | "mandate-pause" | "mandate-refund" | "mandate-refuse" | "mandate-resume" | "mandate-revoke" | "mandate-surrender" | "offer-create" | "offer-return" | "offer-take" | "payment-order-create-dated" | "payment-return-part" | "payment-return-recall" | "payment-return-send" | "payout-cancel" | "payout-chunk" | "payout-line" | "payout-open" | "payout-prepare" | "payout-release" | "payout-store" | "policy-abandon" | "policy-allow" | "policy-claw-back" | "policy-declare" | "policy-end-reservation" | "policy-expire" | "policy-pause" | "policy-renounce" | "policy-trust" | "propose" | "ready" | "record-batch" | "record-put" | "refund" | "request-cancel" | "request-create" | "request-pay" | "require" | "restricted-key-grant" | "restricted-key-revoke" | "sealed-attach" | "sealed-register" | "settlement-close" | "settlement-close-out" | "settlement-convert" | "settlement-end-tariff" | "settlement-join" | "settlement-leave" | "settlement-limit" | "settlement-open" | "settlement-owe" | "settlement-reprioritise" | "settlement-tariff" | "settlement-voucher" | "settlement-waive" | "split" | "sponsor" | "stand" | "standing-order-cancel" | "standing-order-create" | "standing-order-resume" | "standing-order-run" | "transfer" | "unjail" | "vote" | "voucher-accept" | "voucher-reverse" | "voucher-show" | "voucher-terms" | "voucher-withdraw";
+            kind: "account-close" | "account-freeze" | "account-label" | "account-open" | "account-set-keys" | "account-unfreeze" | "accuse" | "agreement-approve" | "agreement-cancel" | "agreement-divide" | "agreement-refund" | "agreement-reveal" | "agreement-run" | "agreement-sign" | "agreement-withdraw" | "alias-add" | "alias-remove" | "approvals-approve" | "approvals-execute" | "approvals-reject" | "approvals-submit" | "asset-burn" | "asset-create" | "asset-freeze-holder" | "asset-mint" | "attestation-publish" | "auction-bid" | "auction-create" | "auction-reveal" | "auction-seal" | "auction-settle" | "authority-suspend" | "campaign-pause" | "campaign-resume" | "contract-call" | "contract-cancel" | "contract-run" | "contract-sign" | "contract-stop" | "contract-upload" | "contract-withdraw" | "delegate" | "distribution-announce" | "distribution-cancel" | "distribution-defer" | "distribution-limit" | "distribution-pay" | "entitlement-claim" | "firm-quote-expire" | "firm-quote-publish" | "fx-pay" | "fx-quote" | "fx-withdraw" | "gift-claim" | "gift-create" | "gift-return" | "hold-capture" | "hold-defer" | "hold-expire" | "hold-increase" | "hold-release" | "hold-reserve" | "idempotency-key" | "key-recovery-complete" | "key-recovery-object" | "key-recovery-start" | "key-recovery-withdraw" | "kyc-attest" | "kyc-consent" | "kyc-rely" | "kyc-revoke" | "kyc-withdraw" | "mandate-amend" | "mandate-announce" | "mandate-ceiling" | "mandate-collect" | "mandate-grant" | "mandate-guarantee" | "mandate-pause" | "mandate-refund" | "mandate-refuse" | "mandate-resume" | "mandate-revoke" | "mandate-surrender" | "offer-create" | "offer-return" | "offer-take" | "payment-order-create-dated" | "payment-return-part" | "payment-return-recall" | "payment-return-send" | "payout-cancel" | "payout-chunk" | "payout-line" | "payout-open" | "payout-prepare" | "payout-release" | "payout-store" | "policy-abandon" | "policy-allow" | "policy-claw-back" | "policy-declare" | "policy-end-reservation" | "policy-expire" | "policy-pause" | "policy-renounce" | "policy-trust" | "propose" | "ready" | "record-batch" | "record-put" | "refund" | "request-cancel" | "request-create" | "request-pay" | "require" | "restricted-key-grant" | "restricted-key-revoke" | "sealed-attach" | "sealed-register" | "settlement-close" | "settlement-close-out" | "settlement-convert" | "settlement-end-tariff" | "settlement-join" | "settlement-leave" | "settlement-limit" | "settlement-open" | "settlement-owe" | "settlement-reprioritise" | "settlement-tariff" | "settlement-voucher" | "settlement-waive" | "split" | "sponsor" | "stand" | "standby-set" | "standby-take-over" | "standing-order-cancel" | "standing-order-create" | "standing-order-resume" | "standing-order-run" | "transfer" | "unjail" | "vote" | "voucher-accept" | "voucher-reverse" | "voucher-show" | "voucher-terms" | "voucher-withdraw";
             /** @description The account's display name. */
             label?: string;
             /** @description The asset's display name. */
@@ -5915,6 +6014,17 @@ export interface components {
             /** @description What was collected, in minor units. */
             used: components["schemas"]["Whole"];
         };
+        /** @description Another machine of the node's institution. */
+        LinkedMachine: {
+            /** @description Its address, if known. */
+            address?: string;
+            /** @description The number of final blocks by which it is behind this node; absent if it is disconnected or has not reported. */
+            blocks_behind?: components["schemas"]["Whole"];
+            /** @description Whether it is connected. */
+            is_connected: boolean;
+            /** @description The key under which the machine connects. */
+            key: string;
+        };
         /** @description A quote that has not expired. */
         ListedQuote: {
             /** @description The asset that is given. */
@@ -6348,6 +6458,11 @@ export interface components {
              */
             utc_offset?: number;
         };
+        /**
+         * @description The standing of an institution.
+         * @enum {string}
+         */
+        Membership: "not-admitted" | "elected" | "candidate" | "not-candidate" | "jailed" | "banned" | "suspended" | "removed";
         /** @description One amount that moved from one account to another. */
         Movement: {
             /** @description The amount, in minor units. */
@@ -6412,6 +6527,26 @@ export interface components {
             /** @description At most 500 accounts. */
             accounts: components["schemas"]["AccountText"][];
         };
+        /** @description The role of a node, and its links to the other machines of its institution. */
+        NodeInfo: {
+            /** @description The reason for this standing, how long it lasts, and any action that the operator should take. */
+            explanation: string;
+            /** @description The standing of the node's institution. */
+            membership: components["schemas"]["Membership"];
+            /** @description The standby of this validator, or the validator of this standby; absent if no standby is registered. */
+            partner?: components["schemas"]["LinkedMachine"];
+            /** @description The replicas that may follow this node. */
+            replicas: components["schemas"]["LinkedMachine"][];
+            /** @description The role of this node. */
+            role: components["schemas"]["NodeRole"];
+            /** @description The nodes that this replica follows. */
+            upstreams: components["schemas"]["LinkedMachine"][];
+        };
+        /**
+         * @description The role of a node.
+         * @enum {string}
+         */
+        NodeRole: "validator" | "standby" | "replica" | "observer";
         /** @description A page of obligations, in the order of their numbers. */
         ObligationPage: {
             /** @description Pass it as `after` for the next page. Absent on the last page. */
@@ -7870,10 +8005,13 @@ export interface components {
             differences: components["schemas"]["Difference"][];
             /**
              * @description A dry run of the next election with the changes applied. Present only for an open proposal that can take effect,
-             *     and omitted in lists.
+             *     and omitted in lists and on a replica.
              */
             election?: components["schemas"]["TrialElection"];
-            /** @description For a closed proposal: the tally based on the stakes and parameters at the time it closed. */
+            /**
+             * @description For a closed proposal: the tally based on the stakes and parameters at the time it closed. Omitted if
+             *     the node lacks the history to tell.
+             */
             final_tally?: components["schemas"]["Tally"];
             /** @description The proposal number, starting at 1. */
             number: components["schemas"]["Whole"];
@@ -8102,14 +8240,14 @@ export interface components {
             /** @description Pass it as `after` for the next page. Absent on the last page. */
             next?: string;
             /**
-             * @description The lines of prepared and scheduled files and the transfers, conversions and holds of open approval requests, the
+             * @description The lines of prepared and scheduled files and the payments or collections of open approval requests, the
              *     standing orders that fall due within five days, and then the payments. Returns, refunds and burns are left out.
              */
             payments: components["schemas"]["KnownPayment"][];
         };
         /** @description Up to 5000 accounts whose recent payments are wanted. */
         RecentPaymentsRequest: {
-            /** @description The payers; for collections, the credited accounts. */
+            /** @description The payers; for collections, the credited accounts, and the creditors for the collections that await their approval. */
             accounts: components["schemas"]["AccountText"][];
             /** @description The `next` of the page before. The other fields must stay the same. */
             after?: string;
@@ -8309,7 +8447,7 @@ export interface components {
          * @description Why the ledger refused a transaction. Later versions add codes.
          * @enum {string}
          */
-        RefusalCode: "unauthorised" | "no_institution" | "no_account" | "account_exists" | "account_closed" | "account_frozen" | "not_frozen" | "account_not_empty" | "bad_keys" | "no_asset" | "asset_exists" | "asset_code_reserved" | "too_many_decimals" | "supply_exceeded" | "no_power" | "holding_frozen" | "holding_not_frozen" | "holding_overflow" | "short" | "amount_zero" | "self_transfer" | "amount_bounds" | "order_repeated" | "time_passed" | "time_too_far" | "parts_differ" | "parts_malformed" | "part_zero" | "no_payment" | "refund_sequence" | "refund_exceeds" | "required_balance" | "required_supply" | "required_time" | "record_exists" | "no_record" | "record_count_zero" | "approvals_malformed" | "no_candidate" | "institution_inactive" | "institution_exists" | "too_many_institutions" | "key_in_use" | "candidate_without_node" | "no_change" | "parameter_refused" | "too_few_candidates" | "no_proposal" | "proposal_over" | "no_offence" | "barred_already" | "reveal_malformed" | "gift_exists" | "no_gift" | "no_link" | "shares_malformed" | "gift_claimed" | "gift_over" | "gift_empty" | "not_sponsored" | "claim_not_last" | "offer_malformed" | "no_offer" | "offer_taken" | "offer_over" | "offer_for_another" | "offer_short" | "terms_fixed" | "terms_malformed" | "no_voucher" | "code_used" | "no_code" | "code_over" | "not_yet_valid" | "expired" | "voucher_redeemed" | "no_redeemer" | "spend_too_little" | "not_redeemed" | "one_at_a_time" | "one_per_sale" | "sale_covered" | "budget_spent" | "redeemed_enough" | "passed_enough" | "auction_malformed" | "no_auction" | "auction_over" | "auction_running" | "bid_too_low" | "other_bids" | "no_sealed_bid" | "auction_full" | "price_higher" | "settle_not_last" | "no_request" | "request_paid" | "request_over" | "request_for_another" | "request_amount" | "protocol_not_active" | "too_many_postings" | "state_full" | "invariant_violated" | "idempotency_key_repeated" | "idempotency_key_conflict" | "idempotency_key_malformed" | "hold_reference_empty" | "no_hold" | "hold_exists" | "released_before" | "hold_captured" | "hold_released" | "hold_expired" | "hold_not_expired" | "hold_payee_releases" | "capture_repeated" | "capture_out_of_order" | "capture_exceeds_hold" | "hold_not_increasable" | "hold_total_not_higher" | "account_has_incoming_holds" | "hold_asset_not_paused" | "capture_deferred" | "key_not_permitted" | "key_expired" | "key_daily_limit" | "key_terms_malformed" | "no_restricted_key" | "no_key_recovery" | "key_recovery_pending" | "key_recovery_delay" | "key_recovery_too_early" | "key_recovery_unsigned" | "alias_malformed" | "alias_taken" | "too_many_aliases" | "no_alias" | "foreign_bank_code" | "payout_malformed" | "no_payout" | "payout_chunk_malformed" | "payout_lines_not_signed" | "payout_chunk_repeated" | "payout_not_yet_valid" | "payout_expired" | "payout_cancelled" | "payout_keys_changed" | "payout_totals_differ" | "payout_not_committed" | "payout_final" | "order_pending" | "account_has_incoming_payouts" | "payout_too_many_lines" | "payout_chunk_stored" | "payout_not_stored" | "payout_header_differs" | "payout_released" | "payout_chunk_not_due" | "return_too_late" | "return_original_differs" | "already_returned" | "return_sequence" | "return_repeated" | "return_exceeds_payment" | "mandate_malformed" | "mandate_exists" | "no_mandate" | "mandate_revoked" | "mandate_paused" | "mandate_not_yet_valid" | "mandate_expired" | "mandate_dormant" | "mandate_used" | "mandate_other_asset" | "mandate_other_payee" | "notice_too_short" | "collection_announced" | "collection_not_announced" | "collection_not_due" | "collection_refused" | "mandate_collection_limit" | "collection_too_soon" | "mandate_period_limit" | "mandate_count_limit" | "mandate_ceiling" | "collection_not_refundable" | "refund_unfunded" | "collection_due_too_late" | "mandate_change_with_collection" | "standing_order_malformed" | "standing_order_exists" | "no_standing_order" | "standing_order_not_due" | "attestation_topic_empty" | "attestation_exists" | "agreement_malformed" | "no_agreement" | "agreement_no_role" | "agreement_step_repeated" | "agreement_already_signed" | "agreement_not_signed" | "agreement_ended" | "agreement_clause_closed" | "agreement_wrong_secret" | "agreement_not_due" | "agreement_attested_before" | "agreement_payment_expected" | "agreement_division_uneven" | "agreement_not_only_payee" | "account_has_agreements" | "settlement_malformed" | "no_clearing" | "no_clearing_member" | "clearing_full" | "clearing_obligations_open" | "settlement_queue_full" | "no_obligation" | "settlement_not_due" | "no_tariff" | "tariff_not_met" | "credit_line_exceeded" | "nothing_to_close_out" | "fx_malformed" | "no_quote" | "quote_limit_exceeded" | "fx_amount_out_of_range" | "fx_rate_worse" | "policy_malformed" | "policy_no_power" | "holder_not_allowed" | "asset_paused" | "asset_redeemed" | "asset_restricted" | "no_expired_points" | "points_expired" | "no_reservation" | "policy_instruction_misplaced" | "attesters_malformed" | "attester_not_trusted" | "delivery_expired" | "delivery_unusable" | "distribution_malformed" | "no_security" | "distribution_exists" | "no_distribution" | "distribution_not_due" | "distribution_in_progress" | "distribution_not_last" | "security_not_redeemable" | "distribution_over_limit" | "distribution_delay_malformed" | "kyc_malformed" | "no_kyc_check" | "no_kyc_consent" | "kyc_documents_differ" | "kyc_level_too_low" | "sealed_note_misplaced" | "contract_code_invalid" | "contract_code_exists" | "no_contract_code" | "contract_malformed" | "no_contract" | "contract_no_party" | "contract_step_repeated" | "contract_already_signed" | "contract_not_signed" | "contract_ended" | "contract_not_due" | "contract_deposits_full" | "contract_failed" | "campaign_paused" | "campaign_not_paused" | "consent_suspended" | "institution_not_removed" | "no_claim" | "claim_units_not_free" | "principal_due" | "no_firm_quote" | "quote_is_firm" | "approval_malformed" | "no_approval_request" | "approval_repeated" | "approval_conflict" | "approval_executed" | "approval_rejected" | "approval_expired" | "approval_void" | "approval_already_given" | "approval_incomplete" | "approval_instructions_differ" | "standing_order_dates_malformed" | "standing_order_repeated" | "standing_order_conflict" | "reference_reused";
+        RefusalCode: "unauthorised" | "no_institution" | "no_account" | "account_exists" | "account_closed" | "account_frozen" | "not_frozen" | "account_not_empty" | "bad_keys" | "no_asset" | "asset_exists" | "asset_code_reserved" | "too_many_decimals" | "supply_exceeded" | "no_power" | "holding_frozen" | "holding_not_frozen" | "holding_overflow" | "short" | "amount_zero" | "self_transfer" | "amount_bounds" | "order_repeated" | "time_passed" | "time_too_far" | "parts_differ" | "parts_malformed" | "part_zero" | "no_payment" | "refund_sequence" | "refund_exceeds" | "required_balance" | "required_supply" | "required_time" | "record_exists" | "no_record" | "record_count_zero" | "approvals_malformed" | "no_candidate" | "institution_inactive" | "institution_exists" | "too_many_institutions" | "key_in_use" | "candidate_without_node" | "no_change" | "parameter_refused" | "too_few_candidates" | "no_proposal" | "proposal_over" | "no_offence" | "barred_already" | "reveal_malformed" | "gift_exists" | "no_gift" | "no_link" | "shares_malformed" | "gift_claimed" | "gift_over" | "gift_empty" | "not_sponsored" | "claim_not_last" | "offer_malformed" | "no_offer" | "offer_taken" | "offer_over" | "offer_for_another" | "offer_short" | "terms_fixed" | "terms_malformed" | "no_voucher" | "code_used" | "no_code" | "code_over" | "not_yet_valid" | "expired" | "voucher_redeemed" | "no_redeemer" | "spend_too_little" | "not_redeemed" | "one_at_a_time" | "one_per_sale" | "sale_covered" | "budget_spent" | "redeemed_enough" | "passed_enough" | "auction_malformed" | "no_auction" | "auction_over" | "auction_running" | "bid_too_low" | "other_bids" | "no_sealed_bid" | "auction_full" | "price_higher" | "settle_not_last" | "no_request" | "request_paid" | "request_over" | "request_for_another" | "request_amount" | "protocol_not_active" | "too_many_postings" | "state_full" | "invariant_violated" | "idempotency_key_repeated" | "idempotency_key_conflict" | "idempotency_key_malformed" | "hold_reference_empty" | "no_hold" | "hold_exists" | "released_before" | "hold_captured" | "hold_released" | "hold_expired" | "hold_not_expired" | "hold_payee_releases" | "capture_repeated" | "capture_out_of_order" | "capture_exceeds_hold" | "hold_not_increasable" | "hold_total_not_higher" | "account_has_incoming_holds" | "hold_asset_not_paused" | "capture_deferred" | "key_not_permitted" | "key_expired" | "key_daily_limit" | "key_terms_malformed" | "no_restricted_key" | "no_key_recovery" | "key_recovery_pending" | "key_recovery_delay" | "key_recovery_too_early" | "key_recovery_unsigned" | "alias_malformed" | "alias_taken" | "too_many_aliases" | "no_alias" | "foreign_bank_code" | "payout_malformed" | "no_payout" | "payout_chunk_malformed" | "payout_lines_not_signed" | "payout_chunk_repeated" | "payout_not_yet_valid" | "payout_expired" | "payout_cancelled" | "payout_keys_changed" | "payout_totals_differ" | "payout_not_committed" | "payout_final" | "order_pending" | "account_has_incoming_payouts" | "payout_too_many_lines" | "payout_chunk_stored" | "payout_not_stored" | "payout_header_differs" | "payout_released" | "payout_chunk_not_due" | "return_too_late" | "return_original_differs" | "already_returned" | "return_sequence" | "return_repeated" | "return_exceeds_payment" | "mandate_malformed" | "mandate_exists" | "no_mandate" | "mandate_revoked" | "mandate_paused" | "mandate_not_yet_valid" | "mandate_expired" | "mandate_dormant" | "mandate_used" | "mandate_other_asset" | "mandate_other_payee" | "notice_too_short" | "collection_announced" | "collection_not_announced" | "collection_not_due" | "collection_refused" | "mandate_collection_limit" | "collection_too_soon" | "mandate_period_limit" | "mandate_count_limit" | "mandate_ceiling" | "collection_not_refundable" | "refund_unfunded" | "collection_due_too_late" | "mandate_change_with_collection" | "standing_order_malformed" | "standing_order_exists" | "no_standing_order" | "standing_order_not_due" | "attestation_topic_empty" | "attestation_exists" | "agreement_malformed" | "no_agreement" | "agreement_no_role" | "agreement_step_repeated" | "agreement_already_signed" | "agreement_not_signed" | "agreement_ended" | "agreement_clause_closed" | "agreement_wrong_secret" | "agreement_not_due" | "agreement_attested_before" | "agreement_payment_expected" | "agreement_division_uneven" | "agreement_not_only_payee" | "account_has_agreements" | "settlement_malformed" | "no_clearing" | "no_clearing_member" | "clearing_full" | "clearing_obligations_open" | "settlement_queue_full" | "no_obligation" | "settlement_not_due" | "no_tariff" | "tariff_not_met" | "credit_line_exceeded" | "nothing_to_close_out" | "fx_malformed" | "no_quote" | "quote_limit_exceeded" | "fx_amount_out_of_range" | "fx_rate_worse" | "policy_malformed" | "policy_no_power" | "holder_not_allowed" | "asset_paused" | "asset_redeemed" | "asset_restricted" | "no_expired_points" | "points_expired" | "no_reservation" | "policy_instruction_misplaced" | "attesters_malformed" | "attester_not_trusted" | "delivery_expired" | "delivery_unusable" | "distribution_malformed" | "no_security" | "distribution_exists" | "no_distribution" | "distribution_not_due" | "distribution_in_progress" | "distribution_not_last" | "security_not_redeemable" | "distribution_over_limit" | "distribution_delay_malformed" | "kyc_malformed" | "no_kyc_check" | "no_kyc_consent" | "kyc_documents_differ" | "kyc_level_too_low" | "sealed_note_misplaced" | "contract_code_invalid" | "contract_code_exists" | "no_contract_code" | "contract_malformed" | "no_contract" | "contract_no_party" | "contract_step_repeated" | "contract_already_signed" | "contract_not_signed" | "contract_ended" | "contract_not_due" | "contract_deposits_full" | "contract_failed" | "campaign_paused" | "campaign_not_paused" | "consent_suspended" | "institution_not_removed" | "no_claim" | "claim_units_not_free" | "principal_due" | "no_firm_quote" | "quote_is_firm" | "approval_malformed" | "no_approval_request" | "approval_repeated" | "approval_conflict" | "approval_executed" | "approval_rejected" | "approval_expired" | "approval_void" | "approval_already_given" | "approval_incomplete" | "approval_instructions_differ" | "standing_order_dates_malformed" | "standing_order_repeated" | "standing_order_conflict" | "no_standby" | "link_key_not_proved" | "take_over_wrong_epoch" | "take_over_repeated" | "reference_reused";
         /** @description Remittance information for the payee. */
         RemittanceText: string;
         /**
@@ -9092,6 +9230,11 @@ export interface components {
             until: components["schemas"]["Whole"];
         };
         /**
+         * Format: signature
+         * @description A signature: `ed25519:` and 128 hexadecimal digits.
+         */
+        SignatureText: string;
+        /**
          * @description Divides one payment among several payees. The payer signs.
          * @example {
          *       "amount": "2500",
@@ -9208,6 +9351,70 @@ export interface components {
              * @enum {string}
              */
             kind: "stand";
+        };
+        /** @description An institution's standby. */
+        Standby: {
+            /** @description The institution. */
+            institution: components["schemas"]["InstitutionText"];
+            /** @description Whether take-overs have left the candidacy with the second machine. The first machine is then the standby. */
+            is_swapped: boolean;
+            /** @description The key under which its second machine connects to peers. */
+            link_key: components["schemas"]["PublicKeyText"];
+            /** @description The epoch of the last take-over. */
+            took_over_in?: components["schemas"]["Whole"];
+            /** @description The vote key of the machine that can take over. */
+            vote_key: components["schemas"]["PublicKeyText"];
+        };
+        /** @description The keys with which a standby is registered. */
+        StandbyRegistration: {
+            /** @description The standby's vote key and reveal chain. */
+            candidate: components["schemas"]["CandidateEntry"];
+            /** @description The key under which the second machine connects to peers. */
+            link_key: components["schemas"]["PublicKeyText"];
+            /** @description The link key's proof of possession. It may be absent if that key is already registered. */
+            link_proof?: components["schemas"]["SignatureText"];
+        };
+        /**
+         * @description Registers, replaces or removes an institution's standby. The institution signs. Needs protocol 4.
+         * @example {
+         *       "by": "AB",
+         *       "kind": "standby-set"
+         *     }
+         */
+        StandbySetInstruction: {
+            /** @description The institution. */
+            by: components["schemas"]["InstitutionText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "standby-set";
+            /** @description The standby; omit it to remove the standby. */
+            standby?: components["schemas"]["StandbyRegistration"];
+        };
+        /**
+         * @description Swaps an institution's candidate with its standby's. The standby's vote key signs. Needs protocol 4.
+         * @example {
+         *       "by": "AB",
+         *       "epoch": "7",
+         *       "kind": "standby-take-over"
+         *     }
+         */
+        StandbyTakeOverInstruction: {
+            /** @description The institution. */
+            by: components["schemas"]["InstitutionText"];
+            /** @description The current epoch. The instruction is refused in any other. */
+            epoch: components["schemas"]["Whole"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "standby-take-over";
+        };
+        /** @description The standbys of all institutions that have not been removed. */
+        Standbys: {
+            /** @description The standbys, sorted by institution code. */
+            standbys: components["schemas"]["Standby"][];
         };
         /** @description A standing order that has not ended. */
         StandingOrder: {
@@ -10336,6 +10543,161 @@ export interface operations {
         requestBody?: never;
         responses: {
             /** @description The node is ready. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/plain": components["schemas"]["Text"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_serving: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The node answers reads. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -16850,6 +17212,164 @@ export interface operations {
             };
         };
     };
+    get_history_range: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The range and the backfill. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HistoryRange"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     get_holder: {
         parameters: {
             query: {
@@ -18018,6 +18538,164 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["NamesAnswer"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_node: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The role and the standing. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["NodeInfo"];
                 };
             };
             /** @description `malformed`: the request is invalid. */
@@ -24804,6 +25482,164 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ShownVoucher"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    list_standbys: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The standbys. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Standbys"];
                 };
             };
             /** @description `malformed`: the request is invalid. */

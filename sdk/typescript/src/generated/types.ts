@@ -1862,6 +1862,11 @@ export type EventKind =
   | {
       type: 'PaymentOrder';
       value: PaymentOrderEvent;
+    }
+  /** Of `standby`. */
+  | {
+      type: 'Standby';
+      value: StandbyEvent;
     };
 
 /**
@@ -3125,6 +3130,11 @@ export type Instruction =
   | {
       type: 'PaymentOrder';
       value: PaymentOrderInstruction;
+    }
+  /** An instruction of `standby`. */
+  | {
+      type: 'Standby';
+      value: StandbyInstruction;
     };
 
 /** A rule that no transaction breaks. The tags are part of the format: new ones are added at the end. */
@@ -5784,6 +5794,11 @@ export type RefusalReason =
   | {
       type: 'PaymentOrder';
       value: PaymentOrderRefusal;
+    }
+  /** Of `standby`. */
+  | {
+      type: 'Standby';
+      value: StandbyRefusal;
     };
 
 /** A request as the ledger keeps it. */
@@ -6548,6 +6563,72 @@ export interface SponsorshipState {
   accounts: number;
 }
 
+/** There are none. */
+export type StandbyEvent = never;
+
+/** An instruction. */
+export type StandbyInstruction =
+  /** Registers or replaces the institution's standby, or removes it. The operator signs. */
+  | {
+      type: 'Set';
+      by: string;
+      standby?: StandbyRegistration | undefined;
+    }
+  /**
+   * Swaps the institution's candidate with its standby's. It is valid only in `epoch`, so a delayed transaction cannot
+   * undo a later take-over. The standby's vote key signs.
+   */
+  | {
+      type: 'TakeOver';
+      by: string;
+      epoch: Epoch;
+    };
+
+/** The state key of an institution's standby. */
+export type StandbyKey = string;
+
+/** Why an instruction is refused. */
+export type StandbyRefusal =
+  /** This institution has no standby. */
+  | {
+      type: 'NoStandby';
+      value: string;
+    }
+  /** The link key's proof of possession is missing or invalid. */
+  | { type: 'LinkKeyNotProved' }
+  /** The take-over does not name the current epoch, which is this one. */
+  | {
+      type: 'WrongEpoch';
+      value: Epoch;
+    }
+  /** The institution has already had a take-over in this epoch. */
+  | {
+      type: 'Repeated';
+      value: Epoch;
+    };
+
+/** The keys with which a standby is registered. */
+export interface StandbyRegistration {
+  /** The key under which the second machine connects to peers. */
+  linkKey: PublicKey;
+  /** The link key's proof of possession. It may be absent if that key is already registered. */
+  linkProof?: Signature | undefined;
+  /** The standby's vote key and reveal chain. */
+  candidate: Candidate;
+}
+
+/** A standby. The entry stays when its institution is suspended or removed, and then has no effect. */
+export interface StandbyState {
+  /** The key under which the second machine connects to peers. A take-over does not change it. */
+  linkKey: PublicKey;
+  /** The vote key and reveal chain of the machine that can take over. */
+  candidate: Candidate;
+  /** Whether take-overs have left the candidacy with the machine that has the link key. */
+  isSwapped: boolean;
+  /** The epoch of the last take-over. */
+  tookOver?: Epoch | undefined;
+}
+
 /** What to do with a standing order. */
 export type StandingOrderAction =
   /** The payer sets it up. */
@@ -6899,7 +6980,12 @@ export type StateKey =
   /** Of `approvals`. */
   | ({ type: 'Approvals' } & ApprovalsKey)
   /** Of `payment_order`. */
-  | ({ type: 'PaymentOrder' } & PaymentOrderKey);
+  | ({ type: 'PaymentOrder' } & PaymentOrderKey)
+  /** Of `standby`. */
+  | {
+      type: 'Standby';
+      value: StandbyKey;
+    };
 
 /** What the state says about one key, and the way to the state root. */
 export interface StateProof {
@@ -7056,7 +7142,9 @@ export type StateValue =
   | {
       type: 'PaymentOrder';
       value: PaymentOrderState;
-    };
+    }
+  /** Of `standby`. */
+  | ({ type: 'Standby' } & StandbyState);
 
 /** What a proof is about. */
 export type Statement =

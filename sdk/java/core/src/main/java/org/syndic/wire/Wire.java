@@ -5546,6 +5546,7 @@ public final class Wire {
                 case 21 -> new FirmQuote(FirmQuoteEvent.CODEC.read(in));
                 case 22 -> new Approvals(ApprovalsEvent.CODEC.read(in));
                 case 23 -> new PaymentOrder(PaymentOrderEvent.CODEC.read(in));
+                case 24 -> new Standby(StandbyEvent.CODEC.read(in));
                 default -> throw Decoder.unknownTag("EventKind", tag);
             };
         }
@@ -5859,6 +5860,19 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(23);
                 PaymentOrderEvent.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>standby</code>. */
+        record Standby(StandbyEvent value) implements EventKind {
+            public Standby {
+                value = StandbyEvent.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(24);
+                StandbyEvent.CODEC.write(out, this.value);
             }
         }
     }
@@ -8465,6 +8479,7 @@ public final class Wire {
                 case 64 -> new FirmQuote(FirmQuoteInstruction.CODEC.read(in));
                 case 65 -> new Approvals(ApprovalsInstruction.CODEC.read(in));
                 case 66 -> new PaymentOrder(PaymentOrderInstruction.CODEC.read(in));
+                case 67 -> new Standby(StandbyInstruction.CODEC.read(in));
                 default -> throw Decoder.unknownTag("Instruction", tag);
             };
         }
@@ -9683,6 +9698,19 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(66);
                 PaymentOrderInstruction.CODEC.write(out, this.value);
+            }
+        }
+
+        /** An instruction of <code>standby</code>. */
+        record Standby(StandbyInstruction value) implements Instruction {
+            public Standby {
+                value = StandbyInstruction.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(67);
+                StandbyInstruction.CODEC.write(out, this.value);
             }
         }
     }
@@ -16007,6 +16035,7 @@ public final class Wire {
                 case 125 -> new FirmQuote(FirmQuoteRefusal.CODEC.read(in));
                 case 126 -> new Approvals(ApprovalsRefusal.CODEC.read(in));
                 case 127 -> new PaymentOrder(PaymentOrderRefusal.CODEC.read(in));
+                case 128 -> new Standby(StandbyRefusal.CODEC.read(in));
                 default -> throw Decoder.unknownTag("RefusalReason", tag);
             };
         }
@@ -17811,6 +17840,19 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(127);
                 PaymentOrderRefusal.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>standby</code>. */
+        record Standby(StandbyRefusal value) implements RefusalReason {
+            public Standby {
+                value = StandbyRefusal.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(128);
+                StandbyRefusal.CODEC.write(out, this.value);
             }
         }
     }
@@ -20211,6 +20253,213 @@ public final class Wire {
         }
     }
 
+    /** There are none. */
+    public enum StandbyEvent implements Encodable {
+        ;
+
+        public static final Codec<StandbyEvent> CODEC = Codec.of(StandbyEvent::read);
+
+        private static StandbyEvent read(Decoder in) {
+            int tag = in.tag();
+            throw Decoder.unknownTag("StandbyEvent", tag);
+        }
+
+        private final int tag;
+
+        StandbyEvent(int tag) {
+            this.tag = tag;
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.integer(tag);
+        }
+    }
+
+    /** An instruction. */
+    public sealed interface StandbyInstruction extends Encodable {
+        Codec<StandbyInstruction> CODEC = Codec.of(StandbyInstruction::read);
+
+        private static StandbyInstruction read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new Set(InstitutionCode.CODEC.read(in), Codecs.option(StandbyRegistration.CODEC).read(in));
+                case 1 -> new TakeOver(InstitutionCode.CODEC.read(in), Codecs.U64.read(in));
+                default -> throw Decoder.unknownTag("StandbyInstruction", tag);
+            };
+        }
+
+        /** Registers or replaces the institution's standby, or removes it. The operator signs. */
+        record Set(InstitutionCode by, Optional<StandbyRegistration> standby) implements StandbyInstruction {
+            public Set {
+                by = InstitutionCode.CODEC.check("by", by);
+                standby = Codecs.option(StandbyRegistration.CODEC).check("standby", standby);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+                InstitutionCode.CODEC.write(out, this.by);
+                Codecs.option(StandbyRegistration.CODEC).write(out, this.standby);
+            }
+        }
+
+        /**
+         * Swaps the institution's candidate with its standby's. It is valid only in <code>epoch</code>, so a delayed
+         * transaction cannot undo a later take-over. The standby's vote key signs.
+         */
+        record TakeOver(InstitutionCode by, long epoch) implements StandbyInstruction {
+            public TakeOver {
+                by = InstitutionCode.CODEC.check("by", by);
+                epoch = Codecs.U64.check("epoch", epoch);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+                InstitutionCode.CODEC.write(out, this.by);
+                Codecs.U64.write(out, this.epoch);
+            }
+        }
+    }
+
+    /** Why an instruction is refused. */
+    public sealed interface StandbyRefusal extends Encodable {
+        Codec<StandbyRefusal> CODEC = Codec.of(StandbyRefusal::read);
+
+        private static StandbyRefusal read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new NoStandby(InstitutionCode.CODEC.read(in));
+                case 1 -> new LinkKeyNotProved();
+                case 2 -> new WrongEpoch(Codecs.U64.read(in));
+                case 3 -> new Repeated(Codecs.U64.read(in));
+                default -> throw Decoder.unknownTag("StandbyRefusal", tag);
+            };
+        }
+
+        /** This institution has no standby. */
+        record NoStandby(InstitutionCode value) implements StandbyRefusal {
+            public NoStandby {
+                value = InstitutionCode.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+                InstitutionCode.CODEC.write(out, this.value);
+            }
+        }
+
+        /** The link key's proof of possession is missing or invalid. */
+        record LinkKeyNotProved() implements StandbyRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+            }
+        }
+
+        /** The take-over does not name the current epoch, which is this one. */
+        record WrongEpoch(long value) implements StandbyRefusal {
+            public WrongEpoch {
+                value = Codecs.U64.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+                Codecs.U64.write(out, this.value);
+            }
+        }
+
+        /** The institution has already had a take-over in this epoch. */
+        record Repeated(long value) implements StandbyRefusal {
+            public Repeated {
+                value = Codecs.U64.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(3);
+                Codecs.U64.write(out, this.value);
+            }
+        }
+    }
+
+    /**
+     * The keys with which a standby is registered.
+     *
+     * @param linkKey The key under which the second machine connects to peers.
+     * @param linkProof The link key's proof of possession. It may be absent if that key is already registered.
+     * @param candidate The standby's vote key and reveal chain.
+     */
+    public record StandbyRegistration(
+            PublicKey linkKey,
+            Optional<Signature> linkProof,
+            Candidate candidate) implements Encodable {
+        public static final Codec<StandbyRegistration> CODEC = Codec.of(StandbyRegistration::read);
+
+        private static StandbyRegistration read(Decoder in) {
+            return new StandbyRegistration(
+                    PublicKey.CODEC.read(in),
+                    Codecs.option(Signature.CODEC).read(in),
+                    Candidate.CODEC.read(in));
+        }
+
+        public StandbyRegistration {
+            linkKey = PublicKey.CODEC.check("linkKey", linkKey);
+            linkProof = Codecs.option(Signature.CODEC).check("linkProof", linkProof);
+            candidate = Candidate.CODEC.check("candidate", candidate);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            PublicKey.CODEC.write(out, this.linkKey);
+            Codecs.option(Signature.CODEC).write(out, this.linkProof);
+            Candidate.CODEC.write(out, this.candidate);
+        }
+    }
+
+    /**
+     * A standby. The entry stays when its institution is suspended or removed, and then has no effect.
+     *
+     * @param linkKey The key under which the second machine connects to peers. A take-over does not change it.
+     * @param candidate The vote key and reveal chain of the machine that can take over.
+     * @param isSwapped Whether take-overs have left the candidacy with the machine that has the link key.
+     * @param tookOver The epoch of the last take-over.
+     */
+    public record StandbyState(
+            PublicKey linkKey,
+            Candidate candidate,
+            boolean isSwapped,
+            Optional<Long> tookOver) implements Encodable {
+        public static final Codec<StandbyState> CODEC = Codec.of(StandbyState::read);
+
+        private static StandbyState read(Decoder in) {
+            return new StandbyState(
+                    PublicKey.CODEC.read(in.version(1)),
+                    Candidate.CODEC.read(in),
+                    Codecs.BOOL.read(in),
+                    Codecs.option(Codecs.U64).read(in));
+        }
+
+        public StandbyState {
+            linkKey = PublicKey.CODEC.check("linkKey", linkKey);
+            candidate = Candidate.CODEC.check("candidate", candidate);
+            isSwapped = Codecs.BOOL.check("isSwapped", isSwapped);
+            tookOver = Codecs.option(Codecs.U64).check("tookOver", tookOver);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.octet(1);
+            PublicKey.CODEC.write(out, this.linkKey);
+            Candidate.CODEC.write(out, this.candidate);
+            Codecs.BOOL.write(out, this.isSwapped);
+            Codecs.option(Codecs.U64).write(out, this.tookOver);
+        }
+    }
+
     /** What to do with a standing order. */
     public sealed interface StandingOrderAction extends Encodable {
         Codec<StandingOrderAction> CODEC = Codec.of(StandingOrderAction::read);
@@ -20646,6 +20895,7 @@ public final class Wire {
                 case 50 -> new FirmQuote(FirmQuoteKey.CODEC.read(in));
                 case 51 -> new Approvals(ApprovalsKey.CODEC.read(in));
                 case 52 -> new PaymentOrder(PaymentOrderKey.CODEC.read(in));
+                case 53 -> new Standby(InstitutionCode.CODEC.read(in));
                 default -> throw Decoder.unknownTag("StateKey", tag);
             };
         }
@@ -21330,6 +21580,19 @@ public final class Wire {
                 PaymentOrderKey.CODEC.write(out, this.value);
             }
         }
+
+        /** Of <code>standby</code>. */
+        record Standby(InstitutionCode value) implements StateKey {
+            public Standby {
+                value = InstitutionCode.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(53);
+                InstitutionCode.CODEC.write(out, this.value);
+            }
+        }
     }
 
     /**
@@ -21431,6 +21694,7 @@ public final class Wire {
                 case 50 -> new FirmQuote(FirmQuoteState.CODEC.read(in));
                 case 51 -> new Approvals(ApprovalsState.CODEC.read(in));
                 case 52 -> new PaymentOrder(PaymentOrderState.CODEC.read(in));
+                case 53 -> new Standby(StandbyState.CODEC.read(in));
                 default -> throw Decoder.unknownTag("StateValue", tag);
             };
         }
@@ -22121,6 +22385,19 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(52);
                 PaymentOrderState.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>standby</code>. */
+        record Standby(StandbyState value) implements StateValue {
+            public Standby {
+                value = StandbyState.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(53);
+                StandbyState.CODEC.write(out, this.value);
             }
         }
     }
