@@ -58,7 +58,7 @@ pub(crate) async fn each(
     loop {
         let page = when_indexed(|| client.fetch::<BookingPage>(BOOKINGS, &query)).await?;
         progress.advance(page.bookings.len() as u64);
-        // A backfill may close the gap after the first pages have passed over it.
+        // A backfill may add the missing blocks after the first pages were read without them.
         missing = missing.max(page.missing_through.map(|height| height.0));
         query.after = page.next;
         if !page.bookings.into_iter().all(&mut take) || query.after.is_none() {

@@ -52,7 +52,7 @@ impl NetworkHandle {
         self.roster.send_modify(|roster| roster.replicas = replicas);
     }
 
-    /// What is known of each listed replica.
+    /// The state of each listed replica.
     pub fn replicas(&self) -> Vec<PeerState> {
         self.link().shared.replicas.all().iter().map(|record| record.state()).collect()
     }

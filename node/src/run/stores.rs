@@ -36,7 +36,7 @@ impl Stores {
         disk_monitor::check_room(&config.data).map_err(said)?;
         // Checked before anything is bound to its chain for good.
         let founding = if ChainStore::is_there(&config.data)? { None } else { Some(read_genesis(config)?) };
-        // The journal is read first: nothing below contradicts it. Whoever is no validator yet may be elected.
+        // Read the journal first, so that nothing below contradicts it. A node outside the set may be elected later.
         journal::prepare(config)?;
         journal::check_role(config, identity)?;
         let may_vote = identity.me.is_some() || VoteJournal::is_expected(&config.journal_directory());

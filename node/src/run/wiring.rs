@@ -43,7 +43,7 @@ const STATUS_EVERY: Duration = Duration::from_secs(1);
 /// How long the threads get to end.
 const END_PATIENCE: Duration = Duration::from_secs(20);
 
-/// What has to be ended.
+/// The parts of a running node that a shutdown must stop.
 pub(super) struct Running {
     pub(super) shared: Arc<NodeContext>,
     events: std::sync::mpsc::SyncSender<Event>,

@@ -86,7 +86,7 @@ pub(crate) struct World {
     pub(crate) batches: BatchStore,
     pub(crate) epoch: EpochInForce,
     pub(crate) turns: Turns,
-    /// Whoever does not know them can make blocks, but no certificates.
+    /// Without the vote keys, the chain gets blocks but no certificates.
     pub(crate) knows_vote_keys: bool,
     /// Whether executed ids are stored where nobody looks for them.
     pub(crate) hides_ids: bool,
