@@ -61,7 +61,8 @@ impl Filter {
                     let envelope = json!({
                         "specversion": "1.0", "id": id, "source": format!("urn:syndic:{chain}"), "type": kind,
                         "subject": account.to_string(), "time": time.map(|time| format!("{time:.3}")),
-                        "cursor": event.cursor, "datacontenttype": "application/json", "data": data,
+                        "cursor": event.cursor, "kinds": event.kinds.join(" "),
+                        "datacontenttype": "application/json", "data": data,
                     });
                     selected.push(CloudEvent { id, account, json: envelope.to_string() });
                 }
@@ -146,6 +147,12 @@ mod tests {
         for (kind, places) in [("payout", &[0, 1, 2, 3][..]), ("payout-chunk", &[0, 1, 2, 3, 4]), ("transfer", &[])] {
             assert_eq!(ids(&Filter { kinds: vec![kind.into()], ..Filter::default() }), of(places), "{kind}");
         }
+    }
+
+    #[test]
+    fn a_booking_names_the_instructions_of_its_transaction() {
+        let first: Value = serde_json::from_str(&Filter::default().select("c", &[event(None)])[0].json).unwrap();
+        assert_eq!([&first["kinds"], &first["data"]["kind"]], ["payout-chunk", "payout"]);
     }
 
     #[test]

@@ -3,6 +3,7 @@
 use crate::cloud_event::{EventType, Filter};
 use crate::cursor::Start;
 use crate::error::{Context, Error};
+use crate::kinds;
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::SocketAddr;
@@ -138,6 +139,12 @@ impl Config {
         if names.is_empty() {
             return Err(Error::new("there is no sink: add a [[webhook]], [[kafka]] or [[postgres]] table"));
         }
+        for own in &self.webhook {
+            kinds::check(&own.filter()).context(format_args!("webhook {}", own.name))?;
+        }
+        for own in &self.kafka {
+            kinds::check(&own.filter()).context(format_args!("kafka {}", own.name))?;
+        }
         Ok(())
     }
 
@@ -176,6 +183,7 @@ mod tests {
             (format!("{HOOK}acounts = []"), "unknown field `acounts`"),
             (format!("{HOOK}accounts = ['YZ00-1']"), "check digits"),
             (format!("{HOOK}types = ['credit']"), "org.syndic.booking.credit"),
+            (format!("{HOOK}kinds = ['direct_debit']"), "webhook shop: `kinds` has the unknown kind"),
             (format!("{HOOK}after = '17'"), "HEIGHT:POSITION"),
             (format!("{HOOK}concurrency = 0"), "nonzero"),
         ] {

@@ -1,9 +1,11 @@
 //! The loop of one sink: read events after its cursor, deliver them, and after any failure begin again at the cursor.
 
+use crate::cloud_event::Filter;
 use crate::cursor::{Position, Start};
 use crate::error::Error;
 use crate::metrics::Progress;
 use crate::nodes::Nodes;
+use crate::scope;
 use crate::sinks::{Backoff, Sink};
 use std::time::Duration;
 use syndic_client::api::event::{Event, EventsQuery};
@@ -18,9 +20,21 @@ const LINGER: Duration = Duration::from_millis(50);
 /// After this long without an event, the node is asked whether it is healthy.
 const SILENCE: Duration = Duration::from_secs(15);
 
+const ADVICE_ON_GAP: &str = "Nothing was skipped. Add a node with the full history to `nodes`, or accept the gap: for a \
+    webhook or Kafka, run `syndic-bridge replay --after now`; for PostgreSQL, use a new `schema` with `after = \"now\"`";
+const ADVICE_ON_FILTER: &str =
+    "Nothing was skipped. Correct `institutions` and `accounts`, or use a credential with a wider scope";
+
+/// The events that a sink gets.
+pub(crate) struct Source {
+    pub(crate) nodes: Nodes,
+    pub(crate) start: Start,
+    pub(crate) filter: Filter,
+}
+
 enum Interruption {
-    /// The node does not have the events after the cursor.
-    CursorUnavailable(Error),
+    /// The node cannot send the events that the sink needs. The advice applies if no node can.
+    Unavailable(Error, &'static str),
     Other(Error),
 }
 
@@ -31,41 +45,47 @@ impl From<Error> for Interruption {
 }
 
 /// Returns only when no node has the events that the sink needs next.
-pub(crate) async fn follow(mut sink: impl Sink, start: Start, nodes: Nodes, progress: Progress) -> Error {
+pub(crate) async fn follow(mut sink: impl Sink, source: Source, progress: Progress) -> Error {
     let (mut backoff, mut unavailable, mut turn) = (Backoff::default(), 0, 0usize);
-    loop {
+    let reason = loop {
         let mut has_delivered = false;
-        let Err(interruption) = run(&mut sink, &start, (&nodes, turn), &progress, &mut has_delivered).await;
+        let Err(interruption) = run(&mut sink, &source, turn, &progress, &mut has_delivered).await;
         if has_delivered {
             (backoff, unavailable) = (Backoff::default(), 0);
         }
-        let (Interruption::CursorUnavailable(error) | Interruption::Other(error)) = &interruption;
-        progress.failed(error);
-        unavailable = if matches!(interruption, Interruption::CursorUnavailable(_)) { unavailable + 1 } else { 0 };
-        if unavailable == nodes.count() {
-            let advice = "Nothing was skipped. Add a node with the full history to `nodes`, or accept the gap: for a webhook \
-                 or Kafka, run `syndic-bridge replay --after now`; for PostgreSQL, use a new `schema` with `after = \"now\"`";
-            let stopped = Error::new(format!("the sink {} has stopped: {error}. {advice}", progress.name));
-            tracing::error!("{stopped}");
-            return stopped;
+        match interruption {
+            Interruption::Unavailable(error, advice) => {
+                progress.failed(&error);
+                unavailable += 1;
+                if unavailable == source.nodes.count() {
+                    break format!("{error}. {advice}");
+                }
+            }
+            Interruption::Other(error) => {
+                progress.failed(&error);
+                unavailable = 0;
+            }
         }
         turn = turn.wrapping_add(1);
         backoff.wait().await;
-    }
+    };
+    let stopped = Error::new(format!("the sink {} has stopped: {reason}", progress.name));
+    tracing::error!("{stopped}");
+    stopped
 }
 
 async fn run<S: Sink>(
     sink: &mut S,
-    start: &Start,
-    (nodes, turn): (&Nodes, usize),
+    source: &Source,
+    turn: usize,
     progress: &Progress,
     has_delivered: &mut bool,
 ) -> Result<std::convert::Infallible, Interruption> {
-    let client = nodes.client(turn)?;
+    let client = source.nodes.client(turn)?;
     let mut position = match sink.resume().await? {
         Some(position) => position,
         None => {
-            let position = Position::at(start, &client).await?;
+            let position = Position::at(&source.start, &client).await?;
             // A start that the node cannot serve is not stored, so that correcting `after` is enough.
             open(&client, &position).await?;
             sink.begin(&position, &client, progress).await?;
@@ -74,6 +94,7 @@ async fn run<S: Sink>(
     };
     progress.resumed(position.height());
     let mut events = open(&client, &position).await?;
+    check_filter(&client, &source.filter, &progress.name).await?;
     loop {
         let batch = next_batch(&client, &mut events, S::BATCH_MAX).await?;
         position.cursor = batch.last().map_or(position.cursor, |event| event.cursor.clone());
@@ -81,6 +102,20 @@ async fn run<S: Sink>(
         progress.reached(position.height());
         *has_delivered = true;
     }
+}
+
+/// A filter that matches nothing would move the cursor past every event.
+async fn check_filter(client: &Client, filter: &Filter, sink: &str) -> Result<(), Interruption> {
+    let unmatched = scope::unmatched(filter, client).await.map_err(Error::from)?;
+    let reasons = unmatched.reasons.join("; ");
+    if unmatched.is_all {
+        let error = Error::new(format!("the filter can match no event: {reasons}"));
+        return Err(Interruption::Unavailable(error, ADVICE_ON_FILTER));
+    }
+    if !reasons.is_empty() {
+        tracing::warn!("{sink}: a part of the filter can match no event: {reasons}");
+    }
+    Ok(())
 }
 
 async fn open<'a>(client: &'a Client, position: &Position) -> Result<Events<'a>, Interruption> {
@@ -92,7 +127,7 @@ async fn open<'a>(client: &'a Client, position: &Position) -> Result<Events<'a>,
         Err(ClientError::Problem(problem)) if problem.code == ProblemKind::NotFound => {
             let (node, cursor) = (client.node(), &position.cursor);
             let message = format!("the node {node} cannot resume after the cursor {cursor}: {}", problem.detail);
-            Err(Interruption::CursorUnavailable(Error::new(message)))
+            Err(Interruption::Unavailable(Error::new(message), ADVICE_ON_GAP))
         }
         Err(error) => Err(Error::from(error).into()),
     }

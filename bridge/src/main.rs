@@ -8,16 +8,19 @@ mod config;
 mod cursor;
 mod error;
 mod follow;
+mod kinds;
 mod metrics;
 mod nodes;
+mod scope;
 mod sinks;
 
 use base64::Engine;
 use clap::{CommandFactory, Parser, Subcommand};
+use cloud_event::Filter;
 use config::Config;
 use cursor::{CursorFiles, Position, Start};
 use error::{Context, Error};
-use follow::follow;
+use follow::{Source, follow};
 use metrics::Metrics;
 use nodes::Nodes;
 use sinks::{kafka::Kafka, postgres, postgres::Mirror, webhook::Webhook};
@@ -68,6 +71,8 @@ enum Command {
         #[arg(long, value_name = "CURSOR")]
         after: Start,
     },
+    /// Print the values that a sink's `kinds` accepts
+    Kinds,
     /// Print a new secret for signing webhooks
     Secret,
     /// Print the SQL that creates the tables of the PostgreSQL mirror
@@ -97,6 +102,7 @@ async fn main() -> ExitCode {
     let result = match command {
         Command::Run { config } => run(&config).await,
         Command::Replay { config, sink, after } => replay(&config, &sink, &after).await,
+        Command::Kinds => print(&kind_list()),
         Command::Secret => new_secret().and_then(|secret| print(&secret)),
         Command::Schema => print(postgres::SCHEMA.trim_end()),
         Command::Completions { shell } => {
@@ -120,6 +126,11 @@ fn print(text: &str) -> Result<(), Error> {
     writeln!(std::io::stdout(), "{text}").context("cannot write to standard output")
 }
 
+fn kind_list() -> String {
+    let instructions = Vec::from_iter(kinds::of_instructions()).join("\n  ");
+    format!("Kinds of bookings:\n  {}\nKinds of instructions:\n  {instructions}", kinds::OF_BOOKINGS.join("\n  "))
+}
+
 fn new_secret() -> Result<String, Error> {
     let mut bytes = [0; 32];
     getrandom::fill(&mut bytes).map_err(|error| Error::new(format!("cannot get random bytes: {error}")))?;
@@ -132,16 +143,17 @@ async fn run(path: &Path) -> Result<(), Error> {
     let mut sinks = JoinSet::new();
     // No task starts before every sink is known to be usable.
     let mut tasks: Vec<futures::future::BoxFuture<'static, Error>> = Vec::new();
+    let source = |start: &Start, filter: Filter| Source { nodes: nodes.clone(), start: start.clone(), filter };
     for own in &config.webhook {
         let sink = Webhook::new(own, cursors.of(&own.name))?;
-        tasks.push(Box::pin(follow(sink, own.after.clone(), nodes.clone(), metrics.of(&own.name))));
+        tasks.push(Box::pin(follow(sink, source(&own.after, own.filter()), metrics.of(&own.name))));
     }
     for own in &config.kafka {
         let sink = Kafka::new(own, cursors.of(&own.name))?;
-        tasks.push(Box::pin(follow(sink, own.after.clone(), nodes.clone(), metrics.of(&own.name))));
+        tasks.push(Box::pin(follow(sink, source(&own.after, own.filter()), metrics.of(&own.name))));
     }
     for own in &config.postgres {
-        tasks.push(Box::pin(follow(Mirror::new(own)?, own.after.clone(), nodes.clone(), metrics.of(&own.name))));
+        tasks.push(Box::pin(follow(Mirror::new(own)?, source(&own.after, Filter::default()), metrics.of(&own.name))));
     }
     if let Some(address) = config.metrics {
         metrics.serve(address, nodes).await?;
