@@ -2,6 +2,7 @@
 
 mod checks;
 mod messages;
+mod results;
 mod service;
 mod submit;
 
@@ -32,6 +33,7 @@ use std::time::Duration;
 use syndic_api_schema::problem::{PROBLEM_MEDIA_TYPE, Problem, ProblemKind};
 use syndic_grpc::ledger_server::{LedgerServer, SERVICE_NAME};
 use syndic_grpc::payment_checks_server::PaymentChecksServer;
+use syndic_grpc::submissions_server::SubmissionsServer;
 use syndic_types::transaction::TRANSACTION_BYTES_MAX;
 use tokio::sync::Semaphore;
 use tonic::Status;
@@ -47,6 +49,7 @@ const PROBE_DEADLINE: Duration = Duration::from_secs(5);
 const HEALTH_INTERVAL: Duration = Duration::from_secs(1);
 
 const CHECK_KEYS: &str = "/syndic.v1.PaymentChecks/CheckKeys";
+const SUBMISSIONS_SUBMIT: &str = "/syndic.v1.Submissions/Submit";
 const HEALTH_WATCH: &str = "/grpc.health.v1.Health/Watch";
 const REFLECTION: &str = "/grpc.reflection.v1.ServerReflection/ServerReflectionInfo";
 const REFLECTION_ALPHA: &str = "/grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo";
@@ -64,7 +67,9 @@ pub(crate) const METHODS: &[(&str, Rule)] = &[
 fn rule_of(_: &Method, route: &str) -> Option<Rule> {
     let standard = matches!(route, REFLECTION | REFLECTION_ALPHA | HEALTH_WATCH).then_some(Rule(Read, Open, Private));
     let checks = (route == CHECK_KEYS).then_some(Rule(Read, Scoped, Private));
-    METHODS.iter().find(|(path, _)| *path == route).map(|(_, rule)| *rule).or(checks).or(standard)
+    let submissions =
+        matches!(route, SUBMISSIONS_SUBMIT | syndic_grpc::SUBMISSIONS_STREAM).then_some(Rule(Submit, Scoped, Private));
+    METHODS.iter().find(|(path, _)| *path == route).map(|(_, rule)| *rule).or(checks).or(submissions).or(standard)
 }
 
 pub(crate) async fn router(api: Arc<Api>, listener: Listener) -> io::Result<Router> {
@@ -82,11 +87,15 @@ pub(crate) async fn router(api: Arc<Api>, listener: Listener) -> io::Result<Rout
     let probes = from_fn_with_state(Arc::new(Semaphore::new(PROBES_MAX)), bound_probes);
     let (access, shared) = (api.access.clone(), api.shared.clone());
     let checks = PaymentChecksServer::new(checks::Service(api.clone())).max_decoding_message_size(BODY_BYTES_MAX);
+    let submissions =
+        SubmissionsServer::new(service::Service(api.clone())).max_decoding_message_size(MESSAGE_BYTES_MAX);
     let ledger = LedgerServer::new(service::Service(api)).max_decoding_message_size(MESSAGE_BYTES_MAX);
     let rules: Rules = rule_of;
     let methods = METHODS.iter().fold(Router::new(), |router, (path, _)| router.route_service(path, ledger.clone()));
     Ok(methods
         .route_service(CHECK_KEYS, checks)
+        .route_service(SUBMISSIONS_SUBMIT, submissions.clone())
+        .route_service(syndic_grpc::SUBMISSIONS_STREAM, submissions)
         .route_service(REFLECTION, reflection.max_decoding_message_size(SMALL_MESSAGE_BYTES_MAX))
         .route_service(REFLECTION_ALPHA, reflection_alpha.max_decoding_message_size(SMALL_MESSAGE_BYTES_MAX))
         .route_service(HEALTH_WATCH, health.clone())

@@ -8,6 +8,9 @@ pub const PROBLEM_TRAILER: &str = "syndic-problem-bin";
 
 /// The path of the method `SubmitStream`.
 pub const SUBMIT_STREAM: &str = "/syndic.v1.Ledger/SubmitStream";
+/// The path of the method `SubmitStream` of the service `Submissions`. Internal to Syndic's crates.
+#[doc(hidden)]
+pub const SUBMISSIONS_STREAM: &str = "/syndic.v1.Submissions/SubmitStream";
 /// The path of the method `StreamEvents`.
 pub const STREAM_EVENTS: &str = "/syndic.v1.Ledger/StreamEvents";
 

@@ -286,7 +286,7 @@ impl Lease {
 }
 
 fn is_grpc_stream(path: &str) -> bool {
-    matches!(path, syndic_grpc::SUBMIT_STREAM | syndic_grpc::STREAM_EVENTS)
+    matches!(path, syndic_grpc::SUBMIT_STREAM | syndic_grpc::SUBMISSIONS_STREAM | syndic_grpc::STREAM_EVENTS)
 }
 
 fn no_credential() -> Failure {

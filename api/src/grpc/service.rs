@@ -1,4 +1,4 @@
-//! The methods of the gRPC service.
+//! The methods of the gRPC services `Ledger` and `Submissions`.
 
 use super::{messages, submit};
 use crate::access::caller::{Caller, forbidden, unauthenticated};
@@ -21,9 +21,10 @@ use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::text::AccountText;
 use syndic_api_schema::transaction::BATCH_SUBMIT_MAX;
 use syndic_grpc::ledger_server::Ledger;
+use syndic_grpc::submissions_server::Submissions;
 use syndic_grpc::{
     Balance, Balances, Event, GetBalancesRequest, GetHistoryRequest, GetOutcomeRequest, History, Outcome,
-    StreamEventsRequest, SubmitRequest,
+    StreamEventsRequest, SubmitRequest, SubmitResult,
 };
 use syndic_types::instruction::Actor;
 use syndic_types::numbers::Timestamp;
@@ -34,6 +35,8 @@ use tonic::{Request, Response, Status, Streaming};
 const GROUPS_MAX: usize = 8;
 /// The messages of one stream that wait for the client.
 const UNREAD_MAX: usize = 64;
+
+type Streamed<T> = BoxStream<'static, Result<T, Status>>;
 
 pub(super) struct Service(pub(super) Arc<Api>);
 
@@ -80,12 +83,15 @@ fn while_admitted<T: Send + 'static>(
     next.boxed()
 }
 
-#[tonic::async_trait]
-impl Ledger for Service {
-    type SubmitStreamStream = BoxStream<'static, Result<Outcome, Status>>;
-    type StreamEventsStream = BoxStream<'static, Result<Event, Status>>;
+fn outcome_of(result: SubmitResult) -> Outcome {
+    result.outcome.unwrap_or_default()
+}
 
-    async fn submit(&self, request: Request<SubmitRequest>) -> Result<Response<Outcome>, Status> {
+#[tonic::async_trait]
+impl Submissions for Service {
+    type SubmitStreamStream = Streamed<SubmitResult>;
+
+    async fn submit(&self, request: Request<SubmitRequest>) -> Result<Response<SubmitResult>, Status> {
         let caller: Caller = admitted(&request)?;
         let submitted = match submit::submit(&self.0, &caller, vec![request.into_inner()]).await?.pop() {
             Some(Err((_, failure))) if failure.0.code != ProblemKind::RefusedDryRun => return Err(failure.into()),
@@ -99,7 +105,7 @@ impl Ledger for Service {
     async fn submit_stream(
         &self,
         request: Request<Streaming<SubmitRequest>>,
-    ) -> Result<Response<Self::SubmitStreamStream>, Status> {
+    ) -> Result<Response<Streamed<SubmitResult>>, Status> {
         let lease: Lease = admitted(&request)?;
         let (api, renewed) = (self.0.clone(), lease.clone());
         let groups = request.into_inner().try_ready_chunks(BATCH_SUBMIT_MAX).flat_map(|group| {
@@ -137,6 +143,23 @@ impl Ledger for Service {
         });
         let outcomes = groups.map_ok(|outcomes| stream::iter(outcomes).map(Ok)).try_flatten();
         Ok(Response::new(while_admitted(&self.0, &lease, outcomes.boxed())))
+    }
+}
+
+#[tonic::async_trait]
+impl Ledger for Service {
+    type SubmitStreamStream = Streamed<Outcome>;
+    type StreamEventsStream = Streamed<Event>;
+
+    async fn submit(&self, request: Request<SubmitRequest>) -> Result<Response<Outcome>, Status> {
+        Ok(Submissions::submit(self, request).await?.map(outcome_of))
+    }
+
+    async fn submit_stream(
+        &self,
+        request: Request<Streaming<SubmitRequest>>,
+    ) -> Result<Response<Streamed<Outcome>>, Status> {
+        Ok(Submissions::submit_stream(self, request).await?.map(|results| results.map_ok(outcome_of).boxed()))
     }
 
     async fn get_outcome(&self, request: Request<GetOutcomeRequest>) -> Result<Response<Outcome>, Status> {

@@ -1,16 +1,21 @@
 //! Submitting transactions in groups, each with a result of its own, and waiting for their outcomes.
 
-use super::messages;
-use crate::access::caller::Caller;
+use super::results;
+use crate::access::caller::{Caller, Scope};
 use crate::query::Api;
+use crate::query::bookings::BookingReader;
 use crate::query::outcome::{Asked, Found};
+use crate::routes::paid_orders::{OrderReader, Orders};
+use crate::routes::transactions::answer::StatusAnswer;
 use crate::server::error::Failure;
 use std::sync::Arc;
 use std::time::Duration;
+use syndic_api_schema::refusal::ORDER_REPEATED;
 use syndic_api_schema::transaction::{TransactionState, TransactionStatus};
-use syndic_grpc::{Outcome, SubmitRequest};
+use syndic_grpc::{SubmitRequest, SubmitResult};
 use syndic_ledger::SkipReason;
 use syndic_node_core::mempool::submit::SubmitError;
+use syndic_types::numbers::Height;
 use syndic_types::transaction::{SignedTransaction, TransactionId};
 
 /// How long a call waits for an outcome before it answers `unknown`.
@@ -30,30 +35,37 @@ pub(super) async fn submit(
     let (checker, checked_for) = (Arc::clone(api), caller.clone());
     // The work goes on if the client hangs up, so it keeps its place until it is done.
     let check = move || {
-        let (mut results, mut accepted) = (Vec::new(), Vec::new());
+        let (mut results, mut accepted, mut orders) = (Vec::new(), Vec::new(), Vec::new());
         for request in requests {
             let checked = check(&checker, &checked_for, &request.transaction);
             results.push(checked.map(|(asked, signed)| {
+                orders.push(Orders::of(&signed.content.instructions));
                 accepted.push(Ok(signed));
                 asked
             }));
         }
-        (results, accepted, place)
+        (results, accepted, orders, place)
     };
-    let (mut results, accepted, place) = tokio::task::spawn_blocking(check)
+    let (mut results, accepted, orders, place) = tokio::task::spawn_blocking(check)
         .await
         .map_err(|_| Failure::failed("the node failed to decode the transactions"))?;
     let verdicts = api.shared.submitter.submit_all(accepted, place).await;
     let places = results.iter().enumerate().filter_map(|(place, result)| Some((place, *result.as_ref().ok()?)));
-    let errors: Vec<_> = places.zip(verdicts).filter_map(|(asked, verdict)| Some((asked, verdict.err()?))).collect();
+    let errors: Vec<_> =
+        places.zip(orders).zip(verdicts).filter_map(|(asked, verdict)| Some((asked, verdict.err()?))).collect();
     if errors.is_empty() {
         return Ok(results);
     }
     let scope = caller.scope.clone();
     api.long_read(move |api| {
-        for ((place, asked), error) in errors {
+        let mut reader = OrderReader::new(api);
+        for (((place, asked), orders), error) in errors {
             if let Some(result) = results.get_mut(place).filter(|_| !has_outcome(api, asked, &error)) {
-                *result = Err((Some(asked.0), Failure::from(scope.refusal(error)).with_instance(asked.0)));
+                let mut failure = Failure::from(scope.refusal(error)).with_instance(asked.0);
+                if let Some(refusal) = &mut failure.0.refusal {
+                    reader.explain(&scope, refusal, &orders);
+                }
+                *result = Err((Some(asked.0), failure));
             }
         }
         Ok(results)
@@ -84,12 +96,30 @@ fn has_outcome(api: &Api, asked: Asked, error: &SubmitError) -> bool {
     }
 }
 
-/// The outcomes, in the same order.
+fn repeats_order(status: &TransactionStatus) -> bool {
+    status.refusal.as_ref().is_some_and(|refusal| refusal.code == ORDER_REPEATED)
+}
+
+/// Adds how the earlier payment differs to each receipt of a repeated order.
+fn explain_repeats(api: &Api, scope: &Scope, statuses: &mut [TransactionStatus]) -> Result<(), Failure> {
+    let (mut contents, mut reader) = (BookingReader::new(api), OrderReader::new(api));
+    for status in statuses.iter_mut().filter(|status| repeats_order(status)) {
+        let Some((height, position)) = status.height.zip(status.position) else { continue };
+        let orders =
+            contents.any_at((Height::new(height.0), position), |posted| posted.instructions.map(Orders::of))?;
+        if let Some((refusal, orders)) = status.refusal.as_mut().zip(orders.flatten()) {
+            reader.explain(scope, refusal, &orders);
+        }
+    }
+    Ok(())
+}
+
+/// The results, in the same order.
 pub(super) async fn outcomes(
     api: &Arc<Api>,
     caller: &Caller,
     submitted: Vec<Submitted>,
-) -> Result<Vec<Outcome>, Failure> {
+) -> Result<Vec<SubmitResult>, Failure> {
     let asked: Vec<Asked> = submitted.iter().flatten().copied().collect();
     let mut statuses = api.await_outcomes(&caller.scope, asked.clone(), OUTCOME_WAIT).await?;
     // An answer with very many postings leaves the later outcomes unknown.
@@ -107,10 +137,14 @@ pub(super) async fn outcomes(
         }
         unknown.into_iter().zip(found).for_each(|(status, found)| *status = found);
     }
+    if statuses.iter().any(repeats_order) {
+        let scope = caller.scope.clone();
+        statuses = api.long_read(move |api| explain_repeats(api, &scope, &mut statuses).map(|()| statuses)).await?;
+    }
     let mut statuses = statuses.into_iter();
-    let outcome = |submitted: Submitted| match submitted {
-        Ok(_) => statuses.next().map(messages::outcome),
-        Err((id, failure)) => Some(messages::rejection(id, failure)),
+    let result = |submitted: Submitted| match submitted {
+        Ok(asked) => statuses.next().map(|status| StatusAnswer::of(api, asked, status).map(results::of_status)),
+        Err((id, failure)) => Some(Ok(results::of_rejection(id, failure))),
     };
-    Ok(submitted.into_iter().filter_map(outcome).collect())
+    submitted.into_iter().filter_map(result).collect()
 }

@@ -7,12 +7,14 @@
 //!   that keeps nobody waiting, and no answer has more postings than [`POSTINGS_MAX`].
 
 use super::block_cache::ExecutedBlock;
+use super::history::missing_history;
 use super::{Api, WAITS_MAX};
 use crate::access::caller::Scope;
 use crate::server::error::Failure;
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
+use syndic_api_schema::coverage::MissingHistory;
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::page::WAIT_MILLISECONDS_MAX;
 use syndic_api_schema::transaction::{Posting, Refusal, TransactionState, TransactionStatus};
@@ -119,6 +121,18 @@ impl Api {
             None => false,
         };
         Ok(if is_over { Found::Expired } else { Found::Nothing })
+    }
+
+    /// The missing history that hides the outcome of a transaction which is past its `valid_until`.
+    pub(crate) fn history_hiding(&self, asked: Asked) -> Result<Option<MissingHistory>, Failure> {
+        // The head is read first, as in `find`.
+        let now = self.shared.store.head().timestamp;
+        let is_over = self.validities.get(&asked.0).or(asked.1).is_some_and(|until| now >= until);
+        if is_over && matches!(self.find(asked)?, Found::Nothing) {
+            missing_history(&self.shared.store)
+        } else {
+            Ok(None)
+        }
     }
 
     /// Whether every block that could execute a transaction with this end of validity was executed here, if it is over.

@@ -5,9 +5,11 @@
 use super::openapi::Problems;
 use super::payouts;
 use super::proposals::parameters;
+use crate::access::caller::Scope;
 use crate::query::Api;
 use crate::query::block_cache::ExecutedBlock;
 use crate::query::content::BatchReader;
+use crate::query::key_checks::Question;
 use crate::query::order_keys::{UsedKey, differences, paid_order};
 use crate::query::outcome::postings_of;
 use crate::server::error::{Failure, parsed};
@@ -18,11 +20,12 @@ use std::sync::Arc;
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::order::{PaidOrder, PaidOrderPage};
 use syndic_api_schema::page::BeforeQuery;
+use syndic_api_schema::payment_check::KeyStatus;
 use syndic_api_schema::refusal::ORDER_REPEATED;
 use syndic_api_schema::routes;
 use syndic_api_schema::transaction::{Refusal, TransactionStatus};
-use syndic_node_core::mempool::submit::SubmitError;
 use syndic_types::account::AccountId;
+use syndic_types::families::mandate::{self, Collect, MandateId};
 use syndic_types::families::payment_order::{Details, OrderKind, remittance_digest};
 use syndic_types::families::payout;
 use syndic_types::instruction::{Instruction, Order, Transfer, TransferAmount};
@@ -55,12 +58,25 @@ pub(crate) async fn list_paid_orders(
     api.long_read(move |api| api.paid_orders(payer, before, limit)).await.map(Json)
 }
 
-/// The transfer of a submission that was refused because its order is paid.
-pub(crate) fn repeated_order(error: &SubmitError) -> Option<Transfer> {
-    match error {
-        SubmitError::DryRun { repeated, .. } => repeated.as_deref().cloned(),
-        _ => None,
+/// The instructions of a transaction that have an order key, each with its index.
+#[derive(Default)]
+pub(crate) struct Orders(Vec<(u8, Instruction)>);
+
+impl Orders {
+    pub(crate) fn of(instructions: &[Instruction]) -> Self {
+        let has_order = |instruction: &Instruction| match instruction {
+            Instruction::Transfer(transfer) => transfer.order.is_some(),
+            other => collection_of(other).is_some(),
+        };
+        let indexed = (0..u8::MAX).zip(instructions).filter(|(_, instruction)| has_order(instruction));
+        Self(indexed.map(|(index, instruction)| (index, instruction.clone())).collect())
     }
+}
+
+fn collection_of(instruction: &Instruction) -> Option<(&MandateId, &Collect)> {
+    let Instruction::Mandate(own) = instruction else { return None };
+    let mandate::Instruction::Mandate(id, mandate::Action::Collect(collect)) = &**own else { return None };
+    Some((id, collect))
 }
 
 impl Api {
@@ -103,6 +119,7 @@ impl Api {
     /// Adds the first payment to the answer for a transaction that repeats an order.
     pub(crate) async fn with_first_payment(
         self: &Arc<Self>,
+        scope: &Scope,
         mut answer: Result<TransactionStatus, Failure>,
         content: &Transaction,
     ) -> Result<TransactionStatus, Failure> {
@@ -110,12 +127,10 @@ impl Api {
             Ok(status) => status.refusal.as_mut(),
             Err(failure) => failure.0.refusal.as_mut(),
         };
-        if let Some(refusal) = refusal.filter(|refusal| refusal.code == ORDER_REPEATED)
-            && let Some(Instruction::Transfer(transfer)) = content.instructions.get(usize::from(refusal.instruction))
-        {
-            let (mut explained, transfer) = (refusal.clone(), transfer.clone());
+        if let Some(refusal) = refusal.filter(|refusal| refusal.code == ORDER_REPEATED) {
+            let (mut explained, scope, orders) = (refusal.clone(), scope.clone(), Orders::of(&content.instructions));
             let explain = move |api: &Api| {
-                OrderReader::new(api).explain(&mut explained, &transfer);
+                OrderReader::new(api).explain(&scope, &mut explained, &orders);
                 Ok(explained)
             };
             *refusal = self.long_read(explain).await?;
@@ -185,8 +200,44 @@ impl<'a> OrderReader<'a> {
         Ok(Some(orders.collect()))
     }
 
-    /// Fills in what was paid for the order of a refused transfer and what differs, as far as this node can read it.
-    pub(crate) fn explain(&mut self, refusal: &mut Refusal, transfer: &Transfer) {
+    /// Adds to an `order_repeated` how the earlier payment differs, if the scope has the order's owner and this node can
+    /// read that payment.
+    pub(crate) fn explain(&mut self, scope: &Scope, refusal: &mut Refusal, orders: &Orders) {
+        let refused = orders.0.iter().find(|(index, _)| *index == refusal.instruction);
+        let Some((_, instruction)) = refused.filter(|_| refusal.code == ORDER_REPEATED) else { return };
+        if let Instruction::Transfer(transfer) = instruction
+            && scope.has(transfer.from)
+        {
+            self.explain_transfer(refusal, transfer);
+        } else if let Some((mandate, collect)) = collection_of(instruction)
+            && scope.has(mandate.creditor)
+        {
+            refusal.differs = self.collection_differences(mandate, collect);
+        }
+    }
+
+    fn collection_differences(&self, mandate: &MandateId, collect: &Collect) -> Option<Vec<String>> {
+        let details = Details {
+            counterparty: mandate.payer,
+            collected_for: Some(collect.payee),
+            asset: collect.asset,
+            amount: collect.amount,
+            end_to_end_id: collect.end_to_end_id.clone().unwrap_or_default(),
+            remittance: remittance_digest(collect.remittance.as_ref().map(|text| text.as_str())),
+        };
+        let question = Question::Order {
+            kind: OrderKind::Collection,
+            owner: mandate.creditor,
+            order: collect.order.clone(),
+            details,
+        };
+        let check = self.api.check_keys(&[question], false).ok()?.checks.pop()?;
+        let renamed = |name: String| if name == "counterparty" { "payer".to_owned() } else { name };
+        let is_compared = matches!(check.status, KeyStatus::Same | KeyStatus::Different);
+        is_compared.then(|| check.differs.into_iter().map(renamed).collect())
+    }
+
+    fn explain_transfer(&mut self, refusal: &mut Refusal, transfer: &Transfer) {
         let (Some(order), Ok(snapshot)) = (&transfer.order, self.api.shared.store.snapshot()) else { return };
         let Ok(Some(used)) = paid_order(&snapshot, transfer.from, OrderKind::Payment, order) else { return };
         let first = self.first_payment(transfer.from, order, &used);

@@ -1,8 +1,11 @@
 //! The routes that submit transactions, query their outcomes, and prepare them for clients without the wire codec.
 #![expect(clippy::result_large_err, reason = "the fields of `SubmitError` are public, so its refusal cannot be boxed")]
 
+pub(crate) mod answer;
+
+use self::answer::StatusAnswer;
 use super::openapi::{EncodedTransaction, EncodedTransactions, Problems};
-use super::paid_orders::{OrderReader, repeated_order};
+use super::paid_orders::{OrderReader, Orders};
 use super::returns::returns_of;
 use crate::access::caller::{Caller, Scope};
 use crate::query::Api;
@@ -46,6 +49,9 @@ use utoipa::IntoParams;
 /// 202 is possible even after `valid_until`, because an earlier submission may still be included in a block. The status
 /// is 410 only if the transaction was not executed and never will be. After a 202, resubmit until the outcome is known:
 /// a full block may have skipped the transaction, and nodes do not resubmit it for you.
+///
+/// If the transaction is past its `valid_until` and may be in a block that this node lacks, the 202 also has
+/// `missing_through`, the last missing height as a string, and a `hint`. Resubmit it to an archive node then.
 #[utoipa::path(
     post,
     path = routes::TRANSACTIONS,
@@ -63,7 +69,7 @@ pub(crate) async fn submit_transaction(
     caller: Caller,
     Arguments(query): Arguments<WaitQuery>,
     request: Request,
-) -> Result<(StatusCode, Json<TransactionStatus>), Failure> {
+) -> Result<(StatusCode, Json<StatusAnswer>), Failure> {
     let (parts, body) = request.into_parts();
     let media_type = MediaType::of(&parts.headers)?;
     let body = read_body(&parts, body, BODY_BYTES_MAX).await?;
@@ -96,11 +102,12 @@ pub(crate) async fn submit_transaction(
     };
     // Show the first payment only to a caller with a credential, whose scope covers the payer. An anonymous caller
     // could be anyone who obtained the signed transaction.
-    let answer = if caller.role.is_some() { api.with_first_payment(answer, &content).await } else { answer };
+    let answer =
+        if caller.role.is_some() { api.with_first_payment(&caller.scope, answer, &content).await } else { answer };
     let mut status = answer?;
     status.content = Some(api.content_of(&content));
     let is_known = status.state != TransactionState::Unknown;
-    Ok((if is_known { StatusCode::OK } else { StatusCode::ACCEPTED }, Json(status)))
+    Ok((if is_known { StatusCode::OK } else { StatusCode::ACCEPTED }, Json(StatusAnswer::of(&api, asked, status)?)))
 }
 
 impl Api {
@@ -257,6 +264,10 @@ pub(crate) async fn submit_batch(
     for (id, signed) in &decoded {
         id.zip(signed.as_ref().ok()).inspect(|(id, signed)| api.note_validity(*id, &signed.content));
     }
+    let orders: Vec<Orders> = decoded
+        .iter()
+        .map(|(_, signed)| signed.as_ref().map(|signed| Orders::of(&signed.content.instructions)).unwrap_or_default())
+        .collect();
     let signed = decoded.into_iter().map(|(_, signed)| signed).collect();
     let results = api.shared.submitter.submit_all(signed, place).await;
     let results: Vec<_> =
@@ -265,17 +276,15 @@ pub(crate) async fn submit_batch(
         results.into_iter().map(|(asked, _)| accepted(asked)).collect()
     } else {
         let describe = move |api: &Api| {
-            let mut orders = OrderReader::new(api);
-            let item = |(asked, result): (Option<Asked>, Result<TransactionId, SubmitError>)| {
-                let transfer = result.as_ref().err().and_then(repeated_order);
+            let (mut reader, mut items) = (OrderReader::new(api), Vec::new());
+            for ((asked, result), orders) in results.into_iter().zip(&orders) {
                 let mut item = api.batch_item(asked, result);
-                let refusal = item.problem.as_mut().and_then(|problem| problem.refusal.as_mut());
-                if let Some((refusal, transfer)) = refusal.zip(transfer) {
-                    orders.explain(refusal, &transfer);
+                if let Some(refusal) = item.problem.as_mut().and_then(|problem| problem.refusal.as_mut()) {
+                    reader.explain(&scope, refusal, orders);
                 }
-                item
-            };
-            Ok(results.into_iter().map(item).collect())
+                items.push(item);
+            }
+            Ok(items)
         };
         api.long_read(describe).await?
     };
@@ -388,6 +397,9 @@ pub(crate) struct OutcomeQuery {
 }
 
 /// Returns the status of a transaction.
+///
+/// If the transaction is past its `valid_until` and may be in a block that this node lacks, the state is `unknown`, and the
+/// answer also has `missing_through`, the last missing height as a string, and a `hint`. Ask an archive node then.
 #[utoipa::path(
     get,
     path = routes::TRANSACTION,
@@ -400,7 +412,7 @@ pub(crate) async fn get_transaction(
     caller: Caller,
     Segment(id): Segment,
     Arguments(query): Arguments<OutcomeQuery>,
-) -> Result<Json<TransactionStatus>, Failure> {
+) -> Result<Json<StatusAnswer>, Failure> {
     let id: TransactionId = parsed("transaction", &id)?;
     let valid_until = query.valid_until.map(|until| Timestamp::new(until.0));
     let mut status = api.await_outcome(&caller.scope, (id, valid_until), wait_of(query.wait)).await?;
@@ -417,7 +429,7 @@ pub(crate) async fn get_transaction(
         };
         status.content = api.long_read(read).await?;
     }
-    Ok(Json(status))
+    Ok(Json(StatusAnswer::of(&api, (id, valid_until), status)?))
 }
 
 /// Builds an unsigned transaction from instructions.

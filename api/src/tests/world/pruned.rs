@@ -85,3 +85,23 @@ async fn a_search_that_cannot_write_its_index_is_unavailable_until_it_can() {
     std::fs::remove_file(&obstacle).unwrap();
     assert_eq!(world.get_text(search).await.0, StatusCode::OK);
 }
+
+#[tokio::test]
+async fn an_outcome_that_may_be_in_a_missing_block_names_the_history_and_an_archive() {
+    let world = World::new().await;
+    let ids = with_an_old_epoch(&world, 3);
+    let valid_until = clock::now().saturating_add(60_000);
+    world.shared.store.prune(&world.shared.batches, 0, || true).unwrap();
+    let path = format!("{}?valid_until={}", routes::path(routes::TRANSACTION, &ids[0]), valid_until.get());
+    let early: serde_json::Value = world.get(&path).await;
+    assert!(early["state"] == "unknown" && early.get("missing_through").is_none(), "{early}");
+
+    world.execute(Vec::new(), valid_until);
+    let old = world.sign(world.pay(1, None).content.instructions[0].clone(), clock::now().saturating_sub(1));
+    let (status, submitted): (_, serde_json::Value) = world.submit(&old).await;
+    assert_eq!(status, 202);
+    for answer in [world.get(&path).await, submitted] {
+        assert!(answer["state"] == "unknown" && answer["missing_through"] == "3", "{answer}");
+        assert!(answer["hint"].as_str().unwrap().contains("archive"), "{answer}");
+    }
+}

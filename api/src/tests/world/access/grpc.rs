@@ -3,7 +3,10 @@
 use super::*;
 use syndic_grpc::event::Subject;
 use syndic_grpc::ledger_client::LedgerClient;
-use syndic_grpc::{GetBalancesRequest, GetHistoryRequest, GetOutcomeRequest, Outcome, State, StreamEventsRequest};
+use syndic_grpc::submissions_client::SubmissionsClient;
+use syndic_grpc::{
+    Effect, GetBalancesRequest, GetHistoryRequest, GetOutcomeRequest, Outcome, State, StreamEventsRequest, SubmitResult,
+};
 use tonic::Code;
 
 fn with<T>(authorization: &str, message: T) -> tonic::Request<T> {
@@ -113,4 +116,77 @@ async fn events_show_only_the_scope_and_end_with_a_status_when_the_token_is_revo
     assert!(matches!(events.message().await.unwrap().unwrap().subject, Some(Subject::Block(_))));
     doors.change_credentials(Vec::clear);
     assert_eq!(events.message().await.unwrap_err().code(), Code::Unauthenticated);
+}
+
+/// The effect of a result, the details that differ, and whether it names an earlier transaction and its details.
+fn summary(result: &SubmitResult) -> (Effect, String, bool, bool) {
+    (result.effect(), result.differs.join(","), !result.earlier_transaction.is_empty(), result.details_known)
+}
+
+#[tokio::test]
+async fn a_result_tells_a_repeat_from_a_reused_key_in_a_receipt_and_in_a_dry_run() {
+    let mut doors = Doors::new("").await;
+    let (mut client, token) = (SubmissionsClient::new(doors.grpc.clone()), doors.token(Role::Submitter, "AA", |_| {}));
+    let [first, same, other] = [5, 5, 500].map(|amount| doors.world.pay(amount, Some("A-1")));
+    for signed in [&first, &same, &other] {
+        doors.world.submit_directly(signed.clone()).await;
+    }
+    doors.world.step();
+    let later = [doors.world.pay(5, Some("A-1")), doors.world.pay(500, Some("A-1")), doors.world.pay(5_000, None)];
+    let requests: Vec<_> = [&first, &same, &other].into_iter().chain(&later).map(message).collect();
+    let results = client.submit_stream(with(&token, futures::stream::iter(requests))).await.unwrap().into_inner();
+    let results: Vec<SubmitResult> = results.map(Result::unwrap).collect().await;
+    let repeat = (Effect::AlreadyDone, String::new(), true, true);
+    let conflict = (Effect::KeyConflict, "amount".to_owned(), true, true);
+    let plain = |effect| (effect, String::new(), false, true);
+    let expected = [plain(Effect::Done), repeat.clone(), conflict.clone(), repeat, conflict, plain(Effect::Refused)];
+    assert_eq!(results.iter().map(summary).collect::<Vec<_>>(), expected);
+    assert_eq!(results[4].earlier_transaction, first.content.id().to_string());
+
+    let outcome = LedgerClient::new(doors.grpc.clone()).submit(with(&token, message(&later[1]))).await.unwrap();
+    assert!(outcome.into_inner().error.unwrap().message.ends_with("differs in: amount"));
+    let reader = doors.token(Role::Reader, "all", |_| {});
+    assert_eq!(client.submit(with(&reader, message(&first))).await.unwrap_err().code(), Code::PermissionDenied);
+    let stream = client.submit_stream(with(&reader, futures::stream::empty())).await;
+    assert_eq!(stream.unwrap_err().code(), Code::PermissionDenied);
+}
+
+#[tokio::test]
+async fn a_repeated_collection_is_compared_over_http_and_grpc_unless_its_details_are_lost() {
+    for (protocol, loses_batches, is_known) in [(4, true, true), (3, false, true), (3, true, false)] {
+        let mut genesis = genesis();
+        genesis.parameters.protocol = protocol;
+        let mut doors = Doors::of(genesis, "").await;
+        doors.world.loses_batches = loses_batches;
+        let (payer, creditor) = (account(1).to_string(), account(2).to_string());
+        let signed = |world: &World, fields: Value| {
+            let fields: InstructionFields = serde_json::from_str(&fields.to_string()).unwrap();
+            world.sign(Instruction::try_from(&fields).unwrap(), clock::now().saturating_add(60_000))
+        };
+        let grant = json!({"kind": "mandate-grant", "payer": payer, "creditor": creditor, "reference": "gym",
+            "terms": {"asset": "CZK", "scheme": "core", "from": "0"}, "limits": {"each": "40"}});
+        let collect = |amount: &str| {
+            json!({"kind": "mandate-collect", "payer": payer, "creditor": creditor, "reference": "gym", "payee": creditor,
+                "asset": "CZK", "amount": amount, "run": "May", "order": "7"})
+        };
+        for fields in [grant, collect("35")] {
+            doors.world.submit_directly(signed(&doors.world, fields)).await;
+            doors.world.step();
+        }
+        let token = doors.token(Role::Submitter, &creditor, |_| {});
+        for (amount, differs) in [("35", Vec::new()), ("36", vec!["amount".to_owned()])] {
+            let again = signed(&doors.world, collect(amount));
+            let expected = is_known.then(|| differs.clone());
+            let (_, problem): (_, Problem) = doors.world.submit(&again).await;
+            assert_eq!(problem.refusal.unwrap().differs, expected, "protocol {protocol}");
+            let batch = BatchRequest { transactions: vec![hex::encode(encode(&again))] };
+            let (_, mut answer): (_, BatchAnswer) = doors.world.post(routes::TRANSACTIONS_BATCH, &batch).await;
+            assert_eq!(answer.items.remove(0).problem.unwrap().refusal.unwrap().differs, expected);
+
+            let result = SubmissionsClient::new(doors.grpc.clone()).submit(with(&token, message(&again))).await;
+            let differs = expected.unwrap_or_default().join(",");
+            let effect = if differs.is_empty() { Effect::AlreadyDone } else { Effect::KeyConflict };
+            assert_eq!(summary(&result.unwrap().into_inner()), (effect, differs, true, is_known));
+        }
+    }
 }

@@ -1,0 +1,34 @@
+//! The status of one transaction, with the reason why this node cannot learn its outcome.
+
+use crate::query::Api;
+use crate::query::outcome::Asked;
+use crate::server::error::Failure;
+use serde::Serialize;
+use syndic_api_schema::coverage::MISSING_HISTORY_HINT;
+use syndic_api_schema::number::Whole;
+use syndic_api_schema::transaction::{TransactionState, TransactionStatus};
+
+/// A status with the fields that the released struct cannot take.
+#[derive(Debug, Serialize)]
+pub(crate) struct StatusAnswer {
+    #[serde(flatten)]
+    pub(crate) status: TransactionStatus,
+    /// The last block that this node lacks, if the transaction has expired and may be in a missing block.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) missing_through: Option<Whole>,
+    /// The same in words, with advice.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    hint: Option<String>,
+}
+
+impl StatusAnswer {
+    pub(crate) fn of(api: &Api, asked: Asked, status: TransactionStatus) -> Result<Self, Failure> {
+        let missing = if status.state == TransactionState::Unknown { api.history_hiding(asked)? } else { None };
+        Ok(Self {
+            status,
+            missing_through: missing.map(|missing| Whole(missing.through.get())),
+            hint: missing
+                .map(|missing| format!("the transaction may be in a missing block: {missing}; {MISSING_HISTORY_HINT}")),
+        })
+    }
+}
