@@ -6,6 +6,7 @@ use std::fs::{File, TryLockError};
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 use std::str::FromStr;
+use std::sync::{Arc, Mutex, PoisonError};
 use syndic_client::client::Client;
 
 /// A position after every event of a block.
@@ -67,39 +68,70 @@ impl Position {
     }
 }
 
-/// The data directory, which one process uses at a time.
-pub(crate) struct CursorFiles {
-    directory: PathBuf,
-    _lock: File,
+/// The data directory. Only the process that holds its lock moves the cursors, and it keeps the lock until it ends.
+#[derive(Clone)]
+pub(crate) struct CursorFiles(Arc<Directory>);
+
+struct Directory {
+    path: PathBuf,
+    lock: File,
+    is_locked: Mutex<bool>,
+}
+
+fn cannot_use(directory: &Path) -> String {
+    format!("cannot use the data directory {}", directory.display())
 }
 
 impl CursorFiles {
-    pub(crate) fn lock(directory: &Path) -> Result<Self, Error> {
-        let doing = format!("cannot use the data directory {}", directory.display());
-        let lock =
-            std::fs::create_dir_all(directory).and_then(|()| File::create(directory.join("lock"))).context(&doing)?;
-        match lock.try_lock() {
-            Ok(()) => Ok(Self { directory: directory.to_owned(), _lock: lock }),
-            Err(TryLockError::WouldBlock) => {
-                Err(Error::new(format!("{doing}: another bridge is using it; stop that first")))
-            }
-            Err(TryLockError::Error(error)) => Err(error).context(&doing),
+    /// Opens the directory without taking its lock.
+    pub(crate) fn open(directory: &Path) -> Result<Self, Error> {
+        let lock = std::fs::create_dir_all(directory).and_then(|()| File::create(directory.join("lock")));
+        let lock = lock.context(cannot_use(directory))?;
+        Ok(Self(Arc::new(Directory { path: directory.to_owned(), lock, is_locked: Mutex::new(false) })))
+    }
+
+    /// Opens the directory and takes its lock. `advice` applies if another process has it.
+    pub(crate) fn lock(directory: &Path, advice: &str) -> Result<Self, Error> {
+        let files = Self::open(directory)?;
+        if !files.try_lock()? {
+            return Err(Error::new(format!("{}: another bridge is using it; {advice}", cannot_use(directory))));
         }
+        Ok(files)
+    }
+
+    fn try_lock(&self) -> Result<bool, Error> {
+        let mut is_locked = self.0.is_locked.lock().unwrap_or_else(PoisonError::into_inner);
+        if !*is_locked {
+            *is_locked = match self.0.lock.try_lock() {
+                Ok(()) => true,
+                Err(TryLockError::WouldBlock) => false,
+                Err(TryLockError::Error(error)) => return Err(error).context(cannot_use(&self.0.path)),
+            };
+        }
+        Ok(*is_locked)
     }
 
     pub(crate) fn of(&self, sink: &str) -> CursorFile {
-        CursorFile(self.directory.join(format!("{sink}.cursor")))
+        CursorFile { path: self.0.path.join(format!("{sink}.cursor")), files: self.clone() }
     }
 }
 
 #[derive(Clone)]
-pub(crate) struct CursorFile(PathBuf);
+pub(crate) struct CursorFile {
+    path: PathBuf,
+    files: CursorFiles,
+}
 
 impl CursorFile {
+    /// Takes the directory's lock; false if another process has it.
+    pub(crate) fn try_lock(&self) -> Result<bool, Error> {
+        self.files.try_lock()
+    }
+
     /// None if the sink has never run. A damaged file is an error, because any guess could skip events.
     pub(crate) fn load(&self) -> Result<Option<Position>, Error> {
-        let path = self.0.display();
-        match std::fs::read(&self.0) {
+        let path = self.path.display();
+        match std::fs::read(&self.path) {
             Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
             read => serde_json::from_slice(&read.context(format_args!("cannot read {path}"))?)
                 .map(Some)
@@ -107,20 +139,25 @@ impl CursorFile {
         }
     }
 
-    /// Replaces the file atomically and durably.
     pub(crate) async fn store(&self, position: &Position) -> Result<(), Error> {
-        let (path, position) = (self.0.clone(), position.clone());
-        let write = move || {
-            let new = path.with_extension("new");
-            let mut file = File::create(&new)?;
-            file.write_all(&serde_json::to_vec(&position)?)?;
-            file.sync_data()?;
-            std::fs::rename(new, &path)?;
-            path.parent().map_or(Ok(()), |directory| File::open(directory)?.sync_all())
-        };
-        let written = tokio::task::spawn_blocking(write).await.unwrap_or_else(|error| Err(io::Error::other(error)));
-        written.context(format!("cannot write {}", self.0.display()))
+        let json = serde_json::to_vec(position).context("cannot encode the cursor")?;
+        replace_file(&self.path, json).await
     }
+}
+
+/// Replaces a file atomically and durably.
+pub(crate) async fn replace_file(path: &Path, content: Vec<u8>) -> Result<(), Error> {
+    let target = path.to_owned();
+    let write = move || -> io::Result<()> {
+        let new = target.with_extension("new");
+        let mut file = File::create(&new)?;
+        file.write_all(&content)?;
+        file.sync_data()?;
+        std::fs::rename(new, &target)?;
+        target.parent().map_or(Ok(()), |directory| File::open(directory)?.sync_all())
+    };
+    let written = tokio::task::spawn_blocking(write).await.unwrap_or_else(|error| Err(io::Error::other(error)));
+    written.context(format!("cannot write {}", path.display()))
 }
 
 #[cfg(test)]
@@ -130,13 +167,23 @@ mod tests {
     #[tokio::test]
     async fn a_cursor_is_kept_for_one_process_and_a_damaged_one_is_never_guessed() {
         let directory = tempfile::tempdir().unwrap();
-        let files = CursorFiles::lock(directory.path()).unwrap();
-        assert!(CursorFiles::lock(directory.path()).err().unwrap().to_string().contains("another bridge"));
+        let files = CursorFiles::lock(directory.path(), "").unwrap();
+        assert!(CursorFiles::lock(directory.path(), "").err().unwrap().to_string().contains("another bridge"));
         let position = Position { chain: "ab".into(), cursor: "7:2".into() };
         assert_eq!(files.of("shop").load().unwrap(), None);
         files.of("shop").store(&position).await.unwrap();
         assert_eq!(files.of("shop").load().unwrap(), Some(position));
         std::fs::write(directory.path().join("shop.cursor"), "").unwrap();
         assert!(files.of("shop").load().unwrap_err().to_string().contains("is damaged"));
+    }
+
+    #[test]
+    fn a_standby_gets_the_lock_when_the_active_bridge_ends() {
+        let directory = tempfile::tempdir().unwrap();
+        let active = CursorFiles::lock(directory.path(), "").unwrap();
+        let standby = CursorFiles::open(directory.path()).unwrap();
+        assert!(!standby.of("shop").try_lock().unwrap());
+        drop(active);
+        assert!(standby.of("shop").try_lock().unwrap() && standby.of("bus").try_lock().unwrap());
     }
 }

@@ -3,23 +3,48 @@
 use syndic_client::client::ClientError;
 
 #[derive(Debug, thiserror::Error)]
-#[error("{0}")]
-pub(crate) struct Error(String);
+#[error("{message}")]
+pub(crate) struct Error {
+    message: String,
+    remedy: Remedy,
+}
+
+/// What a sink does after an error.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Remedy {
+    Retry,
+    /// Only a change of the configuration helps.
+    Stop,
+    /// Nothing has failed: another bridge is delivering.
+    StandBy,
+}
 
 impl Error {
     pub(crate) fn new(message: impl Into<String>) -> Self {
-        Self(message.into())
+        Self { message: message.into(), remedy: Remedy::Retry }
+    }
+
+    pub(crate) fn permanent(message: impl Into<String>) -> Self {
+        Self { message: message.into(), remedy: Remedy::Stop }
+    }
+
+    pub(crate) fn superseded() -> Self {
+        Self { message: "another bridge is delivering".into(), remedy: Remedy::StandBy }
+    }
+
+    pub(crate) const fn remedy(&self) -> Remedy {
+        self.remedy
     }
 }
 
 impl From<ClientError> for Error {
     fn from(error: ClientError) -> Self {
-        Self(error.to_string())
+        Self::new(error.to_string())
     }
 }
 
 pub(crate) trait Context<T> {
-    /// Puts what was being done in front of an error and its causes.
+    /// Puts what was being done in front of an error and its causes. The result's remedy is [`Remedy::Retry`].
     fn context(self, doing: impl std::fmt::Display) -> Result<T, Error>;
 }
 
@@ -28,7 +53,7 @@ impl<T, E: std::error::Error> Context<T> for Result<T, E> {
         self.map_err(|error| {
             let causes = std::iter::successors(error.source(), |cause| cause.source()).map(ToString::to_string);
             // Some errors repeat their cause in their own message.
-            Error(causes.fold(format!("{doing}: {error}"), |text, cause| {
+            Error::new(causes.fold(format!("{doing}: {error}"), |text, cause| {
                 if text.contains(&cause) { text } else { format!("{text}: {cause}") }
             }))
         })

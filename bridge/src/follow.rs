@@ -2,7 +2,7 @@
 
 use crate::cloud_event::Filter;
 use crate::cursor::{Position, Start};
-use crate::error::Error;
+use crate::error::{Error, Remedy};
 use crate::metrics::Progress;
 use crate::nodes::Nodes;
 use crate::scope;
@@ -44,12 +44,13 @@ impl From<Error> for Interruption {
     }
 }
 
-/// Returns only when no node has the events that the sink needs next.
+/// Returns only when no node has the events that the sink needs next, or its destination is unsuitable.
 pub(crate) async fn follow(mut sink: impl Sink, source: Source, progress: Progress) -> Error {
     let (mut backoff, mut unavailable, mut turn) = (Backoff::default(), 0, 0usize);
     let reason = loop {
         let mut has_delivered = false;
         let Err(interruption) = run(&mut sink, &source, turn, &progress, &mut has_delivered).await;
+        sink.disconnect();
         if has_delivered {
             (backoff, unavailable) = (Backoff::default(), 0);
         }
@@ -61,8 +62,12 @@ pub(crate) async fn follow(mut sink: impl Sink, source: Source, progress: Progre
                     break format!("{error}. {advice}");
                 }
             }
+            Interruption::Other(error) if error.remedy() == Remedy::StandBy => continue,
             Interruption::Other(error) => {
                 progress.failed(&error);
+                if error.remedy() == Remedy::Stop {
+                    break error.to_string();
+                }
                 unavailable = 0;
             }
         }
@@ -82,7 +87,7 @@ async fn run<S: Sink>(
     has_delivered: &mut bool,
 ) -> Result<std::convert::Infallible, Interruption> {
     let client = source.nodes.client(turn)?;
-    let mut position = match sink.resume().await? {
+    let mut position = match sink.resume(progress).await? {
         Some(position) => position,
         None => {
             let position = Position::at(&source.start, &client).await?;

@@ -58,6 +58,9 @@ enum Command {
         /// Configuration file
         #[arg(long, value_name = "FILE", default_value = "bridge.toml")]
         config: PathBuf,
+        /// If another bridge is using the data directory, stand by until it ends instead of failing
+        #[arg(long)]
+        standby: bool,
     },
     /// Move the cursor of a webhook or Kafka sink, to deliver events again or to skip some; stop the bridge first
     Replay {
@@ -100,7 +103,7 @@ async fn main() -> ExitCode {
     log.with_ansi(std::io::stderr().is_terminal()).with_writer(std::io::stderr).init();
     let _ = rustls::crypto::ring::default_provider().install_default();
     let result = match command {
-        Command::Run { config } => run(&config).await,
+        Command::Run { config, standby } => run(&config, standby).await,
         Command::Replay { config, sink, after } => replay(&config, &sink, &after).await,
         Command::Kinds => print(&kind_list()),
         Command::Secret => new_secret().and_then(|secret| print(&secret)),
@@ -137,9 +140,14 @@ fn new_secret() -> Result<String, Error> {
     Ok(format!("whsec_{}", base64::engine::general_purpose::STANDARD.encode(bytes)))
 }
 
-async fn run(path: &Path) -> Result<(), Error> {
+async fn run(path: &Path, may_stand_by: bool) -> Result<(), Error> {
     let config = Config::read(path)?;
-    let (nodes, cursors, metrics) = (Nodes::of(&config)?, CursorFiles::lock(&config.data)?, Metrics::new()?);
+    let (nodes, metrics) = (Nodes::of(&config)?, Metrics::new()?);
+    let cursors = if may_stand_by {
+        CursorFiles::open(&config.data)?
+    } else {
+        CursorFiles::lock(&config.data, "stop that first, or add --standby to wait for it")?
+    };
     let mut sinks = JoinSet::new();
     // No task starts before every sink is known to be usable.
     let mut tasks: Vec<futures::future::BoxFuture<'static, Error>> = Vec::new();
@@ -178,7 +186,7 @@ async fn replay(path: &Path, sink: &str, after: &Start) -> Result<(), Error> {
         let names = config.names().collect::<Vec<_>>().join(", ");
         return Err(Error::new(format!("{} has no sink {sink:?}; its sinks are: {names}", path.display())));
     }
-    let cursors = CursorFiles::lock(&config.data)?;
+    let cursors = CursorFiles::lock(&config.data, "stop that first")?;
     let position = Position::at(after, &Nodes::of(&config)?.client(0)?).await?;
     cursors.of(sink).store(&position).await?;
     print(&format!("{sink} will deliver the events after {} when the bridge starts", position.cursor))

@@ -18,6 +18,7 @@ pub(crate) struct Metrics {
     failures: IntCounterVec,
     height: IntGaugeVec,
     up: IntGaugeVec,
+    standby: IntGaugeVec,
     node_height: IntGauge,
 }
 
@@ -28,6 +29,7 @@ pub(crate) struct Progress {
     failures: IntCounter,
     height: IntGauge,
     up: IntGauge,
+    standby: IntGauge,
 }
 
 impl Metrics {
@@ -52,7 +54,8 @@ impl Metrics {
             delivered: counter("delivered_total", "Events delivered; for PostgreSQL, postings written.")?,
             failures: counter("failures_total", "Failed attempts to read from a node or to deliver.")?,
             height: gauge("height", "The block of the sink's cursor.")?,
-            up: gauge("up", "1 if the sink's last attempt succeeded, and 0 while it fails.")?,
+            up: gauge("up", "1 if the sink's last attempt succeeded or it is a standby, and 0 while it fails.")?,
+            standby: gauge("standby", "1 while another bridge delivers the sink's events.")?,
             node_height,
             registry,
         })
@@ -65,6 +68,7 @@ impl Metrics {
             failures: self.failures.with_label_values(&[sink]),
             height: self.height.with_label_values(&[sink]),
             up: self.up.with_label_values(&[sink]),
+            standby: self.standby.with_label_values(&[sink]),
         }
     }
 
@@ -103,14 +107,26 @@ impl Progress {
 
     pub(crate) fn reached(&self, height: i64) {
         self.height.set(height);
-        if self.up.get() == 0 {
+        if self.up.get() == 0 || self.standby.get() == 1 {
             tracing::info!("{}: delivering, now at block {height}", self.name);
         }
+        self.standby.set(0);
+        self.up.set(1);
+    }
+
+    /// Another bridge delivers, and has reached this height.
+    pub(crate) fn stands_by(&self, height: i64) {
+        self.height.set(height);
+        if self.standby.get() == 0 {
+            tracing::info!("{}: standing by, because another bridge is active", self.name);
+        }
+        self.standby.set(1);
         self.up.set(1);
     }
 
     pub(crate) fn failed(&self, error: &Error) {
         self.failures.inc();
+        self.standby.set(0);
         self.up.set(0);
         // A sink's answer can be part of the message.
         tracing::warn!("{}: {}", self.name, error.to_string().replace(char::is_control, " "));

@@ -4,20 +4,23 @@ pub(crate) mod kafka;
 pub(crate) mod postgres;
 pub(crate) mod webhook;
 
-use crate::cursor::Position;
+use crate::cursor::{CursorFile, Position};
 use crate::error::Error;
 use crate::metrics::Progress;
 use std::time::Duration;
 use syndic_client::api::event::Event;
 use syndic_client::client::Client;
 
-/// A destination of events. After any error the next call is [`Sink::resume`].
+/// A destination of events. After any error the next calls are [`Sink::disconnect`] and [`Sink::resume`].
 pub(crate) trait Sink: Send {
     /// About how many events and bookings are delivered at a time.
     const BATCH_MAX: usize;
 
-    /// Connects, and returns the stored position; none at the first start.
-    fn resume(&mut self) -> impl Future<Output = Result<Option<Position>, Error>> + Send;
+    /// Connects, waits while another bridge is active, and returns the stored position; none at the first start.
+    fn resume(&mut self, progress: &Progress) -> impl Future<Output = Result<Option<Position>, Error>> + Send;
+
+    /// Releases anything that would keep another bridge from taking over.
+    fn disconnect(&mut self) {}
 
     /// Stores the first position.
     fn begin(
@@ -35,6 +38,18 @@ pub(crate) trait Sink: Send {
         node: &Client,
         progress: &Progress,
     ) -> impl Future<Output = Result<(), Error>> + Send;
+}
+
+/// How often a standby looks at the active bridge's cursor.
+const STANDBY_INTERVAL: Duration = Duration::from_secs(1);
+
+/// Waits until no other bridge uses the data directory, and returns the stored position.
+async fn resume_from_file(cursor: &CursorFile, progress: &Progress) -> Result<Option<Position>, Error> {
+    while !cursor.try_lock()? {
+        progress.stands_by(cursor.load()?.as_ref().map_or(0, Position::height));
+        tokio::time::sleep(STANDBY_INTERVAL).await;
+    }
+    cursor.load()
 }
 
 const FIRST_WAIT: Duration = Duration::from_millis(200);

@@ -2,7 +2,7 @@
 //!
 //! The producer is idempotent and never gives a record up, so an account's records arrive in order also through an outage.
 
-use super::Sink;
+use super::{Sink, resume_from_file};
 use crate::cloud_event::{Filter, MEDIA_TYPE};
 use crate::config::KafkaConfig;
 use crate::cursor::{CursorFile, Position};
@@ -61,8 +61,8 @@ impl Kafka {
 impl Sink for Kafka {
     const BATCH_MAX: usize = 5_000;
 
-    async fn resume(&mut self) -> Result<Option<Position>, Error> {
-        self.cursor.load()
+    async fn resume(&mut self, progress: &Progress) -> Result<Option<Position>, Error> {
+        resume_from_file(&self.cursor, progress).await
     }
 
     async fn begin(&mut self, at: &Position, _: &Client, _: &Progress) -> Result<(), Error> {

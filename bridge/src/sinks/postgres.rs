@@ -1,9 +1,13 @@
 //! The PostgreSQL mirror. Rows and cursor are written in one transaction, so each event takes effect exactly once.
+//!
+//! That transaction moves the cursor only from the value that the bridge last saw. Of several bridges, those that lose
+//! this race stand by for as long as the cursor keeps moving.
 
 mod directory;
 mod rows;
+mod setup;
 
-use super::Sink;
+use super::{STANDBY_INTERVAL, Sink};
 use crate::config::{PostgresConfig, read_text};
 use crate::cursor::Position;
 use crate::error::{Context, Error};
@@ -15,14 +19,15 @@ use std::time::Duration;
 use syndic_client::api::event::Event;
 use syndic_client::client::Client;
 use tokio::task::JoinSet;
+use tokio::time::Instant;
 use tokio_postgres::NoTls;
 use tokio_postgres::config::SslMode;
 use tokio_postgres_rustls::MakeRustlsConnect;
 
-/// The statements that create the tables.
-pub(crate) const SCHEMA: &str = include_str!("../../schema.sql");
-/// The `version` in the table `cursor`.
-const SCHEMA_VERSION: i32 = 1;
+pub(crate) use setup::SCHEMA;
+
+/// A standby takes over when the cursor has not moved for so long.
+const TAKEOVER: Duration = Duration::from_secs(10);
 /// How long the database may take for one step before the connection is given up.
 const PATIENCE: Duration = Duration::from_secs(60);
 
@@ -31,6 +36,8 @@ pub(crate) struct Mirror {
     tls: Option<MakeRustlsConnect>,
     schema: String,
     session: Option<Session>,
+    /// Whether another bridge has moved the cursor.
+    is_standby: bool,
 }
 
 struct Session {
@@ -45,6 +52,44 @@ struct Session {
 async fn in_time<T>(step: impl Future<Output = Result<T, tokio_postgres::Error>>) -> Result<T, Error> {
     let late = |_| Error::new(format!("PostgreSQL did not answer within {} seconds", PATIENCE.as_secs()));
     tokio::time::timeout(PATIENCE, step).await.map_err(late)?.context("PostgreSQL")
+}
+
+/// Returns when the cursor has stopped moving, whatever has happened to the active bridge.
+async fn watch(database: &tokio_postgres::Client, progress: &Progress) -> Result<(), Error> {
+    let (mut seen, mut moved_at) = (None, Instant::now());
+    loop {
+        let position = setup::position(database).await?;
+        progress.stands_by(position.as_ref().map_or(0, Position::height));
+        if position != seen {
+            (seen, moved_at) = (position, Instant::now());
+        } else if moved_at.elapsed() >= TAKEOVER {
+            return Ok(());
+        }
+        tokio::time::sleep(STANDBY_INTERVAL).await;
+    }
+}
+
+/// The mirror's position. If there is none, the tables exist and this session has the lock for the first copy.
+async fn position_or_lock(
+    database: &tokio_postgres::Client,
+    schema: &str,
+    progress: &Progress,
+) -> Result<Option<Position>, Error> {
+    let mut has_lock = false;
+    loop {
+        // Read again with the lock, because its last holder may have just finished the copy.
+        if let Some(position) = setup::position(database).await? {
+            return setup::unlock(database).await.map(|()| Some(position));
+        }
+        if has_lock {
+            return setup::create_tables(database, schema).await.map(|()| None);
+        }
+        has_lock = setup::try_lock(database, schema).await?;
+        if !has_lock {
+            progress.stands_by(0);
+            tokio::time::sleep(STANDBY_INTERVAL).await;
+        }
+    }
 }
 
 impl Mirror {
@@ -79,7 +124,7 @@ impl Mirror {
                 ))
             }
         };
-        Ok(Self { connection, tls, schema: config.schema.clone(), session: None })
+        Ok(Self { connection, tls, schema: config.schema.clone(), session: None, is_standby: false })
     }
 
     async fn connect(&self) -> Result<Session, tokio_postgres::Error> {
@@ -89,17 +134,6 @@ impl Mirror {
             }
             None => self.connection.connect(NoTls).await.map(|(own, task)| (own, JoinSet::from_iter([task])))?,
         };
-        let schema = &self.schema;
-        // Even with IF NOT EXISTS, creating needs privileges that a role with a prepared schema may lack.
-        if database.query_opt("SELECT 1 FROM pg_namespace WHERE nspname = $1", &[schema]).await?.is_none() {
-            database.batch_execute(&format!("CREATE SCHEMA IF NOT EXISTS \"{schema}\"")).await?;
-        }
-        // The time-out releases the cursor's lock if this host dies within a transaction.
-        let settings = format!("SET search_path = \"{schema}\"; SET idle_in_transaction_session_timeout = '60s'");
-        database.batch_execute(&settings).await?;
-        if database.query_one("SELECT to_regclass('balances') IS NULL", &[]).await?.try_get(0)? {
-            database.batch_execute(SCHEMA).await?;
-        }
         Ok(Session { database, cursor: String::new(), assets: BTreeSet::new(), _connection: connection })
     }
 
@@ -111,21 +145,21 @@ impl Mirror {
 impl Sink for Mirror {
     const BATCH_MAX: usize = 10_000;
 
-    async fn resume(&mut self) -> Result<Option<Position>, Error> {
-        self.session = None;
+    async fn resume(&mut self, progress: &Progress) -> Result<Option<Position>, Error> {
         let mut session = in_time(self.connect()).await?;
-        let read = async {
-            let row = session.database.query_opt("SELECT chain, cursor, version FROM cursor", &[]).await?;
-            row.map(|row| Ok((Position { chain: row.try_get(0)?, cursor: row.try_get(1)? }, row.try_get(2)?)))
-                .transpose()
-        };
-        let (position, version): (Option<Position>, Option<i32>) = in_time(read).await?.unzip();
-        if let Some(version) = version.filter(|version| *version != SCHEMA_VERSION) {
-            return Err(Error::new(format!("the mirror's tables have version {version}: upgrade the bridge")));
+        setup::prepare(&session.database, &self.schema).await?;
+        if self.is_standby {
+            watch(&session.database, progress).await?;
+            self.is_standby = false;
         }
+        let position = position_or_lock(&session.database, &self.schema, progress).await?;
         session.cursor = position.as_ref().map(|position| position.cursor.clone()).unwrap_or_default();
         self.session = Some(session);
         Ok(position)
+    }
+
+    fn disconnect(&mut self) {
+        self.session = None;
     }
 
     /// Copies today's accounts and balances first, because no event reports those that never change.
@@ -137,7 +171,7 @@ impl Sink for Mirror {
         let insert = "INSERT INTO cursor (chain, cursor, height) VALUES ($1, $2, $3)";
         in_time(session.database.execute(insert, &[&at.chain, &at.cursor, &at.height()])).await?;
         session.cursor.clone_from(&at.cursor);
-        Ok(())
+        setup::unlock(&session.database).await
     }
 
     async fn deliver(
@@ -162,8 +196,11 @@ impl Sink for Mirror {
             let postings = rows::write_events(&transaction, events).await?;
             transaction.commit().await.map(|()| Some(postings))
         };
-        let moved = || Error::new("the mirror's cursor has moved: another bridge is writing to this schema");
-        progress.delivered.inc_by(in_time(write).await?.ok_or_else(moved)?);
+        let Some(postings) = in_time(write).await? else {
+            self.is_standby = true;
+            return Err(Error::superseded());
+        };
+        progress.delivered.inc_by(postings);
         session.cursor.clone_from(&last.cursor);
         Ok(())
     }

@@ -2,7 +2,7 @@
 //!
 //! Requests go to the configured URL only: no redirect is followed and no proxy is used.
 
-use super::{Backoff, Sink};
+use super::{Backoff, Sink, resume_from_file};
 use crate::cloud_event::{CloudEvent, Filter, MEDIA_TYPE};
 use crate::config::{WebhookConfig, read_text};
 use crate::cursor::{CursorFile, Position};
@@ -132,8 +132,8 @@ impl Webhook {
 impl Sink for Webhook {
     const BATCH_MAX: usize = 300;
 
-    async fn resume(&mut self) -> Result<Option<Position>, Error> {
-        self.cursor.load()
+    async fn resume(&mut self, progress: &Progress) -> Result<Option<Position>, Error> {
+        resume_from_file(&self.cursor, progress).await
     }
 
     async fn begin(&mut self, at: &Position, _: &Client, _: &Progress) -> Result<(), Error> {
