@@ -101,12 +101,25 @@ pub fn decode<T: Decode<()> + Encode>(bytes: &[u8], bytes_max: usize) -> Result<
 /// # Errors
 /// Bytes that are malformed, or followed by others.
 pub fn decode_trusted<T: Decode<()>>(bytes: &[u8]) -> Result<T, DecodeError> {
-    let (value, read): (T, usize) = bincode::decode_from_slice(bytes, CONFIGURATION)
-        .map_err(|error| DecodeError::Malformed { reason: error.to_string() })?;
+    let (value, read): (T, usize) = bincode::decode_from_slice(bytes, CONFIGURATION).map_err(in_words)?;
     if read != bytes.len() {
         return Err(DecodeError::Trailing { bytes: bytes.len().saturating_sub(read) });
     }
     Ok(value)
+}
+
+/// The decoder's error in words. Its own `Display` prints the Rust value.
+#[allow(clippy::wildcard_enum_match_arm, reason = "most of the library's errors are of types that we do not encode")]
+fn in_words(error: BincodeDecodeError) -> DecodeError {
+    let reason = match error {
+        BincodeDecodeError::OtherString(reason) => reason,
+        BincodeDecodeError::Other(reason) => reason.to_owned(),
+        BincodeDecodeError::UnexpectedEnd { .. } => "the bytes end inside a value".to_owned(),
+        BincodeDecodeError::UnexpectedVariant { type_name, found, .. } => format!("{type_name} has no variant {found}"),
+        BincodeDecodeError::Utf8 { .. } => "a text is not valid UTF-8".to_owned(),
+        _ => "a number, flag or length is out of range".to_owned(),
+    };
+    DecodeError::Malformed { reason }
 }
 
 /// Encodes a value piece by piece, for whoever does not need all of it at once.
