@@ -50,3 +50,4 @@ pub mod snapshot;
 pub mod state;
 
 pub use families::{auction, gift, governance, offer, request, voucher};
+pub use signature::scheme;

@@ -82,6 +82,8 @@ pub struct ProtocolConfig {
     pub idempotency_keys_compare_details: bool,
     /// Whether a standing order that ended after paying is remembered, so that creating it again pays no date twice.
     pub ended_standing_orders_are_kept: bool,
+    /// Whether account, restricted and operator keys can be P-256 or SM2 keys.
+    pub keys_can_be_p256_or_sm2: bool,
 }
 
 const V1: ProtocolConfig = ProtocolConfig {
@@ -119,6 +121,7 @@ const V1: ProtocolConfig = ProtocolConfig {
     order_keys_have_details: false,
     idempotency_keys_compare_details: false,
     ended_standing_orders_are_kept: false,
+    keys_can_be_p256_or_sm2: false,
 };
 
 const V2: ProtocolConfig = ProtocolConfig { version: 2, proposal_retention: Some(30 * DAY), ..V1 };
@@ -163,6 +166,7 @@ const V4: ProtocolConfig = ProtocolConfig {
     order_keys_have_details: true,
     idempotency_keys_compare_details: true,
     ended_standing_orders_are_kept: true,
+    keys_can_be_p256_or_sm2: true,
     ..V3
 };
 

@@ -1,27 +1,30 @@
 //! Keys and the signature rule.
 //!
-//! The scheme is a tag; Ed25519 is the first. A signature is valid by the rule of ZIP 215: `A` and `R` may be
+//! This module is Ed25519; [`scheme`] adds P-256 and SM2 for some keys. A signature is valid by the rule of ZIP 215: `A` and `R` may be
 //! encoded non-canonically and may have small order, `s` must be below the group order, and the equation is
 //! checked with the cofactor. Single and bulk verification accept exactly the same signatures, whatever the
 //! grouping; keys that *we* make, and keys that are registered, are canonical and of large order
 //! ([`PublicKey::check_registrable`]).
 
+pub mod scheme;
+
 use crate::codec::{Decode, Encode};
 use crate::hash::{self, Context, Digest};
 use crate::schema::Schema;
+use scheme::{FullKey, Scheme, SchemeError};
 use std::fmt;
 
-/// A public key, tagged with its scheme.
+/// A public key, as the ledger names it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
 pub enum PublicKey {
-    /// Ed25519 (RFC 8032), 32 bytes.
+    /// An Ed25519 key (RFC 8032), or the fingerprint of a P-256 or SM2 key; 32 bytes.
     Ed25519([u8; 32]),
 }
 
-/// A signature, tagged with its scheme.
+/// An entry in a list of signatures.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Signature {
-    /// Ed25519 (RFC 8032), 64 bytes.
+    /// An Ed25519 signature (RFC 8032), or the signature or key entry of a P-256 or SM2 key; 64 bytes.
     Ed25519([u8; 64]),
 }
 
@@ -46,6 +49,12 @@ pub enum UnusableKey {
     /// A key has one encoding.
     #[error("the key is not encoded canonically")]
     NotCanonical,
+    /// The key's use allows only Ed25519.
+    #[error("it is a key of type {}, but node, vote, link, gift and redemption keys must be Ed25519 keys", .0.title())]
+    NotEd25519(Scheme),
+    /// The key's scheme belongs to a later protocol version.
+    #[error("{} keys need protocol {}", .0.title(), .0.since())]
+    NotActive(Scheme),
 }
 
 /// One thing to verify: a key, the exact bytes that were signed, and the signature.
@@ -73,11 +82,15 @@ impl PublicKey {
         bytes
     }
 
-    /// Checks that the key can be entrusted with something: a canonical point that is not of small order.
+    /// Checks that the key can be entrusted with anything: a canonical Ed25519 point that is not of small order. Keys of
+    /// accounts and operators can also have another scheme; check those with `KeySet::check`.
     ///
     /// # Errors
     /// What is wrong with the key.
     pub fn check_registrable(&self) -> Result<(), UnusableKey> {
+        if self.is_fingerprint() {
+            return Err(UnusableKey::NotEd25519(self.scheme()));
+        }
         let Self::Ed25519(bytes) = self;
         let key = ed25519_dalek::VerifyingKey::from_bytes(bytes).map_err(|_| UnusableKey::NotAPoint)?;
         if key.is_weak() {
@@ -87,6 +100,14 @@ impl PublicKey {
             return Err(UnusableKey::NotCanonical);
         }
         Ok(())
+    }
+}
+
+impl Signature {
+    /// The 64 bytes.
+    pub const fn as_bytes(&self) -> &[u8; 64] {
+        let Self::Ed25519(bytes) = self;
+        bytes
     }
 }
 
@@ -198,7 +219,7 @@ impl fmt::Debug for SecretKey {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum KeyTextError {
     /// The scheme in front of the colon is not known.
-    #[error("unknown signature scheme: this software knows ed25519:")]
+    #[error("unknown signature scheme: expected ed25519:, or p256: or sm2: for a key of an account or operator")]
     UnknownScheme,
     /// The part after the colon is not what the scheme wants.
     #[error("after ed25519: there must be {digits} lower-case hexadecimal digits")]
@@ -206,13 +227,23 @@ pub enum KeyTextError {
         /// How many digits are wanted.
         digits: u32,
     },
+    /// The text is not a valid P-256 or SM2 key.
+    #[error(transparent)]
+    FullKey(SchemeError),
 }
 
+/// The text of a full P-256 or SM2 key gives its fingerprint.
 impl std::str::FromStr for PublicKey {
     type Err = KeyTextError;
 
     fn from_str(text: &str) -> Result<Self, KeyTextError> {
-        let digits = text.strip_prefix("ed25519:").ok_or(KeyTextError::UnknownScheme)?;
+        let Some(digits) = text.strip_prefix("ed25519:") else {
+            return match text.parse::<FullKey>() {
+                Ok(key) => Ok(key.public()),
+                Err(SchemeError::Unknown) => Err(KeyTextError::UnknownScheme),
+                Err(error) => Err(KeyTextError::FullKey(error)),
+            };
+        };
         hash::parse_hex::<32>(digits).map(Self::Ed25519).ok_or(KeyTextError::NotHexadecimal { digits: 64 })
     }
 }
