@@ -2,7 +2,9 @@
 
 use crate::codec::{self, Decode, Encode, List, RawDecodeError, RawEncodeError, Text};
 use crate::institution::InstitutionCode;
+use crate::protocol::{PROTOCOL_NEWEST, ProtocolConfig};
 use crate::schema::{Schema, Shape};
+use crate::signature::scheme::Scheme;
 use crate::signature::{PublicKey, UnusableKey};
 use bincode::de::Decoder;
 use bincode::enc::Encoder;
@@ -221,6 +223,17 @@ pub enum KeySetError {
         /// What is wrong with it.
         reason: UnusableKey,
     },
+    /// The threshold needs more signatures than a transaction can hold.
+    #[error(
+        "the threshold is {threshold}, but the keys that can sign one transaction together weigh {reachable}: it has \
+         room for {KEYS_MAX} Ed25519 signatures, and a P-256 or SM2 signature takes the room of two"
+    )]
+    TooManySignatures {
+        /// The threshold.
+        threshold: u32,
+        /// The largest sum of the weights of keys whose signatures fit.
+        reachable: u64,
+    },
 }
 
 impl KeySet {
@@ -236,11 +249,19 @@ impl KeySet {
         Self { threshold: 1, keys }
     }
 
-    /// Checks that the set can act and that nobody else can.
+    /// [`Self::check_in`] the newest protocol version.
+    ///
+    /// # Errors
+    /// The first fault.
+    pub fn check(&self) -> Result<(), KeySetError> {
+        self.check_in(ProtocolConfig::for_version(PROTOCOL_NEWEST))
+    }
+
+    /// Checks that the set can act under a protocol version, and that nobody else can.
     ///
     /// # Errors
     /// The first fault, in the order of [`KeySetError`]'s variants for each key.
-    pub fn check(&self) -> Result<(), KeySetError> {
+    pub fn check_in(&self, config: &ProtocolConfig) -> Result<(), KeySetError> {
         if self.threshold == 0 {
             return Err(KeySetError::ThresholdZero);
         }
@@ -253,13 +274,37 @@ impl KeySet {
             if !seen.insert(*key) {
                 return Err(KeySetError::Duplicate { key: *key });
             }
-            key.check_registrable().map_err(|reason| KeySetError::Unusable { key: *key, reason })?;
+            let usable = match key.scheme() {
+                Scheme::Ed25519 => key.check_registrable(),
+                scheme @ (Scheme::P256 | Scheme::Sm2) => {
+                    scheme.is_active_in(config).then_some(()).ok_or(UnusableKey::NotActive(scheme))
+                }
+            };
+            usable.map_err(|reason| KeySetError::Unusable { key: *key, reason })?;
             total = total.saturating_add(u64::from(*weight));
         }
         if total < u64::from(self.threshold) {
             return Err(KeySetError::Unreachable { threshold: self.threshold, total });
         }
+        let reachable = self.reachable();
+        if reachable < u64::from(self.threshold) {
+            return Err(KeySetError::TooManySignatures { threshold: self.threshold, reachable });
+        }
         Ok(())
+    }
+
+    /// The most weight that can sign one transaction, in which a fingerprint takes two of [`KEYS_MAX`] entries.
+    fn reachable(&self) -> u64 {
+        let mut keys: Vec<WeightedKey> = self.keys.to_vec();
+        keys.sort_unstable_by_key(|each| std::cmp::Reverse(each.weight));
+        let (double, single): (Vec<WeightedKey>, Vec<WeightedKey>) =
+            keys.into_iter().partition(|each| each.key.is_fingerprint());
+        let with = |doubles: usize| {
+            let singles = KEYS_MAX.checked_sub(doubles.saturating_mul(2))?;
+            let chosen = double.iter().take(doubles).chain(single.iter().take(singles));
+            Some(chosen.map(|each| u64::from(each.weight)).fold(0, u64::saturating_add))
+        };
+        (0..=double.len()).filter_map(with).max().unwrap_or_default()
     }
 
     /// Whether signatures of `signers` reach the threshold.

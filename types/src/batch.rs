@@ -23,10 +23,16 @@ pub const BATCH_TRANSACTIONS_MAX: usize = 2048;
 pub const BATCH_BYTES_MAX: usize = 256 * 1024;
 /// What a step of an instruction counts for at least, in bytes: less than a signed transfer has.
 pub const STEP_BYTES: usize = 128;
+/// What each unit of weight of a P-256 or SM2 signature adds to a transaction's size in limits and quotas, in bytes.
+pub const WEIGHT_BYTES: usize = 128;
+/// The largest total weight of the signatures in a batch's transactions. Ed25519 signatures alone cannot reach it.
+pub const BATCH_WEIGHT_MAX: usize = 2_700;
 /// How long after its creation a batch may be ordered, in milliseconds: `created <= t < created + this`.
 pub const BATCH_WINDOW_MILLISECONDS: u64 = 60 * 60 * 1000;
 
 const _: () = assert!(TRANSACTION_BYTES_MAX * 2 < BATCH_BYTES_MAX);
+// An encoded key has 33 bytes and a signature 65, so the limit changes nothing for protocols that have only Ed25519.
+const _: () = assert!(BATCH_BYTES_MAX < BATCH_WEIGHT_MAX * (33 + 65));
 
 /// What the author of a batch signs.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
@@ -72,11 +78,12 @@ pub struct CheckedBatch {
 impl CheckedBatch {
     /// What it counts for in a block, in bytes: its encoding, or [`STEP_BYTES`] for each step of its instructions if that is more.
     /// A few bytes can ask for a step, and a node has what each step touches in memory until the block is stored.
+    /// [`BatchContent::weight_bytes`] come on top.
     pub fn counted_bytes(&self) -> u64 {
         let instructions = self.batch.content.transactions.iter().flat_map(|signed| &signed.content.instructions);
         // A batch has fewer steps than eight times its bytes.
         let steps = instructions.map(Instruction::steps).fold(0, usize::saturating_add);
-        self.bytes.max(steps.saturating_mul(STEP_BYTES)) as u64
+        self.bytes.max(steps.saturating_mul(STEP_BYTES)).saturating_add(self.batch.content.weight_bytes()) as u64
     }
 }
 
@@ -117,6 +124,12 @@ pub enum BatchError {
         /// What is wrong with it.
         error: TransactionError,
     },
+    /// Its signatures would take too long to verify.
+    #[error("the signatures of the batch have a weight of {weight}, but the limit is {BATCH_WEIGHT_MAX}")]
+    TooHeavy {
+        /// Their total weight.
+        weight: usize,
+    },
 }
 
 /// A batch that is invalid, and why.
@@ -134,7 +147,7 @@ impl InvalidBatch {
     /// chain, of nobody or with a forged signature its author can't be blamed.
     pub const fn accuses_author(&self) -> bool {
         match self.error {
-            BatchError::Empty | BatchError::Transaction { .. } => true,
+            BatchError::Empty | BatchError::Transaction { .. } | BatchError::TooHeavy { .. } => true,
             BatchError::Decode(_)
             | BatchError::WrongChain { .. }
             | BatchError::UnknownAuthor { .. }
@@ -147,6 +160,12 @@ impl BatchContent {
     /// The digest by which blocks list the batch.
     pub fn digest(&self) -> Digest {
         hash::hash_of(Context::Batch, self)
+    }
+
+    /// What its P-256 and SM2 signatures add to its size in limits and quotas: [`WEIGHT_BYTES`] for each unit of weight.
+    pub fn weight_bytes(&self) -> usize {
+        let weights = self.transactions.iter().map(|signed| signed.content.fingerprint_weight());
+        weights.fold(0, usize::saturating_add).saturating_mul(WEIGHT_BYTES)
     }
 
     /// Signs the batch with the author's node key; its transactions' signatures have not been checked.
@@ -214,10 +233,11 @@ impl Batch {
     }
 
     /// Checks the batch: chain, author, the author's signature, then protocol version, form and signatures of every
-    /// transaction, all signatures in one bulk. `protocol` and `node_key_of` are those of the batch's epoch.
+    /// transaction, those of Ed25519 in one bulk. The signatures' weight is checked before any of them is verified.
+    /// `protocol` and `node_key_of` are those of the batch's epoch.
     ///
     /// # Errors
-    /// The batch, with the first fault in the order of [`BatchError`]'s variants.
+    /// The batch, with the first fault in that order.
     pub fn verify_in(
         self,
         chain: ChainId,
@@ -270,6 +290,11 @@ fn verify_transactions(transactions: &[SignedTransaction], chain: ChainId) -> Re
         }
         transaction.check_form(chain).map_err(|error| BatchError::Transaction { place, error })?;
     }
+    let signers = transactions.iter().flat_map(|transaction| &transaction.content.signers);
+    let weight = signers.map(|signer| signer.scheme().weight()).fold(0, usize::saturating_add);
+    if weight > BATCH_WEIGHT_MAX {
+        return Err(BatchError::TooHeavy { weight });
+    }
     let ids: Vec<TransactionId> = transactions.iter().map(|transaction| transaction.content.id()).collect();
     let claims: Vec<(usize, Claim<'_>)> = transactions
         .iter()
@@ -283,6 +308,9 @@ fn verify_transactions(transactions: &[SignedTransaction], chain: ChainId) -> Re
         let (place, signer) = first.map_or((0, None), |(place, claim)| (*place, Some(claim.key)));
         let signer = signer.unwrap_or(PublicKey::Ed25519([0; 32]));
         return Err(BatchError::Transaction { place, error: TransactionError::BadSignature { signer } });
+    }
+    for (place, (signed, id)) in transactions.iter().zip(&ids).enumerate() {
+        signed.verify_fingerprints(id).map_err(|error| BatchError::Transaction { place, error })?;
     }
     Ok(ids)
 }

@@ -8,6 +8,7 @@ use crate::codec::{self, Decode, DecodeError, Encode, List, Text, Version};
 use crate::hash::{self, Context, Digest};
 use crate::institution::{INSTITUTIONS_MAX, InstitutionCode};
 use crate::numbers::{Amount, Epoch, Timestamp, Weight};
+use crate::protocol::ProtocolConfig;
 use crate::reveal::RevealAnchor;
 use crate::schema::Schema;
 use crate::signature::PublicKey;
@@ -410,11 +411,12 @@ impl Genesis {
         if !self.institutions.is_sorted_by(|left, right| left.code < right.code) {
             return Err(GenesisError::NotAscending { list: "institutions" });
         }
+        let config = ProtocolConfig::for_version(self.parameters.protocol);
         let mut used = std::collections::BTreeSet::new();
         for institution in &self.institutions {
             let code = institution.code;
             let owner = || code.to_string();
-            institution.operator.check().map_err(|reason| GenesisError::Keys { owner: owner(), reason })?;
+            institution.operator.check_in(config).map_err(|reason| GenesisError::Keys { owner: owner(), reason })?;
             if institution.candidate.is_some() && institution.node_key.is_none() {
                 return Err(GenesisError::CandidateWithoutNode(code));
             }
@@ -455,13 +457,14 @@ impl Genesis {
                 });
             }
         }
+        let config = ProtocolConfig::for_version(self.parameters.protocol);
         let mut supplies = std::collections::BTreeMap::new();
         for account in &self.accounts {
             let id = account.account;
             if self.institution(id.institution).is_none() {
                 return Err(GenesisError::UnknownInstitution { what: id.to_string(), institution: id.institution });
             }
-            account.keys.check().map_err(|reason| GenesisError::Keys { owner: id.to_string(), reason })?;
+            account.keys.check_in(config).map_err(|reason| GenesisError::Keys { owner: id.to_string(), reason })?;
             if !account.holdings.is_sorted_by(|left, right| left.0 < right.0) {
                 return Err(GenesisError::NotAscending { list: "holdings of an account" });
             }

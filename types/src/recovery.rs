@@ -5,12 +5,13 @@
 //! - its epoch has a number that no election gives, so no certificate of an ordinary epoch can be of the same one;
 //! - who follows one signs nothing of an older epoch any more.
 
-use crate::codec::{Encode, List, Version};
+use crate::codec::{self, Encode, List, Version};
 use crate::genesis::{Candidate, ChainId};
 use crate::hash::{self, Context, Digest};
 use crate::institution::{INSTITUTIONS_MAX, InstitutionCode};
 use crate::numbers::{Epoch, Height, Timestamp};
-use crate::signature::{self, PublicKey, Signature};
+use crate::signature::scheme::{FullKey, FullSignature, Scheme};
+use crate::signature::{PublicKey, Signature};
 
 /// So many epochs lie between the first ones of two recoveries: elections need longer than the sun has for as many.
 const EPOCHS_EACH: u64 = 1 << 40;
@@ -40,6 +41,11 @@ impl Recovery {
     /// What the signatures cover.
     pub fn digest(&self) -> Digest {
         hash::hash_of(Context::Recovery, self)
+    }
+
+    /// The 32 bytes that a key of a scheme signs: the digest, except for SM2.
+    pub fn message(&self, scheme: Scheme) -> Digest {
+        scheme.message(Context::Recovery, &codec::encode(self))
     }
 
     /// The epoch that begins with it.
@@ -75,23 +81,41 @@ impl Recovery {
 pub struct SignedRecovery {
     /// What they agreed to.
     pub content: Recovery,
-    /// Keys and their signatures.
+    /// Keys and their signatures. A P-256 or SM2 signature is followed by a second pair with its key entry.
     pub signatures: Vec<(PublicKey, Signature)>,
 }
 
 impl SignedRecovery {
+    /// Adds a signature, in place of an earlier one by the same key.
+    pub fn add(&mut self, signature: FullSignature) {
+        let key = signature.key().public();
+        self.signatures.retain(|(signer, _)| *signer != key);
+        self.signatures.extend(signature.entries());
+    }
+
+    /// The signatures with their full keys. It does not verify them.
+    ///
+    /// # Errors
+    /// The first fingerprint that lacks its key entry.
+    pub fn full_signatures(&self) -> Result<Vec<FullSignature>, PublicKey> {
+        let (mut pairs, mut all) = (self.signatures.iter(), Vec::new());
+        while let Some((signer, signature)) = pairs.next() {
+            let key = FullKey::try_from(*signer).ok().or_else(|| FullKey::from_entry(&pairs.next()?.1, *signer));
+            all.push(FullSignature::new(key.ok_or(*signer)?, *signature));
+        }
+        Ok(all)
+    }
+
     /// The keys that signed.
     ///
     /// # Errors
     /// The first key whose signature does not hold.
     pub fn signers(&self) -> Result<Vec<PublicKey>, PublicKey> {
-        let digest = self.content.digest();
-        let check =
-            |(key, signature): &(PublicKey, Signature)| match signature::verify_digest(*key, &digest, *signature) {
-                Ok(()) => Ok(*key),
-                Err(_) => Err(*key),
-            };
-        self.signatures.iter().map(check).collect()
+        let check = |signature: FullSignature| {
+            let (key, message) = (signature.key().public(), self.content.message(signature.key().scheme()));
+            signature.verify(message.as_bytes()).map(|()| key).map_err(|_| key)
+        };
+        self.full_signatures()?.into_iter().map(check).collect()
     }
 }
 

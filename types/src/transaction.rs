@@ -2,16 +2,18 @@
 //!
 //! - the id is the hash of the unsigned content, which names the keys that sign: nobody can change a
 //!   transaction by changing its signatures;
-//! - a transaction without a valid signature of each listed key is malformed.
+//! - a transaction without a valid signature of each listed key is malformed;
+//! - the signatures are followed by a key entry for each signer that is a P-256 or SM2 fingerprint.
 
 pub use crate::ids::TransactionId;
 
 use crate::codec::{self, Decode, DecodeError, Encode, List, Version};
 use crate::genesis::ChainId;
-use crate::hash::{self, Context};
+use crate::hash::{self, Context, Digest};
 use crate::instruction::Instruction;
 use crate::numbers::Timestamp;
 use crate::schema::Schema;
+use crate::signature::scheme::{FullKey, FullSignature, Scheme};
 use crate::signature::{self, Claim, PublicKey, SecretKey, Signature};
 use crate::verified::Verified;
 use std::collections::BTreeSet;
@@ -24,6 +26,9 @@ pub const SIGNERS_MAX: usize = 16;
 pub const TRANSACTION_BYTES_MAX: usize = 64 * 1024;
 /// How far ahead `valid_until` may lie, in milliseconds.
 pub const VALIDITY_MILLISECONDS_MAX: u64 = 60 * 60 * 1000;
+
+// `KeySet::check_in` counts on room for one entry per key.
+const _: () = assert!(SIGNERS_MAX == crate::account::KEYS_MAX);
 
 /// The unsigned content of a transaction.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
@@ -47,7 +52,7 @@ pub struct Transaction {
 pub struct SignedTransaction {
     /// What is signed.
     pub content: Transaction,
-    /// The signatures.
+    /// The signatures, followed by a key entry for each P-256 or SM2 signer.
     pub signatures: List<Signature, SIGNERS_MAX>,
 }
 
@@ -98,6 +103,48 @@ pub enum TransactionError {
         /// The version in force.
         in_force: u32,
     },
+    /// A signer's scheme belongs to a later protocol version.
+    #[error("{} signatures need protocol {needed}, but protocol {in_force} is in force", .scheme.title())]
+    SchemeNotActive {
+        /// The scheme.
+        scheme: Scheme,
+        /// Its first version.
+        needed: u32,
+        /// The version in force.
+        in_force: u32,
+    },
+    /// A listed key has not signed.
+    #[error("the signature of {signer} is missing")]
+    MissingSignature {
+        /// The key.
+        signer: PublicKey,
+    },
+    /// The signatures and key entries cannot fit into a transaction.
+    #[error(
+        "the signers need {entries} signature entries, but the limit is {SIGNERS_MAX}: a P-256 or SM2 signer needs \
+         two, so use fewer signers"
+    )]
+    TooManyEntries {
+        /// The entries needed.
+        entries: usize,
+    },
+    /// There is not exactly one signature per key and one key entry per fingerprint.
+    #[error(
+        "the signers need {expected} signature entries, but there are {found}: append a key entry for each P-256 or \
+         SM2 signer"
+    )]
+    EntryCount {
+        /// The entries needed.
+        expected: usize,
+        /// The entries given.
+        found: usize,
+    },
+    /// A key entry is not the canonical entry of the key with the signer's fingerprint.
+    #[error("the key entry of {signer} does not contain the key with this fingerprint")]
+    BadKeyEntry {
+        /// The fingerprint.
+        signer: PublicKey,
+    },
 }
 
 impl Transaction {
@@ -106,16 +153,61 @@ impl Transaction {
         TransactionId(hash::hash_of(Context::Transaction, self))
     }
 
-    /// Checks that every instruction is valid in a protocol version.
+    /// The 32 bytes that a signer of a scheme signs: the id, except for SM2.
+    pub fn message(&self, scheme: Scheme) -> Digest {
+        scheme.message(Context::Transaction, &codec::encode(self))
+    }
+
+    /// The length of its list of signatures: one entry for each signer, and a second one for P-256 and SM2.
+    pub fn signature_entries(&self) -> usize {
+        self.signers.len().saturating_add(self.fingerprints().count())
+    }
+
+    /// The cost of verifying its P-256 and SM2 signatures; see [`Scheme::weight`].
+    pub fn fingerprint_weight(&self) -> usize {
+        self.fingerprints().map(|signer| signer.scheme().weight()).fold(0, usize::saturating_add)
+    }
+
+    fn fingerprints(&self) -> impl Iterator<Item = &PublicKey> {
+        self.signers.iter().filter(|signer| signer.is_fingerprint())
+    }
+
+    /// Checks that every instruction and every signer's scheme is valid in a protocol version.
+    ///
+    /// Keys inside instructions are not checked: every version decodes a fingerprint there and accepts it in a batch,
+    /// and the ledger refuses to register it.
     ///
     /// # Errors
     /// The first one that is not.
     pub fn check_protocol(&self, in_force: u32) -> Result<(), TransactionError> {
         let versions = (0u8..).zip(self.instructions.iter().map(Instruction::since));
-        match versions.into_iter().find(|(_, needed)| *needed > in_force) {
-            Some((instruction, needed)) => Err(TransactionError::NotActive { instruction, needed, in_force }),
+        if let Some((instruction, needed)) = versions.into_iter().find(|(_, needed)| *needed > in_force) {
+            return Err(TransactionError::NotActive { instruction, needed, in_force });
+        }
+        match self.fingerprints().map(PublicKey::scheme).find(|scheme| scheme.since() > in_force) {
+            Some(scheme) => Err(TransactionError::SchemeNotActive { scheme, needed: scheme.since(), in_force }),
             None => Ok(()),
         }
+    }
+
+    /// Attaches the signature of each signer, given in any order, and their key entries. It does not verify them, and
+    /// ignores the signatures of other keys.
+    ///
+    /// # Errors
+    /// A signature is missing, or the entries are too many.
+    pub fn with_signatures(self, given: &[FullSignature]) -> Result<SignedTransaction, TransactionError> {
+        let keys: Vec<PublicKey> = given.iter().map(|signature| signature.key().public()).collect();
+        let (mut entries, mut key_entries) = (Vec::new(), Vec::new());
+        for signer in &self.signers {
+            let found = keys.iter().zip(given).find(|(key, _)| *key == signer);
+            let (_, signature) = found.ok_or(TransactionError::MissingSignature { signer: *signer })?;
+            entries.push(signature.signature());
+            key_entries.extend(signature.key().entry());
+        }
+        entries.append(&mut key_entries);
+        let signatures = List::<Signature, SIGNERS_MAX>::try_from(entries)
+            .map_err(|error| TransactionError::TooManyEntries { entries: error.length })?;
+        Ok(SignedTransaction { content: self, signatures })
     }
 
     /// Signs with all listed keys, of which `keys` must hold the secret half, in any order. A key that is
@@ -165,11 +257,49 @@ impl SignedTransaction {
         if !content.signers.is_sorted_by(|left, right| left < right) {
             return Err(TransactionError::SignersNotAscending);
         }
-        if content.signers.len() != self.signatures.len() {
-            return Err(TransactionError::SignatureCount {
-                signers: content.signers.len(),
-                signatures: self.signatures.len(),
-            });
+        self.check_count()
+    }
+
+    fn check_count(&self) -> Result<(), TransactionError> {
+        let (signers, expected) = (self.content.signers.len(), self.content.signature_entries());
+        match self.signatures.len() {
+            found if found == expected => Ok(()),
+            found if signers == expected => Err(TransactionError::SignatureCount { signers, signatures: found }),
+            _ if expected > SIGNERS_MAX => Err(TransactionError::TooManyEntries { entries: expected }),
+            found => Err(TransactionError::EntryCount { expected, found }),
+        }
+    }
+
+    /// Each signer's signature with its full key, in the order of the signers. It does not verify them.
+    ///
+    /// # Errors
+    /// The number of entries is wrong, or a key entry is not that of its signer.
+    pub fn full_signatures(&self) -> Result<Vec<FullSignature>, TransactionError> {
+        self.check_count()?;
+        let mut key_entries = self.signatures.iter().skip(self.content.signers.len());
+        let mut all = Vec::new();
+        for (signer, signature) in self.content.signers.iter().zip(self.signatures.iter()) {
+            let key = FullKey::try_from(*signer).ok().or_else(|| FullKey::from_entry(key_entries.next()?, *signer));
+            all.push(FullSignature::new(key.ok_or(TransactionError::BadKeyEntry { signer: *signer })?, *signature));
+        }
+        Ok(all)
+    }
+
+    /// Verifies the signatures that [`claims`] leaves out. They have no bulk verification.
+    pub(crate) fn verify_fingerprints(&self, id: &TransactionId) -> Result<(), TransactionError> {
+        if self.content.fingerprints().next().is_none() {
+            return Ok(());
+        }
+        let mut sm2_message = None;
+        for signature in self.full_signatures()? {
+            let message = match signature.key().scheme() {
+                Scheme::Ed25519 => continue,
+                Scheme::P256 => id.0,
+                Scheme::Sm2 => *sm2_message.get_or_insert_with(|| self.content.message(Scheme::Sm2)),
+            };
+            signature
+                .verify(message.as_bytes())
+                .map_err(|_| TransactionError::BadSignature { signer: signature.key().public() })?;
         }
         Ok(())
     }
@@ -181,18 +311,16 @@ impl SignedTransaction {
     pub fn verify(self, chain: ChainId) -> Result<Verified<IdentifiedTransaction>, TransactionError> {
         self.check_form(chain)?;
         let id = self.content.id();
-        signature::verify_each(&claims(&self, &id)).map_err(|bad| TransactionError::BadSignature {
-            signer: bad
-                .first()
-                .and_then(|place| self.content.signers.get(*place))
-                .copied()
-                .unwrap_or_else(unreachable_key),
+        let claimed = claims(&self, &id);
+        signature::verify_each(&claimed).map_err(|bad| TransactionError::BadSignature {
+            signer: bad.first().and_then(|place| claimed.get(*place)).map_or_else(unreachable_key, |claim| claim.key),
         })?;
+        self.verify_fingerprints(&id)?;
         Ok(Verified::new(IdentifiedTransaction { id, signed: self }))
     }
 }
 
-/// Checks form and every signature of many transactions, the signatures in one bulk. The results are in the order
+/// Checks form and every signature of many transactions, those of Ed25519 in one bulk. The results are in the order
 /// of the transactions, each as [`SignedTransaction::verify`] would give it.
 pub fn verify_all(
     transactions: Vec<SignedTransaction>,
@@ -212,6 +340,7 @@ pub fn verify_all(
         .map(|(signed, id)| {
             if all_hold {
                 signed.check_form(chain)?;
+                signed.verify_fingerprints(&id)?;
                 return Ok(Verified::new(IdentifiedTransaction { id, signed }));
             }
             signed.verify(chain)
@@ -233,10 +362,10 @@ pub struct IdentifiedTransaction {
     pub signed: SignedTransaction,
 }
 
-/// What a transaction's signatures claim; form must have been checked.
+/// What a transaction's Ed25519 signatures claim; form must have been checked.
 pub(crate) fn claims<'a>(transaction: &SignedTransaction, id: &'a TransactionId) -> Vec<Claim<'a>> {
     let keys = transaction.content.signers.iter();
-    let pairs = keys.zip(transaction.signatures.iter());
+    let pairs = keys.zip(transaction.signatures.iter()).filter(|(key, _)| !key.is_fingerprint());
     pairs.map(|(key, signature)| Claim { key: *key, message: id.0.as_bytes(), signature: *signature }).collect()
 }
 

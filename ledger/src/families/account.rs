@@ -84,7 +84,7 @@ impl Execution<'_, '_> {
             self.standing(account)?.not_closed()?;
             return Err(RefusalReason::AccountExists(account).into());
         }
-        check_keys(keys)?;
+        self.check_keys(keys)?;
         self.check_not_shadowed(account)?;
         let state = opened(keys.clone(), label.clone(), self.now);
         Ok(self.overlay.set(StateKey::Account(account), Some(StateValue::Account(state)))?)
@@ -92,7 +92,7 @@ impl Execution<'_, '_> {
 
     fn account_set_keys(&mut self, account: AccountId, keys: &KeySet) -> Result<(), Stop> {
         let standing = self.standing(account)?.not_closed()?;
-        check_keys(keys)?;
+        self.check_keys(keys)?;
         standing.may_act()?;
         super::key_recovery::end(self.overlay, account)?;
         self.replace_keys(account, keys)
@@ -132,8 +132,9 @@ impl Execution<'_, '_> {
         self.standing(account)?.not_closed()?.may_act()?;
         self.change_account(account, |state| state.label = label.clone())
     }
-}
 
-pub(crate) fn check_keys(keys: &KeySet) -> Result<(), RefusalReason> {
-    keys.check().map_err(|fault| RefusalReason::BadKeys(fault.into()))
+    /// Refuses keys of an account or operator that could not act, or whose type is not active yet.
+    pub(crate) fn check_keys(&self, keys: &KeySet) -> Result<(), RefusalReason> {
+        keys.check_in(self.config).map_err(|fault| RefusalReason::BadKeys(fault.into()))
+    }
 }

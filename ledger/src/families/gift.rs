@@ -9,7 +9,7 @@
 mod checks;
 mod history;
 
-use super::account::{check_keys, opened};
+use super::account::opened;
 use crate::checks::Rule;
 use crate::execution::expiry::{self, is_over};
 use crate::execution::expiry::{Expires, Reservation};
@@ -186,7 +186,7 @@ impl Execution<'_, '_> {
                 // Somebody opened the number for keys of his own.
                 Some(false) => return Err(RefusalReason::AccountExists(account).into()),
                 None => {
-                    check_keys(keys)?;
+                    self.check_keys(keys)?;
                     self.check_not_shadowed(account)?;
                     self.use_sponsorship(*institution)?;
                     let value = StateValue::Account(opened(keys.clone(), Label::default(), self.now));

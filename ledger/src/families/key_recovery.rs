@@ -74,7 +74,7 @@ impl Family for Rules {
 }
 
 fn start(execution: &mut Execution<'_, '_>, account: AccountId, keys: &KeySet, delay: u64) -> Result<(), Stop> {
-    super::account::check_keys(keys)?;
+    execution.check_keys(keys)?;
     if !(DELAY_MIN..=DELAY_MAX).contains(&delay) {
         return Err(RefusalReason::KeyRecovery(Refusal::Delay).into());
     }

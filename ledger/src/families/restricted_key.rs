@@ -64,7 +64,7 @@ fn grant(execution: &mut Execution<'_, '_>, key: Key, terms: &Terms) -> Result<(
     if let Actor::Account(account) = key.owner {
         execution.standing(account)?.not_closed()?.may_act()?;
     }
-    super::account::check_keys(&KeySet::single(key.key))?;
+    execution.check_keys(&KeySet::single(key.key))?;
     if !is_well_formed(key.owner, terms) {
         return Err(RefusalReason::RestrictedKey(Refusal::Malformed).into());
     }

@@ -23,7 +23,7 @@ impl From<KeySetError> for KeyFault {
     fn from(error: KeySetError) -> Self {
         match error {
             KeySetError::ThresholdZero => Self::ThresholdZero,
-            KeySetError::Unreachable { .. } => Self::Unreachable,
+            KeySetError::Unreachable { .. } | KeySetError::TooManySignatures { .. } => Self::Unreachable,
             KeySetError::Duplicate { .. } => Self::Duplicate,
             KeySetError::WeightZero { .. } => Self::WeightZero,
             KeySetError::Unusable { .. } => Self::Unusable,
@@ -34,9 +34,14 @@ impl From<KeySetError> for KeyFault {
 pub(super) fn key_fault_text(fault: KeyFault) -> &'static str {
     match fault {
         KeyFault::ThresholdZero => "the threshold is 0",
-        KeyFault::Unreachable => "all keys together do not reach the threshold",
+        KeyFault::Unreachable => {
+            "all keys together do not reach the threshold, or their signatures do not fit into one transaction"
+        }
         KeyFault::Duplicate => "a key occurs twice",
         KeyFault::WeightZero => "a key has weight 0",
-        KeyFault::Unusable => "a key is no usable point of the curve",
+        KeyFault::Unusable => {
+            "a key is not a usable point of the curve, or has a type that is not allowed here: P-256 and SM2 keys need \
+             protocol 4, and can only be account, restricted or operator keys"
+        }
     }
 }

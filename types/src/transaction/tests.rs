@@ -1,7 +1,6 @@
 use super::*;
 use crate::codec::encode;
 use crate::families::payment::Requirement;
-use crate::hash::Digest;
 
 fn key(byte: u8) -> SecretKey {
     SecretKey::from_seed(&[byte; 32])
@@ -74,4 +73,11 @@ fn the_encoding_is_what_was_decoded() {
     for length in 0..bytes.len() {
         assert!(SignedTransaction::decode(&bytes[..length]).is_err(), "{length}");
     }
+}
+
+#[test]
+fn a_decoding_error_is_plain_text() {
+    let error = |bytes: &[u8]| SignedTransaction::decode(bytes).unwrap_err().to_string();
+    assert_eq!(error(&[0]), "not a valid encoding: format version 0, this software knows version 1");
+    assert_eq!(error(&[1]), "not a valid encoding: the bytes end inside a value");
 }

@@ -3,7 +3,6 @@
 
 use crate::execution::{Execution, Stop};
 use crate::families::alias::assigned;
-use syndic_types::account::{KeySet, KeySetError};
 use syndic_types::asset::AssetCode;
 use syndic_types::codec::{List, Version};
 use syndic_types::families::alias::{self, Alias};
@@ -63,7 +62,7 @@ impl Execution<'_, '_> {
                 Ok(())
             }),
             Change::SetOperatorKeys { institution, operator } => {
-                check_keys(operator)?;
+                self.check_keys(operator)?;
                 self.member(*institution, |member| {
                     member.operator = operator.clone();
                     Ok(())
@@ -169,7 +168,7 @@ impl Execution<'_, '_> {
         if self.overlay.institution(code)?.is_some() {
             return Err(RefusalReason::InstitutionExists(code).into());
         }
-        check_keys(operator)?;
+        self.check_keys(operator)?;
         if candidate.is_some() && node_key.is_none() {
             return Err(RefusalReason::CandidateWithoutNode(code).into());
         }
@@ -254,8 +253,4 @@ fn with_settled(settled: &List<Digest, OFFENCES_SETTLED_MAX>, set: Digest) -> Li
     let newest = settled.iter().skip(forgotten).copied().chain([set]);
     // No more than there may be.
     List::try_from(newest.collect::<Vec<_>>()).unwrap_or_default()
-}
-
-fn check_keys(keys: &KeySet) -> Result<(), RefusalReason> {
-    keys.check().map_err(|error: KeySetError| RefusalReason::BadKeys(error.into()))
 }
