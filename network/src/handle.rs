@@ -7,6 +7,7 @@ use crate::config::Peer;
 use crate::error::{PublishError, RequestError, RespondError};
 use crate::outbox::Frame;
 use crate::peers::{PeerState, PeerTable, Tally};
+use crate::quota::Charge;
 use crate::replication::{CallToken, Reply, Role, Roster, Service};
 use crate::violation::Violation;
 use libp2p::PeerId;
@@ -312,6 +313,19 @@ impl NetworkHandle {
         let command = Command::Publish { bytes, done };
         link.commands.send(command).await.map_err(|_| PublishError::Stopped)?;
         outcome.await.unwrap_or(Err(PublishError::Stopped))
+    }
+
+    /// Charges more bytes to the rate limit of the peer that sent a batch, for signatures that are slow to verify.
+    /// Returns whether the peer is still within the limit. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn charge_batch(&self, from: &PublicKey, bytes: usize) -> bool {
+        let link = self.link();
+        let Some(record) = link.shared.peers.get(from) else { return false };
+        let is_within = record.charge(|quotas| &mut quotas.batches, bytes) == Charge::Within;
+        if !is_within {
+            link.shared.counters.over_quota.add(1);
+        }
+        is_within
     }
 
     /// Reports what the node found of a batch.

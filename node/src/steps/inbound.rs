@@ -220,7 +220,7 @@ pub async fn batches(shared: Arc<NodeContext>, mut incoming: mpsc::Receiver<Inbo
         let lane = lanes.entry(from).or_default().clone();
         let (shared, keep, permits) = (shared.clone(), keep.clone(), permits.clone());
         tokio::spawn(async move {
-            let verdict = judge(&shared, bytes, &keep, &lane, &permits).await;
+            let verdict = judge(&shared, from, bytes, &keep, &lane, &permits).await;
             shared.network.report_batch(token, verdict);
         });
     }
@@ -241,6 +241,7 @@ impl Default for Lane {
 
 async fn judge(
     shared: &Arc<NodeContext>,
+    from: PublicKey,
     bytes: Vec<u8>,
     keep: &mpsc::Sender<Keep>,
     lane: &Lane,
@@ -249,7 +250,7 @@ async fn judge(
     let looking = shared.clone();
     let looked = {
         let Ok(_own) = lane.looking.acquire().await else { return Verdict::Ignore };
-        tokio::task::spawn_blocking(move || look_at(&looking, &bytes)).await
+        tokio::task::spawn_blocking(move || look_at(&looking, &from, &bytes)).await
     };
     let (digest, batch) = match looked {
         Ok(Ok(new)) => new,
@@ -279,7 +280,7 @@ async fn judge(
 }
 
 /// Decodes a batch and runs the cheap checks. If it needs verifying, marks it as in flight and returns it.
-fn look_at(shared: &NodeContext, bytes: &[u8]) -> Result<(Digest, Batch), Verdict> {
+fn look_at(shared: &NodeContext, from: &PublicKey, bytes: &[u8]) -> Result<(Digest, Batch), Verdict> {
     let Ok(batch) = Batch::decode(bytes) else {
         add(&shared.board.tallies.batches_invalid, 1);
         return Err(Verdict::Reject);
@@ -303,6 +304,12 @@ fn look_at(shared: &NodeContext, bytes: &[u8]) -> Result<(Digest, Batch), Verdic
     if is_held || !has_room {
         shared.arriving.end(&digest);
         add(&shared.board.tallies.batches_over_quota, u64::from(!has_room));
+        return Err(Verdict::Ignore);
+    }
+    // The network has charged the batch's size. The peer may only be relaying, so it is not blamed for an excess.
+    let weight_bytes = batch.content.weight_bytes();
+    if weight_bytes > 0 && !shared.network.charge_batch(from, weight_bytes) {
+        shared.arriving.end(&digest);
         return Err(Verdict::Ignore);
     }
     Ok((digest, batch))

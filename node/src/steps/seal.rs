@@ -16,7 +16,7 @@ use syndic_node_core::mempool::pending::Pending;
 use syndic_node_core::mempool::submit::Waiting;
 use syndic_node_core::process::clock;
 use syndic_node_core::process::status::{StatusBoard, add};
-use syndic_types::batch::{BATCH_TRANSACTIONS_MAX, BatchLabel, seal};
+use syndic_types::batch::{BATCH_TRANSACTIONS_MAX, BATCH_WEIGHT_MAX, BatchLabel, WEIGHT_BYTES, seal};
 use syndic_types::codec::TooMany;
 use syndic_types::genesis::ChainId;
 use syndic_types::institution::InstitutionCode;
@@ -37,6 +37,8 @@ const PAUSE_PER_TRANSACTION: Duration = Duration::from_millis(4);
 const PAUSE_MAX: Duration = Duration::from_millis(40);
 
 const _: () = assert!(SEAL_TRANSACTIONS <= BATCH_TRANSACTIONS_MAX);
+// Each unit of signature weight counts for more than 64 bytes, so a sealed batch is never too heavy.
+const _: () = assert!(WEIGHT_BYTES > 64 && SEAL_BYTES / 64 <= BATCH_WEIGHT_MAX);
 
 /// Collects transactions from the mempool into batches, and signs them.
 pub struct Sealer {
@@ -121,7 +123,7 @@ async fn collect(
     taken_in: &AtomicU64,
 ) -> (Vec<Waiting>, Option<Waiting>) {
     let latest = earliest.max(Instant::now() + SEAL_AFTER);
-    let mut bytes = first.bytes;
+    let mut bytes = counted_bytes(&first);
     let mut collected = vec![first];
     while bytes < SEAL_BYTES && collected.len() < SEAL_TRANSACTIONS {
         let is_all = taken_in.load(Ordering::Relaxed) <= collected.len() as u64;
@@ -132,13 +134,18 @@ async fn collect(
         // `timeout_at` still returns an already queued transaction after the deadline.
         let until = if is_all { earliest } else { latest };
         let Ok(Some(next)) = tokio::time::timeout_at(until, waiting.recv()).await else { break };
-        if bytes + next.bytes > SEAL_BYTES {
+        bytes += counted_bytes(&next);
+        if bytes > SEAL_BYTES {
             return (collected, Some(next));
         }
-        bytes += next.bytes;
         collected.push(next);
     }
     (collected, None)
+}
+
+/// A transaction's size, plus what its P-256 and SM2 signatures count for.
+fn counted_bytes(waiting: &Waiting) -> usize {
+    waiting.bytes + waiting.transaction.signed.content.fingerprint_weight() * WEIGHT_BYTES
 }
 
 #[cfg(test)]
@@ -149,6 +156,7 @@ mod tests {
     use syndic_types::hash::Digest;
     use syndic_types::instruction::Instruction;
     use syndic_types::numbers::Timestamp;
+    use syndic_types::scheme::{AnySecretKey, Scheme};
     use syndic_types::signature::SecretKey;
     use syndic_types::transaction::{Transaction, signers_of};
 
@@ -172,6 +180,24 @@ mod tests {
             let collected = collect(waiting(), &mut queued, Instant::now(), &AtomicU64::new(taken_in)).now_or_never();
             assert_eq!(collected.is_some(), is_sealed, "of {taken_in} that were taken in one has come");
         }
+    }
+
+    #[tokio::test]
+    async fn a_batch_of_sm2_signatures_is_sealed_below_the_weight_limit() {
+        let key = AnySecretKey::from_bytes(Scheme::Sm2, &[1; 32]).unwrap();
+        let mut content = waiting().transaction.signed.content.clone();
+        content.signers = List::try_from(vec![key.public()]).unwrap();
+        let (chain, signature) = (content.chain, key.sign(content.message(Scheme::Sm2).as_bytes()));
+        let transaction = content.with_signatures(&[signature]).unwrap().verify(chain).unwrap();
+        let heavy = || Waiting { transaction: transaction.clone(), bytes: 200 };
+        let (queue, mut queued) = mpsc::channel(SEAL_TRANSACTIONS);
+        for _ in 0..SEAL_TRANSACTIONS {
+            assert!(queue.try_send(heavy()).is_ok());
+        }
+        let later = Instant::now() + Duration::from_secs(60);
+        let (collected, next) = collect(heavy(), &mut queued, later, &AtomicU64::new(u64::MAX)).await;
+        assert!(next.is_some());
+        assert!((2..=BATCH_WEIGHT_MAX / Scheme::Sm2.weight()).contains(&collected.len()), "{}", collected.len());
     }
 
     use syndic_node_core::testing::{TestNode, five_banks, key};
