@@ -15,7 +15,8 @@ pub const VALID_FOR_SECONDS_MAX: u32 = 3_600;
 pub struct PrepareRequest {
     /// The instructions, 1 to 64.
     pub instructions: Vec<InstructionFields>,
-    /// The public keys that will sign, in any order: each `ed25519:` and 64 hexadecimal digits.
+    /// The public keys that will sign, in any order: each `ed25519:` and 64 hexadecimal digits, or `p256:` or `sm2:`
+    /// and 66.
     pub signers: Vec<String>,
     /// The validity period, in seconds: 1 to 3600 (default 300).
     pub valid_for_seconds: Option<u32>,
@@ -34,7 +35,8 @@ pub struct PrepareAnswer {
     pub content: String,
     /// The transaction's id.
     pub id: String,
-    /// The 32 bytes that each signer signs with Ed25519, in hexadecimal digits.
+    /// The 32 bytes that each Ed25519 or P-256 signer signs, in hexadecimal digits. An SM2 signer signs the SM3 hash of
+    /// the text `syndic 2026 transaction id v1`, a zero byte, and `content`.
     pub signing_bytes: String,
     /// The signers, in the order in which `content` lists them.
     pub signers: Vec<String>,

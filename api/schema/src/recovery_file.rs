@@ -9,6 +9,7 @@ use syndic_types::genesis::ChainId;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::{Epoch, Height, Timestamp};
 use syndic_types::recovery::{Recovery, SignedRecovery};
+use syndic_types::scheme::FullSignature;
 
 /// What stands in [`RecoveryFile::format`].
 const FORMAT: &str = "syndic recovery 2";
@@ -91,10 +92,15 @@ impl RecoveryFile {
             institution: institution.to_string(),
             candidate: CandidateEntry::from(candidate),
         });
-        let signatures = recovery
-            .signatures
-            .iter()
-            .map(|(key, signature)| OperatorSignature { key: key.to_string(), signature: signature.to_string() });
+        let written = |key: &dyn ToString, signature: &dyn ToString| OperatorSignature {
+            key: key.to_string(),
+            signature: signature.to_string(),
+        };
+        let signatures: Vec<OperatorSignature> = match recovery.full_signatures() {
+            Ok(all) => all.iter().map(|signature| written(&signature.key(), signature)).collect(),
+            // A key entry is missing. Reading the file names the fault.
+            Err(_) => recovery.signatures.iter().map(|(key, signature)| written(key, signature)).collect(),
+        };
         Self {
             format: FORMAT.to_owned(),
             chain: chain.to_string(),
@@ -104,7 +110,7 @@ impl RecoveryFile {
             block: block.to_string(),
             block_epoch: Whole(block_epoch.get()),
             validators: validators.collect(),
-            signatures: signatures.collect(),
+            signatures,
         }
     }
 
@@ -120,7 +126,12 @@ impl RecoveryFile {
         let mut validators = Vec::new();
         for validator in &file.validators {
             let institution: InstitutionCode = read("institution", &validator.institution)?;
-            validators.push((institution, validator.candidate.read("validators")?));
+            let candidate = validator.candidate.read("validators")?;
+            if candidate.vote_key.is_fingerprint() {
+                let reason = format!("the vote key of {institution} must be an Ed25519 key");
+                return Err(RecoveryFileError::Field { field: "validators", reason });
+            }
+            validators.push((institution, candidate));
         }
         if !validators.is_sorted_by(|(left, _), (right, _)| left < right) {
             let reason = "must be sorted by institution code, without duplicates".to_owned();
@@ -141,10 +152,12 @@ impl RecoveryFile {
             let reason = format!("{} is out of range: recoveries are numbered from 1", content.number);
             return Err(RecoveryFileError::Field { field: "number", reason });
         }
-        let signature = |signed: &OperatorSignature| {
-            Ok::<_, RecoveryFileError>((read("key", &signed.key)?, read("signature", &signed.signature)?))
-        };
-        let signatures = file.signatures.iter().map(signature).collect::<Result<_, _>>()?;
+        let mut signatures = Vec::new();
+        for signed in &file.signatures {
+            let signature = FullSignature::from_text(read("key", &signed.key)?, &signed.signature)
+                .map_err(|error| RecoveryFileError::Field { field: "signature", reason: error.to_string() })?;
+            signatures.extend(signature.entries());
+        }
         Ok(SignedRecovery { content, signatures })
     }
 
@@ -160,21 +173,47 @@ impl RecoveryFile {
 mod tests {
     use super::*;
     use syndic_types::hash::Digest;
+    use syndic_types::scheme::{AnySecretKey, Scheme};
+
+    fn unsigned(number: u32) -> SignedRecovery {
+        let content = Recovery {
+            version: Version,
+            chain: ChainId(Digest::ZERO),
+            number,
+            made: Timestamp::ZERO,
+            height: Height::ZERO,
+            block: Digest::ZERO,
+            block_epoch: Epoch::ZERO,
+            validators: List::new(),
+        };
+        SignedRecovery { content, signatures: Vec::new() }
+    }
+
+    #[test]
+    fn operators_of_every_scheme_sign_one_file() {
+        let keys: Vec<_> =
+            Scheme::ALL.iter().map(|scheme| AnySecretKey::from_bytes(*scheme, &[1; 32]).unwrap()).collect();
+        let mut recovery = unsigned(1);
+        for key in keys.iter().chain(&keys) {
+            let message = recovery.content.message(key.full_key().scheme());
+            recovery.add(key.sign(message.as_bytes()));
+        }
+        let file = RecoveryFile::of(&recovery);
+        assert_eq!(file.signatures[2].key, keys[2].full_key().to_string());
+        let mut parsed = RecoveryFile::parse(&file.to_text()).unwrap();
+        assert_eq!(parsed.signers(), Ok(keys.iter().map(AnySecretKey::public).collect()));
+
+        parsed.signatures.remove(0);
+        parsed.content.number = 2;
+        assert_eq!(parsed.signers(), Err(keys[1].public()));
+        recovery.signatures.pop();
+        assert_eq!(recovery.signers(), Err(keys[2].public()));
+    }
 
     #[test]
     fn a_number_that_gives_no_epoch_of_its_own_is_refused() {
         let check = |number: u32, is_one: bool| {
-            let content = Recovery {
-                version: Version,
-                chain: ChainId(Digest::ZERO),
-                number,
-                made: Timestamp::ZERO,
-                height: Height::ZERO,
-                block: Digest::ZERO,
-                block_epoch: Epoch::ZERO,
-                validators: List::new(),
-            };
-            let text = RecoveryFile::of(&SignedRecovery { content, signatures: Vec::new() }).to_text();
+            let text = RecoveryFile::of(&unsigned(number)).to_text();
             assert_eq!(RecoveryFile::parse(&text).is_ok(), is_one, "{number}");
         };
         check(0, false);

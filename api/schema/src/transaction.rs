@@ -33,9 +33,9 @@ pub struct SubmitRequest {
 #[json]
 #[serde(deny_unknown_fields)]
 pub struct KeySignature {
-    /// The public key: `ed25519:` and 64 hexadecimal digits.
+    /// The public key: `ed25519:` and 64 hexadecimal digits, or `p256:` or `sm2:` and 66 (not the fingerprint).
     pub key: String,
-    /// The signature over `signing_bytes`: `ed25519:` and 128 hexadecimal digits.
+    /// The signature: the key's prefix and 128 hexadecimal digits. For P-256 and SM2 these are `r` and `s`.
     pub signature: String,
 }
 

@@ -22,7 +22,7 @@ use futures::{FutureExt, StreamExt};
 use std::net::{IpAddr, Ipv6Addr};
 use std::sync::Arc;
 use std::time::Duration;
-use syndic_api_schema::access::{MIN_HEIGHT_HEADER, SIGNED_READ_SCHEME, SignedRead};
+use syndic_api_schema::access::{FullSignedRead, MIN_HEIGHT_HEADER, SIGNED_READ_SCHEME};
 use syndic_api_schema::instruction::{actor_text, parse_actor};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::problem::ProblemKind;
@@ -60,7 +60,7 @@ enum Presented {
     Nothing,
     Bearer(String),
     Certificate(Vec<Vec<u8>>),
-    Signed(Box<SignedRead>),
+    Signed(Box<FullSignedRead>),
 }
 
 /// What an admitted request presented, and its place among its caller's long requests.
@@ -196,7 +196,7 @@ impl Gate {
         let (Some(signed), Some(public)) = (signed, &self.access.config.public) else {
             return Ok((Presented::Nothing, Caller { role: None, scope: Scope::of_accounts([]) }));
         };
-        let read: SignedRead = signed.parse().map_err(|error| unauthenticated(format!("{error}")))?;
+        let read: FullSignedRead = signed.parse().map_err(|error| unauthenticated(format!("{error}")))?;
         let url = format!("{}{}", public.url, request.uri().path_and_query().map_or("", |rest| rest.as_str()));
         self.access.signed_reads.verify(&self.shared, &read, &url, real_time())?;
         identified.credential = Some(format!("account:{}", read.claim.account));

@@ -8,14 +8,13 @@ use super::caller::unauthenticated;
 use crate::server::error::{Failure, unreadable};
 use std::collections::BTreeSet;
 use std::sync::{Mutex, PoisonError};
-use syndic_api_schema::access::SignedRead;
+use syndic_api_schema::access::FullSignedRead;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::clock;
 use syndic_types::families::restricted_key::{Key, Permission};
 use syndic_types::instruction::Actor;
 use syndic_types::numbers::Timestamp;
-use syndic_types::signature::verify_digest;
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::time_text::utc;
 
@@ -42,7 +41,7 @@ impl SignedReads {
     pub(super) fn verify(
         &self,
         shared: &NodeContext,
-        read: &SignedRead,
+        read: &FullSignedRead,
         url: &str,
         now: Timestamp,
     ) -> Result<(), Failure> {
@@ -51,7 +50,8 @@ impl SignedReads {
             let detail = format!("the signed read is too old or dated ahead: the node's time is {}", utc(now));
             return Err(unauthenticated(detail).with_hint("correct the clock, and sign the request again"));
         }
-        verify_digest(read.key, &read.claim.digest(url), read.signature).map_err(|_| {
+        let message = read.claim.message(read.signature.key().scheme(), url);
+        read.signature.verify(message.as_bytes()).map_err(|_| {
             unauthenticated("the signature does not match this request")
                 .with_hint("sign the node's public URL (`public_url` in /v1/status) with the path and query")
         })?;
@@ -81,8 +81,8 @@ impl SignedReads {
 }
 
 /// Refuses a key that is neither one of the account's own nor a restricted one that may read. An unknown account gets the same answer.
-pub(super) fn check_key(shared: &NodeContext, read: &SignedRead) -> Result<(), Failure> {
-    let (account, key) = (read.claim.account, read.key);
+pub(super) fn check_key(shared: &NodeContext, read: &FullSignedRead) -> Result<(), Failure> {
+    let (account, key) = (read.claim.account, read.signature.key().public());
     if let Some(StateValue::Account(state)) = shared.store.state(&StateKey::Account(account))? {
         if state.keys.keys.iter().any(|own| own.key == key) {
             return Ok(());

@@ -94,20 +94,25 @@ impl From<StorageError> for Failure {
     }
 }
 
+fn not_active(instruction: u8, needed: u32, detail: String) -> Failure {
+    let refusal = receipt::Refusal { instruction, reason: RefusalReason::NotActive(needed) };
+    let hint = format!(
+        "nothing was queued; once all nodes are upgraded, the members activate it with \
+         `syndic proposal create --set protocol={needed}`"
+    );
+    let mut failure = Failure::new(ProblemKind::RefusedDryRun, detail.clone()).with_hint(hint);
+    failure.0.refusal = Some(Refusal::in_words(&refusal, detail));
+    failure
+}
+
 impl From<SubmitError> for Failure {
     fn from(error: SubmitError) -> Self {
         let detail = error.to_string();
         match error {
             SubmitError::Malformed(TransactionError::NotActive { instruction, needed, .. }) => {
-                let refusal = receipt::Refusal { instruction, reason: RefusalReason::NotActive(needed) };
-                let hint = format!(
-                    "nothing was queued; once all nodes are upgraded, the members activate it with \
-                     `syndic proposal create --set protocol={needed}`"
-                );
-                let mut failure = Self::new(ProblemKind::RefusedDryRun, detail.clone()).with_hint(hint);
-                failure.0.refusal = Some(Refusal::in_words(&refusal, detail));
-                failure
+                not_active(instruction, needed, detail)
             }
+            SubmitError::Malformed(TransactionError::SchemeNotActive { needed, .. }) => not_active(0, needed, detail),
             SubmitError::Malformed(_) => Self::malformed(detail),
             SubmitError::DryRun { refusal, message, .. } => {
                 let hint = match &refusal.reason {
