@@ -8,6 +8,7 @@ use syndic_node_core::context::NodeContext;
 use syndic_node_core::mempool::submit::SubmitError;
 use syndic_node_core::process::{clock, entropy};
 use syndic_types::codec::{List, Version};
+use syndic_types::institution::InstitutionCode;
 use syndic_types::signature::SecretKey;
 use syndic_types::transaction::{Transaction, signers_of};
 
@@ -61,40 +62,53 @@ pub(crate) async fn run(shared: Arc<NodeContext>, overdue: Arc<ExpiryIndex>, nod
         if shared.leaves_due_work() {
             continue;
         }
-        let now = clock::now();
-        let (due, mut transactions) = (overdue.due(shared.institution, now), Vec::new());
-        for some in &due {
-            let Ok(reference) = entropy::bytes() else { return };
-            let instructions = overdue.releases(some);
-            let keys = [node_key.clone()];
-            let transaction = Transaction {
-                version: Version,
-                chain: shared.chain,
-                valid_until: now.saturating_add(VALIDITY),
-                reference,
-                signers: signers_of(&keys),
-                instructions: List::try_from(instructions).unwrap_or_default(),
-            };
-            transactions.push(Ok(transaction.sign(&keys)));
+        submit_due(&shared, &overdue, shared.institution, &node_key).await;
+    }
+}
+
+/// Submits the releases that the node of `owner` should submit now. Returns whether the mempool accepted any.
+pub(crate) async fn submit_due(
+    shared: &NodeContext,
+    overdue: &ExpiryIndex,
+    owner: InstitutionCode,
+    node_key: &SecretKey,
+) -> bool {
+    let now = clock::now();
+    let (due, mut transactions) = (overdue.due(owner, now), Vec::new());
+    for some in &due {
+        let Ok(reference) = entropy::bytes() else { return false };
+        let instructions = overdue.releases(some);
+        let keys = [node_key.clone()];
+        let transaction = Transaction {
+            version: Version,
+            chain: shared.chain,
+            valid_until: now.saturating_add(VALIDITY),
+            reference,
+            signers: signers_of(&keys),
+            instructions: List::try_from(instructions).unwrap_or_default(),
+        };
+        transactions.push(Ok(transaction.sign(&keys)));
+    }
+    if transactions.is_empty() {
+        return false;
+    }
+    let verdicts = shared.submitter.submit_all(transactions, None).await;
+    let is_any_accepted = verdicts.iter().any(Result::is_ok);
+    for (some, verdict) in due.iter().zip(verdicts) {
+        // It is tried again; another node may have done it.
+        let Err(error) = verdict else { continue };
+        tracing::debug!("the transaction that releases expired reservations was not accepted: {error}");
+        // A share that is used up says nothing about them either.
+        let is_judged = match error {
+            SubmitError::Skipped(reason) => reason != SkipReason::IdTableFull,
+            _ => matches!(error, SubmitError::DryRun { .. }),
+        };
+        if !is_judged {
+            overdue.wake(some);
         }
-        if transactions.is_empty() {
-            continue;
-        }
-        for (some, verdict) in due.iter().zip(shared.submitter.submit_all(transactions, None).await) {
-            // It is tried again; another node may have done it.
-            let Err(error) = verdict else { continue };
-            tracing::debug!("the transaction that releases expired reservations was not accepted: {error}");
-            // A share that is used up says nothing about them either.
-            let is_judged = match error {
-                SubmitError::Skipped(reason) => reason != SkipReason::IdTableFull,
-                _ => matches!(error, SubmitError::DryRun { .. }),
-            };
-            if !is_judged {
-                overdue.wake(some);
-            }
-            if some.len() > 1 && !is_judged {
-                overdue.were_not_sent(some);
-            }
+        if some.len() > 1 && !is_judged {
+            overdue.were_not_sent(some);
         }
     }
+    is_any_accepted
 }

@@ -4,7 +4,7 @@
 //! real time has caught up. A running node therefore compares the wall clock with the time since boot, and ignores a jump.
 
 use std::sync::OnceLock;
-use std::sync::atomic::{AtomicI64, Ordering};
+use std::sync::atomic::{AtomicI64, AtomicU64, Ordering};
 use std::time::{SystemTime, UNIX_EPOCH};
 use syndic_api_schema::time_text::ChainTime;
 use syndic_types::numbers::Timestamp;
@@ -18,6 +18,9 @@ const HANDOVER: &str = "SYNDIC_TRUSTED_CLOCK";
 static TRUSTED: AtomicI64 = AtomicI64::new(UNGUARDED);
 
 static CHAIN_TIME: OnceLock<ChainTime> = OnceLock::new();
+
+/// How far `syndic-node dev` has advanced the clock, in milliseconds. It is zero in every other process.
+static AHEAD: AtomicU64 = AtomicU64::new(0);
 
 /// A clock before 1970 reads as 1970.
 fn wall() -> i64 {
@@ -40,7 +43,19 @@ fn read() -> (i64, Option<i64>) {
 /// Now on the chain, in milliseconds since 1970: the real time, unless the configuration has a `chain_time`.
 pub fn now() -> Timestamp {
     let real = real();
-    CHAIN_TIME.get().map_or(real, |chain| chain.at(real))
+    CHAIN_TIME.get().map_or(real, |chain| chain.at(real)).saturating_add(ahead())
+}
+
+/// Moves [`now`] forward, for `syndic-node dev`. Internal to Syndic's crates.
+#[doc(hidden)]
+pub fn advance(milliseconds: u64) {
+    AHEAD.fetch_add(milliseconds, Ordering::Relaxed);
+}
+
+/// The sum of all calls of [`advance`], in milliseconds. Internal to Syndic's crates.
+#[doc(hidden)]
+pub fn ahead() -> u64 {
+    AHEAD.load(Ordering::Relaxed)
 }
 
 /// Runs on the chain's time from now on.
