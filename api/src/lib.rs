@@ -6,6 +6,8 @@
 //! - every error is a problem (RFC 9457), also those of the routing itself;
 //! - handlers only read, and hand transactions to the submitter; nothing here decides about votes or money.
 
+#[doc(hidden)]
+pub mod dev;
 mod listener;
 mod routes;
 

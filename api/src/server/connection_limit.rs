@@ -17,7 +17,7 @@ use std::future::Future;
 use std::io;
 use std::pin::Pin;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Mutex};
+use std::sync::{Arc, Mutex, Weak};
 use std::task::{Context, Poll};
 use std::time::Duration;
 use syndic_api_schema::problem::{PROBLEM_MEDIA_TYPE, Problem, ProblemKind};
@@ -82,6 +82,27 @@ pub(crate) struct ConnectionLimit {
 /// The client's IP address, stored in each request's extensions.
 #[derive(Clone, Copy)]
 pub(crate) struct PeerAddress(pub(crate) std::net::IpAddr);
+
+/// The connection that carries a request, stored in each request's extensions. It does not keep the connection open.
+#[derive(Clone, Default)]
+pub(crate) struct Connection(Weak<Seat>);
+
+impl Connection {
+    /// Makes all further reads and writes fail, as eviction does.
+    pub(crate) fn close(&self) {
+        if let Some(seat) = self.0.upgrade() {
+            seat.closed.cancel();
+        }
+    }
+
+    pub(crate) fn is_open(&self) -> bool {
+        self.0.strong_count() > 0
+    }
+
+    pub(crate) fn is_same(&self, other: &Self) -> bool {
+        self.0.ptr_eq(&other.0)
+    }
+}
 
 impl ConnectionLimit {
     pub(crate) fn new(bounds: Bounds, board: Arc<StatusBoard>, is_plain: bool) -> Self {
@@ -301,6 +322,7 @@ where
     fn call(&mut self, mut request: Request<B>) -> Self::Future {
         let seat = Arc::clone(&self.seat);
         request.extensions_mut().insert(self.peer);
+        request.extensions_mut().insert(Connection(Arc::downgrade(&seat)));
         if request.body().is_end_stream() {
             seat.has_asked();
         } else {
