@@ -4,6 +4,8 @@ pub mod backup;
 pub mod certificate;
 pub mod check_backup;
 pub mod check_config;
+#[doc(hidden)]
+pub mod dev;
 pub mod doctor;
 pub mod init;
 #[doc(hidden)]

@@ -4,7 +4,7 @@ use clap::{CommandFactory, Parser, Subcommand};
 use std::path::PathBuf;
 use std::process::ExitCode;
 use syndic_node::commands::{
-    backup, certificate, check_backup, check_config, check_user, doctor, init, move_journal, new_node_key,
+    backup, certificate, check_backup, check_config, check_user, dev, doctor, init, move_journal, new_node_key,
     new_vote_key, recover, restore, run, take_over, token, verify, wrap_keys,
 };
 use syndic_node::config::Config;
@@ -50,6 +50,9 @@ enum Command {
     /// Run the node until it receives SIGTERM or SIGINT. SIGHUP reloads peers, replicas, backfill, log level,
     /// certificates, tokens and customer names.
     Run(Place),
+    /// Run a test network in this process, with funded accounts, a controllable clock and injectable faults. Prints one
+    /// line of JSON when it is ready. Listens on 127.0.0.1 only.
+    Dev(dev::Dev),
     /// Make this running standby the validator from the next epoch, for maintenance of the other machine.
     TakeOver(Place),
     /// Check the membership, ports, clock, disk, history, certificates and the links to other nodes.
@@ -205,6 +208,7 @@ fn main() -> ExitCode {
     }
     let result = match Arguments::parse().command {
         Command::Init { init, listening, machine } => init::execute_for(&init, &listening, &machine),
+        Command::Dev(options) => dev::execute(&options),
         Command::TakeOver(place) => load_for_stores(&place).and_then(|config| take_over::execute(&config)),
         Command::Doctor { place, json } => load(&place).and_then(|config| doctor::execute(&config, json)),
         Command::Token { place, command } => {
