@@ -47,6 +47,7 @@ macro_rules! filtered_sink {
             types: Vec<EventType>,
             #[serde(default)]
             kinds: Vec<String>,
+            pub(crate) dead_letter_after: Option<NonZeroU16>,
             $($fields)*
         }
 

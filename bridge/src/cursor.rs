@@ -26,6 +26,16 @@ impl Default for Start {
     }
 }
 
+impl Start {
+    /// The start whose first event is the one at this place.
+    pub(crate) const fn before(height: u64, position: u32) -> Self {
+        match position.checked_sub(1) {
+            Some(previous) => Self::After(height, previous),
+            None => Self::After(height.saturating_sub(1), END_OF_BLOCK),
+        }
+    }
+}
+
 impl FromStr for Start {
     type Err = &'static str;
 

@@ -11,18 +11,20 @@ mod follow;
 mod kinds;
 mod metrics;
 mod nodes;
+mod operations;
 mod scope;
 mod sinks;
 
 use base64::Engine;
-use clap::{CommandFactory, Parser, Subcommand};
+use clap::{Args, CommandFactory, Parser, Subcommand};
 use cloud_event::Filter;
 use config::Config;
-use cursor::{CursorFiles, Position, Start};
+use cursor::{CursorFiles, Start};
 use error::{Context, Error};
 use follow::{Source, follow};
 use metrics::Metrics;
 use nodes::Nodes;
+use operations::{Named, print};
 use sinks::{kafka::Kafka, postgres, postgres::Mirror, webhook::Webhook};
 use std::io::{IsTerminal, Write};
 use std::path::{Path, PathBuf};
@@ -62,17 +64,36 @@ enum Command {
         #[arg(long)]
         standby: bool,
     },
-    /// Move the cursor of a webhook or Kafka sink, to deliver events again or to skip some; stop the bridge first
+    /// Deliver events of a webhook or Kafka sink again, or skip some
     Replay {
-        /// Configuration file
-        #[arg(long, value_name = "FILE", default_value = "bridge.toml")]
-        config: PathBuf,
-        /// Name of the sink
-        #[arg(long, value_name = "NAME")]
-        sink: String,
-        /// Deliver the events after this cursor: HEIGHT:POSITION, 0:0 for all, or `now` for none that exist
-        #[arg(long, value_name = "CURSOR")]
-        after: Start,
+        #[command(flatten)]
+        sink: SinkArguments,
+        /// Move the cursor, to deliver the events after it: HEIGHT:POSITION, 0:0 for all, or `now` for none that
+        /// exist; stop the bridge first
+        #[arg(long, value_name = "CURSOR", required_unless_present_any = ["event", "dead_letters"])]
+        after: Option<Start>,
+        /// Send this event once; the bridge can keep running
+        #[arg(long, value_name = "ID", conflicts_with = "after")]
+        event: Option<String>,
+        /// Send each event of the dead-letter queue once; the bridge can keep running
+        #[arg(long, conflicts_with_all = ["after", "event"])]
+        dead_letters: bool,
+    },
+    /// Print a webhook's latest delivery attempts as JSON lines, oldest first
+    Deliveries {
+        #[command(flatten)]
+        sink: SinkArguments,
+        /// Only the attempts of this event
+        #[arg(long, value_name = "ID")]
+        event: Option<String>,
+    },
+    /// Print a sink's dead-letter queue as JSON lines, in ledger order
+    DeadLetters {
+        #[command(flatten)]
+        sink: SinkArguments,
+        /// Instead, remove this event from the queue without delivering it
+        #[arg(long, value_name = "ID")]
+        discard: Option<String>,
     },
     /// Print the values that a sink's `kinds` accepts
     Kinds,
@@ -90,6 +111,22 @@ enum Command {
     Manual { directory: PathBuf },
 }
 
+#[derive(Debug, Args)]
+struct SinkArguments {
+    /// Configuration file
+    #[arg(long, value_name = "FILE", default_value = "bridge.toml")]
+    config: PathBuf,
+    /// Name of the sink
+    #[arg(long, value_name = "NAME")]
+    sink: String,
+}
+
+impl SinkArguments {
+    fn read(&self) -> Result<Named, Error> {
+        Named::read(&self.config, &self.sink)
+    }
+}
+
 #[tokio::main]
 async fn main() -> ExitCode {
     // Tokio never removes a handler, so these signals stay ignored.
@@ -104,7 +141,10 @@ async fn main() -> ExitCode {
     let _ = rustls::crypto::ring::default_provider().install_default();
     let result = match command {
         Command::Run { config, standby } => run(&config, standby).await,
-        Command::Replay { config, sink, after } => replay(&config, &sink, &after).await,
+        Command::Replay { sink, after, event, dead_letters } => replay(&sink, after, event, dead_letters).await,
+        Command::Deliveries { sink, event } => sink.read().and_then(|sink| sink.print_deliveries(event.as_deref())),
+        Command::DeadLetters { sink, discard: None } => sink.read().and_then(|sink| sink.print_dead_letters()),
+        Command::DeadLetters { sink, discard: Some(id) } => sink.read().and_then(|sink| sink.discard(&id)),
         Command::Kinds => print(&kind_list()),
         Command::Secret => new_secret().and_then(|secret| print(&secret)),
         Command::Schema => print(postgres::SCHEMA.trim_end()),
@@ -123,10 +163,6 @@ async fn main() -> ExitCode {
         },
         |()| ExitCode::SUCCESS,
     )
-}
-
-fn print(text: &str) -> Result<(), Error> {
-    writeln!(std::io::stdout(), "{text}").context("cannot write to standard output")
 }
 
 fn kind_list() -> String {
@@ -153,11 +189,11 @@ async fn run(path: &Path, may_stand_by: bool) -> Result<(), Error> {
     let mut tasks: Vec<futures::future::BoxFuture<'static, Error>> = Vec::new();
     let source = |start: &Start, filter: Filter| Source { nodes: nodes.clone(), start: start.clone(), filter };
     for own in &config.webhook {
-        let sink = Webhook::new(own, cursors.of(&own.name))?;
+        let sink = Webhook::new(own, &config.data, cursors.of(&own.name))?;
         tasks.push(Box::pin(follow(sink, source(&own.after, own.filter()), metrics.of(&own.name))));
     }
     for own in &config.kafka {
-        let sink = Kafka::new(own, cursors.of(&own.name))?;
+        let sink = Kafka::new(own, &config.data, cursors.of(&own.name))?;
         tasks.push(Box::pin(follow(sink, source(&own.after, own.filter()), metrics.of(&own.name))));
     }
     for own in &config.postgres {
@@ -176,18 +212,17 @@ async fn run(path: &Path, may_stand_by: bool) -> Result<(), Error> {
     }
 }
 
-async fn replay(path: &Path, sink: &str, after: &Start) -> Result<(), Error> {
-    let config = Config::read(path)?;
-    if config.postgres.iter().any(|own| own.name == sink) {
-        let reason = "its rows are written exactly once. To rebuild the mirror, drop its schema and start the bridge";
-        return Err(Error::new(format!("the sink {sink} cannot be replayed: {reason}")));
+async fn replay(
+    sink: &SinkArguments,
+    after: Option<Start>,
+    event: Option<String>,
+    dead_letters: bool,
+) -> Result<(), Error> {
+    let sink = sink.read()?;
+    match (after, event) {
+        (Some(after), _) => sink.move_cursor(&after).await,
+        (None, Some(id)) => sink.replay_event(&id).await,
+        (None, None) if dead_letters => sink.replay_dead_letters().await,
+        (None, None) => Err(Error::new("give --after, --event or --dead-letters")),
     }
-    if !config.names().any(|name| name == sink) {
-        let names = config.names().collect::<Vec<_>>().join(", ");
-        return Err(Error::new(format!("{} has no sink {sink:?}; its sinks are: {names}", path.display())));
-    }
-    let cursors = CursorFiles::lock(&config.data, "stop that first")?;
-    let position = Position::at(after, &Nodes::of(&config)?.client(0)?).await?;
-    cursors.of(sink).store(&position).await?;
-    print(&format!("{sink} will deliver the events after {} when the bridge starts", position.cursor))
 }

@@ -19,6 +19,7 @@ pub(crate) struct Metrics {
     height: IntGaugeVec,
     up: IntGaugeVec,
     standby: IntGaugeVec,
+    dead_letters: IntGaugeVec,
     node_height: IntGauge,
 }
 
@@ -26,6 +27,7 @@ pub(crate) struct Metrics {
 pub(crate) struct Progress {
     pub(crate) name: String,
     pub(crate) delivered: IntCounter,
+    pub(crate) dead_letters: IntGauge,
     failures: IntCounter,
     height: IntGauge,
     up: IntGauge,
@@ -56,6 +58,7 @@ impl Metrics {
             height: gauge("height", "The block of the sink's cursor.")?,
             up: gauge("up", "1 if the sink's last attempt succeeded or it is a standby, and 0 while it fails.")?,
             standby: gauge("standby", "1 while another bridge delivers the sink's events.")?,
+            dead_letters: gauge("dead_letters", "Events in the sink's dead-letter queue.")?,
             node_height,
             registry,
         })
@@ -65,6 +68,7 @@ impl Metrics {
         Progress {
             name: sink.to_owned(),
             delivered: self.delivered.with_label_values(&[sink]),
+            dead_letters: self.dead_letters.with_label_values(&[sink]),
             failures: self.failures.with_label_values(&[sink]),
             height: self.height.with_label_values(&[sink]),
             up: self.up.with_label_values(&[sink]),

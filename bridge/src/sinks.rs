@@ -1,5 +1,6 @@
 //! What a sink does, and how long it waits between attempts.
 
+pub(crate) mod dead_letters;
 pub(crate) mod kafka;
 pub(crate) mod postgres;
 pub(crate) mod webhook;

@@ -1,20 +1,26 @@
-//! Webhooks, signed by the Standard Webhooks scheme. An event is retried until the receiver answers with a 2xx status.
+//! Webhooks, signed by the Standard Webhooks scheme. An event is retried until the receiver answers with a 2xx status,
+//! or the operator's `dead_letter_after` sets it aside.
 //!
 //! Requests go to the configured URL only: no redirect is followed and no proxy is used.
 
+pub(crate) mod delivery_log;
+
+use super::dead_letters::{self, DeadLetters};
 use super::{Backoff, Sink, resume_from_file};
 use crate::cloud_event::{CloudEvent, Filter, MEDIA_TYPE};
 use crate::config::{WebhookConfig, read_text};
 use crate::cursor::{CursorFile, Position};
 use crate::error::{Context, Error};
 use crate::metrics::Progress;
+use delivery_log::{Attempt, DeliveryLog};
 use futures::StreamExt;
-use reqwest::header::{CONTENT_TYPE, RETRY_AFTER};
-use reqwest::{Certificate, Url};
+use reqwest::header::{CONTENT_TYPE, DATE, HeaderMap, RETRY_AFTER};
+use reqwest::{Certificate, StatusCode, Url};
 use standardwebhooks::{HEADER_WEBHOOK_ID, HEADER_WEBHOOK_SIGNATURE, HEADER_WEBHOOK_TIMESTAMP};
 use std::collections::BTreeMap;
 use std::net::IpAddr;
-use std::time::{Duration, SystemTime};
+use std::path::Path;
+use std::time::{Duration, Instant, SystemTime};
 use syndic_client::api::event::Event;
 use syndic_client::client::Client;
 
@@ -24,7 +30,7 @@ const CONCURRENCY_DEFAULT: u8 = 8;
 const SECRET_CHARACTERS_MIN: usize = 32;
 /// So much of an answer is read, so that its connection can be used again.
 const ANSWER_BYTES_MAX: usize = 64 * 1024;
-const RETRY_AFTER_SECONDS_MAX: u64 = 300;
+const RETRY_AFTER_MAX: Duration = Duration::from_secs(300);
 
 pub(crate) struct Webhook {
     url: Url,
@@ -34,6 +40,32 @@ pub(crate) struct Webhook {
     concurrency: usize,
     filter: Filter,
     cursor: CursorFile,
+    log: DeliveryLog,
+    dead_letters: DeadLetters,
+}
+
+struct Failure {
+    error: Error,
+    /// None if there was no answer.
+    status: Option<StatusCode>,
+    /// The pause that the receiver asked for.
+    pause: Duration,
+}
+
+/// Whether an answer can be about the event. The others mean an outage, a wrong URL or secret, or "try later".
+fn is_refusal(status: StatusCode) -> bool {
+    (400..=500).contains(&status.as_u16()) && ![401, 404, 405, 407, 408, 425, 429].contains(&status.as_u16())
+}
+
+/// The header `Retry-After`, in seconds or as a date (RFC 9110, section 10.2.3).
+fn retry_after(headers: &HeaderMap, now: SystemTime) -> Option<Duration> {
+    let asked = headers.get(RETRY_AFTER)?.to_str().ok()?.trim();
+    if !asked.is_empty() && asked.bytes().all(|byte| byte.is_ascii_digit()) {
+        return Some(Duration::from_secs(asked.parse().unwrap_or(u64::MAX)));
+    }
+    // The date is of the receiver's clock.
+    let sent = headers.get(DATE).and_then(|date| httpdate::parse_http_date(date.to_str().ok()?).ok());
+    httpdate::parse_http_date(asked).ok()?.duration_since(sent.unwrap_or(now)).ok()
 }
 
 fn checked_url(text: &str, allows_http: bool) -> Result<Url, Error> {
@@ -60,11 +92,11 @@ fn signers(secrets: &str) -> Result<Vec<standardwebhooks::Webhook>, Error> {
 }
 
 impl Webhook {
-    pub(crate) fn new(config: &WebhookConfig, cursor: CursorFile) -> Result<Self, Error> {
-        Self::configured(config, cursor).context(format_args!("webhook {}", config.name))
+    pub(crate) fn new(config: &WebhookConfig, data: &Path, cursor: CursorFile) -> Result<Self, Error> {
+        Self::configured(config, data, cursor).context(format_args!("webhook {}", config.name))
     }
 
-    fn configured(config: &WebhookConfig, cursor: CursorFile) -> Result<Self, Error> {
+    fn configured(config: &WebhookConfig, data: &Path, cursor: CursorFile) -> Result<Self, Error> {
         let timeout = config.timeout_seconds.map_or(TIMEOUT_SECONDS_DEFAULT, Into::into);
         let mut http = reqwest::Client::builder()
             .redirect(reqwest::redirect::Policy::none())
@@ -86,11 +118,38 @@ impl Webhook {
             concurrency: config.concurrency.map_or(CONCURRENCY_DEFAULT, Into::into).into(),
             filter: config.filter(),
             cursor,
+            log: DeliveryLog::new(data, &config.name),
+            dead_letters: DeadLetters::new(data, &config.name, config.dead_letter_after),
         })
     }
 
-    /// One attempt. A failure comes with the pause that the receiver asked for.
-    async fn post(&self, event: &CloudEvent) -> Result<(), (Error, Duration)> {
+    /// Sends an event once, outside the order of the stream.
+    pub(crate) async fn replay(&self, event: &CloudEvent) -> Result<(), Error> {
+        self.attempt(event, true).await.map_err(|failure| failure.error)
+    }
+
+    /// One attempt, with its line in the delivery log.
+    async fn attempt(&self, event: &CloudEvent, is_replay: bool) -> Result<(), Failure> {
+        let (time, begun) = (dead_letters::now(), Instant::now());
+        let result = self.post(event).await;
+        let status = result.as_ref().map_or_else(|failure| failure.status, |status| Some(*status));
+        let attempt = Attempt {
+            time,
+            event: &event.id,
+            delivered: result.is_ok(),
+            status: status.map(|status| status.as_u16()),
+            error: result.as_ref().err().map(|failure| failure.error.to_string()),
+            milliseconds: u64::try_from(begun.elapsed().as_millis()).unwrap_or(u64::MAX),
+            replay: is_replay,
+        };
+        // Sending the event again would not repair the log.
+        if let Err(error) = self.log.append(&attempt) {
+            tracing::warn!("{error}");
+        }
+        result.map(drop)
+    }
+
+    async fn post(&self, event: &CloudEvent) -> Result<StatusCode, Failure> {
         let now = SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_secs().cast_signed();
         let signatures =
             self.signers.iter().filter_map(|signer| signer.sign(&event.id, now, event.json.as_bytes()).ok());
@@ -101,11 +160,12 @@ impl Webhook {
             .header(HEADER_WEBHOOK_SIGNATURE, signatures.collect::<Vec<_>>().join(" "));
         // The URL may contain a credential, so it stays out of the log.
         let sent = request.send().await.map_err(reqwest::Error::without_url).context("no valid answer");
-        let mut answer = sent.map_err(|error| (error, Duration::ZERO))?;
-        if !answer.status().is_success() {
-            let asked = answer.headers().get(RETRY_AFTER).and_then(|value| value.to_str().ok()?.parse::<u64>().ok());
-            let pause = Duration::from_secs(asked.unwrap_or_default().min(RETRY_AFTER_SECONDS_MAX));
-            return Err((Error::new(format!("the receiver answered {}", answer.status())), pause));
+        let mut answer = sent.map_err(|error| Failure { error, status: None, pause: Duration::ZERO })?;
+        let status = answer.status();
+        if !status.is_success() {
+            let pause = retry_after(answer.headers(), SystemTime::now()).unwrap_or_default().min(RETRY_AFTER_MAX);
+            let error = Error::new(format!("the receiver answered {status}"));
+            return Err(Failure { error, status: Some(status), pause });
         }
         let mut read = 0;
         while read < ANSWER_BYTES_MAX
@@ -113,18 +173,27 @@ impl Webhook {
         {
             read += chunk.len();
         }
-        Ok(())
+        Ok(status)
     }
 
-    /// Delivers the events of one account, each after the one before has arrived.
+    /// Delivers the events of one account, each after the one before has arrived or has become a dead letter.
     async fn post_in_order(&self, events: Vec<CloudEvent>, progress: &Progress) {
         for event in events {
-            let mut backoff = Backoff::default();
-            while let Err((error, pause)) = self.post(&event).await {
+            let (mut backoff, mut refusals) = (Backoff::default(), 0u16);
+            loop {
+                let Err(Failure { error, status, pause }) = self.attempt(&event, false).await else {
+                    progress.delivered.inc();
+                    break;
+                };
+                if status.is_some_and(is_refusal) {
+                    refusals = refusals.saturating_add(1);
+                    if self.dead_letters.takes(&event, refusals, &error, progress).await {
+                        break;
+                    }
+                }
                 progress.failed(&Error::new(format!("event {} will be sent again: {error}", event.id)));
                 tokio::join!(backoff.wait(), tokio::time::sleep(pause));
             }
-            progress.delivered.inc();
         }
     }
 }
@@ -133,6 +202,7 @@ impl Sink for Webhook {
     const BATCH_MAX: usize = 300;
 
     async fn resume(&mut self, progress: &Progress) -> Result<Option<Position>, Error> {
+        self.dead_letters.measure(progress);
         resume_from_file(&self.cursor, progress).await
     }
 
@@ -153,6 +223,7 @@ impl Sink for Webhook {
         }
         let accounts = futures::stream::iter(by_account.into_values());
         accounts.for_each_concurrent(self.concurrency, |events| self.post_in_order(events, progress)).await;
+        self.dead_letters.measure(progress);
         self.cursor.store(last).await
     }
 }
@@ -167,6 +238,34 @@ mod tests {
         assert_eq!(["https://shop.example", "http://[::1]:80/x"].map(allowed), [[true, true]; 2]);
         assert_eq!(["http://shop.example", "http://127.0.0.1@shop.example"].map(allowed), [[false, true]; 2]);
         assert_eq!(["file:///hook", "shop.example"].map(allowed), [[false, false]; 2]);
+    }
+
+    #[test]
+    fn retry_after_is_read_as_seconds_or_as_a_date_of_the_receivers_clock() {
+        let now = httpdate::parse_http_date("Sun, 06 Nov 1994 08:49:00 GMT").unwrap();
+        let seconds = |asked: &str, date: Option<&str>| {
+            let mut headers = HeaderMap::new();
+            headers.insert(RETRY_AFTER, asked.parse().unwrap());
+            if let Some(date) = date {
+                headers.insert(DATE, date.parse().unwrap());
+            }
+            retry_after(&headers, now).map(|pause| pause.as_secs())
+        };
+        for asked in
+            ["37", "Sun, 06 Nov 1994 08:49:37 GMT", "Sunday, 06-Nov-94 08:49:37 GMT", "Sun Nov  6 08:49:37 1994"]
+        {
+            assert_eq!(seconds(asked, None), Some(37), "{asked}");
+        }
+        assert_eq!(seconds("Sun, 06 Nov 1994 07:00:05 GMT", Some("Sun, 06 Nov 1994 07:00:00 GMT")), Some(5));
+        assert_eq!(seconds(&"9".repeat(30), None), Some(u64::MAX));
+        assert_eq!(["", "-1", "soon", "Sun, 06 Nov 1994 08:00:00 GMT"].map(|asked| seconds(asked, None)), [None; 4]);
+    }
+
+    #[test]
+    fn an_outage_or_a_wrong_secret_is_no_refusal_of_an_event() {
+        let refuses = |status: u16| is_refusal(StatusCode::from_u16(status).unwrap());
+        assert_eq!([400, 403, 413, 422, 500].map(refuses), [true; 5]);
+        assert_eq!([307, 401, 404, 429, 502, 503].map(refuses), [false; 6]);
     }
 
     #[test]
