@@ -90,6 +90,9 @@ pub(crate) struct PostgresConfig {
     pub(crate) ca: Option<PathBuf>,
     #[serde(default = "default_schema")]
     pub(crate) schema: String,
+    /// The directory of the configuration file, for the paths in `url`.
+    #[serde(skip)]
+    pub(crate) directory: PathBuf,
 }
 
 fn default_data() -> PathBuf {
@@ -120,6 +123,7 @@ impl Config {
         let of_webhooks = webhook.iter_mut().flat_map(|own| own.ca.iter_mut().chain([&mut own.secret_file]));
         let of_mirrors = postgres.iter_mut().flat_map(|own| own.ca.iter_mut().chain(&mut own.password_file));
         own.chain(of_webhooks).chain(of_mirrors).for_each(|path| *path = directory.join(&path));
+        config.postgres.iter_mut().for_each(|own| own.directory = directory.to_owned());
         config.check().map(|()| config)
     }
 

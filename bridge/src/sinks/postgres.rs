@@ -3,26 +3,24 @@
 //! That transaction moves the cursor only from the value that the bridge last saw. Of several bridges, those that lose
 //! this race stand by for as long as the cursor keeps moving.
 
+mod conninfo;
 mod directory;
 mod rows;
+mod server;
 mod setup;
+mod tls;
 
 use super::{STANDBY_INTERVAL, Sink};
-use crate::config::{PostgresConfig, read_text};
+use crate::config::PostgresConfig;
 use crate::cursor::Position;
 use crate::error::{Context, Error};
 use crate::metrics::Progress;
-use rustls::pki_types::CertificateDer;
-use rustls::pki_types::pem::PemObject;
+use server::{Driver, Server};
 use std::collections::BTreeSet;
 use std::time::Duration;
 use syndic_client::api::event::Event;
 use syndic_client::client::Client;
-use tokio::task::JoinSet;
 use tokio::time::Instant;
-use tokio_postgres::NoTls;
-use tokio_postgres::config::SslMode;
-use tokio_postgres_rustls::MakeRustlsConnect;
 
 pub(crate) use setup::SCHEMA;
 
@@ -32,8 +30,7 @@ const TAKEOVER: Duration = Duration::from_secs(10);
 const PATIENCE: Duration = Duration::from_secs(60);
 
 pub(crate) struct Mirror {
-    connection: tokio_postgres::Config,
-    tls: Option<MakeRustlsConnect>,
+    server: Server,
     schema: String,
     session: Option<Session>,
     /// Whether another bridge has moved the cursor.
@@ -46,7 +43,7 @@ struct Session {
     cursor: String,
     /// The assets that were written in this session.
     assets: BTreeSet<String>,
-    _connection: JoinSet<Result<(), tokio_postgres::Error>>,
+    _driver: Driver,
 }
 
 async fn in_time<T>(step: impl Future<Output = Result<T, tokio_postgres::Error>>) -> Result<T, Error> {
@@ -102,39 +99,7 @@ impl Mirror {
         if !(1..=63).contains(&config.schema.len()) || !config.schema.bytes().all(is_plain) {
             return Err(Error::new("`schema` must be 1 to 63 of a-z, 0-9 and _"));
         }
-        let mut connection: tokio_postgres::Config = config.url.parse().context("`url`")?;
-        connection.application_name("syndic-bridge");
-        if let Some(path) = &config.password_file {
-            connection.password(read_text(path)?);
-        }
-        let tls = match &config.ca {
-            None if connection.get_ssl_mode() == SslMode::Require => {
-                return Err(Error::new("sslmode=require needs `ca`, the file with the server's certificate authority"));
-            }
-            None => None,
-            Some(path) => {
-                let mut roots = rustls::RootCertStore::empty();
-                roots.add_parsable_certificates(CertificateDer::pem_slice_iter(read_text(path)?.as_bytes()).flatten());
-                if roots.is_empty() {
-                    return Err(Error::new("`ca` has no certificate in PEM form"));
-                }
-                connection.ssl_mode(SslMode::Require);
-                Some(MakeRustlsConnect::new(
-                    rustls::ClientConfig::builder().with_root_certificates(roots).with_no_client_auth(),
-                ))
-            }
-        };
-        Ok(Self { connection, tls, schema: config.schema.clone(), session: None, is_standby: false })
-    }
-
-    async fn connect(&self) -> Result<Session, tokio_postgres::Error> {
-        let (database, connection) = match &self.tls {
-            Some(tls) => {
-                self.connection.connect(tls.clone()).await.map(|(own, task)| (own, JoinSet::from_iter([task])))?
-            }
-            None => self.connection.connect(NoTls).await.map(|(own, task)| (own, JoinSet::from_iter([task])))?,
-        };
-        Ok(Session { database, cursor: String::new(), assets: BTreeSet::new(), _connection: connection })
+        Ok(Self { server: Server::new(config)?, schema: config.schema.clone(), session: None, is_standby: false })
     }
 
     fn session(&mut self) -> Result<&mut Session, Error> {
@@ -146,15 +111,15 @@ impl Sink for Mirror {
     const BATCH_MAX: usize = 10_000;
 
     async fn resume(&mut self, progress: &Progress) -> Result<Option<Position>, Error> {
-        let mut session = in_time(self.connect()).await?;
-        setup::prepare(&session.database, &self.schema).await?;
+        let (database, _driver) = self.server.connect().await?;
+        setup::prepare(&database, &self.schema).await?;
         if self.is_standby {
-            watch(&session.database, progress).await?;
+            watch(&database, progress).await?;
             self.is_standby = false;
         }
-        let position = position_or_lock(&session.database, &self.schema, progress).await?;
-        session.cursor = position.as_ref().map(|position| position.cursor.clone()).unwrap_or_default();
-        self.session = Some(session);
+        let position = position_or_lock(&database, &self.schema, progress).await?;
+        let cursor = position.as_ref().map(|position| position.cursor.clone()).unwrap_or_default();
+        self.session = Some(Session { database, cursor, assets: BTreeSet::new(), _driver });
         Ok(position)
     }
 
