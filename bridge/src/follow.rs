@@ -20,8 +20,9 @@ const LINGER: Duration = Duration::from_millis(50);
 /// After this long without an event, the node is asked whether it is healthy.
 const SILENCE: Duration = Duration::from_secs(15);
 
-const ADVICE_ON_GAP: &str = "Nothing was skipped. Add a node with the full history to `nodes`, or accept the gap: for a \
-    webhook or Kafka, run `syndic-bridge replay --after now`; for PostgreSQL, use a new `schema` with `after = \"now\"`";
+const ADVICE_ON_GAP: &str = "Nothing was skipped. Add a node with the full history to `nodes`, or accept the gap: \
+    for a webhook or Kafka, run `syndic-bridge replay --after now`; for PostgreSQL, use a new `schema` with \
+    `after = \"now\"`";
 const ADVICE_ON_FILTER: &str =
     "Nothing was skipped. Correct `institutions` and `accounts`, or use a credential with a wider scope";
 

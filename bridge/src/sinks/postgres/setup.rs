@@ -12,7 +12,8 @@ const SCHEMA_VERSION: i32 = 1;
 /// The time-outs release this session's locks if its host dies. At a stricter isolation level, the bridge that loses
 /// the race for the cursor would get an error instead of an update of no rows.
 const SETTINGS: &str = "SET idle_in_transaction_session_timeout = '60s'; SET tcp_keepalives_idle = 30;
-    SET tcp_keepalives_interval = 10; SET tcp_keepalives_count = 3; SET default_transaction_isolation = 'read committed'";
+    SET tcp_keepalives_interval = 10; SET tcp_keepalives_count = 3;
+    SET default_transaction_isolation = 'read committed'";
 
 /// Refuses an unsuitable database, and applies the session's settings.
 pub(super) async fn prepare(database: &Client, schema: &str) -> Result<(), Error> {
