@@ -9,7 +9,7 @@
 #
 # `start` installs what is missing, keeps the data of an earlier run, and returns when the server is ready. `kill` sends
 # SIGKILL. `install` prints where the programs are. Each command is also a function, such as syndic_postgres_start, for
-# scripts that source this file after scripts/environment.sh.
+# scripts that source this file after scripts/environment.sh. Settings in DIR/extra.properties override Kafka's.
 
 syndic_services_cache=${XDG_CACHE_HOME:-$HOME/.cache}/syndic/tools
 syndic_kafka_version=4.4.0
@@ -213,6 +213,7 @@ syndic_kafka_start() {
   fi
   java=(java -Xmx384m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -cp "$jars/*")
   syndic_kafka_configuration "$dir" "$port" > "$dir/server.properties"
+  [ ! -f "$dir/extra.properties" ] || cat "$dir/extra.properties" >> "$dir/server.properties"
   [ ! -f "$dir/server.log" ] || mv "$dir/server.log" "$dir/previous.log"
   if [ ! -f "$dir/data/meta.properties" ]; then
     "${java[@]}" kafka.tools.StorageTool format --cluster-id c3luZGljLXRlc3Qta2Fma2E --config "$dir/server.properties" \

@@ -50,6 +50,8 @@ mod formats {
 
 mod integration {
     mod bridge;
+    mod bridge_rig;
+    mod bridge_sinks;
 }
 
 mod market {
