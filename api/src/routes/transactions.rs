@@ -38,7 +38,8 @@ use syndic_types::codec::{self, DecodeError, List, Version};
 use syndic_types::hash::parse_hex;
 use syndic_types::instruction::Instruction;
 use syndic_types::numbers::Timestamp;
-use syndic_types::signature::{PublicKey, Signature};
+use syndic_types::scheme::{FullKey, FullSignature};
+use syndic_types::signature::PublicKey;
 use syndic_types::transaction::{SIGNERS_MAX, SignedTransaction, TRANSACTION_BYTES_MAX, Transaction, TransactionId};
 use utoipa::IntoParams;
 
@@ -179,8 +180,7 @@ pub(crate) fn read_submission(request: &SubmitRequest) -> Result<SignedTransacti
             let bytes = read_hex("content", content)?;
             let content: Transaction = codec::decode(&bytes, TRANSACTION_BYTES_MAX)
                 .map_err(|error| undecodable(error).with_field("content"))?;
-            let signatures = read_signatures(&content, request)?;
-            let signed = SignedTransaction { content, signatures };
+            let signed = with_signatures(content, request)?;
             // The content may fit alone but not with its signatures, and would then invalidate any batch that held it.
             let bytes = codec::encode(&signed).len();
             if bytes > TRANSACTION_BYTES_MAX {
@@ -194,24 +194,19 @@ pub(crate) fn read_submission(request: &SubmitRequest) -> Result<SignedTransacti
     }
 }
 
-/// The signatures, in the order of the content's signers.
-fn read_signatures(content: &Transaction, request: &SubmitRequest) -> Result<List<Signature, SIGNERS_MAX>, Failure> {
+/// Attaches the request's signatures to the content.
+fn with_signatures(content: Transaction, request: &SubmitRequest) -> Result<SignedTransaction, Failure> {
     let fault = |detail: String| Failure::malformed(detail).with_field("signatures");
-    let mut given: Vec<(PublicKey, Signature)> = Vec::new();
+    let mut given: Vec<FullSignature> = Vec::new();
     for signature in request.signatures.iter().flatten() {
-        let key: PublicKey = parsed("signatures", &signature.key)?;
-        if !content.signers.contains(&key) || given.iter().any(|(other, _)| *other == key) {
+        let key: FullKey = parsed("signatures", &signature.key)?;
+        if !content.signers.contains(&key.public()) || given.iter().any(|other| other.key() == key) {
             return Err(fault(format!("key {key} is not a signer of the transaction, or has more than one signature")));
         }
-        given.push((key, parsed("signatures", &signature.signature)?));
+        let read = FullSignature::from_text(key, &signature.signature);
+        given.push(read.map_err(|error| fault(format!("the signature of {key}: {error}")))?);
     }
-    let of = |key: &PublicKey| given.iter().find(|(other, _)| other == key).map(|(_, signature)| *signature);
-    let ordered: Result<Vec<Signature>, Failure> = content
-        .signers
-        .iter()
-        .map(|key| of(key).ok_or_else(|| fault(format!("the signature of {key} is missing"))))
-        .collect();
-    List::try_from(ordered?).map_err(|error| fault(error.to_string()))
+    content.with_signatures(&given).map_err(|error| fault(error.to_string()))
 }
 
 fn read_hex(field: &str, text: &str) -> Result<Vec<u8>, Failure> {

@@ -49,6 +49,25 @@ fn a_transaction_is_the_same_whole_and_apart_in_any_order_of_signatures() {
 }
 
 #[test]
+fn signatures_of_every_scheme_are_attached_as_in_the_vectors() {
+    let vectors: serde_json::Value = serde_json::from_str(include_str!("../../../../sdk/key-vectors.json")).unwrap();
+    let text = |value: &serde_json::Value| value.as_str().unwrap().to_owned();
+    let transactions = vectors["transactions"].as_array().unwrap();
+    assert!(!transactions.is_empty());
+    for vector in transactions {
+        let given = vector["signatures"].as_array().unwrap().iter();
+        let signatures =
+            given.map(|each| KeySignature { key: text(&each["key"]), signature: text(&each["signature"]) });
+        let request = SubmitRequest {
+            content: Some(text(&vector["content"])),
+            signatures: Some(signatures.collect()),
+            ..SubmitRequest::default()
+        };
+        assert_eq!(hex::encode(codec::encode(&read_submission(&request).unwrap())), text(&vector["signed"]));
+    }
+}
+
+#[test]
 fn a_submission_that_is_not_whole_names_the_field_at_fault() {
     let check = |request: &SubmitRequest, field: Option<&str>| {
         let failure = read_submission(request).unwrap_err();
