@@ -29,6 +29,8 @@ pub use pages::{Page, Pages};
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use std::collections::BTreeMap;
+use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
 use std::time::Duration;
 use syndic_api_schema::account::{Account, AccountPage, AccountsQuery, HistoryPage};
@@ -45,7 +47,10 @@ use syndic_api_schema::proof::ProofDocument;
 use syndic_api_schema::record::Record;
 use syndic_api_schema::routes::{self, escape, path};
 use syndic_api_schema::status::Status;
-use syndic_api_schema::transaction::{BatchAnswer, StatusesAnswer, StatusesRequest, TransactionStatus};
+use syndic_api_schema::transaction::{
+    BatchAnswer, StatusesAnswer, StatusesRequest, TransactionState, TransactionStatus,
+};
+use syndic_types::asset::AssetCode;
 use syndic_types::codec;
 use syndic_types::genesis::ChainId;
 use syndic_types::numbers::{Epoch, Timestamp};
@@ -68,6 +73,21 @@ pub struct Client {
     min_height: AtomicU64,
     current: AtomicUsize,
     chain: OnceCell<ChainId>,
+    /// The decimals of the assets that tasks have used.
+    pub(crate) decimals: Mutex<BTreeMap<AssetCode, u8>>,
+}
+
+/// The answer to a submission.
+pub(crate) struct Submitted {
+    pub(crate) status: TransactionStatus,
+    /// Set if the node will never know the outcome, because it lacks history.
+    pub(crate) hint: Option<String>,
+}
+
+/// The field of that answer which its status cannot hold.
+#[derive(serde::Deserialize)]
+struct Advice {
+    hint: Option<String>,
 }
 
 /// Why there is no answer, or none that helps.
@@ -165,7 +185,7 @@ impl Client {
             .build()
             .map_err(|error| ClientError::Answer { url: first.clone(), reason: chain_of(&error) })?;
         let (credentials, (min_height, current, chain)) = (address::Credentials::of(urls), Default::default());
-        Ok(Self { http, nodes, credentials, options, min_height, current, chain })
+        Ok(Self { http, nodes, credentials, options, min_height, current, chain, decimals: Mutex::default() })
     }
 
     /// From now on, a node answers a read only once it has executed this height, such as that of the client's own payment.
@@ -225,8 +245,17 @@ impl Client {
     /// # Errors
     /// No answer, or a problem.
     pub async fn send(&self, signed: &SignedTransaction, wait: Duration) -> Result<TransactionStatus, ClientError> {
+        Ok(self.send_once(signed, wait).await?.status)
+    }
+
+    pub(crate) async fn send_once(&self, signed: &SignedTransaction, wait: Duration) -> Result<Submitted, ClientError> {
         let url = format!("{}?wait={}", routes::TRANSACTIONS, wait.as_millis());
-        self.ask(self.node(), "POST", &url, Body::Bytes(codec::encode(signed)), wait).await?.parse()
+        let body = Body::Bytes(codec::encode(signed));
+        let answer = self.ask(self.node(), "POST", &url, body, wait).await?;
+        let status: TransactionStatus = answer.parse()?;
+        self.check_subject("transaction", &signed.content.id().to_string(), &status.id)?;
+        let hint = if status.state == TransactionState::Unknown { answer.parse::<Advice>()?.hint } else { None };
+        Ok(Submitted { status, hint })
     }
 
     /// Hands in many transactions, at most [`syndic_api_schema::transaction::BATCH_SUBMIT_MAX`], once. Does not wait for
@@ -267,7 +296,9 @@ impl Client {
         let route = path(routes::TRANSACTION, &id.to_string());
         let valid_until = valid_until.map(|until| format!("&valid_until={}", until.get())).unwrap_or_default();
         let url = format!("{route}?wait={}{valid_until}", wait.as_millis());
-        self.read(&url, Body::Nothing, wait).await?.parse()
+        let status: TransactionStatus = self.read(&url, Body::Nothing, wait).await?.parse()?;
+        self.check_subject("transaction", &id.to_string(), &status.id)?;
+        Ok(status)
     }
 
     /// What became of many transactions, at most 1000; waits at most `wait` until all are known.
@@ -461,7 +492,20 @@ impl Client {
         self.read(url, Body::Nothing, Duration::ZERO).await?.parse()
     }
 
-    fn unreadable(&self, reason: &str) -> ClientError {
+    /// Fails if an answer is about something else than its request.
+    pub(crate) fn check_subject<T: PartialEq + std::fmt::Debug + ?Sized>(
+        &self,
+        subject: &str,
+        asked: &T,
+        answered: &T,
+    ) -> Result<(), ClientError> {
+        if asked == answered {
+            return Ok(());
+        }
+        Err(self.unreadable(&format!("asked about the {subject} {asked:?}, but the answer is about {answered:?}")))
+    }
+
+    pub(crate) fn unreadable(&self, reason: &str) -> ClientError {
         ClientError::Answer { url: self.node().to_owned(), reason: reason.to_owned() }
     }
 }

@@ -3,7 +3,7 @@
 //! - a transaction is signed once; every repetition sends the very same bytes, which is always safe;
 //! - a lost answer is never taken for a refusal: an outcome is final, expired, or not known.
 
-use crate::client::{Client, ClientError, timed_out};
+use crate::client::{Client, ClientError, Submitted, timed_out};
 use crate::signer::{SignError, Signer, sign};
 use std::collections::BTreeSet;
 use std::time::{Duration, Instant, SystemTime};
@@ -195,18 +195,22 @@ impl Client {
         let deadline = Instant::now().checked_add(patience);
         let left = || deadline.map_or(patience, |deadline| deadline.saturating_duration_since(Instant::now()));
         let mut pause = PAUSE_MIN;
+        // The nodes that will never know the outcome.
+        let mut without_history: BTreeSet<&str> = BTreeSet::new();
         loop {
             let wait = left().min(WAIT_MAX);
-            let sending = tokio::time::timeout(wait.saturating_add(ANSWER_GRACE), self.send(signed, wait)).await;
+            let node = self.node();
+            let sending = tokio::time::timeout(wait.saturating_add(ANSWER_GRACE), self.send_once(signed, wait)).await;
             let error = match sending.unwrap_or_else(|_| Err(timed_out(self.node()))) {
-                Ok(status) => {
+                Ok(Submitted { status, hint }) => {
                     may_be_queued = true;
                     if let Some(outcome) = outcome(id, status) {
                         return outcome;
                     }
                     // This one may be cut off from the others.
                     self.use_next_node();
-                    "it is queued, but not yet in a block".to_owned()
+                    without_history.extend(hint.is_some().then_some(node));
+                    hint.unwrap_or_else(|| "it is queued, but not yet in a block".to_owned())
                 }
                 Err(ClientError::Problem(problem)) => {
                     may_be_queued |= problem.code == ProblemKind::Failed;
@@ -235,7 +239,7 @@ impl Client {
                     error.to_string()
                 }
             };
-            if left().is_zero() {
+            if left().is_zero() || self.nodes().iter().all(|node| without_history.contains(node.as_str())) {
                 return Err(SubmitError::Unknown { id, reason: error });
             }
             tokio::time::sleep(pause.min(left())).await;
@@ -263,8 +267,8 @@ impl Client {
                 let status = self.transaction(id, valid_until, Duration::from_millis(500)).await.ok()?;
                 outcome(id, status)
             }
-            // The order was paid by another transaction, so that this one never can be applied.
-            ProblemKind::RefusedDryRun if is_paid_by_another(&problem, id) => {
+            // Another transaction used its key, so this one can never be applied.
+            ProblemKind::RefusedDryRun if is_key_used_by_another(&problem, id) => {
                 Some(Err(SubmitError::RefusedBeforeSending(Box::new(problem))))
             }
             // An earlier sending may be on its way into a block, through a node of another clock or version, and
@@ -284,9 +288,10 @@ impl Client {
     }
 }
 
-/// Whether a refusal says that the order of transaction `id` was paid, and not by `id` itself.
-fn is_paid_by_another(problem: &Problem, id: TransactionId) -> bool {
-    let refusal = problem.refusal.as_ref().filter(|refusal| refusal.code == ORDER_REPEATED);
+/// Whether a refusal says that the order key or idempotency key of transaction `id` was used, and not by `id` itself.
+fn is_key_used_by_another(problem: &Problem, id: TransactionId) -> bool {
+    let codes = [ORDER_REPEATED, "idempotency_key_repeated", "idempotency_key_conflict"];
+    let refusal = problem.refusal.as_ref().filter(|refusal| codes.contains(&refusal.code.as_str()));
     let payment = refusal.and_then(|refusal| refusal.payment_transaction.as_ref());
     payment.is_some_and(|payment| *payment != id.to_string())
 }

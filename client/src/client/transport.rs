@@ -11,8 +11,10 @@ use syndic_api_schema::routes;
 
 /// How long an answer may take, beyond what was asked to be waited.
 const ANSWER_TIMEOUT: Duration = Duration::from_secs(20);
-/// The largest answer that is read, in bytes: a genesis with millions of accounts.
-const ANSWER_BYTES_MAX: usize = 2 * 1024 * 1024 * 1024;
+/// The largest answer that is read, in bytes: a page of a block with the largest transactions.
+const ANSWER_BYTES_MAX: usize = 256 * 1024 * 1024;
+/// The same for a genesis, which can have millions of accounts.
+const GENESIS_BYTES_MAX: usize = 2 * 1024 * 1024 * 1024;
 /// What is asked of a node that is not believed: its answer gets no more memory than a proof may have.
 const CHECKED: [&str; 4] = [routes::STATUS, routes::PROOF_BALANCE, routes::PROOF_RECEIPT, routes::PROOF_STEPS];
 
@@ -24,9 +26,9 @@ pub(super) struct Answer {
 }
 
 impl Answer {
-    pub(super) fn parse<T: DeserializeOwned>(self) -> Result<T, ClientError> {
+    pub(super) fn parse<T: DeserializeOwned>(&self) -> Result<T, ClientError> {
         serde_json::from_slice(&self.bytes)
-            .map_err(|error| ClientError::Answer { url: self.node, reason: error.to_string() })
+            .map_err(|error| ClientError::Answer { url: self.node.clone(), reason: error.to_string() })
     }
 }
 
@@ -98,7 +100,13 @@ impl Client {
 }
 
 fn answer_bytes_max(url: &str) -> usize {
-    if CHECKED.iter().any(|route| url.starts_with(route)) { PROOF_FILE_BYTES_MAX } else { ANSWER_BYTES_MAX }
+    if CHECKED.iter().any(|route| url.starts_with(route)) {
+        PROOF_FILE_BYTES_MAX
+    } else if url == routes::GENESIS {
+        GENESIS_BYTES_MAX
+    } else {
+        ANSWER_BYTES_MAX
+    }
 }
 
 async fn limited_body(node: &str, mut response: reqwest::Response, bytes_max: usize) -> Result<Vec<u8>, ClientError> {
@@ -111,7 +119,7 @@ async fn limited_body(node: &str, mut response: reqwest::Response, bytes_max: us
             Ok(Some(_)) => {
                 return Err(ClientError::Answer {
                     url: node.to_owned(),
-                    reason: "the response is too large".to_owned(),
+                    reason: format!("the response is too large: it has more than {bytes_max} bytes"),
                 });
             }
             Ok(None) => return Ok(bytes),

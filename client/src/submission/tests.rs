@@ -46,15 +46,14 @@ fn transaction() -> SignedTransaction {
     let account = crate::test_chain::account("AA", 1);
     let chain = ChainId(syndic_types::hash::Digest::ZERO);
     let instructions = vec![Instruction::AccountClose { account }];
-    let valid_until = valid_for(VALIDITY_DEFAULT);
-    let content = build(chain, instructions, &[key.public()], fresh_reference(valid_until), valid_until).unwrap();
+    let content = build(chain, instructions, &[key.public()], [7; 16], Timestamp::new(1_764_046_683_001)).unwrap();
     sign(content, &[&key]).unwrap()
 }
 
 fn status(state: TransactionState) -> (u16, String) {
     let status = TransactionStatus {
         events: Default::default(),
-        id: String::new(),
+        id: transaction().content.id().to_string(),
         state,
         is_safe_to_repeat: true,
         height: None,
@@ -116,17 +115,37 @@ async fn a_lost_answer_is_never_a_refusal() {
 }
 
 #[tokio::test]
-async fn an_order_that_another_transaction_paid_ends_the_wait_though_this_one_may_be_queued() {
-    let refusal = Refusal {
-        first_payment: None,
-        differs: None,
-        code: ORDER_REPEATED.to_owned(),
-        instruction: 0,
-        message: String::new(),
-        payment_transaction: Some("another".to_owned()),
-    };
-    let problem = Problem { refusal: Some(refusal), ..Problem::new(ProblemKind::RefusedDryRun, "because") };
-    check(vec![LOST, (422, serde_json::to_string(&problem).unwrap())], "before").await;
+async fn a_key_that_another_transaction_used_ends_the_wait_though_this_one_may_be_queued() {
+    for code in [ORDER_REPEATED, "idempotency_key_repeated", "idempotency_key_conflict"] {
+        let refusal = Refusal {
+            first_payment: None,
+            differs: None,
+            code: code.to_owned(),
+            instruction: 0,
+            message: String::new(),
+            payment_transaction: Some("another".to_owned()),
+        };
+        let problem = Problem { refusal: Some(refusal), ..Problem::new(ProblemKind::RefusedDryRun, "because") };
+        check(vec![LOST, (422, serde_json::to_string(&problem).unwrap())], "before").await;
+    }
+}
+
+#[tokio::test]
+async fn the_outcome_of_another_transaction_is_no_outcome() {
+    let (_, applied) = status(TransactionState::Applied);
+    let other = applied.replace(&transaction().content.id().to_string(), &"1".repeat(64));
+    check(vec![(200, other), status(TransactionState::Refused)], "refused").await;
+}
+
+#[tokio::test]
+async fn once_every_node_lacks_the_history_the_wait_ends_with_their_advice() {
+    let (_, unknown) = status(TransactionState::Unknown);
+    let lacking = || vec![(202, unknown.replacen('{', r#"{"missing_through":"3","hint":"ask an archive","#, 1))];
+    let ((first, _), (second, seen)) = (scripted(lacking()).await, scripted(lacking()).await);
+    let client = Client::of_nodes(&[first, second]).unwrap();
+    let error = client.submit_again(&transaction(), Duration::from_secs(30)).await.unwrap_err();
+    assert!(error.to_string().ends_with("is not known: ask an archive"), "{error}");
+    assert_eq!(seen.lock().unwrap().len(), 1);
 }
 
 #[tokio::test]
