@@ -1,0 +1,240 @@
+//! The tasks for accounts, payments, holds, mandates and returns.
+
+use super::error::TaskError;
+use super::requests::{Capture, Collect, GrantMandate, Hold, OpenAccount, Pay, Release, ReturnPayment};
+use super::result::TaskResult;
+use super::run::{Call, Moment};
+use super::values::{milliseconds, optional, required, text};
+use crate::client::Client;
+use std::time::Duration;
+use syndic_api_schema::booking::BookingsQuery;
+use syndic_api_schema::families::hold::{HOLD, HoldDetails, HoldQuery, HoldReference};
+use syndic_api_schema::payment_record::{PAYMENTS, PaymentPage, PaymentRecord};
+use syndic_api_schema::text::{AccountText, DigestText};
+use syndic_types::account::{AccountId, KeySet, Label};
+use syndic_types::calendar::{DAY, Period};
+use syndic_types::codec::{List, Text};
+use syndic_types::families::hold::{self, HoldId};
+use syndic_types::families::mandate::{self, MandateId};
+use syndic_types::families::payment_return::{self, Original, REASON_CODE_BYTES_MAX};
+use syndic_types::instruction::{Actor, Instruction, Order, REASON_BYTES_MAX, Transfer, TransferAmount};
+use syndic_types::numbers::Timestamp;
+use syndic_types::transaction::TransactionId;
+
+const HOLD_VALIDITY: Duration = Duration::from_millis(7 * DAY);
+const MANDATE_DORMANT_AFTER: u64 = 1_096 * DAY;
+/// The run of the order keys of collections.
+const COLLECTION_RUN: &str = "tasks";
+/// The most returns of one payment among which a task looks for the next number.
+const RETURNS_MAX: u32 = 100;
+/// The first protocol in which a return can name its part.
+const PARTS_SINCE: u32 = 4;
+
+fn hold_id(payer: AccountId, payee: AccountId, reference: &str) -> Result<HoldId, TaskError> {
+    Ok(HoldId { payer, payee, reference: required("reference", reference)? })
+}
+
+impl Client {
+    /// Opens an account.
+    ///
+    /// # Errors
+    /// Nothing was sent; see [`TaskError`].
+    pub async fn open_account(&self, request: OpenAccount<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
+        let OpenAccount { account, public_key, label } = request;
+        let label: Label = optional("label", label)?.unwrap_or_default();
+        let open = Instruction::AccountOpen { account, keys: KeySet::single(public_key), label };
+        self.run_fixed(&call, Actor::Institution(account.institution), open).await
+    }
+
+    /// Pays an amount.
+    ///
+    /// # Errors
+    /// Nothing was sent; see [`TaskError`].
+    pub async fn pay(&self, request: Pay<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
+        let transfer = Transfer {
+            from: request.payer,
+            to: request.payee,
+            asset: request.asset,
+            amount: TransferAmount::Exact(self.amount_of("amount", request.amount, request.asset).await?),
+            order: None,
+            end_to_end_id: optional("end_to_end_id", request.end_to_end_id)?,
+            remittance: optional("remittance", request.remittance)?,
+            refundable_until: None,
+        };
+        self.run_fixed(&call, Actor::Account(request.payer), Instruction::Transfer(transfer)).await
+    }
+
+    /// Reserves an amount, which the payee then captures or releases.
+    ///
+    /// # Errors
+    /// Nothing was sent; see [`TaskError`].
+    pub async fn hold(&self, request: Hold<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
+        let id = hold_id(request.payer, request.payee, request.reference)?;
+        let valid_for = milliseconds("valid_for", request.valid_for.unwrap_or(HOLD_VALIDITY))?;
+        let terms = hold::Terms {
+            asset: request.asset,
+            expires: Timestamp::ZERO,
+            multiple_captures: false,
+            allow_increase: false,
+            payer_may_release: false,
+            remittance: optional("remittance", request.remittance)?.unwrap_or_default(),
+        };
+        let amount = self.amount_of("amount", request.amount, request.asset).await?;
+        let at = |moment: Moment| {
+            let terms = hold::Terms { expires: moment.now.saturating_add(valid_for), ..terms.clone() };
+            let action = hold::Action::Reserve { amount, terms };
+            vec![Instruction::from(hold::Instruction { hold: id.clone(), action })]
+        };
+        self.run_timed(&call, Actor::Account(request.payer), at).await
+    }
+
+    /// Takes some or all of a hold, and returns the rest to the payer.
+    ///
+    /// # Errors
+    /// Nothing was sent, for example because there is no such hold; see [`TaskError`].
+    pub async fn capture(&self, request: Capture<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
+        let id = hold_id(request.payer, request.payee, request.reference)?;
+        let reference = HoldReference(id.reference.clone());
+        let query = HoldQuery { payer: AccountText(id.payer), payee: AccountText(id.payee), reference };
+        let found = self.fetch::<HoldDetails>(HOLD, &query).await?.hold;
+        let named = HoldId { payer: found.payer.0, payee: found.payee.0, reference: found.reference.0 };
+        self.check_subject("hold", &id, &named)?;
+        let asset =
+            found.asset.ok_or_else(|| TaskError::input("reference", "the hold was released before it was made"))?;
+        let amount = self.amount_of("amount", request.amount, asset.0).await?;
+        let action = hold::Action::Capture { sequence: 1, amount, is_final: true };
+        self.run_fixed(&call, Actor::Account(request.payee), hold::Instruction { hold: id, action }.into()).await
+    }
+
+    /// Returns a hold to its payer.
+    ///
+    /// # Errors
+    /// Nothing was sent; see [`TaskError`].
+    pub async fn release(&self, request: Release<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
+        let id = hold_id(request.payer, request.payee, request.reference)?;
+        let action = hold::Action::Release { by: hold::Party::Payee };
+        self.run_fixed(&call, Actor::Account(request.payee), hold::Instruction { hold: id, action }.into()).await
+    }
+
+    /// Lets a creditor collect direct debits, which the payer can take back for eight weeks.
+    ///
+    /// # Errors
+    /// Nothing was sent; see [`TaskError`].
+    pub async fn grant_mandate(&self, request: GrantMandate<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
+        let GrantMandate { payer, creditor, asset, .. } = request;
+        let id = MandateId { payer, creditor, reference: required("reference", request.reference)? };
+        let valid_for = request.valid_for.map(|valid_for| milliseconds("valid_for", valid_for)).transpose()?;
+        let terms = mandate::Terms {
+            asset,
+            payees: List::new(),
+            purpose: optional("purpose", request.purpose)?.unwrap_or_default(),
+            scheme: mandate::Scheme::Core,
+            from: Timestamp::ZERO,
+            until: Timestamp::MAX,
+            utc_offset: 0,
+            notice: 0,
+            interval: 0,
+            dormant_after: MANDATE_DORMANT_AFTER,
+            kyc_level: 0,
+        };
+        let each = self.amount_of("max_amount", request.max_amount, asset).await?;
+        let mut limits = mandate::Limits { each, periodic: List::new() };
+        if let Some(most) = request.max_per_month {
+            let amount = Some(self.amount_of("max_per_month", most, asset).await?);
+            let monthly = mandate::Limit { period: Period::Month, is_anchored: false, amount, count: None };
+            limits.periodic.push(monthly).map_err(|reason| TaskError::input("max_per_month", reason))?;
+        }
+        let at = |moment: Moment| {
+            let until = valid_for.map_or(Timestamp::MAX, |valid_for| moment.now.saturating_add(valid_for));
+            let terms = mandate::Terms { from: moment.start, until, ..terms.clone() };
+            let grant = mandate::Action::Grant(terms, limits.clone());
+            vec![Instruction::from(mandate::Instruction::Mandate(id.clone(), grant))]
+        };
+        self.run_timed(&call, Actor::Account(payer), at).await
+    }
+
+    /// Collects a direct debit. The idempotency key becomes the collection's order id.
+    ///
+    /// # Errors
+    /// Nothing was sent; see [`TaskError`].
+    pub async fn collect(&self, request: Collect<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
+        let Collect { payer, creditor, asset, .. } = request;
+        let id = MandateId { payer, creditor, reference: required("reference", request.reference)? };
+        let collect = mandate::Collect {
+            payee: creditor,
+            asset,
+            order: Order { run: text("run", COLLECTION_RUN)?, id: call.short_key()? },
+            end_to_end_id: optional("end_to_end_id", request.end_to_end_id)?,
+            remittance: optional("remittance", request.remittance)?,
+            amount: self.amount_of("amount", request.amount, asset).await?,
+        };
+        let instruction = Instruction::from(mandate::Instruction::Mandate(id, mandate::Action::Collect(collect)));
+        self.perform(&call, self.moment().await?, vec![instruction], false).await
+    }
+
+    /// Gives some or all of a payment back. The node must have the payment's block.
+    ///
+    /// # Errors
+    /// Nothing was sent, for example because there is no such payment; see [`TaskError`].
+    pub async fn return_payment(&self, request: ReturnPayment<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
+        let code: Text<REASON_CODE_BYTES_MAX> = optional("reason_code", request.reason_code)?.unwrap_or_default();
+        let reason: Text<REASON_BYTES_MAX> = optional("reason", request.reason)?.unwrap_or_default();
+        let record = self.returnable(request.payee, request.payment).await?;
+        let (id, original) = record
+            .record_id()
+            .zip(record.original())
+            .ok_or_else(|| self.unreadable("the record of the payment is incomplete"))?;
+        let original = Original { end_to_end_id: None, ..original };
+        let amount = match request.amount {
+            Some(amount) => self.amount_of("amount", amount, original.asset).await?,
+            None => original.amount,
+        };
+        let mut sequence = 1;
+        loop {
+            let moment = self.moment().await?;
+            let numbered = |sequence: u32| {
+                let action = match record.is_repeat && moment.protocol >= PARTS_SINCE {
+                    true => payment_return::Action::ReturnPart { part: id.part, amount, sequence },
+                    false => payment_return::Action::Return { amount, sequence },
+                };
+                let (original, code, reason) = (original.clone(), code.clone(), reason.clone());
+                Instruction::from(payment_return::Instruction { original, action, code, reason })
+            };
+            let mut instructions = call.claims(Actor::Account(request.payee), vec![numbered(0)])?;
+            instructions.push(numbered(sequence));
+            let result = self.perform(&call, moment, instructions, true).await?;
+            if result.code.as_deref() != Some("return_repeated") || sequence == RETURNS_MAX {
+                return Ok(result);
+            }
+            sequence += 1;
+        }
+    }
+
+    /// The one payment to an account that an id names, in full or by its beginning.
+    async fn returnable(&self, payee: AccountId, payment: &str) -> Result<PaymentRecord, TaskError> {
+        let transaction = payment.split(':').next().unwrap_or_default().parse::<TransactionId>();
+        let transaction =
+            transaction.map_err(|reason| TaskError::input("payment", format!("{payment:?}: {reason}")))?;
+        let query = BookingsQuery {
+            account: Some(AccountText(payee)),
+            transaction: Some(DigestText(transaction.0)),
+            ..BookingsQuery::default()
+        };
+        let PaymentPage { mut payments, missing_through, .. } =
+            self.pages::<PaymentPage>(PAYMENTS, &query).all().await?;
+        payments.retain(|record| {
+            let rest = record.id.strip_prefix(payment);
+            record.is_returnable
+                && record.beneficiary == Some(AccountText(payee))
+                && rest.is_some_and(|rest| rest.is_empty() || rest.starts_with([':', '.']))
+        });
+        if payments.len() > 1 {
+            let ids: Vec<&str> = payments.iter().map(|record| record.id.as_str()).collect();
+            return Err(TaskError::input("payment", format!("name one of these payments: {}", ids.join(", "))));
+        }
+        payments.pop().ok_or_else(|| match missing_through {
+            Some(through) => TaskError::MissingHistory { through: through.0 },
+            None => TaskError::input("payment", format!("{payment} is no payment to {payee} that can be returned")),
+        })
+    }
+}
