@@ -1,5 +1,6 @@
 //! The Rust client of a node's HTTP API: what is asked and answered ([`api`]), building, signing, submitting and
 //! waiting ([`client`], [`submission`]), the readable genesis file, and proofs checked offline.
+//! Most applications need only the [`tasks`].
 //!
 //! - repeating is always safe: a transaction is signed once and resent unchanged until its outcome is known;
 //! - what cannot be known is said as such, and never taken for a refusal.
@@ -11,6 +12,7 @@ pub mod events;
 pub mod profile;
 pub mod signer;
 pub mod submission;
+pub mod tasks;
 pub mod transaction_file;
 
 pub mod checkpoint;

@@ -1,0 +1,31 @@
+//! Tasks: one method of [`Client`](crate::client::Client) for each common job, safe to repeat with its idempotency key.
+//!
+//! `docs/integrate/tasks.md` describes the arguments, defaults and outcomes, which are the same in every SDK.
+//!
+//! - A task returns an error only if it sent nothing that can be applied. Every other end is a [`TaskResult`].
+//! - Dropping a task's future leaves its outcome unknown: call it again with the same key.
+//! - Times come from the node's clock, never from this machine's.
+
+mod error;
+mod payments;
+mod payout;
+mod reading;
+mod requests;
+mod result;
+mod run;
+mod values;
+mod vouchers;
+
+pub use error::TaskError;
+pub use payout::{LineResult, PayoutResult};
+pub use reading::{AccountEvent, AccountEvents, Entry, Statement};
+pub use requests::{
+    Capture, Collect, GrantMandate, Hold, IssueVoucher, OpenAccount, Pay, PayOut, PayoutLine, PresentVoucher,
+    RedeemVoucher, Release, ReturnPayment,
+};
+pub use result::{TaskOutcome, TaskResult};
+pub use run::Call;
+pub use vouchers::new_voucher_code;
+
+#[cfg(test)]
+mod tests;
